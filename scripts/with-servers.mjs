@@ -17,19 +17,30 @@ process.once('exit', () => group.stop());
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(1));
 
 const tls = await createCertificate(group);
-const [{ postgres, pgbouncer }, { kafka, kafkaTls, kafkaSasl }, mysql, mariadb, redis, redis8, valkey, rabbitmq, nats] =
-  await Promise.all([
-    startPostgres(group),
-    startKafka(group, tls),
-    startMysql(group, 'mysqld'),
-    startMysql(group, 'mariadbd'),
-    startRedis(group, 'redis-server'),
-    startRedis(group, 'redis8-server'),
-    startRedis(group, 'valkey-server'),
-    startRabbitmq(group),
-    startNats(group),
-  ]);
-const urls = { postgres, pgbouncer, mysql, mariadb, redis, redis8, valkey, rabbitmq, nats, kafka };
+const [
+  { postgres, pgbouncer },
+  { kafka, kafkaTls, kafkaSasl },
+  mysql,
+  mariadb,
+  binlog,
+  redis,
+  redis8,
+  valkey,
+  rabbitmq,
+  nats,
+] = await Promise.all([
+  startPostgres(group),
+  startKafka(group, tls),
+  startMysql(group, 'mysqld'),
+  startMysql(group, 'mariadbd'),
+  startMysql(group, 'mariadbd', '--log-bin'),
+  startRedis(group, 'redis-server'),
+  startRedis(group, 'redis8-server'),
+  startRedis(group, 'valkey-server'),
+  startRabbitmq(group),
+  startNats(group),
+]);
+const urls = { postgres, pgbouncer, mysql, mariadb, binlog, redis, redis8, valkey, rabbitmq, nats, kafka };
 const env = {
   ...process.env,
   ...Object.fromEntries(Object.entries(urls).map(([name, url]) => [`TEST_${name.toUpperCase()}_URL`, url])),

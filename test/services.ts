@@ -13,6 +13,7 @@ export const services = {
   pgbouncer: readVariable('TEST_PGBOUNCER_URL'),
   mysql: readVariable('TEST_MYSQL_URL'),
   mariadb: readVariable('TEST_MARIADB_URL'),
+  mariadbWithBinlog: readVariable('TEST_BINLOG_URL'),
   redis: readVariable('TEST_REDIS_URL'),
   redis8: readVariable('TEST_REDIS8_URL'),
   valkey: readVariable('TEST_VALKEY_URL'),

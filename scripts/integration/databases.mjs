@@ -13,7 +13,7 @@ export async function startPostgres(group) {
   const folder = group.createFolder('postgres', unprivileged);
   const [port, poolPort] = [await group.findPort(), await group.findPort()];
   await group.run('initdb', ['-D', folder, '-U', 'postgres', '-A', 'trust', '--no-sync'], unprivileged);
-  const args = ['-D', folder, '-h', '127.0.0.1', '-p', String(port), '-k', folder, '-N', '300'];
+  const args = ['-D', folder, '-h', '127.0.0.1', '-p', String(port), '-k', folder, '-N', '300', '--wal_level=logical'];
   await group.start('postgres', args, /ready to accept connections/, unprivileged);
 
   writeFileSync(join(folder, 'users.txt'), '"postgres" ""\n');
@@ -40,17 +40,17 @@ server_round_robin = 1
   };
 }
 
-/** @param {ServerGroup} group @param {'mysqld' | 'mariadbd'} program */
-export async function startMysql(group, program) {
-  const folder = group.createFolder(program);
+/** @param {ServerGroup} group @param {'mysqld' | 'mariadbd'} program @param {string[]} options */
+export async function startMysql(group, program, ...options) {
   const port = await group.findPort();
+  const folder = group.createFolder(`${program}-${port}`);
   const common = ['--no-defaults', `--datadir=${folder}/data`, `--tmpdir=${folder}`, `--user=${userInfo().username}`];
   await (program === 'mysqld'
     ? group.run(program, [...common, '--initialize-insecure'])
     : group.run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db']));
   const listener = ['--bind-address=127.0.0.1', `--port=${port}`, `--socket=${folder}/socket`];
   const own = program === 'mysqld' ? '--mysqlx=OFF' : '--character-set-server=utf8mb4';
-  await group.start(program, [...common, ...listener, own], /ready for connections/);
+  await group.start(program, [...common, ...listener, own, ...options], /ready for connections/);
   return `mysql://root@127.0.0.1:${port}`;
 }
 

@@ -11,8 +11,10 @@ const settleMilliseconds = 2000;
 const silentIntervals = 8;
 
 /** Creates `schema.heartbeat` and updates it until the returned function is called or the connection closes. */
-export async function startHeartbeat({ query }: SqlConnection, schema: string): Promise<() => void> {
-  await query(`CREATE TABLE ${schema}.heartbeat (id integer PRIMARY KEY, beats bigint NOT NULL)`);
+export async function startHeartbeat({ dialect, query }: SqlConnection, schema: string): Promise<() => void> {
+  // A publication never includes an unlogged table.
+  const kind = dialect === 'postgres' ? 'UNLOGGED TABLE' : 'TABLE';
+  await query(`CREATE ${kind} ${schema}.heartbeat (id integer PRIMARY KEY, beats bigint NOT NULL)`);
   await query(`INSERT INTO ${schema}.heartbeat VALUES (1, 0)`);
   const stopping = new AbortController();
   const beat = async (): Promise<void> => {

@@ -89,6 +89,7 @@ export async function connectMysql(
     client.on('error', () => undefined);
     return createSqlConnection({
       dialect: 'mysql',
+      handshakeId: client.threadId,
       query: (sql, values) =>
         watchdog.run(limits.statementMilliseconds, async () => {
           // query() escapes values in the client. execute() would leave a prepared statement in the session.

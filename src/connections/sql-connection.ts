@@ -16,6 +16,8 @@ export type Query = (sql: string, values?: readonly unknown[]) => Promise<QueryR
  */
 export interface SqlConnection {
   readonly dialect: 'postgres' | 'mysql';
+  /** MySQL's connection id as announced at login. A pooler announces its own. */
+  readonly handshakeId?: number;
   readonly query: Query;
   /** Commits if `action` resolves, otherwise rolls back. `action` must use the `query` it is given: other calls wait. */
   readonly transaction: <Result>(
@@ -31,7 +33,7 @@ interface SqlDriver extends Omit<SqlConnection, 'transaction'> {
 }
 
 /** Adds queueing and transactions to a driver. */
-export function createSqlConnection({ dialect, query, close, localSettings }: SqlDriver): SqlConnection {
+export function createSqlConnection({ query, close, localSettings, ...identity }: SqlDriver): SqlConnection {
   let previous: Promise<unknown> = Promise.resolve();
   const enqueue = <Result>(call: () => Promise<Result>): Promise<Result> => {
     const result = previous.then(call);
@@ -39,7 +41,7 @@ export function createSqlConnection({ dialect, query, close, localSettings }: Sq
     return result;
   };
   return {
-    dialect,
+    ...identity,
     close,
     query: (sql, values) => enqueue(() => query(sql, values)),
     transaction: (action, { readOnly = false } = {}) =>

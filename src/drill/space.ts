@@ -46,8 +46,8 @@ export class DrillSpace {
   async #run<Result>(work: (space: DrillSpace) => Promise<Result>): Promise<Result> {
     let failure: StoreError | undefined;
     try {
-      await this.broker.markActive?.(this.name);
       await this.database.createSchema(this.name);
+      await this.broker.markActive?.(this.name);
       await this.ledger.createTables();
       return await work(this);
     } catch (error) {

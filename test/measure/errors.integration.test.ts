@@ -56,6 +56,7 @@ describe('MySQL', () => {
   });
 
   test('a user who may not create a database', async () => {
+    await asAdmin(`GRANT SESSION_VARIABLES_ADMIN ON *.* TO '${user}'@'%'`);
     expect(await failure(withUser(services.mysql, user))).toContain('GRANT ALL ON');
   });
 });

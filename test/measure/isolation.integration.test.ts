@@ -40,7 +40,7 @@ function readCommands(bytes: Buffer): readonly Buffer[] {
 }
 
 test.each(['mysql', 'mariadb'] as const)(
-  'measure on %s changes no user data and sets no session state',
+  'measure on %s changes no user data and no setting but its own binary logging',
   async (service) => {
     const decoys = await createDecoys(service, tables, rows);
     onTestFinished(decoys.remove);
@@ -60,9 +60,12 @@ test.each(['mysql', 'mariadb'] as const)(
     const [quit, query] = [1, 3];
     const commands = readCommands(Buffer.concat(sent)).filter(([type]) => type !== quit);
     expect(new Set(commands.map(([type]) => type))).toEqual(new Set([query]));
-    for (const command of commands) {
-      const sql = command.toString('utf8', 0, 500);
-      expect(sql).toMatch(/^\W*(SELECT |(CREATE|DROP|INSERT|UPDATE|DELETE|ANALYZE) [A-Z ]*dedup_planner_)/);
+    const statements = commands.map((command) => command.toString('utf8', 0, 500));
+    const others = statements.filter((sql) => !sql.endsWith('SET SESSION sql_log_bin = 0'));
+    // Of the two servers, only MySQL has a binary log.
+    expect(statements.length - others.length).toBe(service === 'mysql' ? 1 : 0);
+    for (const sql of others) {
+      expect(sql).toMatch(/^\W*(SELECT |SHOW |(CREATE|DROP|INSERT|UPDATE|DELETE|ANALYZE) [A-Z ]*dedup_planner_)/);
       expect(sql).not.toMatch(/get_lock|temporary|:=/i);
     }
   },

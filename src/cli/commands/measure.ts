@@ -102,7 +102,7 @@ export const measure = command({
   ],
   epilogue:
     'Each run creates its own schema, database, key prefix or directory and removes it afterwards, including after ' +
-    'Ctrl-C or an error. It changes no other data or session settings. For TLS, add ?sslmode=verify-full to the URL.',
+    'Ctrl-C or an error. It changes no other data. On SQL servers, its rows are not replicated. For TLS, add ?sslmode=verify-full to the URL.',
   run: (args, io) => {
     const address = () => parseStore(args.store ?? 'pglite', io.env);
     if (args.clean === true) return cleaned(address(), limitsOf(args.timeout), io);

@@ -2,6 +2,7 @@ import { StoreError } from '../../connections/driver.ts';
 import { findActiveSchemas, startHeartbeat } from '../../connections/heartbeat.ts';
 import { connectMysql } from '../../connections/mysql.ts';
 import { connectPostgres } from '../../connections/postgres.ts';
+import { preventReplication } from '../../connections/replication.ts';
 import { readServerVersion, type SqlConnection } from '../../connections/sql-connection.ts';
 import type { StoreAddress } from '../../connections/store-url.ts';
 import { openEmbeddedSession } from '../embedded/client.ts';
@@ -16,8 +17,17 @@ const connect = (address: StoreAddress, signal?: AbortSignal): Promise<SqlConnec
   (address.kind === 'mysql' ? connectMysql : connectPostgres)(address, { signal });
 
 /** Connects a consumer process. */
-export const openSession = async (address: StoreAddress): Promise<Session> =>
-  address.kind === 'pglite' ? openEmbeddedSession() : connect(address);
+export async function openSession(address: StoreAddress): Promise<Session> {
+  if (address.kind === 'pglite') return openEmbeddedSession();
+  const connection = await connect(address);
+  try {
+    await preventReplication(connection);
+    return connection;
+  } catch (error) {
+    await connection.close();
+    throw error;
+  }
+}
 
 /** Connects the drill itself. Aborting the signal closes the connection. */
 export async function openDatabase(address: StoreAddress, signal?: AbortSignal): Promise<Database> {
@@ -32,6 +42,8 @@ export async function openDatabase(address: StoreAddress, signal?: AbortSignal):
     query,
     close,
     createSchema: async (name) => {
+      // Unlogged tables are no option here: the drill tests the printed SQL, with its partitions and commit times.
+      await preventReplication(connection);
       await catalog.create(connection, name).catch((error: unknown) => {
         const isDenied = error instanceof StoreError && error.kind === 'privilege';
         throw isDenied ? new StoreError(error.kind, error.message, catalog.grant) : error;

@@ -1,5 +1,6 @@
 import { replyText, StoreError, waitFor } from '../../connections/driver.ts';
 import { findActiveSchemas, isBusy, startHeartbeat } from '../../connections/heartbeat.ts';
+import { preventReplication } from '../../connections/replication.ts';
 import { readServerVersion, type SqlConnection } from '../../connections/sql-connection.ts';
 import { isSpaceName, markerText, type SpaceName, spacePrefix, type Store } from '../store.ts';
 import { createTable, mysqlSpace } from './space.ts';
@@ -17,6 +18,7 @@ export async function createMysqlStore(connection: SqlConnection): Promise<Store
     model: { store: server.startsWith('MariaDB') ? 'mariadb' : 'mysql' },
     batchRows: 5000,
     create: async (name, source) => {
+      await preventReplication(connection);
       await query(`CREATE DATABASE ${name} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
       await query(`CREATE TABLE ${name}.${markerTable} (id int PRIMARY KEY) COMMENT = '${markerText(name)}'`);
       stopHeartbeat = await startHeartbeat(connection, name);

@@ -26,11 +26,11 @@ const types: Readonly<Record<MeasuredColumn['type'], string>> = {
   timestamp: 'timestamptz',
 };
 
-/** Autovacuum is off so that sizes do not depend on its timing. */
+/** An unlogged table has the same pages and is never replicated. Autovacuum is off so that its timing changes no size. */
 export function createTable(schema: SpaceName, { columns, shape }: RowSource): readonly string[] {
   const lines = columns.map(({ name, type }) => `${name} ${types[type]} NOT NULL`);
   return [
-    `CREATE TABLE ${schema}.inbox (${lines.join(', ')}, CONSTRAINT unique_key PRIMARY KEY (${keyNames(shape).join(', ')}))
+    `CREATE UNLOGGED TABLE ${schema}.inbox (${lines.join(', ')}, CONSTRAINT unique_key PRIMARY KEY (${keyNames(shape).join(', ')}))
      WITH (autovacuum_enabled = off)`,
     `ALTER TABLE ${schema}.inbox SET (toast.autovacuum_enabled = off)`,
     ...indexedNames(shape).map((column, index) => `CREATE INDEX index_${index + 1} ON ${schema}.inbox (${column})`),
