@@ -12,6 +12,7 @@ import type { Sensitivity } from '../model/uncertainty/index.ts';
 import type { Comparison } from '../measure/comparison.ts';
 import type { Measurement } from '../measure/measure.ts';
 import type { DdlDialect } from '../ddl/index.ts';
+import type { DdlOptions } from '../ddl/schema.ts';
 import { renderText } from '../report/text.ts';
 import type { ReportLayout } from '../report/text/wrap.ts';
 import type { System } from '../systems/index.ts';
@@ -30,7 +31,7 @@ export interface Documents {
   readonly solve: { readonly solution: Solution; readonly figureUnit: Unit };
   readonly sweep: Sweep;
   readonly sensitivity: Sensitivity;
-  readonly ddl: { readonly plan: Plan; readonly dialect: DdlDialect; readonly schema?: string | undefined };
+  readonly ddl: { readonly plan: Plan; readonly dialect: DdlDialect } & DdlOptions;
   readonly measure: { readonly measurement: Measurement; readonly comparison: Comparison; readonly day: string };
   readonly drill: DrillDocument;
   readonly verify: Verification;
@@ -262,10 +263,10 @@ export const formats: Readonly<Record<string, Format>> = {
     endings: ['sql'],
     of: {
       ddl: () =>
-        import('../ddl/index.ts').then(
+        import('../library/ddl.ts').then(
           ({ renderDdl }) =>
-            ({ plan, dialect, schema }) =>
-              renderDdl(plan, dialect, { schema }),
+            ({ plan, dialect, ...options }) =>
+              renderDdl(plan, dialect, options),
         ),
     },
   },

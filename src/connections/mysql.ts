@@ -95,7 +95,8 @@ export async function connectMysql(
           // query() escapes values in the client. execute() would leave a prepared statement in the session.
           const [result] = await client.query(sql, values && [...values]);
           if (!Array.isArray(result)) return { rows: [], changed: result.affectedRows };
-          const rows: readonly unknown[] = result;
+          // CALL returns a list of result sets.
+          const rows: readonly unknown[] = Array.isArray(result[0]) ? result[0] : result;
           return { rows: rows.filter(isRow), changed: 0 };
         }),
       close: () => watchdog.close(() => client.end()),

@@ -9,10 +9,39 @@ export interface Cleanup {
   readonly by: DeletedBy;
   /** Age is measured against the progress in consumer_position instead of the clock. */
   readonly followsOffsets: boolean;
+  /** A row is retained while dead_record has one with the same values in these columns. */
+  readonly deadLetterKey?: readonly string[];
 }
 
-/** The column by which outbox rows expire. */
-export type OutboxTime = 'published_at' | 'created_at';
+/** A routine whose body is written in the syntax that all dialects share. */
+export interface Routine {
+  readonly name: string;
+  /** Types by name. In the body, a parameter has the prefix `in_`. */
+  readonly parameters: Readonly<Record<string, string>>;
+  readonly variables?: Readonly<Record<string, string>>;
+  readonly body: (sql: RoutineSql) => readonly string[];
+  /** The variable that it returns, and the name of the result column. */
+  readonly result?: { readonly variable: string; readonly column: string };
+}
+
+export interface RoutineSql {
+  /** Prefixes a name with the routine's own schema. */
+  readonly qualify: (name: string) => string;
+  /** Raises an error whose text joins these expressions. MySQL keeps its first 128 characters. */
+  readonly failIf: (condition: string, ...message: readonly string[]) => string;
+}
+
+/** What differs between databases in an outbox that a relay polls. */
+export interface RelaySql {
+  /** Further items of CREATE TABLE. */
+  readonly inlineIndexes: readonly string[];
+  readonly indexes: (marksRows: boolean) => readonly string[];
+  readonly indexHint: (marksRows: boolean) => string;
+  /** True if this session now holds the lock on the outbox. */
+  readonly tryLock: string;
+  /** Numbers the rows of the previous layout by creation time, and drops the indexes that `indexes` replaces. */
+  readonly addSequence: (keys: string, marksRows: boolean) => readonly string[];
+}
 
 /** The SQL of time partitions. */
 export interface PartitionSql {
@@ -20,10 +49,8 @@ export interface PartitionSql {
   readonly clause: (column: string) => string;
   /** The value of the partition column for `:event_time`. */
   readonly slot: (by: PartitionedBy) => string;
-  /** Creates the ensure, make and drop routines. */
+  /** Creates the ensure, make and drop routines, starting with the one that creates a partition. */
   readonly routines: (inbox: InboxDesign, by: PartitionedBy) => readonly string[];
-  /** Calls one of these routines, with a name for its result where the caller reads one. */
-  readonly call: (routine: string, result?: string) => string;
   /** The watermark before any partition is dropped. */
   readonly initialWatermark: string;
   readonly missingError: string;
@@ -40,10 +67,24 @@ export interface Dialect {
   readonly bind: (statements: readonly WrittenStatement[]) => readonly ApplicationStatement[];
   /** Starts a consumer transaction that may be idle for at most so many seconds. */
   readonly begin: (idleSeconds: number) => readonly WrittenStatement[];
+  readonly routine: (routine: Routine) => string;
+  readonly dropRoutine: (name: string) => string;
+  /** Turns the statement that creates a routine into those that replace it. */
+  readonly replaceRoutine: (create: string) => readonly string[];
+  /** Calls a routine, with a name for its result where the caller reads one. */
+  readonly call: (routine: string, result?: string) => string;
+  /** A parameter that takes a point in time, whatever the time zone of the driver. */
+  readonly timeParameter: (name: string) => string;
+  /** The name of the script's schema, as an expression. */
+  readonly schemaName: string;
+  readonly dropPrimaryKey: (table: string) => string;
   readonly types: {
     readonly key: (column: NamedColumn, key: readonly NamedColumn[]) => string;
     readonly value: (column: NamedColumn) => string;
     readonly name: (bytes: number) => string;
+    /** Text that a driver or connector reads as a string. */
+    readonly label: string;
+    readonly sequence: string;
     readonly integer: string;
     readonly time: string;
     /** A time in whole seconds. */
@@ -64,14 +105,11 @@ export interface Dialect {
   readonly skipDuplicate: (columns: readonly string[]) => string;
   /** What the consumer sees when the key exists. */
   readonly duplicateResult: string;
-  /** Makes the INSERT of an initial offset keep an existing row. */
-  readonly keepsPosition: string;
+  /** Makes an INSERT into a table with a topic column keep an existing row. */
+  readonly keepsRow: string;
   /** Makes an INSERT replace only an older version. */
   readonly keepsNewest: { readonly sql: string; readonly note: string };
-  readonly outbox: {
-    readonly indexes: (time: OutboxTime) => readonly string[];
-    readonly indexHint: (time: OutboxTime) => string;
-  };
+  readonly relay: RelaySql;
   readonly notes: Readonly<Record<'script' | 'keys' | 'insert' | 'offsets' | 'relay', readonly string[]>>;
 }
 
@@ -81,3 +119,22 @@ export const lockTimeoutSeconds = 2;
 /** The progress of the slowest partition of any handler; NULL until every one has reported. */
 export const selectProgress = (offsetsTable: string): string =>
   `(SELECT CASE WHEN count(consumed_until) = count(*) THEN min(consumed_until) END\n    FROM ${offsetsTable})`;
+
+/** The condition for a row that cleanup may delete, given a variable `cutoff`. */
+export function printExpired({ table, timeColumn, deadLetterKey }: Cleanup, deadLetters: string): string {
+  const matches = deadLetterKey?.map((column) => `dead.${column} = ${table}.${column}`).join(' AND ');
+  return `${timeColumn} < cutoff${matches === undefined ? '' : `\n        AND NOT EXISTS (SELECT 1 FROM ${deadLetters} dead WHERE ${matches})`}`;
+}
+
+export const printParameters = ({ parameters }: Routine): string =>
+  Object.entries(parameters)
+    .map(([name, type]) => `\n  in_${name} ${type}`)
+    .join(',');
+
+export const indentLines = (statements: readonly string[]): string => statements.join('\n').replaceAll(/^/gm, '  ');
+
+/** The statement that calls a routine with one placeholder per parameter. */
+export function callRoutine({ call }: Dialect, { name, parameters, result }: Routine): string {
+  const placeholders = Object.keys(parameters).map((parameter) => `:${parameter}`);
+  return call(`${name}(${placeholders.join(', ')})`, result?.column);
+}

@@ -78,28 +78,27 @@ export interface NarrowCheckDesign extends InboxDesign {
 }
 
 /** Covers upstream resends, outbox relay restarts and, without an idempotent producer, producer retries. */
-export function narrowCheckDesign({ profile, figures, selected }: Plan): NarrowCheckDesign {
+export function narrowCheckDesign({ profile, figures, shortWindow }: Plan): NarrowCheckDesign {
   const figure = (id: FigureId): number | undefined => figures.get(id)?.value;
-  const upstream = quantity(profile, 'producer.upstreamHorizon');
   const perSecond = figure('narrowCheck.insertsPerSecond') ?? 0;
   const share = quantity(profile, 'producer.upstreamShare') ?? 1;
-  const retry = selected.parts.includes('idempotent-producer') ? 0 : figure('horizon.producerRetry');
-  // For this long, any message can be published again.
-  const retried = Math.max(retry ?? dayInSeconds, figure('horizon.outbox') ?? 0);
-  if (retried === 0) {
-    return {
-      ...designShortWindow(profile, upstream ?? dayInSeconds, perSecond),
-      ...(upstream === undefined && { missingInput: 'producer.upstreamHorizon' }),
-      resendableOnly: share < 1,
-    };
-  }
-  const designRetries = (rate: number): InboxDesign => ({
-    ...designShortWindow(profile, retried, rate),
-    ...(retry === undefined && { missingInput: 'horizons.producerRetry' }),
+  const [planned, other] = [figure('narrowCheck.window'), figure('narrowCheck.otherWindow')];
+  const known =
+    (figure('horizon.upstream') ?? 0) +
+    (other ?? figure('narrowCheck.transitDelay') ?? figure('narrowCheck.relayDelay') ?? 0);
+  const window = planned ?? dayInSeconds + known;
+  const open = [...(shortWindow?.missing ?? []), ...(shortWindow?.assumed ?? [])];
+  const design = (seconds: number, rate: number): InboxDesign => ({
+    ...designShortWindow(profile, seconds, rate),
+    ...(open.length > 0 && { missingInput: open.join(' and ') }),
   });
-  if (upstream === undefined || upstream <= retried || share === 0) return designRetries(perSecond);
-  const others: InboxDesign = { ...designRetries((1 - share) * perSecond), table: 'retried_inbox' };
-  return { ...designShortWindow(profile, upstream, share * perSecond), ...(share < 1 && { others }) };
+  if (planned === undefined || other === undefined || other >= window || share === 1) {
+    return { ...design(window, perSecond), resendableOnly: (figure('narrowCheck.share') ?? 1) < 1 };
+  }
+  return {
+    ...design(window, share * perSecond),
+    others: { ...design(other, (1 - share) * perSecond), table: 'retried_inbox' },
+  };
 }
 
 function designShortWindow(profile: Profile, window: number, insertsPerSecond: number): InboxDesign {

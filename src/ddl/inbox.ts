@@ -42,6 +42,9 @@ const timeoutNote = `A call fails after waiting ${lockTimeoutSeconds} s for a lo
 const progressNote =
   'Keys expire by the oldest consumed_until in consumer_position. While any partition lags or has not reported its progress, they are retained and the table grows.';
 
+const passProgressNote =
+  'Pass the publish time of the oldest message that any handler has yet to acknowledge. Pass the current time only if no message is waiting, or the keys of a backlog would expire. If you do not know, pass NULL: nothing expires.';
+
 function buildPlainTable(sql: Dialect, inbox: InboxDesign): DdlPart {
   const { table } = inbox;
   return {
@@ -62,12 +65,20 @@ function buildPlainTable(sql: Dialect, inbox: InboxDesign): DdlPart {
 
 function buildCleanup(sql: Dialect, inbox: InboxDesign, by: DeletedBy): DdlPart {
   const { table, windowSeconds, followsOffsets } = inbox;
+  const procedure = sql.cleanup({
+    table,
+    timeColumn: 'received_at',
+    retentionSeconds: windowSeconds,
+    by,
+    followsOffsets,
+    ...(followsOffsets && { deadLetterKey: inbox.keyColumns.map(({ name }) => name) }),
+  });
   return {
     title: `Cleanup of ${table}`,
     notes: [
       followsOffsets
-        ? progressNote
-        : 'Keys expire by the time that you pass. If consumers can be down or behind for longer than the window allows for, pass the publish time of the oldest unacknowledged message instead of the current time.',
+        ? `${progressNote} The key of a dead letter is retained until its row in dead_record is deleted.`
+        : 'Keys expire by the progress that you pass, so that they outlast a consumer outage.',
       `Expected per run: ${printQuantity(Math.ceil(by.rowsDue), 'row')}. A run deletes up to ${by.batchesAllowed} batches of ${by.batch}, so it can drain a backlog. Each batch commits separately.`,
       ...(by.tooFewAllowed === undefined
         ? []
@@ -76,12 +87,13 @@ function buildCleanup(sql: Dialect, inbox: InboxDesign, by: DeletedBy): DdlPart 
           ]),
       timeoutNote,
     ],
-    setup: [sql.cleanup({ table, timeColumn: 'received_at', retentionSeconds: windowSeconds, by, followsOffsets })],
+    setup: [procedure],
+    upgrade: followsOffsets ? sql.replaceRoutine(procedure) : [],
     application: sql.bind([
       {
         name: 'clean',
-        sql: `CALL ${sql.qualify(`clean_${table}`)}(${followsOffsets ? '' : sql.now})`,
-        notes: [describeSchedule(inbox)],
+        sql: `CALL ${sql.qualify(`clean_${table}`)}(${followsOffsets ? '' : sql.timeParameter('consumed_until')})`,
+        notes: [describeSchedule(inbox), ...(followsOffsets ? [] : [passProgressNote])],
       },
     ]),
   };
@@ -110,30 +122,31 @@ ${sql.endOfTable}`,
   };
 }
 
-function buildPartitionMaintenance({ partitions, bind, now }: Dialect, inbox: InboxDesign, by: PartitionedBy): DdlPart {
+function buildPartitionMaintenance(sql: Dialect, inbox: InboxDesign, by: PartitionedBy): DdlPart {
+  const { partitions, bind, call, now } = sql;
+  const routines = partitions.routines(inbox, by);
   const { table, followsOffsets } = inbox;
-  const make = partitions.call(`make_${table}_partitions(${now})`);
+  const make = call(`make_${table}_partitions(${now})`);
   return {
     title: `Partition maintenance of ${table}`,
     notes: [...partitions.maintenanceNotes, timeoutNote],
-    setup: [...partitions.routines(inbox, by), make],
+    setup: [...routines, make],
+    upgrade: routines.slice(0, 1).flatMap(sql.replaceRoutine),
     application: bind([
       { name: 'make', sql: make, notes: [`${describeSchedule(inbox)} Keeps ${by.ahead} future partitions ready.`] },
       {
         name: 'drop',
-        sql: partitions.call(`drop_${table}_partitions(${followsOffsets ? '' : ':consumed_until'})`),
+        sql: call(`drop_${table}_partitions(${followsOffsets ? '' : sql.timeParameter('consumed_until')})`),
         notes: [
           `${describeSchedule(inbox)} The planned peak size assumes that a partition is dropped as soon as it expires.`,
-          followsOffsets
-            ? progressNote
-            : 'Pass the publish time of the oldest message that any handler has yet to acknowledge. Pass the current time only if no message is waiting, or a backlog would expire unprocessed. If you do not know, pass NULL: nothing expires.',
+          followsOffsets ? progressNote : passProgressNote,
         ],
       },
     ]),
   };
 }
 
-function buildRecovery({ partitions, bind }: Dialect, { table }: InboxDesign): DdlPart {
+function buildRecovery({ partitions, bind, call, timeParameter }: Dialect, { table }: InboxDesign): DdlPart {
   return {
     title: `Missing partition of ${table}`,
     notes: [
@@ -143,10 +156,11 @@ function buildRecovery({ partitions, bind }: Dialect, { table }: InboxDesign): D
     application: bind([
       {
         name: 'ensure',
-        sql: partitions.call(`ensure_${table}_partition(:event_time)`, 'state'),
+        sql: call(`ensure_${table}_partition(${timeParameter('event_time')})`, 'state'),
         notes: [
           "'ready': the partition now exists. Retry the message.",
-          "'expired': the event is older than the watermark and may already have been applied. Dead-letter it.",
+          "'expired': the event is older than the watermark and may already have been applied. Dead-letter it. If a review shows that it was not, redrive it with the time of that review as its event time.",
+          "'invalid': the event time is NULL or not finite. Dead-letter the message.",
           'Any error: retry later. Do not acknowledge or dead-letter the message.',
         ],
       },

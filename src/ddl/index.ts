@@ -6,9 +6,9 @@ import { printScript } from './script.ts';
 
 /** The databases whose SQL is known. */
 const dialects = {
-  postgres: (plan, options) => printScript(postgresScript(plan, options)),
-  mysql: (plan, options) => printScript(mysqlScript(plan, options), '//'),
-} as const satisfies Record<string, (plan: Plan, options: DdlOptions) => string>;
+  postgres: { build: postgresScript, separator: undefined },
+  mysql: { build: mysqlScript, separator: '//' },
+} as const;
 
 export type DdlDialect = keyof typeof dialects;
 
@@ -16,6 +16,17 @@ export const isDialect = (word: string): word is DdlDialect => Object.hasOwn(dia
 
 export const ddlDialects: readonly DdlDialect[] = Object.keys(dialects).filter(isDialect);
 
-/** The design of a plan as a script for `psql` or `mysql`. */
-export const renderDdl = (plan: Plan, dialect: DdlDialect, options: DdlOptions = {}): string =>
-  dialects[dialect](plan, options);
+/**
+ * The design of a plan as a script for `psql` or `mysql`.
+ * @param problems the plan's findings, which are printed first
+ */
+export function renderDdl(
+  plan: Plan,
+  dialect: DdlDialect,
+  options: DdlOptions = {},
+  problems: readonly string[] = [],
+): string {
+  const { build, separator } = dialects[dialect];
+  const script = build(plan, options);
+  return printScript({ ...script, notes: [...problems, ...script.notes] }, separator);
+}

@@ -1,4 +1,13 @@
-import { type Cleanup, type Dialect, lockTimeoutSeconds, selectProgress } from './dialect.ts';
+import {
+  type Cleanup,
+  type Dialect,
+  indentLines,
+  lockTimeoutSeconds,
+  printExpired,
+  printParameters,
+  type Routine,
+  selectProgress,
+} from './dialect.ts';
 import { dayInSeconds, type InboxDesign, type PartitionedBy } from './inbox-design.ts';
 
 type Qualify = Dialect['qualify'];
@@ -46,6 +55,22 @@ ${body}
 END`;
 }
 
+export function printRoutine(routine: Routine, qualify: Qualify): string {
+  const { name, variables, result } = routine;
+  const body = routine.body({
+    qualify,
+    failIf: (condition, ...message) =>
+      `IF ${condition} THEN\n  SET failure = left(concat_ws('', ${message.join(',\n    ')}), 128);\n  SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = failure;\nEND IF;`,
+  });
+  const declarations = Object.entries({ ...variables, failure: 'varbinary(128)' }).map(
+    ([variable, type]) => `DECLARE ${variable} ${type};`,
+  );
+  return `CREATE PROCEDURE ${qualify(name)}(${printParameters(routine)})
+BEGIN
+${indentLines([...declarations, ...body, ...(result ? [`SELECT ${result.variable} AS ${result.column};`] : [])])}
+END`;
+}
+
 /** SELECT INTO reads a snapshot. A subquery in SET would lock the offset rows that consumers are updating. */
 const setCutoff = (progress: string, seconds: number): string =>
   `SELECT least(${progress}, utc_timestamp(6)) - INTERVAL ${seconds} SECOND INTO cutoff;`;
@@ -57,7 +82,8 @@ export function printCleanup(cleanup: Cleanup, qualify: Qualify): string {
     variables: ['cutoff datetime(6)', 'batches int DEFAULT 0', `removed int DEFAULT ${by.batch}`],
     body: `  ${setCutoff(followsOffsets ? selectProgress(qualify('consumer_position')) : 'moment', retentionSeconds)}
   WHILE removed = ${by.batch} AND batches < ${by.batchesAllowed} DO
-    DELETE FROM ${qualify(table)} WHERE ${timeColumn} < cutoff ORDER BY ${timeColumn} LIMIT ${by.batch};
+    DELETE FROM ${qualify(table)} WHERE ${printExpired(cleanup, qualify('dead_record'))}
+      ORDER BY ${timeColumn} LIMIT ${by.batch};
     SET removed = row_count(), batches = batches + 1;
     COMMIT;
   END WHILE;`,
@@ -65,7 +91,7 @@ export function printCleanup(cleanup: Cleanup, qualify: Qualify): string {
 }
 
 /** Rounds a time down to a multiple of the partition length since the Unix epoch. */
-export const roundToPartition = (time: string, { lengthSeconds }: PartitionedBy): string =>
+const roundToPartition = (time: string, { lengthSeconds }: PartitionedBy): string =>
   `'1970-01-01' + INTERVAL floor(timestampdiff(SECOND, '1970-01-01', ${time}) / ${lengthSeconds}) * ${lengthSeconds} SECOND`;
 
 /** A partition is named after its lower bound, so names sort by time. */
@@ -91,7 +117,8 @@ export function printAdd({ table }: InboxDesign, by: PartitionedBy, qualify: Qua
       `lower_bound datetime DEFAULT\n    ${roundToPartition('event_time', by)}`,
       `child varchar(64) DEFAULT date_format(lower_bound, '${nameFormat(by)}')`,
     ],
-    body: `  SELECT if(event_time < dropped_before, 'expired', 'ready') INTO state FROM ${qualify(`${table}_watermark`)};
+    body: `  SELECT CASE WHEN event_time IS NULL THEN 'invalid' WHEN event_time < dropped_before THEN 'expired' ELSE 'ready' END
+    INTO state FROM ${qualify(`${table}_watermark`)};
   IF state = 'ready' AND NOT EXISTS (
     SELECT 1 ${fromPartitions(table)} AND partition_name = cast(child AS binary)
   ) THEN

@@ -1,9 +1,9 @@
 import type { Plan } from '../model/plan-result.ts';
 import { contentLength, isVariable, sumOf } from '../model/stores/store-model.ts';
 import { buildScript } from './design-script.ts';
-import type { Dialect } from './dialect.ts';
-import type { NamedColumn } from './inbox-design.ts';
-import { printAdd, printCleanup, printDrop, printEnsure, printMake, roundToPartition } from './mysql-routines.ts';
+import type { Dialect, RelaySql } from './dialect.ts';
+import { dayInSeconds, type NamedColumn } from './inbox-design.ts';
+import { printAdd, printCleanup, printDrop, printEnsure, printMake, printRoutine } from './mysql-routines.ts';
 import { type DdlOptions, quoteSchema } from './schema.ts';
 import { type DdlScript, positional } from './script.ts';
 
@@ -31,8 +31,31 @@ function chooseKeyType(column: NamedColumn, key: readonly NamedColumn[]): string
   return `varbinary(${Math.min(Math.max(255, 2 * length), length + headroom)})`;
 }
 
+/** Unlike from_unixtime, this does not depend on the time zone of the session. */
+const fromEpoch = (seconds: string): string => `'1970-01-01' + INTERVAL ${seconds} SECOND`;
+
+const sequence = 'bigint NOT NULL AUTO_INCREMENT';
+const sequenceIndex = 'KEY outbox_sequence (sequence_number)';
+
+const createRelaySql = (table: string, schemaName: string): RelaySql => ({
+  inlineIndexes: [sequenceIndex],
+  // Unpublished rows have no published_at, so they are adjacent in this index, oldest first.
+  indexes: (marksRows) =>
+    marksRows ? [`CREATE INDEX outbox_published_at ON ${table} (published_at, sequence_number)`] : [],
+  indexHint: (marksRows) => ` FORCE INDEX (outbox_${marksRows ? 'published_at' : 'sequence'})`,
+  tryLock: `get_lock(sha2(concat(${schemaName}, '.outbox'), 256), 0)`,
+  addSequence: (keys, marksRows) => [
+    `ALTER TABLE ${table} DROP INDEX outbox_${marksRows ? 'published_at' : 'created_at'}, ADD sequence_number bigint`,
+    `UPDATE ${table}
+JOIN (SELECT ${keys}, row_number() OVER (ORDER BY created_at, ${keys}) AS place FROM ${table}) numbered USING (${keys})
+SET sequence_number = numbered.place`,
+    `ALTER TABLE ${table} MODIFY sequence_number ${sequence}, ADD ${sequenceIndex}`,
+  ],
+});
+
 function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
+  const schemaName = schema?.replaceAll('`', "'") ?? 'database()';
   return {
     name: 'MySQL and MariaDB',
     qualify,
@@ -46,10 +69,19 @@ function createDialect(schema: string | undefined): Dialect {
         ],
       },
     ],
+    routine: (routine) => printRoutine(routine, qualify),
+    dropRoutine: (name) => `DROP PROCEDURE IF EXISTS ${qualify(name)}`,
+    replaceRoutine: (create) => [create.slice(0, create.indexOf('(')).replace('CREATE', 'DROP'), create],
+    call: (routine) => `CALL ${qualify(routine)}`,
+    timeParameter: (name) => fromEpoch(`floor(:${name}_epoch)`),
+    schemaName,
+    dropPrimaryKey: () => 'DROP PRIMARY KEY',
     types: {
       key: chooseKeyType,
       value: ({ type }) => columnTypes[type],
       name: (bytes) => `varbinary(${bytes})`,
+      label: 'varchar(255) CHARACTER SET utf8mb4',
+      sequence,
       integer: 'int',
       time: 'datetime(6)',
       slot: 'datetime',
@@ -64,16 +96,18 @@ function createDialect(schema: string | undefined): Dialect {
     cleanup: (cleanup) => printCleanup(cleanup, qualify),
     partitions: {
       clause: (column) => `PARTITION BY LIST COLUMNS (${column}) (PARTITION p_none VALUES IN (NULL))`,
-      slot: (by) => (by.column === 'event_date' ? 'date(:event_time)' : roundToPartition(':event_time', by)),
+      slot: ({ column, lengthSeconds }) => {
+        const seconds = column === 'event_date' ? dayInSeconds : lengthSeconds;
+        return fromEpoch(`(floor(:event_time_epoch) DIV ${seconds}) * ${seconds}`);
+      },
       routines: (inbox, by) => [
         printAdd(inbox, by, qualify),
         printEnsure(inbox, qualify),
         printMake(inbox, by, qualify),
         printDrop(inbox, by, qualify),
       ],
-      call: (routine) => `CALL ${qualify(routine)}`,
       initialWatermark: '1000-01-01',
-      missingError: 'Error 1526',
+      missingError: 'Error 1526 or 1048',
       tableNotes: [
         'Do not change LIST to RANGE: the lowest range would accept a key again after its partition was dropped. p_none stays empty; a table needs at least one partition.',
       ],
@@ -85,20 +119,16 @@ function createDialect(schema: string | undefined): Dialect {
     ],
     skipDuplicate: () => '',
     duplicateResult: 'Error 1062',
-    keepsPosition: 'ON DUPLICATE KEY UPDATE applied_offset = applied_offset',
+    keepsRow: 'ON DUPLICATE KEY UPDATE topic = topic',
     keepsNewest: {
       sql: 'ON DUPLICATE KEY UPDATE state = if(version < values(version), values(state), state), version = greatest(version, values(version))',
       note: 'Keep state before version: assignments are evaluated from left to right.',
     },
-    outbox: {
-      // Unpublished rows have no published_at, so they are adjacent in this index, oldest first.
-      indexes: (time) => [
-        `CREATE INDEX outbox_${time} ON ${qualify('outbox')} (${time === 'published_at' ? 'published_at, created_at' : time})`,
-      ],
-      indexHint: (time) => ` FORCE INDEX (outbox_${time})`,
-    },
+    relay: createRelaySql(qualify('outbox'), schemaName),
     notes: {
-      script: ['All times, including parameters, are in UTC.'],
+      script: [
+        'Times are stored in UTC. A parameter named "epoch" takes seconds since 1970, because drivers convert a datetime to their own time zone.',
+      ],
       keys: [
         'Text keys are varbinary because common collations treat "a", "A" and "a " as equal. Keep sql_mode strict, or an overlong key is silently truncated.',
       ],
@@ -115,4 +145,4 @@ function createDialect(schema: string | undefined): Dialect {
 
 /** The design of a plan as SQL for MySQL 8.0.13, MariaDB 10.6 and later. */
 export const mysqlScript = (plan: Plan, options: DdlOptions = {}): DdlScript =>
-  buildScript(plan, createDialect(quoteSchema(options, '`')));
+  buildScript(plan, createDialect(quoteSchema(options, '`')), options);

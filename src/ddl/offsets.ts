@@ -2,97 +2,74 @@ import { printQuantity } from '../units/index.ts';
 import type { Dialect } from './dialect.ts';
 import type { InboxDesign, PauseLimit } from './inbox-design.ts';
 import { buildInbox } from './inbox.ts';
+import { compareOffset, declarePartition, listLogTypes, type Log, wherePartition } from './log.ts';
+import { buildOffsetsTable } from './offsets-table.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
+import { buildSources } from './sources.ts';
 import { applyEffect, commit, insertKey } from './transactions.ts';
+import { addRequiredColumn } from './upgrade.ts';
+
+export interface OffsetsDesign {
+  readonly log: Log;
+  /** The short-window dedup tables, if the design has any. */
+  readonly tables: readonly InboxDesign[];
+  readonly pause: PauseLimit;
+}
 
 /** Stored offsets, with the short-window dedup tables that the design needs. */
-export function buildStoredOffsets(
-  sql: Dialect,
-  tables: readonly InboxDesign[],
-  pause: PauseLimit,
-): readonly DdlPart[] {
-  const hasKeys = tables.length > 0;
+export function buildStoredOffsets(sql: Dialect, design: OffsetsDesign): readonly DdlPart[] {
+  const [keys] = design.tables;
   return [
-    buildOffsetsTable(sql, hasKeys),
-    ...tables.flatMap((table) => buildInbox(sql, table)),
-    buildTransaction(sql, tables, pause),
-    ...(hasKeys ? [buildProgress(sql, tables)] : []),
-    buildDeadLetters(sql, pause),
+    buildSources(sql, keys),
+    buildOffsetsTable(sql, design.log, keys),
+    ...design.tables.flatMap((table) => buildInbox(sql, table)),
+    buildTransaction(sql, design),
+    ...(keys ? [buildProgress(sql, design)] : []),
+    buildDeadLetters(sql, design),
+    buildRedrive(sql, design),
   ];
 }
 
-const declarePartition = ({ types }: Dialect): string => `  consumer_group ${types.name(200)} NOT NULL,
-  topic ${types.name(249)} NOT NULL,
-  partition_number ${types.integer} NOT NULL,`;
-
-const wherePartition =
-  'WHERE consumer_group = :consumer_group AND topic = :topic AND partition_number = :partition_number';
-
-function buildOffsetsTable(sql: Dialect, hasProgress: boolean): DdlPart {
-  const table = sql.qualify('consumer_position');
-  return {
-    title: 'Stored offsets',
-    notes: [
-      'One row per consumer group, topic and partition. Rows never expire. Give each handler its own consumer_group.',
-      ...sql.notes.offsets,
-    ],
-    setup: [
-      `CREATE TABLE ${table} (
-${declarePartition(sql)}
-  applied_offset bigint NOT NULL,
-  updated_at ${sql.types.time} NOT NULL DEFAULT ${sql.insertedAt},${hasProgress ? `\n  consumed_until ${sql.types.time},` : ''}
-  PRIMARY KEY (consumer_group, topic, partition_number)
-${sql.endOfTable}`,
-    ],
-    application: sql.bind([
-      {
-        name: 'start',
-        sql: `INSERT INTO ${table} (consumer_group, topic, partition_number, applied_offset)\nVALUES (:consumer_group, :topic, :partition_number, :offset)\n${sql.keepsPosition}`,
-        notes: [
-          'Run for every handler and partition before any consumer starts, and again when partitions are added. Pass the offset before the first record to process: -1 for a new topic.',
-        ],
-      },
-      {
-        name: 'resume',
-        sql: `SELECT applied_offset FROM ${table}\n${wherePartition}`,
-        notes: [
-          "On assignment, seek to applied_offset + 1 and ignore the broker's committed offset. If the client cannot seek, skip records up to and including applied_offset.",
-        ],
-      },
-    ]),
-  };
-}
-
-const advance = ({ qualify, now }: Dialect): WrittenStatement => ({
+const advance = ({ qualify, now }: Dialect, log: Log): WrittenStatement => ({
   name: 'advance',
-  sql: `UPDATE ${qualify('consumer_position')} SET applied_offset = :offset, updated_at = ${now}\n${wherePartition}\n  AND applied_offset = :previous AND applied_offset < :offset`,
+  sql: `UPDATE ${qualify('consumer_position')} SET applied_offset = :offset, updated_at = ${now}\n${wherePartition(log)}\n  AND log_id = :log_id AND applied_offset = :previous AND ${compareOffset(log, '<')}`,
   notes: [
-    '0 rows: another consumer moved the offset, or an earlier record was not applied. ROLLBACK and stop. If you still own the partition, resume from the stored offset.',
+    '0 rows: another consumer moved the offset, an earlier record was not applied, or the log changed. ROLLBACK and discard the fetched records. If you still own the partition, call resume_partition again.',
   ],
 });
 
+const withoutNotes = (statement: WrittenStatement): WrittenStatement => ({ ...statement, notes: [] });
+
 function insertShortWindowKey(sql: Dialect, inbox: InboxDesign): WrittenStatement {
-  const insert = insertKey(sql, inbox, 'Skip your writes and COMMIT, so that the offset advances.');
+  const insert = insertKey(sql, inbox, 'Skip your writes and COMMIT.');
   if (inbox.resendableOnly === true) {
-    return { ...insert, notes: ['Skip this for a message that upstream cannot resend.', ...insert.notes] };
+    return {
+      ...insert,
+      notes: ['Skip this for a message that upstream cannot resend, unless you use retry topics.', ...insert.notes],
+    };
   }
   if (inbox.table === 'inbox') return insert;
   const when = 'Use this instead of the previous INSERT for a message that upstream cannot resend.';
   return { ...insert, name: 'remember other', notes: [when, ...insert.notes] };
 }
 
-function buildTransaction(sql: Dialect, tables: readonly InboxDesign[], pause: PauseLimit): DdlPart {
+const retryNote =
+  'Forward a failed record to a retry topic only if this attempt found its key to be new. Then ROLLBACK, and advance the offset without the key. A record that is forwarded unchecked after a crash can outlive the key.';
+
+function buildTransaction(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlPart {
   return {
     title: 'Consumer transaction',
     notes: [
       '"previous" is the offset of the preceding record delivered on this partition, whether or not it was applied. For the first record after an assignment, it is the stored offset. A retry uses the same value. Do not use offset - 1: offsets have gaps.',
-      'Comparing it fences off a replaced consumer, and stops one that skipped a failed record.',
+      'Comparing it fences off a replaced consumer, and stops one that skipped a failed record. The records of a partition must therefore commit in order.',
+      'Read the log id from the broker after each poll: a log can be replaced without a new assignment.',
       'A batch may share one transaction. Update the row once, with the last offset and the "previous" of the first record.',
+      ...(tables.length > 0 ? [retryNote] : []),
     ],
     setup: [],
     application: sql.bind([
       ...sql.begin(pause.seconds),
-      advance(sql),
+      advance(sql, log),
       ...tables.map((table) => insertShortWindowKey(sql, table)),
       applyEffect(sql),
       commit,
@@ -101,24 +78,24 @@ function buildTransaction(sql: Dialect, tables: readonly InboxDesign[], pause: P
 }
 
 /** Record timestamps cannot serve as progress: an idle partition has none, and a producer can set any. */
-function buildProgress({ bind, qualify, now }: Dialect, tables: readonly InboxDesign[]): DdlPart {
+function buildProgress({ bind, qualify, now }: Dialect, { log, tables }: OffsetsDesign): DdlPart {
   const interval = Math.min(...tables.map(({ rowsLeaveBy }) => rowsLeaveBy.intervalSeconds));
   return {
     title: 'Consumer progress',
     notes: [
       'Required: no key expires without it. consumed_until means that every record appended to the partition before that time has been processed.',
-      `Start a report every ${printQuantity(interval, 's')} for each assigned partition, including idle ones. Delete the rows of a retired group or partition, or they block cleanup.`,
+      `Start a report every ${printQuantity(interval, 's')} for each assigned partition, including idle ones. ${log.notes.retired}`,
     ],
     setup: [],
     application: bind([
       {
         name: 'clock',
         sql: `SELECT ${now} AS consumed_until`,
-        notes: ["Read this time first. Then fetch the partition's end offset from the broker and keep consuming."],
+        notes: [`Read this time first. ${log.notes.end}`],
       },
       {
         name: 'progress',
-        sql: `UPDATE ${qualify('consumer_position')} SET consumed_until = :consumed_until\n${wherePartition}\n  AND applied_offset >= :offset`,
+        sql: `UPDATE ${qualify('consumer_position')} SET consumed_until = :consumed_until\n${wherePartition(log)}\n  AND log_id = :log_id AND ${compareOffset(log, '>=')}`,
         notes: [
           'Run once everything before that end offset is committed; on an idle partition, immediately. Pass the offset of the last record delivered, or the stored offset if there was none.',
         ],
@@ -127,29 +104,69 @@ function buildProgress({ bind, qualify, now }: Dialect, tables: readonly InboxDe
   };
 }
 
-function buildDeadLetters(sql: Dialect, pause: PauseLimit): DdlPart {
+function buildDeadLetters(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlPart {
+  const { types } = sql;
   const table = sql.qualify('dead_record');
+  const { logId, offset } = listLogTypes(sql, log);
+  const key = tables[0]?.keyColumns ?? [];
+  const keyNames = key.map(({ name }) => name);
+  const content = [...key.map((column) => `${column.name} ${types.key(column, key)}`), `payload ${types.payload}`];
+  const identity = ['consumer_group', 'topic', log.partition, 'log_id', 'record_offset'];
+  const primaryKey = `PRIMARY KEY (${identity.join(', ')})`;
+  const index = key.length === 0 ? [] : [`CREATE INDEX dead_record_key ON ${table} (${keyNames.join(', ')})`];
+  const columns = [...identity, 'reason', ...keyNames, 'payload'];
   return {
     title: 'Dead letters',
-    notes: ['To skip a record deliberately, log it and advance the offset in one transaction.'],
+    notes: [
+      'To skip a record deliberately, log it and advance the offset in one transaction. Do this even if you also publish it to a dead-letter topic.',
+    ],
     setup: [
       `CREATE TABLE ${table} (
-${declarePartition(sql)}
-  record_offset bigint NOT NULL,
+${declarePartition(sql, log)}
+  record_offset ${offset} NOT NULL,
   reason text NOT NULL,
-  filed_at ${sql.types.time} NOT NULL DEFAULT ${sql.insertedAt},
-  PRIMARY KEY (consumer_group, topic, partition_number, record_offset)
+  filed_at ${types.time} NOT NULL DEFAULT ${sql.insertedAt},
+  ${[...content, primaryKey].join(',\n  ')}
 ${sql.endOfTable}`,
+      ...index,
+    ],
+    upgrade: [
+      ...addRequiredColumn(table, 'log_id', logId),
+      `ALTER TABLE ${table} ${[sql.dropPrimaryKey('dead_record'), ...content, primaryKey].join(',\n  ADD ')}`,
+      ...index,
     ],
     application: sql.bind([
-      ...sql.begin(pause.seconds).map((statement) => ({ ...statement, notes: [] })),
-      advance(sql),
+      ...sql.begin(pause.seconds).map(withoutNotes),
+      advance(sql, log),
       {
         name: 'file',
-        sql: `INSERT INTO ${table} (consumer_group, topic, partition_number, record_offset, reason)\nVALUES (:consumer_group, :topic, :partition_number, :offset, :reason)`,
-        notes: ['Store the payload too if the broker may delete it before you investigate.'],
+        sql: `INSERT INTO ${table} (${columns.join(', ')})\nVALUES (${columns.map((name) => (name === 'record_offset' ? ':offset' : `:${name}`)).join(', ')})`,
+        notes:
+          key.length === 0
+            ? []
+            : ['Pass NULL for a key that cannot be read. Such a record needs a review before it is redriven.'],
       },
-      { ...commit, notes: [] },
+      withoutNotes(commit),
+    ]),
+  };
+}
+
+function buildRedrive(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlPart {
+  return {
+    title: 'Redrive',
+    notes: [
+      'Applies a row of dead_record once, at any age. Take the parameters from that row. The stored offset does not change.',
+    ],
+    setup: [],
+    application: sql.bind([
+      ...sql.begin(pause.seconds).map(withoutNotes),
+      {
+        name: 'redrive',
+        sql: `DELETE FROM ${sql.qualify('dead_record')}\n${wherePartition(log)}\n  AND log_id = :log_id AND record_offset = :record_offset`,
+        notes: ['0 rows: it has already been redriven. ROLLBACK.'],
+      },
+      ...tables.map((table) => insertShortWindowKey(sql, table)),
+      ...[applyEffect(sql), commit].map(withoutNotes),
     ]),
   };
 }

@@ -1,4 +1,11 @@
-import { markedBy, outboxAsInbox } from '../model/outbox.ts';
+import {
+  chooseClaim,
+  listRelayColumns,
+  markedBy,
+  outboxAsInbox,
+  type RelayColumn,
+  skipsClaimedRows,
+} from '../model/outbox.ts';
 import type { Plan } from '../model/plan-result.ts';
 import { choice, quantity } from '../model/profile.ts';
 import { furtherColumns, keyColumns } from '../model/stores/store-model.ts';
@@ -8,6 +15,11 @@ import { dayInSeconds, type DeletedBy, deletes, type NamedColumn } from './inbox
 export interface OutboxDesign {
   readonly keyColumns: readonly NamedColumn[];
   readonly furtherColumns: readonly NamedColumn[];
+  readonly relayColumns: readonly RelayColumn[];
+  readonly claim: ReturnType<typeof chooseClaim>;
+  /** Relays publish different rows at the same time, which gives up order. */
+  readonly isParallel: boolean;
+  readonly leaseSeconds: number;
   /** How a relay marks a published row; undefined where a connector reads the log of the database. */
   readonly mark: 'update' | 'delete' | undefined;
   /** Events that a relay publishes before it marks them. */
@@ -24,14 +36,23 @@ export function outboxDesign(plan: Plan): OutboxDesign {
   const table = outboxAsInbox(profile);
   const columns = keyColumns(table);
   const mark = markedBy(profile);
-  // The payload, and the time of publishing, are columns of every outbox and have names of their own.
-  const further = furtherColumns(table).slice(0, mark === 'update' ? -2 : -1);
+  const relayColumns = listRelayColumns(profile);
+  // A table that was read has only its own columns, which end with the payload and the time of publishing.
+  const named = profile.inputs.has('outbox.table.columns') ? 1 + Number(mark === 'update') : relayColumns.length;
+  const further = furtherColumns(table).slice(0, -named);
   return {
     keyColumns: columns.map((column, index) => ({
       ...column,
       name: columns.length > 1 ? `event_key_${index + 1}` : 'event_id',
     })),
     furtherColumns: further.map((column, index) => ({ ...column, name: `column_${index + 1}` })),
+    relayColumns,
+    claim: chooseClaim(profile),
+    isParallel: skipsClaimedRows(profile),
+    leaseSeconds: Math.max(
+      1,
+      Math.ceil(quantity(profile, 'outbox.claimLease') ?? quantity(profile, 'outbox.restartTime') ?? 60),
+    ),
     mark,
     batch: Math.max(1, Math.round(quantity(profile, 'outbox.batch') ?? 100)),
     retentionSeconds: quantity(profile, 'outbox.rowRetention') ?? dayInSeconds,

@@ -1,4 +1,12 @@
-import { type Cleanup, lockTimeoutSeconds, selectProgress } from './dialect.ts';
+import {
+  type Cleanup,
+  indentLines,
+  lockTimeoutSeconds,
+  printExpired,
+  printParameters,
+  type Routine,
+  selectProgress,
+} from './dialect.ts';
 import type { InboxDesign, PartitionedBy } from './inbox-design.ts';
 
 /** Each dropped partition holds several entries of the shared lock table until the function returns. */
@@ -15,7 +23,23 @@ export const bindToSchema = (routine: string, schema: string | undefined): strin
     ? `DO $install$ BEGIN EXECUTE replace($routine$\n${routine}\n$routine$, '@schema@', quote_ident(current_schema())); END $install$`
     : routine.replaceAll('@schema@', schema);
 
-export function printCleanup({ table, timeColumn, retentionSeconds, by, followsOffsets }: Cleanup): string {
+export function printRoutine(routine: Routine): string {
+  const { name, variables = {}, result } = routine;
+  const body = routine.body({
+    qualify: (table) => `@schema@.${table}`,
+    failIf: (condition, ...message) =>
+      `IF ${condition} THEN\n  RAISE USING MESSAGE = concat(${message.join(',\n    ')});\nEND IF;`,
+  });
+  const declarations = Object.entries(variables).map(([variable, type]) => `DECLARE ${variable} ${type};\n`);
+  return `CREATE FUNCTION @schema@.${name}(${printParameters(routine)})
+RETURNS ${variables[result?.variable ?? ''] ?? 'void'} LANGUAGE plpgsql AS $$
+${declarations.join('')}BEGIN
+${indentLines([...body, ...(result ? [`RETURN ${result.variable};`] : [])])}
+END $$`;
+}
+
+export function printCleanup(cleanup: Cleanup): string {
+  const { table, timeColumn, retentionSeconds, by, followsOffsets } = cleanup;
   return `CREATE PROCEDURE @schema@.clean_${table}(${followsOffsets ? '' : 'moment timestamptz DEFAULT now()'})
 LANGUAGE plpgsql AS $$
 DECLARE${followsOffsets ? `\n  moment timestamptz := ${storedProgress};` : ''}
@@ -25,7 +49,7 @@ BEGIN
   FOR batch IN 1..${by.batchesAllowed} LOOP
     SET LOCAL lock_timeout = '${lockTimeoutSeconds}s';
     DELETE FROM @schema@.${table} WHERE ctid = ANY (ARRAY(
-      SELECT ctid FROM @schema@.${table} WHERE ${timeColumn} < cutoff
+      SELECT ctid FROM @schema@.${table} WHERE ${printExpired(cleanup, '@schema@.dead_record')}
       ORDER BY ${timeColumn} LIMIT ${by.batch} FOR UPDATE SKIP LOCKED));
     GET DIAGNOSTICS removed = ROW_COUNT;
     COMMIT;
@@ -43,13 +67,14 @@ const settings = `SET timezone = 'UTC' SET datestyle = 'ISO' SET lock_timeout = 
 export function printEnsure({ table }: InboxDesign, by: PartitionedBy): string {
   const [cast, format] = by.column === 'event_date' ? ['::date', 'YYYYMMDD'] : ['', 'YYYYMMDD_HH24MISS'];
   return `CREATE FUNCTION @schema@.ensure_${table}_partition(event_time timestamptz) RETURNS text
-LANGUAGE plpgsql STRICT SECURITY DEFINER SET search_path = pg_catalog, pg_temp
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp
 ${settings} AS $$
 DECLARE
   lower_bound timestamptz := ${roundToPartition('event_time', by)};
   child text := '${table}_' || to_char(lower_bound, '${format}');
   watermark timestamptz;
 BEGIN
+  IF isfinite(event_time) IS NOT TRUE THEN RETURN 'invalid'; END IF;
   -- The row lock serializes creating and dropping partitions.
   SELECT dropped_before INTO STRICT watermark FROM @schema@.${table}_watermark FOR UPDATE;
   IF event_time < watermark THEN RETURN 'expired'; END IF;

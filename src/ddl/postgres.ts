@@ -1,6 +1,6 @@
 import type { Plan } from '../model/plan-result.ts';
 import { buildScript } from './design-script.ts';
-import type { Dialect } from './dialect.ts';
+import type { Dialect, RelaySql } from './dialect.ts';
 import type { NamedColumn } from './inbox-design.ts';
 import {
   bindToSchema,
@@ -8,6 +8,7 @@ import {
   printDrop,
   printEnsure,
   printMake,
+  printRoutine,
   roundToPartition,
 } from './postgres-routines.ts';
 import { type DdlOptions, quoteSchema } from './schema.ts';
@@ -25,6 +26,29 @@ const columnTypes: Readonly<Record<NamedColumn['type'], string>> = {
   timestamp: 'timestamptz',
 };
 
+const createRelaySql = (qualify: Dialect['qualify'], table = qualify('outbox')): RelaySql => ({
+  inlineIndexes: [],
+  indexes: (marksRows) =>
+    marksRows
+      ? [
+          `CREATE INDEX outbox_waiting ON ${table} (sequence_number) WHERE published_at IS NULL`,
+          `CREATE INDEX outbox_published_at ON ${table} (published_at) WHERE published_at IS NOT NULL`,
+        ]
+      : [`CREATE INDEX outbox_sequence ON ${table} (sequence_number)`],
+  indexHint: () => '',
+  tryLock: `pg_try_advisory_lock('${table}'::regclass::oid::bigint)`,
+  addSequence: (keys, marksRows) => [
+    `DROP INDEX ${(marksRows ? ['outbox_waiting', 'outbox_published_at'] : ['outbox_created_at']).map(qualify).join(', ')}`,
+    `ALTER TABLE ${table} ADD sequence_number bigint`,
+    `UPDATE ${table} SET sequence_number = numbered.place
+FROM (SELECT ctid AS row_id, row_number() OVER (ORDER BY created_at, ${keys}) AS place FROM ${table}) numbered
+WHERE outbox.ctid = numbered.row_id`,
+    `ALTER TABLE ${table} ALTER sequence_number SET NOT NULL`,
+    `ALTER TABLE ${table} ALTER sequence_number ADD GENERATED ALWAYS AS IDENTITY`,
+    `SELECT setval(pg_get_serial_sequence('${table}', 'sequence_number'), max(sequence_number)) FROM ${table}`,
+  ],
+});
+
 function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
   return {
@@ -39,10 +63,19 @@ function createDialect(schema: string | undefined): Dialect {
         notes: ['Releases the locks of a stalled consumer. Raise it if your handler pauses longer between statements.'],
       },
     ],
+    routine: (routine) => bindToSchema(printRoutine(routine), schema),
+    dropRoutine: (name) => `DROP FUNCTION IF EXISTS ${qualify(name)}`,
+    replaceRoutine: (create) => [create.replace('CREATE ', 'CREATE OR REPLACE ')],
+    call: (routine, result) => `SELECT ${qualify(routine)}${result === undefined ? '' : ` AS ${result}`}`,
+    timeParameter: (name) => `:${name}`,
+    schemaName: schema?.replaceAll('"', "'") ?? 'current_schema()',
+    dropPrimaryKey: (table) => `DROP CONSTRAINT ${table}_pkey`,
     types: {
       key: ({ type }) => columnTypes[type],
       value: ({ type }) => columnTypes[type],
       name: () => 'text',
+      label: 'text',
+      sequence: 'bigint GENERATED ALWAYS AS IDENTITY',
       integer: 'integer',
       time: 'timestamptz',
       slot: 'timestamptz',
@@ -68,10 +101,12 @@ function createDialect(schema: string | undefined): Dialect {
         bindToSchema(printMake(inbox, by), schema),
         bindToSchema(printDrop(inbox), schema),
       ],
-      call: (routine, result) => `SELECT ${qualify(routine)}${result === undefined ? '' : ` AS ${result}`}`,
       initialWatermark: '-infinity',
       missingError: 'Error 23514',
-      tableNotes: ['Do not add a default partition: it would accept a key again after its partition was dropped.'],
+      tableNotes: [
+        'Do not add a default partition: it would accept a key again after its partition was dropped.',
+        'A new partition stops the subscribers of a publication that includes this table. Set publish_via_partition_root = true on the publication, or leave the table out.',
+      ],
       maintenanceNotes: ['Dropping a partition briefly locks the whole table. Creating one does not block consumers.'],
     },
     primaryKey: ({ keyColumns, rowsLeaveBy }) => [
@@ -80,24 +115,16 @@ function createDialect(schema: string | undefined): Dialect {
     ],
     skipDuplicate: (columns) => `ON CONFLICT (${columns.join(', ')}) DO NOTHING`,
     duplicateResult: '0 rows',
-    keepsPosition: 'ON CONFLICT (consumer_group, topic, partition_number) DO NOTHING',
+    keepsRow: 'ON CONFLICT DO NOTHING',
     keepsNewest: {
       sql: 'ON CONFLICT (entity_id) DO UPDATE SET version = excluded.version, state = excluded.state\nWHERE entity_state.version < excluded.version',
       note: '0 rows: this version or a newer one is already stored.',
     },
-    outbox: {
-      indexes: (time) =>
-        time === 'published_at'
-          ? [
-              `CREATE INDEX outbox_waiting ON ${qualify('outbox')} (created_at) WHERE published_at IS NULL`,
-              `CREATE INDEX outbox_published_at ON ${qualify('outbox')} (published_at) WHERE published_at IS NOT NULL`,
-            ]
-          : [`CREATE INDEX outbox_created_at ON ${qualify('outbox')} (created_at)`],
-      indexHint: () => '',
-    },
+    relay: createRelaySql(qualify),
     notes: {
       script: [
         'Placeholders are numbered across each section. Renumber them from $1 when you prepare a single statement.',
+        'If the database has a FOR ALL TABLES publication, create these tables on its subscribers first.',
         ...(schema === undefined
           ? [
               'Objects are created in the current schema, and routines are bound to it. Use --schema to qualify every name.',
@@ -114,4 +141,4 @@ function createDialect(schema: string | undefined): Dialect {
 
 /** The design of a plan as SQL for PostgreSQL 12 and later. */
 export const postgresScript = (plan: Plan, options: DdlOptions = {}): DdlScript =>
-  buildScript(plan, createDialect(quoteSchema(options, '"')));
+  buildScript(plan, createDialect(quoteSchema(options, '"')), options);

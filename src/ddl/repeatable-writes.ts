@@ -14,6 +14,7 @@ export function callResults(sql: Dialect, plan: Plan): DdlPart {
     title: 'Provider calls',
     notes: [
       'Derive the key from the business operation before the first attempt. Send it to the provider as the idempotency key.',
+      'Keys share one scope. Include the name of the operation, so that two different calls for one order have different keys.',
       'A call with no stored result may have succeeded. Retry with the same key before the provider expires it.',
     ],
     setup: [

@@ -3,6 +3,8 @@ import { InputError } from '../errors/input-error.ts';
 export interface DdlOptions {
   /** An existing schema (in MySQL, a database) that qualifies every table and routine. */
   readonly schema?: string | undefined;
+  /** Change the tables that the previous release printed for this profile, instead of creating new ones. */
+  readonly upgrade?: boolean | undefined;
 }
 
 /** The name also appears inside string literals and format strings, so quoting alone would not make any name safe. */

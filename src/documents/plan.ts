@@ -111,6 +111,24 @@ const window = described(
   'The design that the window metrics concern, and whether its window covers every known delay.',
 );
 
+const shortWindow = described(
+  v.object({
+    delays: v.array(
+      v.object({
+        id: text,
+        label: text,
+        figure: described(text, 'The id of the metric with the maximum delay.'),
+        removedBy: v.picklist(['window', 'offsets', 'idempotent-producer', 'dead-letters']),
+        covered: v.exactOptional(flag),
+      }),
+    ),
+    covered: v.exactOptional(described(flag, 'Absent if a delay is unknown.')),
+    missing: described(texts, 'The inputs without which the longest delay is unknown.'),
+    assumed: described(texts, 'The inputs for which a value was assumed.'),
+  }),
+  'The check of narrowCheck.window. Present if the selected design has a short-window dedup table.',
+);
+
 const onQueue = described(
   v.object({ ...namedDesign, bytes: v.exactOptional(number), writesPerSecond: v.exactOptional(number) }),
   'The recommendation if the source were a queue. Present for a log whose broker is not named.',
@@ -230,6 +248,7 @@ export const planSchema = documentSchema(
     recommendation,
     review: v.exactOptional(review),
     window: v.exactOptional(window),
+    shortWindow: v.exactOptional(shortWindow),
     onQueue: v.exactOptional(onQueue),
     provisioning: v.exactOptional(provisioning),
     cost: v.exactOptional(cost),

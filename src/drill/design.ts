@@ -1,4 +1,5 @@
 import { inboxDesign, narrowCheckDesign } from '../ddl/inbox-design.ts';
+import { describeLog } from '../ddl/log.ts';
 import { mysqlScript } from '../ddl/mysql.ts';
 import { postgresScript } from '../ddl/postgres.ts';
 import { type ApplicationStatement, numbered, positional } from '../ddl/script.ts';
@@ -19,15 +20,18 @@ export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): 
   const { parts } = (dialect === 'postgres' ? postgresScript : mysqlScript)(plan, { schema });
   const findPart = (statement: string): readonly ApplicationStatement[] =>
     parts.find(({ application }) => application.some(({ name }) => name === statement))?.application ?? [];
-  const [start, resume] = ['start', 'resume'].map((wanted) => findPart('resume').find(({ name }) => name === wanted));
-  const ensure = findPart('ensure').find(({ name }) => name === 'ensure');
+  const find = (wanted: string): ApplicationStatement | undefined =>
+    findPart(wanted).find(({ name }) => name === wanted);
+  // Each lane is a topic of its own. No two lanes have a key in common, so they can share one scope.
+  const start = ['declare source', 'start'].flatMap((name) => find(name) ?? []);
+  const [resume, ensure] = [find('resume'), find('ensure')];
   const { keyColumns } = plan.selected.design === 'keyed-inbox' ? inboxDesign(plan) : narrowCheckDesign(plan);
   return {
     setup: parts.flatMap(({ setup }) => setup),
     application: {
       // The alternative insert is for messages that are never resent, and any message of a drill can be.
       transaction: findPart('effect').filter(({ name }) => name !== 'remember other'),
-      ...(start !== undefined && resume !== undefined && { offsets: { start, resume } }),
+      ...(resume !== undefined && { offsets: { start, resume, isNumeric: describeLog(plan.profile).isNumeric } }),
       ...(ensure !== undefined && { ensure }),
       key: Object.fromEntries(
         keyColumns.filter(({ name }) => name !== 'handler').map((column) => [column.name, column]),

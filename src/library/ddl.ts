@@ -2,6 +2,7 @@ import { type DdlDialect, ddlDialects, renderDdl as renderScript } from '../ddl/
 import type { DdlOptions } from '../ddl/schema.ts';
 import { InputError } from '../errors/input-error.ts';
 import type { Plan } from '../model/plan-result.ts';
+import { listDesignProblems } from '../report/design-problems.ts';
 import { fillRounded } from '../report/template.ts';
 import { requireOneOf } from './arguments.ts';
 
@@ -13,5 +14,5 @@ export function renderDdl(plan: Plan, dialect: DdlDialect, options: DdlOptions =
   requireOneOf('dialect', dialect, ddlDialects);
   const { possible, headline } = plan.selected;
   if (!possible) throw new InputError([{ place: 'design', message: fillRounded(headline, plan) }]);
-  return renderScript(plan, dialect, options);
+  return renderScript(plan, dialect, options, listDesignProblems(plan));
 }

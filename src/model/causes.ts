@@ -102,7 +102,7 @@ export function openCauses(profile: Profile, { figures, read: now, vary }: Evalu
       ? []
       : [{ ...cause, figure, read, readers: readersOf(figures, figure, `${figure}Worst`) }];
   });
-  const lacked = lackedByCheck(profile, now);
+  const lacked = lackedByCheck(now);
   if (unknown.length === 0 && lacked === undefined) return nothingOpen;
   const unsized = lacked === undefined ? new Set() : sizedBy(figures);
   return {

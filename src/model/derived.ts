@@ -7,7 +7,7 @@ import { commitInputs } from './consumers/commits.ts';
 import { leaseInputs } from './consumers/leases.ts';
 import { redeliveryInputs } from './consumers/redelivery.ts';
 import { markedBy, markFrom, outboxAsInbox, outboxInputs } from './outbox.ts';
-import { shortWindowCleanup, shortWindowPaths } from './key-check.ts';
+import { shortWindowCleanup, shortWindowInputs, shortWindowPaths } from './key-check.ts';
 import { overheadInputs } from './sheet/overhead.ts';
 import { capabilitiesOf } from './capabilities.ts';
 import { rowsLeaveBy, storeInputs } from './stores/index.ts';
@@ -226,6 +226,7 @@ export const derivedInputs = {
   ...leaseInputs,
   ...memoriesInputs,
   ...outboxInputs,
+  ...shortWindowInputs,
   ...resendInputs,
   ...redeliveryInputs,
   ...commitInputs,

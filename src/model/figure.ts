@@ -70,6 +70,7 @@ export const constants = {
   oneDay: { value: 86_400, unit: 's', note: 'a window of 24 h' },
   oneHour: { value: 3600, unit: 's', note: 'an hour' },
   oneMinute: { value: 60, unit: 's', note: 'one minute' },
+  noTime: { value: 0, unit: 's', note: 'no delay' },
   noneLost: { value: 0, unit: 'msg/day', note: 'no messages are lost' },
   oneMessage: { value: 1, unit: 'msg', note: 'one message' },
   rowPerMessage: { value: 1, unit: 'row/msg', note: 'an inbox has one row per message and handler' },
@@ -80,6 +81,11 @@ export const constants = {
     value: 0.1,
     unit: 'share',
     note: 'cleanup interval or partition length of the short-window dedup table, as a fraction of its window',
+  },
+  windowMargin: {
+    value: 0.2,
+    unit: 'share',
+    note: 'margin of the short dedup window over the longest resend delay, for time in transit and clock error',
   },
   fastStatement: {
     value: 0.000_05,

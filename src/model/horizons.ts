@@ -4,7 +4,7 @@ import { inputAt } from './inputs/index.ts';
 import type { HorizonVerdict, WindowLimit } from './plan-result.ts';
 import { applies, chosen, type Profile } from './profile.ts';
 
-const horizonWords = {
+export const horizonWords = {
   producerRetry: 'a producer retry',
   upstream: 'an upstream resend',
   outbox: 'a restart of the outbox relay',

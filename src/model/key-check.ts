@@ -1,8 +1,7 @@
 import type { Lookup } from './ids.ts';
 import { capabilitiesOf } from './capabilities.ts';
-import type { FigureDeclaration } from './figure.ts';
-import { choice, type Profile, quantity } from './profile.ts';
-import { sections } from './sections.ts';
+import { outboxPaths, usesOutbox } from './outbox.ts';
+import { choice, type DerivedInput, type Profile, quantity } from './profile.ts';
 import { rowsLeaveBy } from './stores/index.ts';
 import { requestsShortWindowPartitions } from './stores/table-layout.ts';
 import type { NamedSystem } from './system.ts';
@@ -47,42 +46,44 @@ export function resendsNothing(profile: Profile): string | undefined {
 export const lacksRetries = (profile: Profile, read: Lookup<number>): boolean =>
   isUnnumberedLog(profile) && Number.isNaN(read('horizon.producerRetry'));
 
-/**
- * The figure that a key check which is written to lacks for its size. Where producers are not numbered it has one for
- * their retries, and more rows where upstream can resend for longer.
- */
-export function lackedByCheck(profile: Profile, read: Lookup<number>): string | undefined {
-  if (!(read('narrowCheck.insertsPerSecond') > 0)) return undefined;
-  if (Number.isNaN(read('narrowCheck.rows'))) return 'narrowCheck.rows';
-  const isOpen = isUnnumberedLog(profile) && resendsNothing(profile) === undefined;
-  return isOpen && Number.isNaN(read('horizon.upstream')) ? 'horizon.upstream' : undefined;
+/** The figure that is missing if the short-window dedup table is written to, but its size is unknown. */
+export const lackedByCheck = (read: Lookup<number>): string | undefined =>
+  read('narrowCheck.insertsPerSecond') > 0 && Number.isNaN(read('narrowCheck.rows')) ? 'narrowCheck.rows' : undefined;
+
+const checksAll = (profile: Profile): boolean => isUnnumberedLog(profile) || usesOutbox(profile);
+
+/** The longest upstream resend delay. NaN if it is unknown, or if no cause of any kind needs the table. */
+export function findUpstreamDelay(profile: Profile): number {
+  const delay = quantity(profile, 'producer.upstreamHorizon');
+  if (!checksAll(profile)) return delay === undefined || delay === 0 ? Number.NaN : delay;
+  if (resendsNothing(profile) !== undefined) return 0;
+  return delay ?? (quantity(profile, 'producer.upstreamRetryRate') === 0 ? 0 : Number.NaN);
 }
 
-/** Any message can be stored twice for so long. */
-const everyKey = 'longest(horizon.producerRetry, outbox.restartTime)';
+const retryPaths = ['source.kind', 'source.system', 'producer.system'] as const;
+const checksAllPaths = [...new Set([...retryPaths, ...outboxPaths])];
 
-/** What a narrow key check is behind such a log: these take the place of the figures of the same name. */
-export const unnumberedFigures = {
-  'narrowCheck.window': {
-    label: 'short-window dedup table: retention',
+/** Which causes of duplicates reach the short-window dedup table. */
+export const shortWindowInputs = {
+  'narrowCheck.checksRetries': {
+    label: 'producer retries reach the consumer',
+    unit: '1',
+    note: '1 on a log that has no idempotent producer, otherwise 0.',
+    from: retryPaths,
+    value: (profile) => Number(isUnnumberedLog(profile)),
+  },
+  'narrowCheck.checksAll': {
+    label: 'any message can be published again',
+    unit: '1',
+    note: '1 with an outbox, or on a log that has no idempotent producer. Otherwise absent.',
+    from: checksAllPaths,
+    value: (profile) => (checksAll(profile) ? 1 : Number.NaN),
+  },
+  'narrowCheck.upstreamDelay': {
+    label: 'longest upstream resend delay',
     unit: 's',
-    expression:
-      'given(source.partitions) * given(horizon.producerRetry) * longest(horizon.producerRetry, outbox.restartTime, producer.upstreamHorizon)',
-    note: 'The longest time after which a message can be published again, including producer retries.',
-    source: sections.shortWindow,
+    note: 'producer.upstreamHorizon, or 0 if only a client or relay publishes messages again.',
+    from: ['producer.upstreamHorizon', 'producer.upstreamShare', 'producer.upstreamRetryRate', ...checksAllPaths],
+    value: findUpstreamDelay,
   },
-  'narrowCheck.rows': {
-    label: 'short-window dedup table: rows',
-    unit: 'row',
-    expression: `given(source.partitions) * given(horizon.producerRetry) * inbox.insertsPerSecond * total(${everyKey}, producer.upstreamShare * positive(producer.upstreamHorizon - ${everyKey}))`,
-    note: 'Without an idempotent producer, every key is retained while the client or relay can retry. Keys that upstream can resend are retained for longer.',
-    source: sections.shortWindow,
-  },
-  'narrowCheck.share': {
-    label: 'short-window dedup table: messages checked',
-    unit: 'share',
-    expression: 'given(source.partitions)',
-    note: 'Without an idempotent producer, any message can be stored twice.',
-    source: sections.shortWindow,
-  },
-} as const satisfies Record<string, FigureDeclaration>;
+} as const satisfies Record<string, DerivedInput>;

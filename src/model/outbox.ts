@@ -1,8 +1,10 @@
+import { findCapabilities } from './capabilities.ts';
 import { isInputPath } from './ids.ts';
+import type { Column } from './input.ts';
 import type { InputPath } from './inputs/index.ts';
-import { type DerivedInput, chosen, type Profile, quantity, type ResolvedInput } from './profile.ts';
+import { type DerivedInput, chosen, type Profile, quantity, type ResolvedInput, text } from './profile.ts';
 import { outbox, outboxTable } from './inputs/outbox.ts';
-import { furtherColumns } from './stores/store-model.ts';
+import { furtherColumns, impliesTimeIndex, indexColumns } from './stores/store-model.ts';
 
 /** Whether an outbox stands on the producing side: it is named, relied on, or something is said of it. */
 export function usesOutbox(profile: Profile): boolean {
@@ -23,10 +25,43 @@ const isRead = (profile: Profile): boolean =>
 export const markedBy = (profile: Profile): 'update' | 'delete' | undefined =>
   chosen(profile, 'outbox.mark') ?? (isRead(profile) ? undefined : 'update');
 
-/**
- * The outbox as if it were the inbox, for what asks how a table is made and how its rows leave: the same models size
- * both. Its payload is one more column, and so is the time of publishing where an update marks a row.
- */
+/** How relays coordinate in the printed SQL. A claim that loses or repeats events is replaced with the default. */
+export function chooseClaim(profile: Profile): 'single' | 'session-lock' | 'skip-locked' | 'lease' {
+  const stated = chosen(profile, 'outbox.claim');
+  if (stated !== undefined && stated !== 'none' && stated !== 'permanent-mark') return stated;
+  if (profile.inputs.has('outbox.claimLease')) return 'lease';
+  return (quantity(profile, 'outbox.relays') ?? 1) > 1 ? 'skip-locked' : 'single';
+}
+
+/** Whether a relay passes over the rows that another one has claimed. */
+export function skipsClaimedRows(profile: Profile): boolean {
+  const claim = markedBy(profile) && chooseClaim(profile);
+  return claim === 'skip-locked' || (claim === 'lease' && (quantity(profile, 'outbox.relays') ?? 1) > 1);
+}
+
+const leasesRows = (profile: Profile): boolean => markedBy(profile) !== undefined && chooseClaim(profile) === 'lease';
+
+/** A column that the printed outbox has in addition to its id, its creation time and the profile's own columns. */
+export interface RelayColumn extends Column {
+  readonly name: 'sequence_number' | 'claimed_until' | 'published_at' | 'topic' | 'record_key' | 'payload';
+}
+
+/** A connector reads events in commit order, so it needs no sequence. The lengths of topic and key are assumed. */
+export function listRelayColumns(profile: Profile): readonly RelayColumn[] {
+  const mark = markedBy(profile);
+  const columns: RelayColumn[] = [];
+  if (mark !== undefined) columns.push({ name: 'sequence_number', type: 'bigint' });
+  if (leasesRows(profile)) columns.push({ name: 'claimed_until', type: 'timestamp' });
+  if (mark === 'update') columns.push({ name: 'published_at', type: 'timestamp' });
+  return [
+    ...columns,
+    { name: 'topic', type: 'text', length: 12 },
+    { name: 'record_key', type: 'text', length: 36 },
+    { name: 'payload', type: 'bytes', length: quantity(profile, 'outbox.payload') ?? 0 },
+  ];
+}
+
+/** The outbox described as an inbox, so that the same store models size both. */
 export function outboxAsInbox(profile: Profile): Profile {
   const inputs = new Map<string, ResolvedInput>();
   for (const [path, input] of profile.inputs) {
@@ -35,19 +70,24 @@ export function outboxAsInbox(profile: Profile): Profile {
   const payload = profile.inputs.get('outbox.payload');
   if (payload !== undefined) inputs.set('outbox.payload', payload);
   const table = { ...profile, inputs };
-  const value = [
-    ...furtherColumns(table),
-    ...(markedBy(profile) === 'update' ? [{ type: 'timestamp' as const }] : []),
-    { type: 'bytes' as const, length: quantity(profile, 'outbox.payload') ?? 0 },
-  ];
+  const value = [...furtherColumns(table), ...listRelayColumns(profile)];
   inputs.set('inbox.columns', { path: 'inbox.columns', value, written: '', origin: { kind: 'program' } });
+  if (
+    markedBy(profile) === 'update' &&
+    findCapabilities(text(profile, 'outbox.store'))?.ids.includes('mysql') === true
+  ) {
+    // AUTO_INCREMENT needs its own index next to the one for cleanup. Its entries are as wide as a time, and ascend too.
+    const time: Column = { type: 'timestamp' };
+    const indexes = [...indexColumns(table), ...(impliesTimeIndex(table) ? [time] : []), time];
+    inputs.set('inbox.indexes', { path: 'inbox.indexes', value: indexes, written: '', origin: { kind: 'program' } });
+  }
   return table;
 }
 
 const isGiven = ({ inputs }: Profile, path: InputPath): boolean => inputs.has(path);
 
 /** Anything that is said of an outbox tells that there is one. */
-const presentFrom: readonly InputPath[] = [
+export const outboxPaths: readonly InputPath[] = [
   'practices.publishes',
   'producer.system',
   ...Object.keys({ ...outbox, ...outboxTable }).filter(isInputPath),
@@ -61,15 +101,15 @@ export const outboxInputs = {
     label: 'an outbox is used',
     unit: '1',
     note: '1 if the profile describes an outbox, otherwise absent.',
-    from: presentFrom,
+    from: outboxPaths,
     value: (profile) => (usesOutbox(profile) ? 1 : Number.NaN),
   },
   'outbox.marksRows': {
-    label: 'an update marks published rows',
+    label: 'updates per outbox row',
     unit: '1',
-    note: '1 if outbox.mark is update, which is the default for a polling relay. Otherwise 0.',
-    from: markFrom,
-    value: (profile) => (markedBy(profile) === 'update' ? 1 : 0),
+    note: 'One if outbox.mark is update, which is the default for a polling relay, plus one if rows are claimed with a lease.',
+    from: [...markFrom, 'outbox.claim', 'outbox.claimLease'],
+    value: (profile) => Number(markedBy(profile) === 'update') + Number(leasesRows(profile)),
   },
   'outbox.droppedPartition': {
     label: 'outbox partition length',
@@ -110,7 +150,7 @@ export const outboxInputs = {
     label: 'events published between marks',
     unit: 'msg',
     note: 'outbox.batch, or outbox.part if each part is marked.',
-    from: presentFrom,
+    from: outboxPaths,
     value: (profile) => {
       if (!usesOutbox(profile)) return Number.NaN;
       const batch = quantity(profile, 'outbox.batch') ?? Number.NaN;

@@ -26,6 +26,25 @@ export interface HorizonVerdict {
   readonly unprotectedBy?: string;
 }
 
+/** One cause of late duplicates, and the part of a design that removes it. */
+export interface DelayCheck extends Pick<HorizonVerdict, 'id' | 'label' | 'figure'> {
+  /** `dead-letters`: cleanup retains the key for as long as its dead letter exists. */
+  readonly removedBy: 'window' | 'offsets' | 'idempotent-producer' | 'dead-letters';
+  /** Absent if the delay or the window is unknown. */
+  readonly covered?: boolean;
+}
+
+/** The window of a short-window dedup table (`narrowCheck.window`), checked against each delay. */
+export interface ShortWindow {
+  readonly delays: readonly DelayCheck[];
+  /** Absent if no delay exceeds the window, but one is unknown. */
+  readonly covered?: boolean;
+  /** The inputs without which the longest delay is unknown. */
+  readonly missing: readonly string[];
+  /** The inputs for which a value was assumed. */
+  readonly assumed: readonly string[];
+}
+
 /** What ends a window: of several limits the shortest. */
 export interface WindowLimit {
   /** The input that sets it: `inbox.window`, `inbox.rowRetention`, `inbox.countLimit`; `producer.brokerWindow`, … */
@@ -236,6 +255,8 @@ export interface Plan {
   readonly selected: SelectedDesign;
   /** The design that `horizons` and the `window.*` figures concern. */
   readonly windowDesign: ConcernedDesign;
+  /** Present if the selected design has a short-window dedup table. */
+  readonly shortWindow?: ShortWindow;
   /** Present if the source is a log and no broker is named. */
   readonly onQueue?: QueueAlternative;
   readonly provisioning: Provisioning;

@@ -21,6 +21,7 @@ import { recommend, selectDesign } from './recommend/index.ts';
 import { recommendOnQueue } from './recommend/on-queue.ts';
 import { findThresholds } from './recommend/thresholds.ts';
 import { judgeDesigns } from './recommend/verdicts.ts';
+import { checkShortWindow } from './resend-window.ts';
 import { rules } from './rules/index.ts';
 import type { RuleContext } from './rules/rule.ts';
 import { applyRule, describeConcern, windowDesignOf } from './rules/scope.ts';
@@ -78,6 +79,7 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
   const onQueue = comparison ? recommendOnQueue(profile) : undefined;
   const selected = designToBuild(context, choice);
   for (const figure of listCostFigures(context, selected)) all.set(figure.id, figure);
+  const shortWindow = checkShortWindow(context, selected);
   return {
     profile,
     figures: withoutUnjudged(all, judged),
@@ -89,6 +91,7 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
     recommendation,
     ...selectDesign(context, choice, recommendation),
     windowDesign: describeConcern(choice, windowDesignOf(ruleContext)),
+    ...(shortWindow && { shortWindow }),
     ...(onQueue && { onQueue }),
     provisioning: planProvisioning(context, evaluation, selected, verdicts),
     ...(profile.pricing && { cost: estimateCost(context, selected, profile.pricing, comparison) }),

@@ -2,7 +2,6 @@ import { designs } from '../model/designs/index.ts';
 import { constants, type FigureDeclaration } from '../model/figure.ts';
 import { declarations } from '../model/sheet/index.ts';
 import { stores } from '../model/stores/index.ts';
-import { unnumberedFigures } from '../model/key-check.ts';
 import { printQuantity } from '../units/index.ts';
 import { codeSpan, markdownText } from './markdown.ts';
 
@@ -45,13 +44,7 @@ export function renderFormulaPage(): string {
   for (const store of Object.values(stores)) {
     parts.push(`### ${markdownText(store.name)}`, table(Object.entries({ ...store.figures, ...store.replaces })));
   }
-  parts.push(
-    '## Logs without an idempotent producer',
-    'When the broker cannot deduplicate producer retries, these formulas replace the general ones with the same ids.',
-    table(Object.entries(unnumberedFigures)),
-    '## Constants',
-    constantTable(),
-  );
+  parts.push('## Constants', constantTable());
   return `${parts.join('\n\n')}\n`;
 }
 

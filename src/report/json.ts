@@ -47,6 +47,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     recommendation: recommendationDocument(plan, plan.recommendation),
     ...(plan.review && { review: reviewDocument(plan, plan.review) }),
     window: windowDocument(plan),
+    ...(plan.shortWindow && { shortWindow: plan.shortWindow }),
     ...(plan.onQueue && { onQueue: plan.onQueue }),
     provisioning: plan.provisioning,
     ...(plan.cost && { cost: plan.cost }),

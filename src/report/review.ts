@@ -14,6 +14,7 @@ import {
   trafficSection,
 } from './sections/figures.ts';
 import { rangesSection } from './sections/ranges.ts';
+import { shortWindowSection } from './sections/short-window.ts';
 import { storesSection } from './sections/storage.ts';
 import { inputsSection } from './sections/inputs.ts';
 import { systemsSection } from './sections/systems.ts';
@@ -32,6 +33,7 @@ const inOrder: readonly ((plan: Plan) => Section | undefined)[] = [
   storesSection,
   inboxSection,
   cleanupSection,
+  shortWindowSection,
   windowSection,
 ];
 

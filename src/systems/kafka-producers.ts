@@ -90,6 +90,7 @@ export const kafkaTransactions: System = {
   defaults: {
     producer: [
       { path: 'producer.idempotent', value: 'true', fact: 'implies-idempotence' },
+      { path: 'producer.transactional', value: 'true', fact: 'implies-idempotence' },
       { path: 'producer.transactionTimeout', value: '1 min', fact: 'transaction-timeout' },
       { path: 'producer.requestTimeout', value: '30 s', fact: 'request-timeout' },
       { path: 'horizons.producerRetry', value: '2 min', fact: 'delivery-timeout' },

@@ -6,6 +6,7 @@ import { findLink } from './source-links.ts';
 export const defaultPaths = [
   'producer.idempotent',
   'producer.requestTimeout',
+  'producer.transactional',
   'producer.transactionTimeout',
   'producer.brokerWindow',
   'producer.brokerCountLimit',

@@ -16,7 +16,7 @@ describe.each(['postgres', 'mysql'])('ddl --for %s', (dialect) => {
       const printed = await print(`--preset ${preset} --schema billing`);
       expect(printed).toMatch(/CREATE TABLE ["`]billing["`]\./);
       expect(printed).not.toMatch(
-        /(?:TABLE|INTO|FROM|UPDATE|ON|CALL|SELECT|PROCEDURE) (?:\w*(?:in|out)box|account|consumer_position|dead_record|provider_call)|@schema@/,
+        /(?:TABLE|INTO|FROM|UPDATE|ON|CALL|SELECT|PROCEDURE) (?:\w*(?:in|out)box|account|consumer_position|consumer_source|\w+_partition\b|dead_record|provider_call)|@schema@/,
       );
     },
   );
@@ -28,12 +28,12 @@ describe.each(['postgres', 'mysql'])('ddl --for %s', (dialect) => {
   });
 
   test.each([
-    ['inbox-table', ['inbox']],
-    ['time-partitioned-inbox', ['inbox', 'inbox_watermark']],
-    ['stored-offsets', ['consumer_position', 'inbox', 'dead_record']],
+    ['inbox-table', ['consumer_source', 'inbox']],
+    ['time-partitioned-inbox', ['consumer_source', 'inbox', 'inbox_watermark']],
+    ['stored-offsets', ['consumer_source', 'consumer_position', 'inbox', 'dead_record']],
     ['at-least-once', []],
   ])('follows --design %s', async (design, tables) => {
-    const printed = await print(`--preset payments-ledger --design ${design}`);
+    const { stdout: printed } = await run(`--for ${dialect} --preset payments-ledger --design ${design}`);
     expect(printed.match(/(?<=^CREATE TABLE )\w+/gm) ?? []).toEqual(tables);
   });
 });
@@ -41,6 +41,7 @@ describe.each(['postgres', 'mysql'])('ddl --for %s', (dialect) => {
 test.each([
   ['--preset rabbitmq-to-postgres --design stored-offsets', /--design/],
   ['--preset rabbitmq-to-postgres --schema a.b', /not a supported schema name/],
+  ['--source kinesis --database postgres --throughput 500/s --upgrade', /Kinesis position/],
   ['--preset redis-dedup-set', /no SQL for Redis/],
   ['--throughput 10/s --set inbox.store=mongodb', /no SQL for MongoDB/i],
   ['--throughput 10/s', /names no database/],
@@ -48,4 +49,20 @@ test.each([
   const outcome = await run(flags);
   expect(outcome).toMatchObject({ code: 2, stdout: '' });
   expect(outcome.stderr).toMatch(message);
+});
+
+test.each([
+  ['--preset sqs-to-postgres --window 1h', 'Failure (window.not-covered)'],
+  ['--preset payments-ledger --design stored-offsets-only', 'Failure (design.unsuitable)'],
+  ['--preset payments-ledger --set inbox.shortWindow.length=1min', 'Failure (window.resend-not-covered)'],
+  ['--source sqs --database postgres --throughput 5/s --set horizons.replay=30d', 'Warning (window.not-covered)'],
+])('ddl %s shows the finding in the script and on standard error', async (flags, finding) => {
+  const { code, stdout, stderr } = await run(flags);
+  expect(code).toBe(0);
+  expect(stdout).toContain(`\n-- ${finding}: `);
+  expect(stderr).toContain(finding);
+});
+
+test('ddl omits the failure of a table that it does not print', async () => {
+  expect((await run('--preset payments-ledger --window 1h')).stdout).not.toContain('Failure');
 });

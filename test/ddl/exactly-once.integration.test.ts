@@ -65,7 +65,11 @@ const workload = { throughput: '2000 msg/s', handlers: 2 };
 const planInbox = (retention: Readonly<Record<string, string>>) =>
   queuePlan({ window: `${window} ms`, retention }, {}, workload);
 const planOffsets = (retention: string) =>
-  logPlan({ workload, producer: { upstreamHorizon: `${window} ms` }, inbox: { shortWindow: { retention } } });
+  logPlan({
+    workload,
+    producer: { upstreamHorizon: `${window} ms` },
+    inbox: { shortWindow: { retention, length: `${window} ms` } },
+  });
 
 describe.each(servers)('each message is applied once or is older than the watermark on $name', (server) => {
   test.each([

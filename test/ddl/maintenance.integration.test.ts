@@ -97,7 +97,7 @@ describe.each(servers)('partition maintenance on $name', (server) => {
     await decoy.run('CREATE TABLE unrelated (id int) PARTITION BY HASH (id)');
     for (const session of [decoy, caller]) expect(await session.handle(past, 'a')).toBe('applied');
     for (const { schema } of [own, other]) await decoy.run(`UPDATE ${schema}.inbox SET received_at = '${past}'`);
-    await (caller.has('drop') ? caller.dropPartitions(later) : caller.execute('clean'));
+    await (caller.has('drop') ? caller.dropPartitions(later) : caller.execute('clean', { consumed_until: fromNow(0) }));
     expect(await decoy.numbers(countKeys)).toEqual([1]);
     expect(await (await own.session()).numbers(countKeys)).toEqual([0]);
   });
@@ -119,9 +119,9 @@ describe.each(servers)('cleanup of the short-window dedup table on $name', (serv
     const [clock] = await session.rows('clock');
     await session.execute('progress', { ...clock, offset: -1 });
     expect(await clean()).toEqual([1]);
-    await report(1, '2020-03-10 12:10:00');
+    await report(1, '2020-03-10 12:12:00');
     expect(await clean()).toEqual([1]);
-    await report(1, '2020-03-10 12:10:01');
+    await report(1, '2020-03-10 12:12:01');
     await consumer.begin();
     await consumer.advance(0, -1);
     expect(await clean()).toEqual([0]);
@@ -133,7 +133,7 @@ test.each(mysqlServers)('$name retains keys when sessions differ in time zone', 
   await session.run("SET time_zone = '-08:00'");
   await session.handle(past, 'a');
   await session.run("SET time_zone = '+09:00'");
-  await session.execute('clean');
+  await session.execute('clean', { consumed_until: fromNow(0) });
   expect(await session.handle(past, 'a')).toBe('duplicate');
 });
 
@@ -179,8 +179,10 @@ test.each([
     offset: 0,
     previous: -1,
     reason: 'test',
+    record_offset: 0,
   };
   for (const { name } of script.parts.flatMap(({ application }) => application)) await session.execute(name, values);
   expect(await session.connection.query(settings)).toEqual(before);
-  expect(await database.balance()).toBe(10);
+  // Stored offsets have a second effect, in the redrive.
+  expect(await database.balance()).toBe(session.has('redrive') ? 20 : 10);
 });

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { renderDdl } from '../../src/ddl/index.ts';
 import type { ProfileValues } from '../../src/profile/given-tree.ts';
@@ -32,7 +33,7 @@ describe.each(servers)('the outbox on $name', (server) => {
   };
 
   test.each(['update', 'delete'])('gives two relays different events, and each event once: %s', async (how) => {
-    const database = await opened({ mark: how });
+    const database = await opened({ mark: how, claim: 'skip-locked' });
     const [one, other] = [await database.session(), await database.session()];
     await write(one, ['a', 'b', 'c', 'd', 'e']);
     const first = await claimed(one);
@@ -44,6 +45,62 @@ describe.each(servers)('the outbox on $name', (server) => {
     await mark(one, first);
     await mark(other, second);
     expect(await claimed(one)).toEqual(['e']);
+  });
+
+  test.each(['update', 'delete'])('relays the rows of one INSERT in order, with topic and key: %s', async (how) => {
+    const session = await (await opened({ mark: how, batch: '10 msg' })).session();
+    const rows = ['c', 'a', 'b'].map((id) => `('${id}', 'orders', 'order-1', 'payload')`);
+    await session.run(`INSERT INTO outbox (event_id, topic, record_key, payload) VALUES ${rows.join()}`);
+    expect(await claimed(session)).toEqual(['c', 'a', 'b']);
+    expect((await session.rows('claim events'))[0]).toMatchObject({ topic: 'orders', record_key: 'order-1' });
+  });
+
+  test.each([
+    ['finishes', ['c', 'd']],
+    ['dies', ['a', 'b']],
+  ])('makes a second relay wait until the first %s', async (outcome, next) => {
+    const database = await opened();
+    const [first, second] = [await database.session(), await database.session()];
+    if (server.dialect === 'mysql') {
+      for (const relay of [first, second]) await relay.run('SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED');
+    }
+    await write(first, ['a', 'b', 'c', 'd']);
+    const batch = await claimed(first);
+    const waiting = claimed(second);
+    expect(await Promise.race([waiting, sleep(300, 'waiting')])).toBe('waiting');
+    if (outcome === 'dies') first.crash();
+    else await mark(first, batch);
+    expect(await waiting).toEqual(next);
+  });
+
+  test('gives a session lock to one relay at a time', async () => {
+    const database = await opened({ claim: 'session-lock', relays: 2 });
+    const [active, standby] = [await database.session(), await database.session()];
+    const lock = async (session: Session) => Number((await session.rows('lock outbox'))[0]?.['is_active']);
+    await write(active, ['a']);
+    expect([await lock(active), await lock(standby)]).toEqual([1, 0]);
+    active.crash();
+    await expect.poll(() => lock(standby), { timeout: 5000 }).toBe(1);
+    expect(await claimed(standby)).toEqual(['a']);
+  });
+
+  test.each([
+    [1, []],
+    [3, ['c']],
+  ])('keeps a lease until it expires, with %i relays', async (relays, meanwhile) => {
+    const session = await (await opened({ claim: 'lease', claimLease: '5 min', relays })).session();
+    const findFree = async () => {
+      const rows = await session.rows('claim events');
+      return rows.some((row) => Number(row['is_claimed']) === 1) ? [] : rows.map((row) => String(row['event_id']));
+    };
+    const wait = (seconds: number) =>
+      session.run(`UPDATE outbox SET claimed_until = claimed_until - INTERVAL '${seconds}' SECOND`);
+    await write(session, ['a', 'b', 'c']);
+    for (const id of await findFree()) await session.execute('lease event', { event_id: id });
+    await wait(240);
+    expect(await findFree()).toEqual(meanwhile);
+    await wait(60);
+    expect(await findFree()).toEqual(['a', 'b']);
   });
 
   test('gives the events of a relay that died to the next one', async () => {

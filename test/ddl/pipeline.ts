@@ -30,6 +30,7 @@ const handlers = [0, 1];
 const accountOf = (id: number, handler: number): number => 10 * (id + 1) + handler;
 const rowOf = ({ handler, partition }: Reader): Row => ({
   consumer_group: `handler-${handler}`,
+  handler: `handler-${handler}`,
   partition_number: partition,
 });
 
@@ -138,7 +139,7 @@ export class Pipeline {
     const before = await this.#countKeys();
     if (this.#isPartitioned) await this.#session.dropPartitions(oldest);
     else if (this.#hasOffsets) await this.#session.execute('clean');
-    else await this.#session.run(`CALL clean_inbox('${oldest}')`);
+    else await this.#session.execute('clean', { consumed_until: oldest });
     if ((await this.#countKeys()) < before) this.outcomes.add('keys removed');
   }
 
@@ -189,7 +190,7 @@ export class Pipeline {
     await session.begin();
     if (!this.#hasOffsets) return;
     expect(await session.advance(offset, previous, rowOf(reader))).toBe(true);
-    await session.execute('file', { ...rowOf(reader), offset, reason: 'expired' });
+    await session.execute('file', { ...rowOf(reader), offset, reason: 'expired', message_key: `order-${id}` });
   }
 
   #append(id: number, partition: number, eventTime: number): Delivery {

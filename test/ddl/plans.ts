@@ -1,3 +1,4 @@
+import { loadProfile as loadPreset } from '../../src/index.ts';
 import type { Plan } from '../../src/model/plan-result.ts';
 import { plan } from '../../src/model/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
@@ -8,6 +9,8 @@ import { sourcesOf } from '../profile/sources.ts';
 export function planOf(values: ProfileValues): Plan {
   return plan(loadProfile({ values: { workload: { throughput: '2000 msg/s' }, ...values } }, sourcesOf({})));
 }
+
+export const planPreset = (preset: string, values: ProfileValues = {}): Plan => plan(loadPreset({ preset, values }));
 
 /** A relative effect in a database, fed by a queue: a keyed inbox with dropped partitions. */
 export const queuePlan = (inbox: ProfileValues = {}, source: ProfileValues = {}, workload: ProfileValues = {}): Plan =>

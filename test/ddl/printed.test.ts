@@ -23,10 +23,11 @@ describe('the placeholders of a transaction', () => {
       ['$2', 'consumer_group'],
       ['$3', 'topic'],
       ['$4', 'partition_number'],
-      ['$5', 'previous'],
-      ['$6', 'message_key'],
-      ['$7', 'amount'],
-      ['$8', 'account'],
+      ['$5', 'log_id'],
+      ['$6', 'previous'],
+      ['$7', 'message_key'],
+      ['$8', 'amount'],
+      ['$9', 'account'],
     ]);
   });
 
@@ -37,10 +38,11 @@ describe('the placeholders of a transaction', () => {
       'consumer_group',
       'topic',
       'partition_number',
+      'log_id',
       'previous',
       'offset',
     ]);
-    expect(advance?.sql.match(/\?/g)).toHaveLength(6);
+    expect(advance?.sql.match(/\?/g)).toHaveLength(7);
   });
 });
 
@@ -59,15 +61,15 @@ describe.each(['postgres', 'mysql'] as const)('the SQL for %s', (dialect) => {
   test('of a log without numbered producers has a table for each of two windows', () => {
     const printed = renderDdl(unnumberedPlan(), dialect).replaceAll(/\s*\n-- +(?:-- )?/g, ' ');
     // 2,000 messages a second, of which upstream can resend a tenth.
-    expect(printed).toContain('window: 1 h at 200 rows/s');
-    expect(printed).toContain('window: 2 min at 1,800 rows/s');
+    expect(printed).toContain('window: 1.24 h at 200 rows/s');
+    expect(printed).toContain('window: 3 min at 1,800 rows/s');
     expect(printed).toContain('INSERT INTO retried_inbox');
     expect(printed).toContain('CALL clean_retried_inbox()');
   });
 
   test('of such a log has one table where all keys are needed for as long', () => {
     const printed = renderDdl(unnumberedPlan({ producer: { upstreamHorizon: 'none' } }), dialect);
-    expect(printed).toContain('window: 2 min at 2,000 rows/s');
+    expect(printed).toContain('window: 3 min at 2,000 rows/s');
     expect(printed).not.toContain('retried_inbox');
   });
 

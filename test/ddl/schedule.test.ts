@@ -5,11 +5,12 @@ import { logPlan, unnumberedPlan } from './plans.ts';
 const producer = { upstreamHorizon: '10 min', upstreamShare: '10%' };
 
 test.each([
-  ['all messages', logPlan(), 2000 * 660],
-  ['four handlers', logPlan({ workload: { throughput: '2000 msg/s', handlers: 4 } }), 8000 * 660],
-  ['a tenth of the messages', logPlan({ producer }), 200 * 660],
-  ['an outbox', logPlan({ producer, outbox: { restartRate: '1/day', restartTime: '1 min' } }), 200 * 660 + 1800 * 66],
-  ['producer retries', unnumberedPlan({ producer }), 200 * 660 + 1800 * 132],
+  // 10 min with its margin is 720 s, and a key can wait a tenth of that for cleanup.
+  ['all messages', logPlan(), 2000 * 792],
+  ['four handlers', logPlan({ workload: { throughput: '2000 msg/s', handlers: 4 } }), 8000 * 792],
+  ['a tenth of the messages', logPlan({ producer }), 200 * 792],
+  ['an outbox', logPlan({ producer, outbox: { restartRate: '1/day', outage: '5 min' } }), 200 * 1188 + 1800 * 396],
+  ['producer retries', unnumberedPlan({ producer, horizons: { producerRetry: '100 s' } }), 200 * 924 + 1800 * 176],
 ])('the printed cleanup schedule gives the planned peak for %s', (_, plan, rows) => {
   const design = narrowCheckDesign(plan);
   // At worst a key waits one interval for the progress report and another for the cleanup.

@@ -1,7 +1,19 @@
 import { bound, type DdlScript } from '../../src/ddl/script.ts';
 import { type Connection, errorCode, type Result, type Row } from './servers.ts';
 
-const partitionZero = { consumer_group: 'ledger', topic: 'payments', partition_number: 0 } as const;
+const defaults = {
+  consumer_group: 'ledger',
+  topic: 'payments',
+  partition_number: 0,
+  shard_id: 'shardId-000000000000',
+  log_id: 'log-1',
+  first_offset: 0,
+  end_offset: 1_000_000,
+  record_key: null,
+  payload: null,
+} as const;
+
+const toEpoch = (time: unknown): number | null => (typeof time === 'string' ? Date.parse(`${time}Z`) / 1000 : null);
 
 /** A connection that runs the statements which a script gives to the application. */
 export class Session {
@@ -20,7 +32,12 @@ export class Session {
   execute(name: string, parameters: Row = {}): Promise<Result> {
     const statement = this.#script.parts.flatMap(({ application }) => application).find((each) => each.name === name);
     if (statement === undefined) throw new Error(`The script has no statement "${name}"`);
-    const { sql, values } = bound(statement, { ...partitionZero, ...parameters });
+    const { sql, values } = bound(statement, {
+      ...defaults,
+      event_time_epoch: toEpoch(parameters['event_time']),
+      consumed_until_epoch: toEpoch(parameters['consumed_until']),
+      ...parameters,
+    });
     return this.connection.query(sql, values);
   }
 
@@ -54,18 +71,22 @@ export class Session {
     this.connection.crash();
   }
 
-  async remember(eventTime: string, key: string, handler?: string): Promise<'new' | 'duplicate' | 'no-partition'> {
+  async remember(
+    eventTime: string | null,
+    key: string,
+    handler?: string,
+  ): Promise<'new' | 'duplicate' | 'no-partition'> {
     try {
       const { changed } = await this.execute('remember', { event_time: eventTime, message_key: key, handler });
       return changed === 1 ? 'new' : 'duplicate';
     } catch (error) {
       if (errorCode(error) === '1062') return 'duplicate';
-      if (['23514', '1526'].includes(errorCode(error))) return 'no-partition';
+      if (['23514', '1526', '1048'].includes(errorCode(error))) return 'no-partition';
       throw error;
     }
   }
 
-  async ensure(eventTime: string): Promise<unknown> {
+  async ensure(eventTime: string | null): Promise<unknown> {
     return (await this.rows('ensure', { event_time: eventTime }))[0]?.['state'];
   }
 
@@ -87,7 +108,7 @@ export class Session {
     await this.execute('effect', { amount, account });
   }
 
-  async advance(offset: number, previous: number, partition?: Row): Promise<boolean> {
+  async advance(offset: number | string, previous: number | string, partition?: Row): Promise<boolean> {
     return (await this.execute('advance', { ...partition, offset, previous })).changed === 1;
   }
 

@@ -80,25 +80,29 @@ describe.each(servers)('$name', (server) => {
       const plan = unnumberedPlan({ inbox: { shortWindow: { retention } } });
       const session = await (await install(server, plan)).session();
       const isDeleted = retention === 'delete';
-      await session.execute('start', { offset: -1 });
-      const time = isDeleted ? 'received_at' : 'event_slot';
+      await session.execute('start', { offset: '' });
       const counts = () =>
         Promise.all(['inbox', 'retried_inbox'].map((table) => session.numbers(`SELECT count(*) FROM ${table}`)));
       const call = server.dialect === 'postgres' && !isDeleted ? 'SELECT' : 'CALL';
       for (const table of ['inbox', 'retried_inbox']) {
         if (!isDeleted) await session.run(`${call} make_${table}_partitions('2026-03-10 12:00:00')`);
-        await session.run(`INSERT INTO ${table} (${time}, message_key) VALUES ('2026-03-10 12:00:00', 'key')`);
+        await session.execute(table === 'inbox' ? 'remember' : 'remember other', {
+          event_time: '2026-03-10 12:00:00',
+          message_key: 'key',
+        });
+        await session.run(`UPDATE ${table} SET received_at = '2026-03-10 12:00:00'`);
       }
       const clean = async (moment: string): Promise<void> => {
-        await session.execute('progress', { consumed_until: moment, offset: -1 });
+        await session.execute('progress', { consumed_until: moment, offset: '' });
         for (const table of ['inbox', 'retried_inbox'])
           await session.run(`${call} ${isDeleted ? `clean_${table}` : `drop_${table}_partitions`}()`);
       };
-      await clean('2026-03-10 12:01:59');
+      // With their margins, the windows are 2 + 1 minutes and (60 + 2) × 1.2 minutes.
+      await clean('2026-03-10 12:02:59');
       expect(await counts()).toEqual([[1], [1]]);
-      await clean('2026-03-10 12:03:00');
+      await clean('2026-03-10 12:04:00');
       expect(await counts()).toEqual([[1], [0]]);
-      await clean('2026-03-10 13:07:00');
+      await clean('2026-03-10 13:22:00');
       expect(await counts()).toEqual([[0], [0]]);
     },
   );

@@ -46,7 +46,7 @@ async function assigned(session: Session): Promise<Owner> {
       }),
     skip: (offset) =>
       inTransaction(offset, async () => {
-        await session.execute('file', { offset, reason: 'cannot be parsed' });
+        await session.execute('file', { offset, reason: 'cannot be parsed', message_key: null });
         await session.commit();
         return 'filed';
       }),
@@ -334,12 +334,13 @@ describe.each(servers)('stored offsets on $name', (server) => {
 describe.each([postgres, mariadb])('a stalled consumer on $name', (server) => {
   test.each([
     ['key', queuePlan({ retention: { kind: 'delete' } }, { lease: '4 s' }), 'remember'],
-    ['offset row', logPlan(), 'start'],
+    ['offset row', logPlan(), 'advance'],
   ])('loses the lock on its %s after the printed timeout', async (_, plan, statement) => {
     const database = await install(server, plan);
     const [stalled, successor] = [await database.session(), await database.session()];
     const setting = /idle_transaction_timeout = \d+/.exec(renderDdl(plan, 'mysql').replaceAll(/\n[- ]+/g, ' '))?.[0];
-    const values = { message_key: 'payment-1', offset: -1 };
+    const values = { message_key: 'payment-1', offset: 0, previous: -1 };
+    if (stalled.has('start')) await stalled.execute('start', { offset: -1 });
     await stalled.begin();
     await stalled.execute(statement, values);
     await stalled.effect(10);

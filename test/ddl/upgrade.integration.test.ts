@@ -1,18 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Plan } from '../../src/model/plan-result.ts';
+import { readSqlBlock } from '../docs/sql-block.ts';
 import { createSchema, day, hour, install, minute, printTime } from './database.ts';
 import { logPlan, queuePlan } from './plans.ts';
 import { servers } from './servers.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-function readUpgrade(heading: string): string {
-  const section = read('../../docs/ddl.md').split(`### ${heading}\n`)[1];
-  const sql = /```sql\n(.*?)```/s.exec(section ?? '')?.[1];
-  if (sql === undefined) throw new Error(`docs/ddl.md has no SQL under "${heading}"`);
-  return sql;
-}
+const readUpgrade = (heading: string): string => readSqlBlock('ddl.md', heading);
 
 const noon = Date.parse('2020-03-10T12:00:00Z');
 
@@ -47,6 +43,7 @@ describe.each(servers)('the documented upgrade on $name', (server) => {
         logPlan(),
         readUpgrade('Offsets') + readUpgrade('Inbox table or short-window dedup table'),
       );
+      await session.execute('start', { offset: -1 });
       await session.execute('clean');
       expect(await session.advance(42, 41)).toBe(true);
       expect(await session.handle(printTime(noon + day), 'old')).toBe('duplicate');

@@ -1,15 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { derivedInputs } from '../../src/model/derived.ts';
-import { constants, type FigureDeclaration } from '../../src/model/figure.ts';
-import { inputAt } from '../../src/model/inputs/index.ts';
-import { unnumberedFigures } from '../../src/model/key-check.ts';
 import { plan } from '../../src/model/plan.ts';
 import type { Plan } from '../../src/model/plan-result.ts';
-import { declarations } from '../../src/model/sheet/index.ts';
 import { fillTemplate } from '../../src/report/template.ts';
 import { type Given, withoutKind } from './given.ts';
-import { canonical, dimensionOf } from './stores/dimension-of.ts';
 
 /** A balance in a database that the consumer controls. */
 const booking: Given = { 'effect.kind': 'relative', 'effect.harm': 'financial', 'effect.transactional': 'yes' };
@@ -36,15 +30,15 @@ const stream: Given = {
 
 describe('behind a log that does not number what producers send', () => {
   test.each<[string, number, Given]>([
-    // 2,000 · (120 + 1 % · (3,600 − 120))
-    ['Kinesis', 309_600, kinesis],
-    // 500 · (300 + 20 % · (600 − 300))
-    ['a RabbitMQ stream', 180_000, stream],
-    // 2,000 · 120: what upstream resends comes while its key is still known.
-    ['Kinesis, and upstream gives up before the client', 240_000, { ...kinesis, 'producer.upstreamHorizon': '1 min' }],
-    ['Kinesis, and upstream resends nothing', 240_000, { ...kinesis, 'producer.upstreamHorizon': 'none' }],
-    // 2,000 · (600 + 1 % · (3,600 − 600)): a relay that was away for ten minutes publishes any message again.
-    ['Kinesis, and a relay that restarts', 1_260_000, { ...kinesis, 'outbox.restartTime': '10 min' }],
+    // 1,980 · (120 + 60) + 20 · (3,600 + 120) · 1.2
+    ['Kinesis', 445_680, kinesis],
+    // 400 · 300 · 1.2 + 100 · (600 + 300) · 1.2
+    ['a RabbitMQ stream', 252_000, stream],
+    // 1,980 · (120 + 60) + 20 · (60 + 120 + 60): the client can retry the last resend too.
+    ['Kinesis, and upstream gives up before the client', 361_200, { ...kinesis, 'producer.upstreamHorizon': '1 min' }],
+    ['Kinesis, and upstream resends nothing', 360_000, { ...kinesis, 'producer.upstreamHorizon': 'none' }],
+    // (1,980 · 720 + 20 · 4,320) · 1.2: a relay that was away for ten minutes publishes any message again.
+    ['Kinesis, and a relay that restarts', 1_814_400, { ...kinesis, 'outbox.outage': '10 min' }],
   ])('the key check beside a position knows every retry: %s, %d rows', (_about, rows, given) => {
     const planned = planOf(given);
     expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(rows, 6);
@@ -52,17 +46,17 @@ describe('behind a log that does not number what producers send', () => {
     expect(planned.recommendation.parts.filter((part) => part !== 'outbox')).toEqual(['narrow-key-check']);
   });
 
-  test('it keeps 41 MB where the inbox keeps 145 GB, and inserts a key for every message', () => {
+  test('it keeps 59 MB where the inbox keeps 145 GB, and inserts a key for every message', () => {
     const planned = planOf(kinesis);
     // Eleven tenths at peak, and 24 positions.
-    expect(value(planned, 'design.storedPositionUnnumbered.bytes')).toBeCloseTo((309_600 * 1.1 + 24) * 120, 3);
+    expect(value(planned, 'design.storedPositionUnnumbered.bytes')).toBeCloseTo((445_680 * 1.1 + 24) * 120, 3);
     expect(value(planned, 'inbox.bytes')).toBeCloseTo(145.152e9, 0);
     expect(value(planned, 'design.storedPositionUnnumbered.writesPerSecond')).toBe(2000 + 2 * 2000);
   });
 
   test('the same numbers behind Kafka give the check of upstream alone', () => {
     const planned = planOf({ ...kinesis, 'source.system': 'kafka' });
-    expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(2000 * 0.01 * 3600, 6);
+    expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(2000 * 0.01 * 3600 * 1.2, 6);
     expect(planned.recommendation.parts).toEqual(['idempotent-producer', 'narrow-key-check']);
     expect(planned.designs.map(({ name }) => name)).not.toContain('stored offsets + short-window dedup table');
   });
@@ -77,8 +71,9 @@ describe('behind a log that does not number what producers send', () => {
           'producer.upstreamHorizon': `${upstream} s`,
           'producer.upstreamShare': `${percent}%`,
         });
-        const resendable = 20 * percent * Math.max(retry, upstream);
-        const others = 20 * (100 - percent) * retry;
+        const pad = (delay: number) => Math.max(delay + 60, delay * 1.2);
+        const resendable = 20 * percent * pad(retry + upstream);
+        const others = 20 * (100 - percent) * pad(retry);
         expect(value(planned, 'narrowCheck.rows') / (resendable + others)).toBeCloseTo(1, 9);
       }),
       { numRuns: 50 },
@@ -95,9 +90,9 @@ describe('behind a log that does not number what producers send', () => {
     expect(planned.recommendation.conditions.find(({ id }) => id === 'retries-end')?.holds).toBeUndefined();
   });
 
-  test('its size is an end and not the whole where nobody said for how long upstream resends', () => {
+  test('its size is unknown where nobody said for how long upstream resends', () => {
     const { 'producer.upstreamHorizon': _horizon, ...given } = kinesis;
-    expect(planOf(given).figures.get('narrowCheck.rows')).toMatchObject({ value: 240_000, bound: 'at-least' });
+    expect(planOf({ ...given, 'producer.upstreamRetryRate': '1%' }).figures.has('narrowCheck.rows')).toBe(false);
     expect(planOf(kinesis).figures.get('narrowCheck.rows')?.bound).toBeUndefined();
   });
 });
@@ -162,19 +157,3 @@ test('whatever the profile, a position without an idempotent producer leaves not
   );
   expect(seen).toBeGreaterThan(10);
 });
-
-test.each(Object.entries<FigureDeclaration>(unnumberedFigures))(
-  '%s has the unit of the figure that it replaces',
-  (id, figure) => {
-    const units = new Map<string, { readonly unit: string }>([
-      ...Object.entries(constants),
-      ...Object.entries(derivedInputs),
-      ...declarations,
-    ]);
-    const unitOf = (name: string): string => {
-      const declaration = units.get(name) ?? inputAt(name);
-      return declaration !== undefined && 'unit' in declaration ? declaration.unit : '1';
-    };
-    expect(dimensionOf(figure.expression, unitOf)).toBe(canonical(declarations.get(id)?.unit ?? ''));
-  },
-);

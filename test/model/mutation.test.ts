@@ -76,8 +76,33 @@ const equivalences: readonly Equivalence[] = [
     because: 'this is read where the third count is absent, and then the duplicates were counted',
   },
   {
+    figures: /^(?:narrowCheck\.rows|horizon\.outbox)$/,
+    change: /^either\((?<time>[\w.]+), noTime\) → (?:total|longest)\(\k<time>, noTime\)$/,
+    because: 'a duration is never negative',
+  },
+  {
+    figures: /^design\..*\.hop[12]Left$/,
+    change: /→ either\((?:horizon\.\w+|longest\([^()]+\)), (?:noTime|longest\([^()]*noTime[^()]*\))\) <= /,
+    because: 'a delay that is not set counts as covered, and so does no delay',
+  },
+  {
+    figures: /^narrowCheck\.outageBytes$/,
+    change: /^either\((?<sizes>.+)\) → longest\(\k<sizes>\)$/,
+    because: 'a backlog never makes the table smaller',
+  },
+  {
+    figures: /^narrowCheck\.(?:relayDelay|otherWindow)$/,
+    change: /^(?<log>given\(source\.partitions\)) \* (?<one>[\w.]+) → \k<log> \/ \k<one>$/,
+    because: 'both factors are 1 or absent',
+  },
+  {
+    figures: /^narrowCheck\.relayDelay$/,
+    change: /^either\((?<outages>outbox\.outage, .+)\) → shortest\(\k<outages>\)$/,
+    because: 'horizon.outbox already includes a stated outage',
+  },
+  {
     figures: /^narrowCheck\.share$/,
-    change: /^either\((?<one>given\(outbox\.restartTime\)), (?<share>.+)\) → longest\(\k<one>, \k<share>\)$/,
+    change: /^either\((?<one>narrowCheck\.checksAll), (?<share>.+)\) → longest\(\k<one>, \k<share>\)$/,
     because: 'what is given is 1, and a share is never above it',
   },
   {
@@ -115,7 +140,7 @@ const equivalences: readonly Equivalence[] = [
   {
     figures: /^horizon\.outage$/,
     change:
-      /^horizons\.outage > 0 \* oneDay → horizons\.outage > 0 \* (?:oneMinute|(?:fast|slow)Statement|busyHostDelay|horizons\.outage|vacuumNaptime|oneHour)$/,
+      /^horizons\.outage > 0 \* oneDay → horizons\.outage > 0 \* (?:oneMinute|(?:fast|slow)Statement|busyHostDelay|horizons\.outage|vacuumNaptime|oneHour|noTime)$/,
     because: 'no time at all is as long of any length',
   },
   {

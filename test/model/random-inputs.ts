@@ -70,13 +70,14 @@ const yesOrNo = [
   'inbox.usesClaims',
   'inbox.separateStore',
   'narrowCheck.deletesRows',
+  'narrowCheck.checksRetries',
 ];
 
 /** A sensible value of an input of the sheet, 0 now and then where 0 makes sense. */
 function valueOf(name: string): fc.Arbitrary<number> {
   const declaration = inputAt(name);
   if (declaration?.kind === 'switch' || yesOrNo.includes(name)) return fc.constantFrom(0, 1);
-  if (name === 'outbox.present' || name === 'outbox.slotted') return fc.constant(1);
+  if (['outbox.present', 'outbox.slotted', 'narrowCheck.checksAll'].includes(name)) return fc.constant(1);
   const chosen = ofChoices.get(name);
   if (chosen !== undefined) return fc.constantFrom(...chosen);
   const values = sensible[unitOfInput(name)];
@@ -124,8 +125,8 @@ const alternatives: readonly (readonly string[])[] = [
   ['inbox.window', 'inbox.rowRetention', 'inbox.countLimit'],
   ['producer.brokerWindow', 'producer.brokerCountLimit'],
   ['effect.idempotencyKeyWindow'],
-  ['producer.upstreamHorizon'],
-  ['outbox.restartTime'],
+  ['producer.upstreamHorizon', 'inbox.shortWindow.length'],
+  ['outbox.restartTime', 'outbox.claimEnds', 'outbox.outage'],
 ];
 
 /** What ends a memory beside the age of its keys. */
@@ -219,6 +220,12 @@ const withForgetfulSender = (): fc.Arbitrary<Inputs> =>
       'effect.idempotencyKeyWindow': 3600,
     }));
 
+/** A relay whose delay is a single duration, so that it can equal the window or be the shortest delay. */
+const withPollingRelay = (): fc.Arbitrary<Inputs> =>
+  record(Infinity, [60, 90, 100]).map((inputs) =>
+    without(inputs, [...ends, 'inbox.refusingPartition', 'outbox.flushInterval', 'outbox.claimEnds', 'outbox.outage']),
+  );
+
 /** The same with some inputs absent (NaN): one in six, every other one, or also all of a horizon or a memory. */
 export const partialInputs = (): fc.Arbitrary<Inputs> =>
   fc.oneof(
@@ -233,6 +240,7 @@ export const partialInputs = (): fc.Arbitrary<Inputs> =>
     withTightMemory(),
     withForgetfulSender(),
     withinATurn(),
+    withPollingRelay(),
   );
 
 /** Every figure of the sheet at these inputs. */

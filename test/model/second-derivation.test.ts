@@ -159,6 +159,7 @@ const linear = words(`
   {memory,broker}.bytes memory.rows broker.{ids,load} inbox.lostHandlings effect.rowsPerDay retention.lostByOutage
   window.escaping keys.escaping escape.{producerRetry,upstream,redelivery,outage,replay,deadLetter} outage.unsettled
   inbox.{updatesPerSecond,plainBytes,expiringPeakRows,expiringPeakBytes} narrowCheck.{rowsPerMinute,bytesPerMinute}
+  narrowCheck.{backlogRows,outageBytes} outage.inboxGrowth
   inbox.{coveringRows,coveringBytes} consumer.instanceRate lease.deadLetteredPerDay
   outbox.{backlog,restartBacklog,rows,bytes,peakBytes,insertsPerSecond,updatesPerSecond,deletesPerSecond}
   outbox.{deadRows,deadEntries,replayMean,replayWorst,copiedPerDay} duplicates.outboxRelayWorst
@@ -193,6 +194,7 @@ const unmoved = words(`
   memory.{period,surest,longest,missedShare,replayWithin} effect.{dedupWindow,repeatedByLostAnswer} retention.effective
   overhead.{transactionTime,inboxLow,inboxHigh,offsetLow,offsetHigh} inbox.itemSize outbox.relayCapacity
   position.{rowsPerPartition,bytesPerPartition} narrowCheck.{window,bytesPerRow}
+  narrowCheck.{relayDelay,transitDelay,required,safeWindow,otherWindow}
   inbox.{atRiskPerCrash,atRiskPerDay} claim.{atOnce,lastRetry} observed.{rowsStored,falsePositiveRatio}
   repeats.{perDay,acceptedPerDay,droppedPerDay} observed.{duplicateCount,shareOfUnique,shareOfDeliveries}
   design.{atLeastOnce,brokerDedup,idempotentProducer,brokerTransactions,brokerTransactionsNarrow}.lost

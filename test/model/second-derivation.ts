@@ -28,7 +28,7 @@ export function derive(inputs: Inputs): Record<string, number> {
   });
   const inbox = inboxOf(inputs, traffic, horizons['window.requested']);
   const outbox = outboxOf(inputs, traffic);
-  const positions = positionOf(inputs, traffic, inbox, commits);
+  const positions = positionOf(inputs, traffic, inbox, commits, horizons);
   const cleanup = cleanupOf(inputs, traffic, inbox);
   const sections: readonly Inputs[] = [
     traffic,
@@ -149,7 +149,7 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number) {
       read(inputs, 'horizons.maximumAge'),
     ),
     'horizon.upstream': read(inputs, 'producer.upstreamHorizon'),
-    'horizon.outbox': read(inputs, 'outbox.restartTime'),
+    'horizon.outbox': republishedAfter(inputs),
     // The longer of what is stated and what follows, where the latter counts at all.
     'horizon.redelivery': longestOf(
       read(inputs, 'horizons.redelivery'),
@@ -241,7 +241,7 @@ function outboxOf(inputs: Inputs, traffic: Traffic) {
   const inserts = rate * read(inputs, 'outbox.present');
   const updates = inserts * read(inputs, 'outbox.marksRows');
   const deletes = inserts * read(inputs, 'outbox.deletesRows');
-  const rows = rate * sumOf(read(inputs, 'outbox.keptFor'), longestOf(oldest, restart));
+  const rows = rate * sumOf(read(inputs, 'outbox.keptFor'), longestOf(oldest, restart, read(inputs, 'outbox.outage')));
   const bytesPerRow =
     read(inputs, 'outbox.present') * sumOf(read(inputs, 'outbox.rowSize'), read(inputs, 'outbox.payload'));
   const open = firstGiven(read(inputs, 'outbox.longestTransaction'), read(inputs, 'effect.longestTransaction'));
@@ -270,7 +270,7 @@ function outboxOf(inputs: Inputs, traffic: Traffic) {
     'outbox.cleanup.ceiling': ceiling,
     'outbox.cleanup.utilisation': inserts / ceiling,
     'outbox.slot.walPerSecond': log,
-    'outbox.slot.held': log * longestOf(restart, read(inputs, 'horizons.outage')),
+    'outbox.slot.held': log * longestOf(restart, read(inputs, 'outbox.outage'), read(inputs, 'horizons.outage')),
     'outbox.slot.timeToFull': shortestOf(read(inputs, 'outbox.slotCap'), read(inputs, 'outbox.freeDisk')) / log,
   };
 }
@@ -391,12 +391,44 @@ function measuredOf(inputs: Inputs) {
   };
 }
 
+/** The oldest event that is repeated was first published one flush before the relay went down. */
+function republishedAfter(inputs: Inputs): number {
+  const down = longestOf(
+    ...['outbox.restartTime', 'outbox.claimEnds', 'outbox.outage'].map((name) => read(inputs, name)),
+  );
+  return Number.isNaN(down) ? down : sumOf(down, read(inputs, 'outbox.flushInterval'));
+}
+
+/** The last resend leaves upstream, waits for the relay, is retried by the client, and waits for the consumer. */
+function shortWindowsOf(inputs: Inputs, retry: number) {
+  const has = (name: string): boolean => !Number.isNaN(read(inputs, name));
+  const onLog = (seconds: number): number => (has('source.partitions') ? seconds : Number.NaN);
+  const outage = firstGiven(read(inputs, 'horizons.outage'), 0);
+  const assumed = { 'outbox.outage': firstGiven(read(inputs, 'outbox.outage'), Math.max(3600, outage)) };
+  const relay = has('outbox.present') ? republishedAfter({ ...inputs, ...assumed }) : Number.NaN;
+  let transit = firstGiven(relay, 0);
+  if (read(inputs, 'narrowCheck.checksRetries') === 1) transit += retry;
+  if (has('narrowCheck.ttlLag')) transit += outage;
+  const longest = read(inputs, 'narrowCheck.upstreamDelay') + transit;
+  const padded = (seconds: number): number => (seconds < 300 ? seconds + 60 : seconds * 1.2);
+  const retained = (seconds: number): number =>
+    onLog(firstGiven(read(inputs, 'inbox.shortWindow.length'), padded(seconds)));
+  return {
+    'narrowCheck.relayDelay': onLog(relay),
+    'narrowCheck.transitDelay': onLog(transit),
+    'narrowCheck.required': onLog(longest),
+    'narrowCheck.safeWindow': onLog(padded(longest)),
+    'narrowCheck.window': retained(longest),
+    'narrowCheck.otherWindow': has('narrowCheck.checksAll') ? retained(transit) : Number.NaN,
+  };
+}
+
 /**
  * Stored offsets and the short-window dedup table. Handlers multiply rows and writes; a queue has neither table. An
- * offset is updated once per transaction. Behind an outbox every key is kept for the restart time of the relay. The
+ * offset is updated once per transaction. Behind an outbox every key is kept for an outage of the relay. The
  * cleanup runs ten times per window, so the peak is eleven tenths, unless the store expires keys itself.
  */
-function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inputs) {
+function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inputs, horizons: Inputs) {
   const rate = traffic['traffic.perSecond'];
   const peak = traffic['traffic.peakPerSecond'];
   const handlers = read(inputs, 'workload.handlers');
@@ -405,11 +437,16 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
   const rows = partitions * handlers;
   const updates = Number.isNaN(partitions) ? Number.NaN : rate * handlers;
   const share = read(inputs, 'producer.upstreamShare');
-  const upstream = read(inputs, 'producer.upstreamHorizon');
-  const restart = read(inputs, 'outbox.restartTime');
-  const again = sumOf(share * longestOf(upstream, restart), (1 - share) * restart);
+  const windows = shortWindowsOf(inputs, read(horizons, 'horizon.producerRetry'));
+  const again = share * windows['narrowCheck.window'] + (1 - share) * firstGiven(windows['narrowCheck.otherWindow'], 0);
   const narrowRows = Number.isNaN(partitions) ? Number.NaN : updates * again;
-  const checkedShare = Number.isNaN(partitions) ? Number.NaN : Number.isNaN(restart) ? share : 1;
+  const checkedShare = Number.isNaN(partitions)
+    ? Number.NaN
+    : Number.isNaN(read(inputs, 'narrowCheck.checksAll'))
+      ? share
+      : 1;
+  const [outage, drain] = [read(inputs, 'horizons.outage'), read(horizons, 'outage.drainTime')];
+  const backlog = updates * checkedShare * (Number.isFinite(drain) ? outage + drain : outage);
   const deletes = read(inputs, 'narrowCheck.deletesRows');
   const expired = updates * checkedShare * read(inputs, 'narrowCheck.ttlLag');
   const peakRows = Number.isNaN(expired) ? (narrowRows * 11) / 10 : narrowRows + expired;
@@ -431,7 +468,10 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
     'position.batchedBusyShare': longestOf((peak * transaction) / (partitions * batch), transaction / timer),
     'position.rowsPerPartition': handlers,
     'position.bytesPerPartition': handlers * bytesPerRow,
-    'narrowCheck.window': Number.isNaN(partitions) ? Number.NaN : longestOf(restart, upstream),
+    ...windows,
+    'narrowCheck.backlogRows': backlog,
+    'narrowCheck.outageBytes': (Number.isNaN(backlog) ? peakRows : peakRows + backlog) * bytesPerRow,
+    'outage.inboxGrowth': rate * handlers * outage * bytesPerRow,
     'narrowCheck.bytesPerRow': Number.isNaN(partitions) ? Number.NaN : bytesPerRow,
     'narrowCheck.rowsPerMinute': 60 * updates * checkedShare,
     'narrowCheck.bytesPerMinute': 60 * updates * checkedShare * bytesPerRow,

@@ -71,7 +71,7 @@ describe('the summary', () => {
   it('gives rates where the six inputs leave a size open', () => {
     const text = prose(sixInputs);
     // 2,000 msg/s × 60 s × 120 B
-    expect(text).toContain('Overhead: 14.4 MB per minute of upstream retries');
+    expect(text).toContain('Overhead: 14.4 MB per minute of dedup window');
     expect(text).toContain('1 per partition 120,000/min');
     expect(text).toContain('On a queue: time-partitioned inbox, 166 GB');
     expect(text).not.toContain('Throughput:');

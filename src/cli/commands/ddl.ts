@@ -4,11 +4,13 @@ import type { Profile } from '../../model/profile.ts';
 import { storeNamed, storeOf } from '../../model/stores/index.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { type DdlDialect, ddlDialects, isDialect } from '../../ddl/index.ts';
+import { listDesignProblems } from '../../report/design-problems.ts';
 import { fillRounded } from '../../report/template.ts';
 import { command } from '../command.ts';
 import { outputFlags, profileFlags, profilePositional, systemFlags, workloadFlags } from '../flags.ts';
 import { profileOf } from '../profile-arguments.ts';
 import { report } from '../skeleton.ts';
+import { exitCodes } from '../verdict.ts';
 
 /** `dedup-planner ddl`: a design as SQL. */
 export const ddl = command({
@@ -26,6 +28,11 @@ export const ddl = command({
       group: 'Output',
       describe: 'Qualify every name with this existing schema (MySQL: database).',
       example: 'billing',
+    },
+    upgrade: {
+      type: 'boolean',
+      group: 'Output',
+      describe: 'Print the statements that upgrade tables created by the previous release.',
     },
     ...workloadFlags,
     ...systemFlags,
@@ -48,7 +55,14 @@ export const ddl = command({
           const profile = await profileOf(args, io);
           return { dialect: args.for ?? dialectOf(profile), profile };
         },
-        compute: ({ dialect, profile }) => ({ dialect, schema: args.schema, plan: requirePossible(plan(profile)) }),
+        compute: ({ dialect, profile }) => ({
+          dialect,
+          schema: args.schema,
+          upgrade: args.upgrade,
+          plan: requirePossible(plan(profile)),
+        }),
+        // Nobody sees the comments of a script that is piped into a client.
+        verdict: (result) => ({ code: exitCodes.fine, says: listDesignProblems(result.plan) }),
       },
       args,
       io,

@@ -30,6 +30,15 @@ function advance(cursor: Cursor, offset: number): void {
   cursor.last = offset;
 }
 
+type Offsets = NonNullable<Application['offsets']>;
+
+/** As text, the position before the first record is empty, and sequence numbers start at 1. */
+function writePosition({ isNumeric }: Offsets, partition: number, offset: number, previous: number): Values {
+  if (isNumeric) return { partition_number: partition, offset, previous };
+  const write = (value: number): string => (value < 0 ? '' : String(value + 1));
+  return { shard_id: String(partition), offset: write(offset), previous: write(previous) };
+}
+
 /** Applies the messages of one queue or topic, and tracks its stored offsets. */
 export class Applier {
   readonly #config: ConsumerConfig;
@@ -40,9 +49,11 @@ export class Applier {
   constructor(config: ConsumerConfig, pool: Pool, topic: string) {
     this.#config = config;
     this.#pool = pool;
-    const time = createdAt(config.schema).toISOString();
-    const eventTime = config.database.kind === 'mysql' ? time.slice(0, 19).replace('T', ' ') : time;
-    this.#constants = { amount: 1, event_time: eventTime, handler: 'drill', consumer_group: 'drill', topic };
+    const time = createdAt(config.schema);
+    const eventTime = { event_time: time.toISOString(), event_time_epoch: time.getTime() / 1000 };
+    // A drill never recreates or truncates a topic, so its name identifies the log and every offset is in range.
+    const log = { topic, log_id: topic, first_offset: 0, end_offset: Number.MAX_SAFE_INTEGER };
+    this.#constants = { amount: 1, handler: 'drill', consumer_group: 'drill', ...eventTime, ...log };
   }
 
   /** After a rebalance, the stored offsets must be read again. */
@@ -86,7 +97,7 @@ export class Applier {
     const outcome = await applyMessage(
       this.#pool,
       application,
-      { ...values, partition_number: partition, offset, previous },
+      { ...values, ...writePosition(offsets, partition, offset, previous) },
       crashPoint,
     );
     if (outcome !== 'another owner') {
@@ -97,7 +108,7 @@ export class Applier {
     return { outcome, seekTo: (await this.#loadCursor(offsets, partition)).applied + 1 };
   }
 
-  async #loadCursor(offsets: NonNullable<Application['offsets']>, partition: number): Promise<Cursor> {
+  async #loadCursor(offsets: Offsets, partition: number): Promise<Cursor> {
     const known = this.#cursors.get(partition);
     if (known !== undefined) return known;
     const applied = await this.#readOffset(offsets, partition);
@@ -106,11 +117,12 @@ export class Applier {
     return cursor;
   }
 
-  #readOffset({ start, resume }: NonNullable<Application['offsets']>, partition: number): Promise<number> {
-    const values = { ...this.#constants, partition_number: partition, offset: -1 };
+  #readOffset(offsets: Offsets, partition: number): Promise<number> {
+    const values = { ...this.#constants, ...writePosition(offsets, partition, -1, -1) };
     return this.#pool.use(async (session) => {
-      await execute(session, start, values);
-      return Number((await execute(session, resume, values)).rows[0]?.['applied_offset']);
+      for (const statement of offsets.start) await execute(session, statement, values);
+      const stored = Number((await execute(session, offsets.resume, values)).rows[0]?.['applied_offset']);
+      return offsets.isNumeric ? stored : stored - 1;
     });
   }
 

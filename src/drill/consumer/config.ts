@@ -36,7 +36,12 @@ export type Deviation =
 export interface Application {
   readonly transaction: readonly ApplicationStatement[];
   /** With stored offsets: the statements that run when a partition is assigned. */
-  readonly offsets?: { readonly start: ApplicationStatement; readonly resume: ApplicationStatement };
+  readonly offsets?: {
+    readonly start: readonly ApplicationStatement[];
+    readonly resume: ApplicationStatement;
+    /** False if positions are stored as text. */
+    readonly isNumeric: boolean;
+  };
   /** With a partitioned table: creates the partition for an event time. */
   readonly ensure?: ApplicationStatement;
   /** The key columns, by parameter name. */

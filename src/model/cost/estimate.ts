@@ -19,7 +19,7 @@ import { type CostEstimate, type CostLine, knownOrNull } from './result.ts';
 /** The known `provision.*` and `cost.*` figures of a design, with the prices that they read. */
 export function listCostFigures(context: DesignContext, design: Design): readonly Figure[] {
   if (!hasCostFigures(context.profile)) return [];
-  const unsized = new Set(isUnsized(context, design) ? ['narrowCheck.peakBytes', 'price.instance'] : []);
+  const unsized = new Set(isUnsized(context, design) ? ['narrowCheck.outageBytes', 'price.instance'] : []);
   return evaluateDesign(context, design)
     .listFigures()
     .filter(({ value }) => Number.isFinite(value))

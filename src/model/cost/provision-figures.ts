@@ -60,7 +60,7 @@ const tables: ReadonlyMap<KeyTable | undefined, TableExpressions> = new Map<KeyT
     'short-window',
     {
       // Without a resend delay the size is unknown. The plan marks the results as lower bounds.
-      bytes: 'either(narrowCheck.peakBytes, 0 * narrowCheck.bytesPerMinute)',
+      bytes: 'either(narrowCheck.outageBytes, 0 * narrowCheck.bytesPerMinute)',
       index: 'either(narrowCheck.rows, 0 * oneRow) * either(shortTable.treeBytesPerRow, inbox.treeBytesPerRow)',
       inserts: 'narrowCheck.insertsPerSecond',
       deletes: 'narrowCheck.deletesPerSecond',
@@ -89,7 +89,7 @@ export function declareProvisioning({ table: kind, hasOffsets, medium }: Footpri
       'peak dedup data',
       'B',
       sum(table?.bytes, hasOffsets && 'position.bytes'),
-      'The tables of the design just before cleanup, including keys that wait for TTL removal.',
+      'The tables of the design just before cleanup, including keys that wait for TTL removal and the growth of a short-window table during an outage.',
     ),
     'provision.writesPerSecond': declare(
       'writes to the dedup store',

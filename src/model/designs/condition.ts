@@ -40,11 +40,11 @@ export function practice<Path extends ChoicePath>(
   { profile }: DesignContext,
   path: Path,
   good: readonly ChoiceWord<Path>[],
-  { id, text }: Pick<Condition, 'id' | 'text'>,
+  wording: Pick<Condition, 'id' | 'text' | 'brief'>,
 ): Condition {
   const said = chosen(profile, path);
   const holds = said === undefined ? undefined : good.includes(said);
-  const condition = { id, text, holds, isPractice: true } as const;
+  const condition = { ...wording, holds, isPractice: true } as const;
   return holds === false ? { ...condition, instead: because(path) } : condition;
 }
 
@@ -78,6 +78,7 @@ export const businessKey = (context: DesignContext): Condition =>
   practice(context, 'practices.key', ['business'], {
     id: 'business-key-before-first-attempt',
     text: 'The key identifies the business operation and is created before the first attempt.',
+    brief: 'the same key in every resend',
   });
 
 export const uniqueAtCommit = (context: DesignContext): Condition =>
@@ -107,7 +108,7 @@ export const keysExpire = (context: DesignContext): Condition =>
 export const conditionalUpdate = (context: DesignContext): Condition =>
   practice(context, 'practices.fence', ['conditional-update'], {
     id: 'conditional-update',
-    text: 'The stored offset is updated only if the new offset is greater, which fences out a replaced consumer.',
+    text: 'The stored offset is updated only if it equals the offset of the previous record, which stops a replaced consumer and one that skipped a record.',
   });
 
 export function windowCoversTheHorizons({ profile, value, assumed }: DesignContext): Condition {
@@ -126,6 +127,21 @@ export function windowCoversTheHorizons({ profile, value, assumed }: DesignConte
       coverage === undefined || (coverage >= 1 && (given !== '' || evictionProviso(profile) !== undefined))
         ? undefined
         : coverage >= 1,
+  };
+}
+
+export function shortWindowCovers({ value }: DesignContext): Condition {
+  const [window, required] = [value('narrowCheck.window'), value('narrowCheck.required')];
+  return {
+    id: 'short-window-covers-resends',
+    step: 'sizing',
+    compares: { needed: 'narrowCheck.required', available: 'narrowCheck.window' },
+    ...(window === undefined || required === undefined
+      ? { text: 'The short dedup window covers the longest resend delay.', holds: undefined }
+      : {
+          text: 'The short dedup window ({narrowCheck.window}) covers the longest resend delay ({narrowCheck.required}).',
+          holds: window >= required,
+        }),
   };
 }
 
@@ -224,7 +240,7 @@ const horizons = [
   ['horizon.redelivery', 'horizons.redelivery', 'source.lease', 'consumer.pollInterval'],
   ['horizon.producerRetry', 'horizons.producerRetry'],
   ['horizon.upstream', 'producer.upstreamHorizon'],
-  ['horizon.outbox', 'outbox.restartTime'],
+  ['horizon.outbox', 'outbox.outage', 'outbox.claimLease', 'outbox.restartTime'],
 ] as const;
 
 /** What the longest horizons follow from, as far as the profile gives it. */

@@ -21,6 +21,8 @@ export interface Condition {
   readonly id: string;
   /** A template, see `Finding`. */
   readonly text: string;
+  /** A few words for the summary, which lists the condition unless the profile confirms it. */
+  readonly brief?: string;
   /** Decided from the profile; `undefined` where only a code review can tell. */
   readonly holds: boolean | undefined;
   /** A template: what the profile has instead, where it does not hold and the text does not say so itself. */

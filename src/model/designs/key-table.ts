@@ -18,7 +18,7 @@ export const keyTableBytes: Readonly<Record<KeyTable, string>> = {
   plain: 'design.keyedInbox.bytes',
   partitioned: 'inbox.partitionedPeakBytes',
   expiring: 'design.keyedInboxExpiring.bytes',
-  'short-window': 'narrowCheck.peakBytes',
+  'short-window': 'narrowCheck.outageBytes',
   'call-results': 'inbox.bytes',
 };
 

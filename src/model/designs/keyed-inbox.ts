@@ -18,6 +18,7 @@ import {
 import { type Condition, type Design, type DesignContext, type Flip, rowsAndBytes } from './design.ts';
 import { ceilingFlips, diskFlips, smallInboxFlips } from './flips.ts';
 import { type KeyTable, keyTableBytes, storeName } from './key-table.ts';
+import { listClientSettings } from './log-conditions.ts';
 import { remembersAll } from './passing.ts';
 
 const gapIsAccepted: Condition = {
@@ -39,7 +40,7 @@ function storeHasPartitions({ profile }: DesignContext): Condition {
 }
 
 /** The partition column is part of the unique key, so a resend with another time would be accepted as new. */
-function eventTimeIsStable({ profile }: DesignContext): Condition {
+export function eventTimeIsStable({ profile }: DesignContext): Condition {
   const isStable = flag(profile, 'producer.stableEventTime');
   const verdict = unless(
     isStable === false ? because('producer.stableEventTime') : undefined,
@@ -50,6 +51,7 @@ function eventTimeIsStable({ profile }: DesignContext): Condition {
   return {
     id: 'partition-time-is-stable',
     text: 'Rows are partitioned by an event time that is identical in every resend.',
+    brief: 'the same event time in every resend',
     step: 'correct',
     ...(verdict.holds === false ? verdict : { holds: isStable }),
   };
@@ -61,6 +63,7 @@ const conditions = (context: DesignContext): readonly Condition[] => [
   uniqueAtCommit(context),
   keysAreSeparate(context.profile) ? gapIsAccepted : markerAndEffectTogether(context),
   duplicateIsAcknowledged(context),
+  ...listClientSettings(context, false),
   businessKey(context),
   keysExpire(context),
 ];

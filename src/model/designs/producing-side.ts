@@ -1,4 +1,5 @@
 import { choice, flag } from '../profile.ts';
+import { requestsShortWindowPartitions } from '../stores/table-layout.ts';
 import {
   brokerRemembers,
   businessKey,
@@ -6,11 +7,13 @@ import {
   keysExpire,
   practice,
   producerIsIdempotent,
+  shortWindowCovers,
   unless,
   withoutNumbering,
 } from './condition.ts';
 import type { Condition, Design, DesignContext, Flip, DedupMeasure } from './design.ts';
 import { diskFlips, keyTableFlip } from './flips.ts';
+import { eventTimeIsStable } from './keyed-inbox.ts';
 import { letsThrough } from './passing.ts';
 
 /** Where transactions of the broker are aborted, or its memory of ids ends too early. */
@@ -138,6 +141,13 @@ function brokerWindowCovers({ value }: DesignContext): Condition {
   };
 }
 
+/** What the short-window dedup table needs in order to still hold a key when its resend arrives. */
+export const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
+  keysExpire(context),
+  shortWindowCovers(context),
+  ...(requestsShortWindowPartitions(context.profile) ? [eventTimeIsStable(context)] : []),
+];
+
 /** A small keyed store beside a position or a transaction: it knows only what can be published again. */
 export const narrowKeyCheck: DedupMeasure = {
   id: 'narrow-key-check',
@@ -155,10 +165,10 @@ export const narrowKeyCheck: DedupMeasure = {
     }),
   ],
   where: 'a small table of recent keys',
-  window: 'keys for as long as upstream can resend',
+  window: 'keys for the longest resend delay, plus a margin',
   leaves: 'resends that arrive after their key has expired',
-  conditions: (context) => [businessKey(context), keysExpire(context)],
-  flips: (context) => [keyTableFlip('producer.upstreamHorizon'), ...diskFlips(context, 'narrowCheck.peakBytes')],
+  conditions: (context) => [businessKey(context), ...listRetentionConditions(context)],
+  flips: (context) => [keyTableFlip('producer.upstreamHorizon'), ...diskFlips(context, 'narrowCheck.outageBytes')],
 };
 
 /** Events leave through rows of the business transaction; the consumer recognises what the relay publishes twice. */

@@ -1,8 +1,8 @@
-import { businessKey, keysExpire } from './condition.ts';
+import { businessKey } from './condition.ts';
 import type { Condition, DedupMeasure, DesignContext } from './design.ts';
 import { keyTableFlip } from './flips.ts';
 import { letsThrough } from './passing.ts';
-import { narrowKeyCheck } from './producing-side.ts';
+import { listRetentionConditions, narrowKeyCheck } from './producing-side.ts';
 
 /** The narrow key check where producers are not numbered: it also knows what a client stored twice. */
 export const retryKeyCheck: DedupMeasure = {
@@ -10,7 +10,7 @@ export const retryKeyCheck: DedupMeasure = {
   summary: 'A small table of recent keys detects client retries and resends from upstream or from a restarted relay.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none' }),
   window: 'every key for as long as its client retries, and for as long as upstream can resend it',
-  conditions: (context) => [retriesEnd(context), keyIsStable(context), keysExpire(context)],
+  conditions: (context) => [retriesEnd(context), keyIsStable(context), ...listRetentionConditions(context)],
   flips: (context) => [keyTableFlip('horizons.producerRetry'), ...(narrowKeyCheck.flips?.(context) ?? [])],
 };
 
@@ -27,6 +27,6 @@ function retriesEnd({ value }: DesignContext): Condition {
 
 /** All that this check removes it recognises by the key, so one that changes rules it out. */
 function keyIsStable(context: DesignContext): Condition {
-  const { id, text, holds, instead } = businessKey(context);
-  return { id, text, holds, step: 'correct', ...(instead !== undefined && { instead }) };
+  const { isPractice: _, ...condition } = businessKey(context);
+  return { ...condition, step: 'correct' };
 }

@@ -11,6 +11,7 @@ import {
 } from './condition.ts';
 import type { Condition, Design, DesignContext } from './design.ts';
 import { ceilingFlips, smallInboxFlips } from './flips.ts';
+import { commitsInOrder, listClientSettings, staysOnOneLog } from './log-conditions.ts';
 import { letsThrough } from './passing.ts';
 
 /** A queue has no partitions that could be owned: that it is no log is said once. */
@@ -56,6 +57,9 @@ export const storedPosition: Design = {
       text: 'The offset is written in the same transaction as the effect.',
     },
     conditionalUpdate(context),
+    ...listClientSettings(context, true),
+    commitsInOrder(context),
+    staysOnOneLog(context),
   ],
   drawback: () => 'Does not remove producer-side duplicates ({duplicates.hop1}).',
   flips: () => [...smallInboxFlips, ...ceilingFlips],
@@ -77,6 +81,7 @@ export const sinkPosition: Design = {
   conditions: (context) => [
     sourceIsALog(context),
     singleOwner(context),
+    staysOnOneLog(context),
     {
       id: 'sink-keeps-a-position',
       text: 'The sink commits an offset together with the data.',

@@ -119,8 +119,16 @@ export const outbox = {
     kind: 'quantity',
     unit: 's',
     label: 'outbox restart time',
-    note: 'Time from a relay crash until its batch is republished, after a restart or when its claim expires.',
+    note: 'Usual time from a relay crash until its batch is republished, after a restart or when its claim expires.',
     example: '30 s',
+  },
+  'outbox.outage': {
+    kind: 'quantity',
+    unit: 's',
+    label: 'longest relay outage',
+    note: 'Longest time that the relay or connector may be unable to publish. If it is not set, the short-window dedup table allows for horizons.outage, and at least 1 h.',
+    example: '2 h',
+    positive: true,
   },
   'outbox.longestTransaction': {
     kind: 'quantity',

@@ -34,7 +34,7 @@ export const practices = {
   'practices.handsOff': {
     kind: 'switch',
     label: 'asynchronous processing',
-    note: 'Whether the consumer passes messages to other threads or tasks without waiting for them.',
+    note: 'Whether the consumer passes messages to other threads or tasks without waiting for them. This rules out stored offsets.',
   },
   'practices.uniqueness': {
     kind: 'choice',
@@ -87,8 +87,8 @@ export const practices = {
   'practices.readers': {
     kind: 'choice',
     choices: ['read-committed', 'read-uncommitted'],
-    label: 'downstream isolation level',
-    note: 'The isolation.level of consumers that read the transactional output.',
+    label: 'isolation level',
+    note: 'The isolation.level of consumers that read a topic written in transactions.',
   },
   'practices.acks': {
     kind: 'choice',

@@ -146,6 +146,14 @@ export const retention = {
     onlyWhen: deletes,
     whole: true,
   },
+  'inbox.shortWindow.length': {
+    kind: 'quantity',
+    unit: 's',
+    label: 'short dedup window',
+    note: 'How long the short-window dedup table retains a key. By default, the longest resend delay plus a margin.',
+    example: '1 h',
+    positive: true,
+  },
   'inbox.shortWindow.retention': {
     kind: 'choice',
     choices: ['delete', 'drop-partitions'],

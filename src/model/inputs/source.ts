@@ -36,6 +36,12 @@ export const source = {
     default: true,
     onlyWhen: log,
   },
+  'source.failover': {
+    kind: 'switch',
+    label: 'failover between clusters',
+    note: 'Whether consumers can fail over to a mirror of the log, where the same records have other offsets.',
+    onlyWhen: log,
+  },
   'source.lease': {
     kind: 'quantity',
     unit: 's',

@@ -91,7 +91,7 @@ function overheadOf({ value }: DesignContext, design: Design): string | undefine
   if (writes === undefined) return undefined;
   const isUnsized = keyTableOf(design) === 'short-window' && value('narrowCheck.rows') === undefined;
   const size = isUnsized
-    ? '{narrowCheck.bytesPerMinute} per minute of resend delay'
+    ? '{narrowCheck.bytesPerMinute} per minute of dedup window'
     : (amount('bytes') ?? amount('rows'));
   const isEstimated = low !== undefined && high !== undefined && value('overhead.transactionTime') !== undefined;
   return `writes ${writes}${size === undefined ? '' : ` and stores ${size}`}${isEstimated ? `, at ${low} to ${high} of the throughput without dedup` : ''}`;

@@ -90,7 +90,12 @@ const itemSize: Limit = {
 
 const coveringBytes = 'inbox.coveringBytes';
 
-const sizeIn = (bytes: string): string => `{${bytes}}${bytes === coveringBytes ? ' to cover {window.required}' : ''}`;
+const occasions: Readonly<Record<string, string>> = {
+  [coveringBytes]: ' to cover {window.required}',
+  'narrowCheck.outageBytes': ' at its largest',
+};
+
+const sizeIn = (bytes: string): string => `{${bytes}}${occasions[bytes] ?? ''}`;
 
 /** The disk that a table of the size in this figure needs. */
 export const diskLimit = (bytes: string): Limit => ({

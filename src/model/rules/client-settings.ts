@@ -146,7 +146,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
             message: `${subjectOf(profile, 'consumer.offsetReset')} is latest. If the group loses its committed offsets, it silently skips all unprocessed records.`,
             figures: [],
             inputs: ['consumer.offsetReset'],
-            advice: 'Use earliest with a dedup store, or use none and reset offsets manually.',
+            advice: 'Use none and reset offsets manually. With an inbox table, earliest is also safe.',
           }
         : undefined,
   },

@@ -32,7 +32,7 @@ export const designRules: readonly Rule[] = [
       if (rejection === undefined || rejection.step === 'capacity' || rejection.step === 'cost') return undefined;
       // A short window and a separate store have their own rules.
       const { condition, reason } = rejection;
-      if (condition === 'window-covers-the-horizons') return undefined;
+      if (condition === 'window-covers-the-horizons' || condition === 'short-window-covers-resends') return undefined;
       if (condition === undefined && guaranteeOf(context, design) === 'separate-store') return undefined;
       return {
         message: `The design under review (${design.name}) is not suitable. ${reason}`,

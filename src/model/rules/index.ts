@@ -23,6 +23,7 @@ import { transactionRules } from './transactions.ts';
 import { producerSettingsRules } from './producer-settings.ts';
 import { queueSettingsRules } from './queue-settings.ts';
 import type { Rule } from './rule.ts';
+import { shortWindowRules } from './short-window.ts';
 import { storeSettingsRules } from './store-settings.ts';
 import { storeRules } from './stores.ts';
 import { systemRules } from './systems.ts';
@@ -45,6 +46,7 @@ export const settingsRules: readonly SettingsRule[] = [
 export const rules: readonly Rule[] = [
   ...designRules,
   ...windowRules,
+  ...shortWindowRules,
   ...tableStatisticsRules,
   ...tableSchemaRules,
   ...inboxRules,

@@ -1,4 +1,5 @@
-import { chosen, type Profile, quantity } from '../profile.ts';
+import { skipsClaimedRows } from '../outbox.ts';
+import { choice, chosen, type Profile, quantity } from '../profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
 /** An id that each publish makes anew tells nobody that two of them are one event. */
@@ -89,6 +90,24 @@ export const outboxRules: readonly Rule[] = [
         advice: 'Lock rows with SELECT ... FOR UPDATE SKIP LOCKED before publishing, or run one relay.',
       };
     },
+  },
+  {
+    id: 'outbox.relays-reorder',
+    level: 'warning',
+    when: 'Order is required, and several relays publish different rows at the same time.',
+    why: 'A later event reaches the broker first whenever its relay is faster.',
+    check: ({ profile }) =>
+      (quantity(profile, 'outbox.relays') ?? 1) > 1 &&
+      choice(profile, 'source.order') === 'required' &&
+      skipsClaimedRows(profile)
+        ? {
+            message: 'The {outbox.relays} relays publish in parallel, so events with the same key can be reordered.',
+            figures: [],
+            inputs: ['outbox.relays', 'outbox.claim', 'source.order'],
+            advice:
+              'Run one active relay that publishes in batches, or give each relay its own share of the record keys. If order does not matter, set source.order to none.',
+          }
+        : undefined,
   },
   {
     id: 'outbox.claim-shorter-than-batch',

@@ -1,6 +1,8 @@
 import { reliesOn } from '../designs/choices.ts';
 import { choice, chosen, flag, quantity } from '../profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
+import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
+import { describeUnmet } from '../recommend/criteria.ts';
 
 const machinery: ReadonlySet<string> = new Set([
   'broker-transactions',
@@ -59,6 +61,23 @@ export const relianceRules: readonly Rule[] = [
         message: `The design uses stored offsets, but ${isLog ? 'a partition can have several owners' : 'a queue has no offsets'}. Any of the {traffic.perDay} can be skipped or repeated.`,
         figures: ['traffic.perDay'],
         advice: 'Use an inbox table: {inbox.rows} for a window of {window.requested}.',
+      };
+    },
+  },
+  {
+    id: 'reliance.offsets-not-comparable',
+    level: 'failure',
+    when: 'The system relies on stored offsets, but handles a partition in parallel or fails over between clusters.',
+    why: 'A stored offset then no longer separates the applied records from the others.',
+    check: (context) => {
+      // design.unsuitable reports the same for a design under review.
+      if (reliesOn(context.profile) !== 'stored-position' || context.profile.inputs.has('design')) return undefined;
+      const unmet = [commitsInOrder(context), staysOnOneLog(context)].filter(({ holds }) => holds === false);
+      if (unmet.length === 0) return undefined;
+      return {
+        message: `A stored offset can skip or repeat records. ${describeUnmet(unmet)}`,
+        figures: [],
+        advice: 'Use an inbox table, which does not depend on offsets.',
       };
     },
   },

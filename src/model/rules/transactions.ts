@@ -51,11 +51,11 @@ export const transactionRules: readonly Rule[] = [
       usesTransactions(profile) && chosen(profile, 'practices.readers') === 'read-uncommitted'
         ? {
             message:
-              'Downstream consumers use read_uncommitted, so they also read aborted records and see up to {duplicates.hop2} twice.',
-            figures: ['duplicates.hop2'],
+              'Consumers use read_uncommitted, so they apply the records of an aborted transaction, and again those of its retry.',
+            figures: [],
             inputs: ['practices.readers'],
             advice:
-              'Set isolation.level=read_committed on every downstream consumer. Some clients default to read_uncommitted.',
+              'Set isolation.level=read_committed on every consumer of the topic. Some clients default to read_uncommitted.',
           }
         : undefined,
   },

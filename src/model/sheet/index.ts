@@ -9,7 +9,6 @@ import type { Profile } from '../profile.ts';
 import { storeOf, stores } from '../stores/index.ts';
 import { outboxIn } from '../stores/outbox.ts';
 import { hasFlatRowSize, type StoreModel } from '../stores/store-model.ts';
-import { isUnnumberedLog, unnumberedFigures } from '../key-check.ts';
 import { capacity, leases } from './leases.ts';
 import { cleanup, cleanupRuns } from './cleanup.ts';
 import { compileSheet, type Sheet } from './compile.ts';
@@ -70,23 +69,18 @@ export function declarationsWith(store: StoreModel, flatRowSize: boolean): Reado
 
 const compiledFor = new Map<string, Sheet>();
 
-/**
- * The sheet of a profile: with the models of the stores that it names for inbox and outbox, compiled once for both, and
- * with another key check where its log does not number what producers send.
- */
+/** The formulas of a profile, with the models of its inbox and outbox stores. Each combination is compiled once. */
 export function sheetFor(profile: Profile): Sheet {
   const store = storeOf(profile);
   const outboxStore = hasFlatRowSize(profile, 'outbox') ? undefined : storeOf(profile, 'outbox');
-  const unnumbered = isUnnumberedLog(profile);
-  if (store === undefined && outboxStore === undefined && !unnumbered) return sheet();
+  if (store === undefined && outboxStore === undefined) return sheet();
   const flat = hasFlatRowSize(profile);
-  const key = `${store?.id} ${flat ? 'flat' : 'modelled'} ${outboxStore?.id} ${unnumbered ? 'unnumbered' : ''}`;
+  const key = `${store?.id} ${flat ? 'flat' : 'modelled'} ${outboxStore?.id}`;
   const known = compiledFor.get(key);
   if (known !== undefined) return known;
   const all = new Map([
     ...(store === undefined ? declarations : declarationsWith(store, flat)),
     ...Object.entries(outboxStore === undefined ? {} : outboxIn(outboxStore)),
-    ...Object.entries(unnumbered ? unnumberedFigures : {}),
   ]);
   if (store !== undefined) for (const [id, figure] of costsIn(all)) all.set(id, figure);
   const made = compileSheet(all, isInput);
@@ -110,7 +104,6 @@ const dottedNames = /[A-Za-z]\w*(?:\.\w+)+/g;
 export function allDeclarations(): readonly (readonly [id: string, declaration: FigureDeclaration])[] {
   return [
     ...declarations,
-    ...Object.entries(unnumberedFigures),
     ...Object.values<StoreModel>(stores).flatMap((store) => [
       ...Object.entries(store.figures),
       ...Object.entries(store.replaces),

@@ -3,7 +3,7 @@ import { sections } from '../sections.ts';
 import { figureOfOutbox } from '../stores/outbox.ts';
 import { cleanup } from './cleanup.ts';
 
-const waits = 'longest(outbox.oldestUnpublished, outbox.restartTime)';
+const waits = 'longest(outbox.oldestUnpublished, outbox.restartTime, outbox.outage)';
 const openFor = 'either(outbox.longestTransaction, effect.longestTransaction)';
 
 /** The outbox as a table: what stands in it, what it writes, and what that leaves behind. */
@@ -19,7 +19,7 @@ const table = {
     label: 'outbox updates',
     unit: 'row/s',
     expression: 'outbox.marksRows * outbox.insertsPerSecond',
-    note: 'One update marks a row as published. There are none if the relay deletes rows or a connector reads the log.',
+    note: 'One update marks a row as published, unless the relay deletes it or a connector reads the log. A lease adds one.',
     source: sections.outbox,
   },
   'outbox.deletesPerSecond': {
@@ -178,8 +178,8 @@ const slot = {
   'outbox.slot.held': {
     label: 'WAL retained while the connector is down',
     unit: 'B',
-    expression: 'outbox.slot.walPerSecond * longest(outbox.restartTime, horizons.outage)',
-    note: 'Covers a connector restart or a broker outage, whichever is longer.',
+    expression: 'outbox.slot.walPerSecond * longest(outbox.restartTime, outbox.outage, horizons.outage)',
+    note: 'Covers the longest of a connector restart, a connector outage and a broker outage.',
     source: sections.outbox,
   },
   'outbox.slot.timeToFull': {

@@ -1,21 +1,60 @@
 import type { FigureDeclaration } from '../figure.ts';
 import { sections } from '../sections.ts';
 
+const withMargin = (delay: string): string => `${delay} + longest(windowMargin * ${delay}, oneMinute)`;
+
 /** The table next to stored offsets that detects messages published twice. */
 export const shortWindow = {
+  'narrowCheck.relayDelay': {
+    label: 'short-window dedup table: delay by a relay outage',
+    unit: 's',
+    expression:
+      'given(source.partitions) * outbox.present * longest(horizon.outbox, total(either(outbox.outage, longest(horizons.outage, oneHour)), outbox.flushInterval))',
+    note: 'A relay republishes when it returns. Without outbox.outage, it is assumed to be down for as long as a consumer, and at least one hour.',
+    source: sections.shortWindow,
+  },
+  'narrowCheck.transitDelay': {
+    label: 'short-window dedup table: delay of any message',
+    unit: 's',
+    expression:
+      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? horizon.producerRetry : noTime) + total(noTime, narrowCheck.relayDelay, given(narrowCheck.ttlLag) * horizons.outage))',
+    note: 'Retries without an idempotent producer, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage.',
+    source: sections.shortWindow,
+  },
+  'narrowCheck.required': {
+    label: 'short-window dedup table: longest delay',
+    unit: 's',
+    expression: 'narrowCheck.upstreamDelay + narrowCheck.transitDelay',
+    note: 'The delays add up, because the last upstream resend can itself be delayed. The sum is unknown if one of them is.',
+    source: sections.shortWindow,
+  },
+  'narrowCheck.safeWindow': {
+    label: 'short-window dedup table: delay with margin',
+    unit: 's',
+    expression: withMargin('narrowCheck.required'),
+    note: 'The longest delay plus 20%, and at least one minute more.',
+    source: sections.shortWindow,
+  },
   'narrowCheck.window': {
     label: 'short-window dedup table: retention',
     unit: 's',
-    expression: 'given(source.partitions) * longest(producer.upstreamHorizon, outbox.restartTime)',
-    note: 'The longest time after which a message can be published again.',
+    expression: 'either(given(source.partitions) * inbox.shortWindow.length, narrowCheck.safeWindow)',
+    note: 'The stated window, or the longest delay with its margin.',
+    source: sections.shortWindow,
+  },
+  'narrowCheck.otherWindow': {
+    label: 'short-window dedup table: retention of other keys',
+    unit: 's',
+    expression: `given(source.partitions) * narrowCheck.checksAll * either(inbox.shortWindow.length, ${withMargin('narrowCheck.transitDelay')})`,
+    note: 'For messages that upstream cannot resend, but that a client or relay can publish again.',
     source: sections.shortWindow,
   },
   'narrowCheck.rows': {
     label: 'short-window dedup table: rows',
     unit: 'row',
     expression:
-      'given(source.partitions) * inbox.insertsPerSecond * total(producer.upstreamShare * narrowCheck.window, (1 - producer.upstreamShare) * outbox.restartTime)',
-    note: 'One key per handler for each message that upstream or an outbox relay can still publish again.',
+      'inbox.insertsPerSecond * (producer.upstreamShare * narrowCheck.window + (1 - producer.upstreamShare) * either(narrowCheck.otherWindow, noTime))',
+    note: 'One key per handler for each message that can still be published again.',
     source: sections.shortWindow,
   },
   'narrowCheck.bytesPerRow': {
@@ -37,7 +76,7 @@ export const shortWindow = {
     unit: 'row',
     expression:
       'narrowCheck.rows + either(narrowCheck.insertsPerSecond * narrowCheck.ttlLag, narrowCheck.rows * narrowPartition)',
-    note: 'Includes keys that wait for TTL removal or for the cleanup, which runs ten times per window. A lagging consumer delays the cleanup, and the table then grows further.',
+    note: 'Includes keys that wait for TTL removal or for the cleanup, which runs ten times per window.',
     source: sections.shortWindow,
   },
   'narrowCheck.peakBytes': {
@@ -47,25 +86,41 @@ export const shortWindow = {
     note: 'The storage needed while consumers keep up.',
     source: sections.shortWindow,
   },
+  'narrowCheck.backlogRows': {
+    label: 'short-window dedup table: rows added by an outage',
+    unit: 'row',
+    expression:
+      'narrowCheck.insertsPerSecond * (horizons.outage + (drain.rate > workload.throughput ? outage.drainTime : noTime))',
+    note: 'Cleanup waits for the slowest partition, so keys accumulate during an outage and while its backlog drains.',
+    source: sections.shortWindow,
+  },
+  'narrowCheck.outageBytes': {
+    label: 'short-window dedup table: size after an outage',
+    unit: 'B',
+    expression:
+      'either(narrowCheck.peakBytes + narrowCheck.backlogRows * narrowCheck.bytesPerRow, narrowCheck.peakBytes)',
+    note: 'The storage to provision. It equals the peak size if horizons.outage is not set.',
+    source: sections.shortWindow,
+  },
   'narrowCheck.rowsPerMinute': {
     label: 'short-window dedup table: rows per minute of retention',
     unit: 'row',
     expression: 'narrowCheck.insertsPerSecond * oneMinute',
-    note: 'The rows needed for each minute during which upstream may retry.',
+    note: 'The rows needed for each minute of the window.',
     source: sections.shortWindow,
   },
   'narrowCheck.bytesPerMinute': {
     label: 'short-window dedup table: size per minute of retention',
     unit: 'B',
     expression: 'narrowCheck.rowsPerMinute * narrowCheck.bytesPerRow',
-    note: 'The storage needed for each minute during which upstream may retry.',
+    note: 'The storage needed for each minute of the window.',
     source: sections.shortWindow,
   },
   'narrowCheck.share': {
     label: 'short-window dedup table: messages checked',
     unit: 'share',
-    expression: 'given(source.partitions) * either(given(outbox.restartTime), producer.upstreamShare)',
-    note: 'The messages that upstream can resend, or all messages if they come from an outbox.',
+    expression: 'given(source.partitions) * either(narrowCheck.checksAll, producer.upstreamShare)',
+    note: 'The messages that upstream can resend, or all messages if a client or relay can publish them again.',
     source: sections.shortWindow,
   },
   'narrowCheck.insertsPerSecond': {

@@ -29,8 +29,8 @@ export const horizons = {
   'horizon.outbox': {
     label: 'outbox relay restart',
     unit: 's',
-    expression: 'outbox.restartTime',
-    note: 'The delay until a restarted relay republishes unmarked events.',
+    expression: 'longest(outbox.restartTime, outbox.claimEnds, outbox.outage) + either(outbox.flushInterval, noTime)',
+    note: 'The delay until a restarted relay republishes unmarked events. A connector repeats everything since its last offset flush.',
     source: sections.window,
   },
   'outage.drainTime': {
@@ -60,6 +60,13 @@ export const horizons = {
     unit: 's',
     expression: 'longest(horizons.deadLetter, deadLetter.kept + deadLetter.before)',
     note: 'The maximum age of a redriven message. It defaults to the dead-letter retention, plus the source retention if dead-lettering resets the age.',
+    source: sections.window,
+  },
+  'outage.inboxGrowth': {
+    label: 'inbox growth after an outage, at most',
+    unit: 'B',
+    expression: 'inbox.insertsPerSecond * horizons.outage * inbox.bytesPerRow',
+    note: 'The keys of a backlog are inserted late, so they also expire late.',
     source: sections.window,
   },
   'outage.atRisk': {

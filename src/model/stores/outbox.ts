@@ -43,6 +43,8 @@ export const derivedOfOutbox = (
             ...input.from.map((path) => ofOutbox(path, store)).filter(isInputPath),
             'outbox.payload',
             'outbox.mark',
+            'outbox.claim',
+            'outbox.claimLease',
             'outbox.flushInterval',
             'producer.system',
           ],

@@ -68,7 +68,7 @@ export function furtherColumns(profile: Profile): readonly Column[] {
 }
 
 /** The columns of the secondary indexes, one each. */
-const indexColumns = (profile: Profile): readonly Column[] => columnsAt(profile, 'inbox.indexes');
+export const indexColumns = (profile: Profile): readonly Column[] => columnsAt(profile, 'inbox.indexes');
 
 /** A number about the columns of the secondary indexes; NaN when there is no such index. */
 export function ofIndexes(profile: Profile, number: (columns: readonly Column[]) => number): number {

@@ -35,7 +35,7 @@ export function describeSize(plan: Plan, { id, figures, parts }: DesignVerdict):
   const hasKeys = parts.includes('narrow-key-check');
   if (hasKeys && !plan.figures.has('narrowCheck.rows')) {
     const rate = amountOf(plan, 'narrowCheck.bytesPerMinute');
-    return rate && [rate, ' per minute of upstream retries', ...(outbox ? [', ', outbox, ' in the outbox'] : [])];
+    return rate && [rate, ' per minute of dedup window', ...(outbox ? [', ', outbox, ' in the outbox'] : [])];
   }
   const size = amountOf(plan, figures.bytes ?? '') ?? amountOf(plan, figures.rows ?? '');
   if (size === undefined || size.value === 0) return undefined;

@@ -8,7 +8,13 @@ import { fewDigits, type Section, type Text } from '../content.ts';
 import { applicableInputs, paragraph, present } from '../template.ts';
 import { summarizeDuplicates } from './duplicates.ts';
 import { describeRecommendation } from './headline.ts';
-import { summarizeAlternatives, summarizeFindings, summarizeMissing, summarizeThresholds } from './lists.ts';
+import {
+  summarizeAlternatives,
+  summarizeConditions,
+  summarizeFindings,
+  summarizeMissing,
+  summarizeThresholds,
+} from './lists.ts';
 import { summarizeStorage } from './storage.ts';
 import { describeWindow } from './window.ts';
 import { describeWorkload } from './workload.ts';
@@ -81,6 +87,7 @@ export function answerOf(plan: Plan, extent: Extent, gate?: Gate): Answer {
       servicesSection(plan),
       plan.onQueue && { title: 'On a queue', blocks: [paragraph(queueLine(plan.onQueue))] },
       window === undefined ? undefined : { title: 'Dedup window', blocks: [paragraph(window)] },
+      summarizeConditions(plan),
       gate && budgetsLine(gate),
       plan.uncertainty && { title: 'Ranges', blocks: [paragraph(rangesLine(plan, plan.uncertainty))] },
       countedLine(plan),

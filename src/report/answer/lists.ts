@@ -42,6 +42,14 @@ export function summarizeAlternatives(plan: Plan, most: number): Section | undef
   return listSection('Alternatives', items);
 }
 
+/** What the guarantee of the design to build rests on, unless the profile confirms it. */
+export function summarizeConditions({ selected }: Plan): Section | undefined {
+  const open = selected.conditions.flatMap(({ brief, holds }) => (holds === true ? [] : (brief ?? [])));
+  return open.length === 0 || !selected.possible
+    ? undefined
+    : { title: 'Requires', blocks: [paragraph(`${open.join(', ')}.`)] };
+}
+
 /** Replaces a finding that repeats the review word for word. */
 const seeReview = 'Your design is not suitable; see above.';
 

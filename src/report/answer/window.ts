@@ -1,17 +1,26 @@
+import { usesOutbox } from '../../model/outbox.ts';
 import type { HorizonVerdict, Plan } from '../../model/plan-result.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
+import { describeMargin, describeShortWindow } from '../sections/short-window.ts';
 import { fillRounded } from '../template.ts';
 import { isAssumed } from './workload.ts';
 
-/** Whether the dedup window covers the longest duplicate delay, and which design that concerns. */
+/** The window of the design to build, and that of an inbox which runs today. */
 export function describeWindow(plan: Plan): Text | undefined {
+  const own = plan.shortWindow && describeShortWindow(plan, plan.shortWindow);
+  const inbox = usesInboxWindow(plan) ? describeInboxWindow(plan) : undefined;
+  return own && inbox ? [...own, ' ', ...inbox] : (own ?? inbox);
+}
+
+/** A window that only an alternative has gets no verdict here. A finding reports it if it is too short. */
+export const usesInboxWindow = ({ windowDesign, selected, review }: Plan): boolean =>
+  windowDesign.name === selected.name || windowDesign.name === review?.name;
+
+function describeInboxWindow(plan: Plan): readonly Inline[] | undefined {
   const window = describeLength(plan);
   if (window === undefined) return undefined;
-  const { name, role } = plan.windowDesign;
-  const scope = role === 'alternative' ? ` Applies only to the ${name} (not recommended).` : ` Applies to the ${name}.`;
+  const scope = plan.review === undefined ? '' : ` Applies to the ${plan.windowDesign.name}.`;
   const missed = plan.horizons.filter(({ covered }) => !covered);
-  const canUseInbox = plan.designs.some(({ id, possible }) => id === 'keyed-inbox' && possible);
-  if (role === 'alternative' && !canUseInbox && missed.length === 0) return undefined;
   const [longest] = (missed.length > 0 ? missed : plan.horizons).toSorted((a, b) => b.seconds - a.seconds);
   if (longest === undefined) return [...window, ', not checked because no duplicate delay is set.', scope];
   return [...describeVerdict(plan, window, longest), '.', scope];
@@ -36,19 +45,22 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
   const delay = [`the longest duplicate delay (${label}, `, length ?? 'unbounded', ...margin, ')'];
   const stating = (path: string): string => fillRounded(`${path} is {${path}}`, plan);
   if (!covered) {
-    const isInUse = plan.windowDesign.role !== 'alternative';
     const twice = amountOf(plan, escapes);
     return [
-      ...(isInUse ? [{ strong: '✗ ', tone: 'failure' } as const] : []),
+      { strong: '✗ ', tone: 'failure' },
       ...window,
       ' does not cover ',
       ...(unprotectedBy === undefined ? delay : [`${label}, because ${stating(unprotectedBy)}`]),
-      ...(isInUse && twice !== undefined && twice.value > 0 ? [': ', twice, ' applied twice'] : []),
+      ...(twice !== undefined && twice.value > 0 ? [': ', twice, ' applied twice'] : []),
     ];
   }
   // A verdict that rests on an assumption names it and gets no tick.
   const conditions = [...(proviso === undefined ? [] : [proviso]), ...(assumed ?? []).map(stating)];
+  const seconds = plan.figures.get('window.effective')?.value ?? 0;
+  const isRelayUnknown = usesOutbox(plan.profile) && !plan.profile.inputs.has('outbox.outage');
+  if (isRelayUnknown) conditions.push('the relay is never down for longer');
+  const spare = describeMargin(seconds, horizon.seconds);
   return conditions.length === 0
-    ? [{ strong: '✓ ', tone: 'good' }, ...window, ' covers ', ...delay]
+    ? [{ strong: '✓ ', tone: 'good' }, ...window, ' covers ', ...delay, ` with ${spare}`]
     : [...window, ' covers ', ...delay, ' ', { strong: 'only if', tone: 'warning' }, ` ${conditions.join(' and ')}`];
 }

@@ -1,8 +1,9 @@
-import type { HorizonVerdict, Plan } from '../../model/plan-result.ts';
+import type { HorizonVerdict, Plan, ShortWindow } from '../../model/plan-result.ts';
 import { printQuantity } from '../../units/index.ts';
-import { describeWindow } from '../answer/window.ts';
+import { describeWindow, usesInboxWindow } from '../answer/window.ts';
 import { type Amount, amountOf, type Text, type Tone } from '../content.ts';
 import { listSubjects } from '../diagram/subjects.ts';
+import { describeDelayCheck } from '../sections/short-window.ts';
 import { present, sentenceCase } from '../template.ts';
 import { renderBar, toPercent } from './bar.ts';
 import { type Html, html, textHtml } from './markup.ts';
@@ -28,17 +29,18 @@ const partWindows = [
 /** The dedup windows and every duplicate delay on one logarithmic time axis. */
 export function renderTimeline(plan: Plan): Html {
   const verdict = describeWindow(plan);
-  const window = verdict === undefined ? undefined : amountOf(plan, 'window.effective');
-  const delays = plan.horizons
-    .toSorted((a, b) => a.seconds - b.seconds)
-    .map((horizon) => describeDelay(plan, horizon, window !== undefined));
-  const spans = [...listWindows(plan, window), ...delays];
+  const inboxWindow = usesInboxWindow(plan) ? amountOf(plan, 'window.effective') : undefined;
+  const short = inboxWindow === undefined ? plan.shortWindow : undefined;
+  const window = short === undefined ? inboxWindow : amountOf(plan, 'narrowCheck.window');
+  const delays =
+    short === undefined
+      ? plan.horizons.map((horizon) => describeDelay(plan, horizon, window !== undefined))
+      : listCheckedDelays(plan, short);
+  const spans = [...listWindows(plan, inboxWindow), ...delays.toSorted((a, b) => a.seconds - b.seconds)];
   const offsets =
-    plan.recommendation.design === 'stored-position'
-      ? ' Stored offsets need no window for redeliveries or replays.'
-      : '';
+    plan.selected.design === 'stored-position' ? ' Stored offsets need no window for redeliveries or replays.' : '';
   const summary = html`<p>
-    ${textHtml(plan, verdict ?? 'The recommended design does not use an inbox window.')}${offsets}
+    ${textHtml(plan, verdict ?? 'The selected design does not use an inbox window.')}${offsets}
   </p>`;
   if (spans.length === 0) return summary;
 
@@ -78,16 +80,30 @@ function listWindows(plan: Plan, inboxWindow: Amount | undefined): readonly Span
   ]);
 }
 
+const nameCause = (label: string): string => sentenceCase(label.replace(/^an? /, ''));
+
+const listCheckedDelays = (plan: Plan, window: ShortWindow): readonly Span[] =>
+  window.delays.map((delay): Span => {
+    const length = amountOf(plan, delay.figure);
+    const isInWindow = delay.covered === true && delay.removedBy === 'window';
+    return {
+      label: nameCause(delay.label),
+      seconds: length?.value ?? 0,
+      text: length === undefined ? 'unknown' : [length, ` ${describeDelayCheck(window, delay)}`],
+      style: delay.covered === false ? 'failure' : isInWindow ? 'good' : 'info',
+    };
+  });
+
 function describeDelay(plan: Plan, horizon: HorizonVerdict, hasWindow: boolean): Span {
   const { seconds, figure, covered, assumed, proviso } = horizon;
   const span = (style: Tone, verdict: string): Span => ({
-    label: sentenceCase(horizon.label.replace(/^an? /, '')),
+    label: nameCause(horizon.label),
     seconds,
     text: [amountOf(plan, figure) ?? 'unbounded', verdict],
     style,
   });
   if (!hasWindow) return span('info', '');
-  if (!covered) return span(plan.windowDesign.role === 'alternative' ? 'warning' : 'failure', ' ✗ not covered');
+  if (!covered) return span('failure', ' ✗ not covered');
   if (proviso !== undefined) return span('warning', ', covered conditionally');
   return assumed === undefined ? span('good', ' ✓ covered') : span('info', ' (assumed), covered');
 }

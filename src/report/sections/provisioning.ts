@@ -88,7 +88,7 @@ export function summarizeProvisioning(plan: Plan): Section | undefined {
   const design = listSized(plan).find(({ selected }) => selected);
   if (design === undefined) return undefined;
   if (design.isLowerBound) {
-    return { title: 'Provisioning', blocks: [paragraph(`set producer.upstreamHorizon. ${costHint}`)] };
+    return { title: 'Provisioning', blocks: [paragraph(`depends on the dedup window. ${costHint}`)] };
   }
   const clauses = needs.flatMap(({ head, read }): Text[] => {
     const amount = read(design);

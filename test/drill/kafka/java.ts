@@ -8,7 +8,7 @@ export interface JavaProgram {
   readonly exited: Promise<void>;
 }
 
-/** Runs a Java source file of this folder with the Kafka client on its class path. */
+/** Runs a Java source file, named by its URL or relative to this folder, with the Kafka client on its class path. */
 export function startJava(file: string, args: readonly string[]): JavaProgram {
   const options = ['-Xmx768m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', classPath('kafka')];
   const quiet = '-Dorg.slf4j.simpleLogger.defaultLogLevel=error';

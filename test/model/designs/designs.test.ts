@@ -131,10 +131,10 @@ describe('combinations', () => {
       'producer.upstreamHorizon': '10 min',
     });
     const numbers = numbersOf(planned, 'stored offsets + idempotent producer + short-window dedup table');
-    // 12 positions, and 20 % of 100 msg/s for ten minutes, plus one minute until the cleanup.
+    // 12 positions, and 20 % of 100 msg/s for ten minutes with a margin of two, plus a tenth until the cleanup.
     expect(numbers).toMatchObject({ hop1Left: 0, hop2Left: 0, lost: 0, writesPerSecond: 140 });
-    expect(numbers.rows).toBeCloseTo(12 + 13_200, 6);
-    expect(numbers.bytes).toBeCloseTo(1_321_200, 4);
+    expect(numbers.rows).toBeCloseTo(12 + 15_840, 6);
+    expect(numbers.bytes).toBeCloseTo(1_585_200, 4);
     // The product of both: an update in every transaction, and an insert in one of five.
     expect(numbers.throughputLow).toBeCloseTo(0.79 / (0.8 + 0.2 / 0.31), 9);
     expect(numbers.throughputHigh).toBeCloseTo(0.95 / (0.8 + 0.2 / 0.76), 9);
@@ -150,16 +150,16 @@ describe('combinations', () => {
       ...everyCause,
       'producer.upstreamShare': '20%',
       'producer.upstreamHorizon': '10 min',
-      'outbox.restartTime': '1 min',
+      'outbox.outage': '1 min',
       'outbox.rowRetention': '1 h',
       'outbox.oldestUnpublished': '2 s',
     });
-    // 20 of 100 msg/s for ten minutes, the other 80 for one.
-    expect(planned.figures.get('narrowCheck.rows')?.value).toBeCloseTo(12_000 + 4800, 6);
+    // 20 of 100 msg/s for (10 + 1) × 1.2 minutes, the other 80 for 1 + 1.
+    expect(planned.figures.get('narrowCheck.rows')?.value).toBeCloseTo(15_840 + 9600, 6);
     // An hour of published rows and a minute of waiting ones.
     expect(planned.figures.get('outbox.rows')?.value).toBeCloseTo(100 * 3660, 6);
     const numbers = numbersOf(planned, 'outbox + stored offsets + idempotent producer + short-window dedup table');
-    expect(numbers.rows).toBeCloseTo(12 + 16_800 * 1.1 + 366_000, 6);
+    expect(numbers.rows).toBeCloseTo(12 + 25_440 * 1.1 + 366_000, 6);
     // Position 100, check 200 (insert and delete), outbox 300: in, marked and out.
     expect(numbers.writesPerSecond).toBeCloseTo(600, 6);
   });

@@ -47,6 +47,17 @@ const breaks: Readonly<Record<string, readonly [change: Given, names: string]>> 
   'source-is-a-log': [{ 'source.kind': 'queue' }, 'source.kind is queue'],
   'store-has-partitions': [{ 'inbox.store': 'mongodb' }, 'MongoDB'],
   'source-has-transactions': [{ 'source.system': 'kinesis' }, 'Kinesis'],
+  'no-silent-offset-reset': [{ 'consumer.offsetReset': 'latest' }, 'consumer.offsetReset is latest'],
+  'reads-committed': [
+    { 'practices.readers': 'read-uncommitted', 'producer.transactional': 'yes' },
+    'is read-uncommitted',
+  ],
+  'commits-in-order': [{ 'practices.handsOff': 'yes' }, 'practices.handsOff is yes'],
+  'stays-on-one-log': [{ 'source.failover': 'yes' }, 'source.failover is yes'],
+  'short-window-covers-resends': [
+    { 'producer.upstreamHorizon': '1 h', 'inbox.shortWindow.length': '1 min' },
+    'window (1 min)',
+  ],
   'single-owner': [{ 'source.singleOwner': 'no' }, 'source.singleOwner is no'],
   'window-covers-the-horizons': [{ 'inbox.window': '1 min' }, 'the window (1 min)'],
   'partition-time-is-stable': [

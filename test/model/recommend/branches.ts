@@ -106,7 +106,7 @@ export const branches: readonly Branch[] = [
     design: 'broker-transactions',
     parts: ['narrow-key-check'],
     headline: 'keys of possible resends',
-    reason: 'state store of 60,000 rows',
+    reason: 'state store of 72,000 rows',
     condition: 'one-transactional-id-an-instance',
   },
   {

@@ -23,10 +23,10 @@ describe('the recommended design of the worked example owns up to its costs', ()
   const planned = planOf(example);
   const { recommendation } = planned;
 
-  test('it keeps 144 MB where the inbox keeps 145 GB', () => {
-    expect(value(planned, 'narrowCheck.bytes')).toBeCloseTo(144e6, 3);
+  test('it keeps 173 MB where the inbox keeps 145 GB', () => {
+    expect(value(planned, 'narrowCheck.bytes')).toBeCloseTo(2000 * 720 * 120, 3);
     expect(value(planned, 'inbox.bytes')).toBeCloseTo(145.152e9, 0);
-    expect(value(planned, 'narrowCheck.peakRows')).toBeCloseTo(2000 * 600 * 1.1, 6);
+    expect(value(planned, 'narrowCheck.peakRows')).toBeCloseTo(2000 * 720 * 1.1, 6);
   });
 
   test('it writes more than the inbox that it replaces, and no deletes', () => {
@@ -38,7 +38,7 @@ describe('the recommended design of the worked example owns up to its costs', ()
 
   test('its price is one line with its numbers and those of the inbox', () => {
     const price = fillTemplate(recommendation.price ?? '', planned);
-    for (const words of ['4,000 rows/s', '158.4', '2,000 rows/s', '165.888 GB']) {
+    for (const words of ['4,000 rows/s', '190.08', '2,000 rows/s', '165.888 GB']) {
       expect(price).toContain(words);
     }
     expect(price).not.toContain('\n');
@@ -109,7 +109,7 @@ describe('the narrow key check', () => {
   test('deletes row by row where no event time places a row', () => {
     const planned = planOf({ ...example, 'inbox.retention.partitionBy': 'arrival-time' });
     expect(value(planned, 'narrowCheck.writesPerSecond')).toBe(4000);
-    expect(value(planned, 'narrowCheck.peakRows')).toBe(1_320_000);
+    expect(value(planned, 'narrowCheck.peakRows')).toBe(1_584_000);
   });
 });
 

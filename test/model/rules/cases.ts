@@ -28,8 +28,39 @@ const noneOfTheLongest: Given = {
   'horizons.deadLetter': 'none',
 };
 
+const resent: Given = { ...log, design: 'stored-offsets', 'producer.upstreamHorizon': '10 min' };
+
 /** The window and its horizons. */
 const window: readonly RuleCase[] = [
+  {
+    rule: 'window.resend-not-covered',
+    speaks: { ...resent, 'inbox.shortWindow.length': '1 min' },
+    silent: { ...resent, 'inbox.shortWindow.length': '12 min' },
+    says: '1 min does not cover the longest resend delay (10 min)',
+  },
+  {
+    rule: 'window.resend-delay-unknown',
+    speaks: { ...log, 'producer.upstreamRetryRate': '1%' },
+    silent: { ...resent, 'producer.upstreamRetryRate': '1%' },
+    says: '86,400 msg/day',
+  },
+  {
+    rule: 'window.redrive-not-covered',
+    speaks: { ...resent, 'horizons.deadLetter': '3 d', 'effect.system': 'mongodb' },
+    silent: { ...resent, 'horizons.deadLetter': '3 d', 'effect.system': 'postgres' },
+    says: 'a redrive after 3 d',
+  },
+  {
+    rule: 'reliance.offsets-not-comparable',
+    ...practice('reliesOn', 'stored-position', 'keyed-inbox', { ...log, 'source.failover': 'yes' }),
+    says: 'source.failover is yes',
+  },
+  {
+    rule: 'outbox.relays-reorder',
+    speaks: { 'outbox.relays': '3', 'outbox.claim': 'skip-locked' },
+    silent: { 'outbox.relays': '3', 'outbox.claim': 'session-lock' },
+    says: '3 relays',
+  },
   {
     rule: 'design.unsuitable',
     speaks: { design: 'stored-offsets' },
@@ -449,7 +480,7 @@ const practices: readonly RuleCase[] = [
   {
     rule: 'transaction.readers-uncommitted',
     ...practice('readers', 'read-uncommitted', 'read-committed', brokerWrite),
-    says: '2,500 msg/day',
+    says: 'records of an aborted transaction',
   },
   { rule: 'transaction.shared-id', ...practice('transactionalId', 'shared', 'stable-per-instance'), says: '100 msg/s' },
   {

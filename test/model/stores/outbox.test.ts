@@ -20,7 +20,9 @@ test.each(Object.keys(stores).filter((store) => store !== 'redis'))(
     const inbox = {
       ...asTable('inbox', store),
       'inbox.window': '1 d',
-      'inbox.columns': '[{type: timestamp}, {type: bytes, length: 600}]',
+      'inbox.columns':
+        '[{type: bigint}, {type: timestamp}, {type: text, length: 12}, {type: text, length: 36}, {type: bytes, length: 600}]',
+      ...(store === 'mysql' && { 'inbox.indexes': '[{type: timestamp}, {type: timestamp}]' }),
     };
     const outbox = { ...asTable('outbox', store), 'outbox.rowRetention': '1 d', 'outbox.payload': '600 B' };
     expect(figure(outbox, 'outbox.bytesPerRow')).toBeCloseTo(figure(inbox, 'inbox.bytesPerRow'), 6);
@@ -34,14 +36,14 @@ test('a row size given flat wins, and the payload comes on top', () => {
 });
 
 /**
- * Measured on PostgreSQL 15: 50,000 events of 30 characters, a payload, and an index on the rows that wait; inserted,
+ * Measured on PostgreSQL 15: 50,000 events with ids of 30 characters, in the printed table and its indexes; inserted,
  * marked, deleted and vacuumed, each in one transaction, without a checkpoint in between.
  */
 describe('the write-ahead log of an outbox in PostgreSQL', () => {
   test.each([
-    [128, 417 + 428 + 56 + 13 + 15],
-    [512, 802 + 810 + 56 + 22 + 28],
-    [1024, 1316 + 1323 + 56 + 33 + 43],
+    [128, 452 + 559 + 60 + 27],
+    [512, 837 + 944 + 63 + 41],
+    [1024, 1351 + 1458 + 66 + 59],
   ])('is near the measured one at a payload of %d bytes', (payload, measured) => {
     const given = {
       'outbox.store': 'postgres',

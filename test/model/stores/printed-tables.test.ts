@@ -29,8 +29,8 @@ describe('short-window dedup table', () => {
 
   test('keeps one key per handler', () => {
     const read = ledger({ 'workload.handlers': '4' });
-    expect(read('narrowCheck.rows')).toBe(4_800_000);
-    expect(read('narrowCheck.peakBytes')).toBeCloseTo(633.6e6);
+    expect(read('narrowCheck.rows')).toBe(4 * 2000 * 720);
+    expect(read('narrowCheck.peakBytes')).toBeCloseTo(4 * 2000 * 792 * 120);
     expect(read('narrowCheck.writesPerSecond')).toBe(16_000);
   });
 
@@ -67,7 +67,7 @@ describe('row size', () => {
       const [plain, dropped] = [figuresWith(base), figuresWith({ ...base, ...partitioned })];
       expect(dropped('inbox.plainBytes')).toBe(plain('inbox.bytes'));
       expect(plain('inbox.partitionedPeakBytes')).toBe(dropped('inbox.peakBytes'));
-      expect(dropped('narrowCheck.bytes')).toBe(figuresWith({ ...base, 'inbox.window': '2 min' })('inbox.bytes'));
+      expect(dropped('narrowCheck.bytes')).toBe(figuresWith({ ...base, 'inbox.window': '3 min' })('inbox.bytes'));
     });
 
     test('several handlers add a column to the key', () => {

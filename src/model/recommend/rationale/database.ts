@@ -8,6 +8,7 @@ import { choice } from '../../profile.ts';
 import { decide } from '../decide.ts';
 import { compareWith } from '../review.ts';
 import { type Rationale, when } from './rationale.ts';
+import { listMissingDelays } from '../../resend-window.ts';
 
 const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
 const crashBetweenWrites =
@@ -17,9 +18,10 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
   const { profile } = context;
   const hasKeys = keyTableOf(design) !== undefined;
   const isIdempotent = design.parts.includes('idempotent-producer');
+  const resends = `${usesOutbox(profile) ? 'relay and ' : ''}upstream resends`;
   const keys = hasKeys
-    ? `Keep a short-window dedup table for ${isIdempotent ? 'upstream resends' : 'producer retries and upstream resends'}.`
-    : 'No dedup table is needed.';
+    ? `Keep a short-window dedup table for ${isIdempotent ? '' : 'producer retries and '}${resends}.`
+    : 'No dedup table is needed, unless you use retry topics.';
   return {
     headline: `Store the consumer offset in the same transaction as the effect${isIdempotent ? ', and enable the idempotent producer' : ''}. ${keys}`,
     reasons: [
@@ -33,7 +35,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
         : [`Upstream resends nothing: ${resendsNothing(profile) ?? 'none is expected'}.`]),
       ...when(
         usesOutbox(profile),
-        'The outbox relay resends {duplicates.outboxRelay}, so the table must retain every key for the length of a relay restart.',
+        'The outbox relay resends {duplicates.outboxRelay}, so the table must retain every key for the longest relay outage.',
       ),
       ...compareWrites(context, design),
     ],
@@ -41,6 +43,8 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
     uncovered: [
       ...when(hasSeparateKeys(profile, design), crashBetweenWrites),
       ...when(hasKeys, 'Resends that arrive after their key has left the short-window dedup table.'),
+      'A recreated topic or a failover, after which offsets mean other records. Store the id of the log with each offset, and stop if it changes.',
+      'Retry topics, unless every message has a dedup key and each retry topic has its own offset rows.',
       outsideTransaction,
     ],
   };
@@ -51,7 +55,7 @@ function explainKeyTable(context: DesignContext): readonly string[] {
   const coversRetries = isUnnumberedLog(profile);
   if (value('narrowCheck.rows') === undefined) {
     return [
-      `Set ${coversRetries ? 'horizons.producerRetry' : 'producer.upstreamHorizon'} to size the short-window dedup table.`,
+      `Set ${listMissingDelays(context).join(' and ') || 'workload.throughput'} to size the short-window dedup table.`,
     ];
   }
   return [
@@ -59,9 +63,7 @@ function explainKeyTable(context: DesignContext): readonly string[] {
     ...when(coversRetries, 'It retains every key for the {horizon.producerRetry} in which clients retry.'),
     ...when(
       resendsNothing(profile) === undefined,
-      value('horizon.upstream') === undefined
-        ? 'It grows if upstream can resend for longer: set producer.upstreamHorizon.'
-        : 'It covers the {producer.upstreamShare} of messages that upstream can resend for {horizon.upstream}.',
+      'It covers the {producer.upstreamShare} of messages that upstream can resend for {horizon.upstream}.',
     ),
   ];
 }
@@ -107,6 +109,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
     uncovered: [
       ...when(isSeparate, crashBetweenWrites),
       `Duplicates that arrive after the window ({window.effective}): ${late}.`,
+      `A database restore, which loses the messages since the backup unless you ${choice(profile, 'source.kind') === 'log' ? 'rewind the consumer group' : 'republish them'}.`,
       outsideTransaction,
     ],
   };

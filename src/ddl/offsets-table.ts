@@ -1,0 +1,103 @@
+import { callRoutine, type Dialect, type Routine } from './dialect.ts';
+import type { InboxDesign } from './inbox-design.ts';
+import { declarePartition, listLogTypes, type Log, wherePartition } from './log.ts';
+import type { DdlPart } from './script.ts';
+import { claimSource, listSourceColumns } from './sources.ts';
+import { addRequiredColumn } from './upgrade.ts';
+
+function defineStart(sql: Dialect, log: Log, keys: InboxDesign | undefined): Routine {
+  const { partition, logId, offset } = listLogTypes(sql, log);
+  return {
+    name: 'add_partition',
+    parameters: { ...partition, log_id: logId, offset, ...listSourceColumns(sql, keys) },
+    body: (inside) => [
+      inside.failIf("coalesce(in_log_id, '') = ''", "'The log id is empty for '", 'in_topic'),
+      ...claimSource(sql, keys, inside),
+      `INSERT INTO ${inside.qualify('consumer_position')} (consumer_group, topic, ${log.partition}, log_id, applied_offset)
+VALUES (in_consumer_group, in_topic, in_${log.partition}, in_log_id, in_offset) ${sql.keepsRow};`,
+      '-- An upgraded row has no log id yet.',
+      `UPDATE ${inside.qualify('consumer_position')} SET log_id = in_log_id\n${wherePartition(log, 'in_')}\n  AND log_id = '';`,
+    ],
+  };
+}
+
+function defineResume(sql: Dialect, log: Log): Routine {
+  const { partition, logId, offset } = listLogTypes(sql, log);
+  const place = `in_topic, '-', in_${log.partition}`;
+  return {
+    name: 'resume_partition',
+    parameters: { ...partition, log_id: logId, ...(log.isNumeric && { first_offset: offset, end_offset: offset }) },
+    variables: { stored_log: logId, stored_offset: offset },
+    result: { variable: 'stored_offset', column: 'applied_offset' },
+    body: ({ qualify, failIf }) => [
+      `SELECT log_id, applied_offset INTO stored_log, stored_offset FROM ${qualify('consumer_position')}\n${wherePartition(log, 'in_')};`,
+      failIf("coalesce(stored_log, '') = ''", "'The partition is not registered. Run add_partition for '", place),
+      failIf(
+        '(stored_log = in_log_id) IS NOT TRUE',
+        "'The stored offset belongs to another log (recreated or failed over): '",
+        place,
+      ),
+      ...(log.isNumeric
+        ? [
+            failIf(
+              'stored_offset + 1 NOT BETWEEN in_first_offset AND in_end_offset',
+              "'Offset ', stored_offset + 1, ' is out of range (', in_first_offset, ' to ', in_end_offset, '): '",
+              place,
+            ),
+          ]
+        : []),
+    ],
+  };
+}
+
+/** The offset rows, and the routines that check them against the log before a consumer trusts them. */
+export function buildOffsetsTable(sql: Dialect, log: Log, keys: InboxDesign | undefined): DdlPart {
+  const table = sql.qualify('consumer_position');
+  const { logId, offset } = listLogTypes(sql, log);
+  const [start, resume] = [defineStart(sql, log, keys), defineResume(sql, log)];
+  const routines = [start, resume].map(sql.routine);
+  const early =
+    keys && log.isNumeric
+      ? ' Run it before you add partitions to the topic, with offset -1: cleanup waits only for partitions that have a row.'
+      : '';
+  return {
+    title: 'Stored offsets',
+    notes: [
+      'One row per consumer group, topic and partition. Rows never expire.',
+      log.notes.identity,
+      ...sql.notes.offsets,
+    ],
+    setup: [
+      `CREATE TABLE ${table} (
+${declarePartition(sql, log)}
+  applied_offset ${offset} NOT NULL,
+  updated_at ${sql.types.time} NOT NULL DEFAULT ${sql.insertedAt},${keys ? `\n  consumed_until ${sql.types.time},` : ''}
+  PRIMARY KEY (consumer_group, topic, ${log.partition})
+${sql.endOfTable}`,
+      ...routines,
+    ],
+    upgrade: [...addRequiredColumn(table, 'log_id', logId), ...routines],
+    application: sql.bind([
+      {
+        name: 'start',
+        sql: callRoutine(sql, start),
+        notes: [
+          `Run for every group and partition${keys ? ', including those of retry topics,' : ''} before any consumer starts. It keeps a stored offset. ${log.notes.start}${early}`,
+        ],
+      },
+      {
+        name: 'resume',
+        sql: callRoutine(sql, resume),
+        notes: [
+          `Run on assignment. ${log.notes.resume}`,
+          'On an error from this call, or an out-of-range error from the client, stop and follow the runbook. Never reset an offset automatically.',
+        ],
+      },
+      {
+        name: 'reset',
+        sql: `UPDATE ${table} SET log_id = :log_id, applied_offset = :offset${keys ? ', consumed_until = NULL' : ''}\n${wherePartition(log)}`,
+        notes: ['For operators: moves a partition to another log or offset. Stop the consumers first.'],
+      },
+    ]),
+  };
+}

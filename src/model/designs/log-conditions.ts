@@ -1,0 +1,60 @@
+import { choice, flag, type Profile, quantity } from '../profile.ts';
+import { because, practice, unless } from './condition.ts';
+import type { Condition, DesignContext } from './design.ts';
+
+/** A log that is not named is described in Kafka's terms. */
+export const readsKafka = (profile: Profile): boolean =>
+  choice(profile, 'source.kind') === 'log' && (profile.systems?.source?.id.includes('kafka') ?? true);
+
+/** The Kafka consumer settings that a design needs. The Java client's defaults meet none of them. */
+export function listClientSettings(context: DesignContext, storesOffsets: boolean): readonly Condition[] {
+  const { profile } = context;
+  if (!readsKafka(profile)) return [];
+  const reset = `auto.offset.reset=none${storesOffsets ? '' : ' or earliest'}`;
+  const { instead, ...isolation } = practice(context, 'practices.readers', ['read-committed'], {
+    id: 'reads-committed',
+    text: 'The consumer uses isolation.level=read_committed, so that it skips the records of aborted transactions.',
+    brief: 'isolation.level=read_committed',
+  });
+  const hasTransactions = flag(profile, 'producer.transactional') === true;
+  return [
+    practice(context, 'consumer.offsetReset', storesOffsets ? ['none'] : ['none', 'earliest'], {
+      id: 'no-silent-offset-reset',
+      text: `The consumer uses ${reset}, so that an offset out of range does not skip the backlog.`,
+      brief: reset,
+    }),
+    instead === undefined ? isolation : { ...isolation, ...(hasTransactions ? { instead } : { holds: undefined }) },
+  ];
+}
+
+function findParallelHandling(profile: Profile): string | undefined {
+  if (flag(profile, 'practices.handsOff') === true) return because('practices.handsOff');
+  if (choice(profile, 'source.order') === 'required') return undefined;
+  const concurrency = quantity(profile, 'consumer.concurrency') ?? 1;
+  const handlers = concurrency * (quantity(profile, 'consumer.instances') ?? 1);
+  return concurrency > 1 && handlers > (quantity(profile, 'source.partitions') ?? Infinity)
+    ? 'source.order is none, with more concurrent handlers than partitions'
+    : undefined;
+}
+
+export function commitsInOrder({ profile }: DesignContext): Condition {
+  const parallel = findParallelHandling(profile);
+  return {
+    id: 'commits-in-order',
+    step: 'correct',
+    text: 'The records of a partition are committed in order.',
+    brief: 'in-order commits per partition',
+    ...(parallel === undefined && !profile.inputs.has('practices.handsOff') ? { holds: undefined } : unless(parallel)),
+  };
+}
+
+export function staysOnOneLog({ profile }: DesignContext): Condition {
+  const failsOver = flag(profile, 'source.failover');
+  return {
+    id: 'stays-on-one-log',
+    step: 'correct',
+    text: 'Consumers do not fail over to another cluster, where offsets differ.',
+    brief: 'no cluster failover',
+    ...(failsOver === undefined ? { holds: undefined } : unless(failsOver ? because('source.failover') : undefined)),
+  };
+}

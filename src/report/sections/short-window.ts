@@ -1,0 +1,73 @@
+import type { DelayCheck, Plan, ShortWindow } from '../../model/plan-result.ts';
+import { printEstimate } from '../../units/index.ts';
+import { amountOf, type Inline, type Section } from '../content.ts';
+import { paragraph, present, tableOf, templateText } from '../template.ts';
+
+const mechanisms: Readonly<Record<DelayCheck['removedBy'], string>> = {
+  window: 'covered',
+  offsets: 'removed by offsets',
+  'idempotent-producer': 'removed by the broker',
+  'dead-letters': 'key kept until redrive',
+};
+
+/** How the selected design deals with one delay. An assumed delay gets no tick. */
+export function describeDelayCheck({ assumed }: ShortWindow, { id, covered, removedBy }: DelayCheck): string {
+  if (covered === undefined) return 'not checked';
+  if (!covered) return '✗ not covered';
+  return id === 'outbox' && assumed.length > 0 ? 'covered as assumed' : `✓ ${mechanisms[removedBy]}`;
+}
+
+function describeCoverage(plan: Plan, { delays, covered, missing, assumed }: ShortWindow): string {
+  if (covered === undefined) {
+    const length = plan.figures.has('narrowCheck.window') ? '{narrowCheck.window}, not checked' : 'unknown';
+    return `${length}. Set ${missing.join(' and ')}.`;
+  }
+  const missed = delays.find((delay) => delay.covered === false);
+  if (missed !== undefined) return `{narrowCheck.window} does not cover ${missed.label} ({${missed.figure}}).`;
+  const causes = delays.filter(({ id, removedBy }) => removedBy === 'window' && id !== 'deadLetter');
+  const [window = 0, required = 0] = ['narrowCheck.window', 'narrowCheck.required'].map(
+    (id) => plan.figures.get(id)?.value,
+  );
+  const isLagged = required > causes.reduce((sum, { figure }) => sum + (plan.figures.get(figure)?.value ?? 0), 1);
+  const delay = `${[...causes.map(({ label }) => label), ...(isLagged ? ['a consumer outage'] : [])].join(' plus ')} ({narrowCheck.required})`;
+  if (!covered) return `{narrowCheck.window} does not cover ${delay}.`;
+  const proviso = assumed.map((path) => ` The relay outage is an assumption: set ${path}.`).join('');
+  return `{narrowCheck.window} covers ${delay} with ${describeMargin(window, required)}.${proviso}`;
+}
+
+/** How much longer a window is than the delay that it covers. */
+export const describeMargin = (window: number, delay: number): string =>
+  window > delay ? `${printEstimate(window - delay, 's')} to spare` : 'no margin';
+
+/** The verdict on the short dedup window, and the growth of its table during a consumer outage. */
+export function describeShortWindow(plan: Plan, window: ShortWindow): readonly Inline[] {
+  const sentences = [describeCoverage(plan, window)];
+  if (window.delays.some(({ removedBy }) => removedBy === 'dead-letters')) {
+    sentences.push('A redrive is covered only if its key is recorded in dead_record.');
+  }
+  if (plan.figures.has('narrowCheck.backlogRows') && plan.figures.has('narrowCheck.outageBytes')) {
+    sentences.push('A consumer outage of {horizons.outage} grows the dedup table to {narrowCheck.outageBytes}.');
+  }
+  const text = [templateText(sentences.join(' '), plan)].flat();
+  if (window.covered === false) return [{ strong: '✗ ', tone: 'failure' }, ...text];
+  return window.covered === true && window.assumed.length === 0 ? [{ strong: '✓ ', tone: 'good' }, ...text] : text;
+}
+
+/** The short dedup window against each cause of late duplicates. */
+export function shortWindowSection(plan: Plan): Section | undefined {
+  const { shortWindow } = plan;
+  if (shortWindow === undefined) return undefined;
+  const table = tableOf(
+    [
+      { head: 'cause', align: 'left' },
+      { head: 'maximum delay', align: 'right' },
+      { head: 'result', align: 'left' },
+    ],
+    shortWindow.delays.map((delay) => [
+      delay.label,
+      amountOf(plan, delay.figure) ?? 'unknown',
+      describeDelayCheck(shortWindow, delay),
+    ]),
+  );
+  return { title: 'Short dedup window', blocks: present([paragraph(describeShortWindow(plan, shortWindow)), table]) };
+}

@@ -1,0 +1,101 @@
+import { describe, expect, test } from 'vitest';
+import { type Plan, renderDdl, renderText } from '../../src/index.ts';
+import { planOf, planPreset } from '../ddl/plans.ts';
+
+const kafka = { source: { system: 'kafka' }, effect: { system: 'postgres' } };
+const ledger = (values = {}): Plan => planPreset('payments-ledger', values);
+const summarize = (plan: Plan): string => renderText(plan).replaceAll(/\s+/g, ' ');
+const levelOf = (plan: Plan, rule: string) => plan.findings.find((finding) => finding.rule === rule)?.level;
+const behindRelay = (outbox: Record<string, string>, more = {}): Plan =>
+  planOf({ ...kafka, producer: { upstreamHorizon: 'none' }, outbox: { restartTime: '30 s', ...outbox }, ...more });
+
+describe('the short dedup window', () => {
+  test.each([
+    ['upstream resends', ledger(), 600 * 1.2],
+    ['a relay outage', planPreset('outbox-to-broker'), 8 * 3600 * 1.2],
+    ['an assumed relay outage', behindRelay({}), 3600 * 1.2],
+    ['a relay that is down as long as a consumer', behindRelay({}, { horizons: { outage: '5 h' } }), 6 * 3600],
+    ['a lease', behindRelay({ outage: '1 min', claimLease: '5 min' }), 360],
+    ['an offset flush', behindRelay({ outage: '30 s', flushInterval: '60 s' }), 90 + 60],
+    ['a resend that waits for the relay', ledger({ outbox: { outage: '20 min' } }), 1800 * 1.2],
+  ])('covers %s in the plan and in the SQL', (_, plan, seconds) => {
+    expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(seconds);
+    expect(plan.shortWindow?.covered).toBe(true);
+    expect(renderDdl(plan, 'postgres')).toContain(`interval '${seconds} seconds'`);
+  });
+
+  test('outlasts a consumer outage if keys expire by TTL', () => {
+    const plan = ledger({ effect: { system: 'mongodb' }, inbox: { retention: { kind: 'ttl' } } });
+    expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo((600 + 7200) * 1.2);
+  });
+
+  test('is unknown while one delay is', () => {
+    const plan = behindRelay({}, { producer: { upstreamRetryRate: '1%' } });
+    expect(plan.shortWindow?.covered).toBeUndefined();
+    expect(summarize(plan)).toContain('Dedup window: unknown. Set producer.upstreamHorizon.');
+    expect(renderDdl(plan, 'postgres')).toContain('This window is an assumption');
+  });
+
+  test.each([
+    ['20 s', 'failure'],
+    ['10 min', 'warning'],
+    ['61 min', 'warning'],
+    ['72 min', undefined],
+  ])('of %s is judged against a stated restart and an assumed outage: %s', (length, level) => {
+    expect(levelOf(behindRelay({}, { inbox: { shortWindow: { length } } }), 'window.resend-not-covered')).toBe(level);
+  });
+
+  test('is provisioned for an outage and its drain', () => {
+    // 2 h down, 1 h to drain at three times the rate, and the usual 792 s.
+    const bytes = 2000 * (3 * 3600 + 792) * 120;
+    expect(ledger().provisioning.designs[0]?.dataBytes).toBeCloseTo(bytes + 24 * 120);
+    const withDisk = (freeDisk: number) => ledger({ design: 'stored-offsets', inbox: { freeDisk } });
+    expect(levelOf(withDisk(bytes - 1), 'inbox.disk-fills-first')).toBe('failure');
+    expect(levelOf(withDisk(bytes + 1), 'inbox.disk-fills-first')).toBeUndefined();
+  });
+});
+
+describe('the summary', () => {
+  test('gives the verdict on the window that is built', () => {
+    expect(summarize(ledger())).toContain('✓ 12 min covers an upstream resend (10 min) with 2 min to spare');
+    expect(summarize(ledger())).not.toContain('✓ 7 d');
+    expect(summarize(ledger({ design: 'inbox-table' }))).toMatch(/✓ 7 d covers .* with no margin/);
+    expect(summarize(ledger({ inbox: { shortWindow: { length: '1 min' } } }))).toContain('✗ 1 min does not cover');
+    expect(summarize(behindRelay({}))).not.toContain('✓');
+    expect(summarize(planPreset('telemetry'))).not.toContain('Dedup window');
+  });
+
+  test.each([
+    ['auto.offset.reset=none', {}, { consumer: { offsetReset: 'none' } }],
+    ['isolation.level=read_committed', {}, { practices: { readers: 'read-committed' } }],
+    ['the same event time', { design: 'time-partitioned-inbox' }, { producer: { stableEventTime: true } }],
+    [
+      'the same event time',
+      { inbox: { shortWindow: { retention: 'drop-partitions' } } },
+      { producer: { stableEventTime: true } },
+    ],
+  ])('requires %s until the profile confirms it', (condition, values, confirmation) => {
+    expect(summarize(ledger(values))).toContain(condition);
+    expect(summarize(ledger({ ...values, ...confirmation }))).not.toContain(condition);
+  });
+});
+
+test.each([
+  { source: { failover: true } },
+  { practices: { handsOff: true } },
+  { source: { order: 'none' }, consumer: { instances: 6, concurrency: 64 } },
+])('%j leads to an inbox', (values) => {
+  expect(ledger(values).recommendation.design).toBe('keyed-inbox');
+  expect(ledger({ ...values, design: 'stored-offsets' }).review?.verdict).toBe('unsafe');
+});
+
+test('one handler per partition keeps stored offsets', () => {
+  const values = { source: { order: 'none' }, consumer: { instances: 6, concurrency: 4 } };
+  expect(ledger(values).recommendation.design).toBe('stored-position');
+});
+
+test('read_uncommitted behind a transactional producer is a failure', () => {
+  const producer = { system: 'kafka-transactions', upstreamHorizon: 'none' };
+  const plan = planOf({ ...kafka, producer, practices: { readers: 'read-uncommitted' } });
+  expect(levelOf(plan, 'transaction.readers-uncommitted')).toBe('failure');
+});
