@@ -6,6 +6,7 @@ import { pageAsset } from './generated/page-asset.ts';
 import type { Plan } from './model/plan-result.ts';
 import type { Profile } from './model/profile.ts';
 import { loadProfile as load, type ProfileRequest, type ProfileText } from './profile/index.ts';
+import { InputsWithFormerPaths } from './profile/migration.ts';
 import { renderFullText } from './report/full-text.ts';
 import { renderExplanation } from './report/explain.ts';
 import { renderPage } from './report/html/page.ts';
@@ -80,7 +81,7 @@ export function loadProfile({ file, text, settings, values, preset }: ProfilePar
     profileSources(cwd),
   );
   if (variant !== undefined) refuseConflicts(variant, loaded);
-  return loaded;
+  return { ...loaded, inputs: new InputsWithFormerPaths(loaded.inputs) };
 }
 
 /** The plan as text: a one-screen summary, or the complete report with `full`. */

@@ -117,6 +117,17 @@ console.log(result.budgets[0]?.outcome);`;
     expect(run(project, process.execPath, 'main.js')).toBe('broken\n');
   });
 
+  it('compiles and runs the lookups of earlier releases', () => {
+    const program = `import { loadProfile, plan } from 'dedup-planner';
+const { figures, profile } = plan(loadProfile({ preset: 'payments-ledger' }));
+const read = <Id extends string>(id: Id) => figures.get(id)?.value;
+console.log(profile.inputs.get('source.commitInterval')?.value, read('position.rows'));
+for (const name of ['atLeastOnce', 'keyedInbox'] as const) console.log(figures.get(\`design.\${name}.bytes\`)?.value);`;
+    writeFileSync(join(project, 'released.ts'), program);
+    run(project, join(root, 'node_modules/.bin/tsc'), '--strict', '--module', 'nodenext', 'released.ts');
+    expect(run(project, process.execPath, 'released.js')).toBe('5 24\nundefined\n145152000000\n');
+  });
+
   it('explains how to install a missing driver', () => expectWorkingDriverAdvice(project, cli));
 });
 

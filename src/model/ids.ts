@@ -18,10 +18,17 @@ type IsLiteral<Id extends string> = Partial<Record<Id, unknown>> extends Record<
 /** Looks up a figure or input by a checked id. */
 export type Lookup<Result> = <Id extends string>(id: Checked<Id>) => Result;
 
-/** A map that is read with checked ids. */
+/** `checked-ids.d.ts` extends this within the project. That file is not published. */
+export interface IdChecks {
+  readonly lookups: true;
+}
+
+type MapId<Id extends string, Known extends string> = 'maps' extends keyof IdChecks ? Checked<Id, Known> : Id;
+
+/** A map whose literal ids are checked within the project. For users of the library, it takes any string. */
 export interface IdMap<Known extends string, Value> extends ReadonlyMap<string, Value> {
-  get<Id extends string>(id: Checked<Id, Known>): Value | undefined;
-  has<Id extends string>(id: Checked<Id, Known>): boolean;
+  get<Id extends string>(id: MapId<Id, Known>): Value | undefined;
+  has<Id extends string>(id: MapId<Id, Known>): boolean;
 }
 
 export const isInputPath = (path: string): path is InputPath => inputAt(path) !== undefined;

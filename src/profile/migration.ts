@@ -1,4 +1,5 @@
 import type { InputPath } from '../model/inputs/index.ts';
+import type { ResolvedInput } from '../model/profile.ts';
 import type { Unit } from '../units/index.ts';
 
 interface Migration {
@@ -43,6 +44,21 @@ export const migrateValue = (path: string, value: string): string =>
 
 /** Returns the name that an input had in an earlier release, if it moved. */
 export const findFormerPath = (path: string): string | undefined => byCurrentPath.get(path)?.from;
+
+/** Inputs that can also be read under their former paths, with their former values. Iteration lists each input once. */
+export class InputsWithFormerPaths extends Map<string, ResolvedInput> {
+  override get(path: string): ResolvedInput | undefined {
+    const migration = byOldPath.get(path);
+    const input = super.get(migration?.to ?? path);
+    if (migration === undefined || input === undefined) return input;
+    const [value = input.value] = [...(migration.values ?? [])].find(([, current]) => current === input.value) ?? [];
+    return { ...input, path, value };
+  }
+
+  override has(path: string): boolean {
+    return super.has(migratePath(path));
+  }
+}
 
 /** Migrates a member of `ties`, keeping its leading minus sign. */
 export const migrateTie = (member: string): string => member.replace(/[^\s-]+/, migratePath);

@@ -33,6 +33,12 @@ describe.each([
     expect(profileJsonSchema()).toHaveProperty(['properties', section, 'properties', key, 'deprecated'], true);
   });
 
+  test('can be read from a plan', () => {
+    const { inputs } = plan(loadProfile({ text: toYaml(current, text) })).profile;
+    expect(inputs.has(old)).toBe(true);
+    expect(inputs.get(old)).toMatchObject({ path: old, value: typeof value === 'string' ? text : value });
+  });
+
   test('overrides a preset through --set, with one warning line', async () => {
     const { stdout, stderr } = await runInMemory(['explain', old, ...preset, `--set=${old}=${text}`, '--format=json']);
     expect(JSON.parse(stdout)).toMatchObject({ inputs: { [current]: { value } } });

@@ -17,7 +17,7 @@ import { migratePath } from '../../src/profile/migration.ts';
 import { runInMemory } from '../cli/program.ts';
 
 // Each folder holds what one release shipped or wrote. Never edit those files: a failure here breaks an upgrade.
-const releases = ['dcaf93a', 'a67adf6'];
+const releases = ['dcaf93a', 'a67adf6', '0cf7ee7'];
 
 const names = v.array(v.string());
 const surfaceSchema = v.object({
@@ -101,14 +101,26 @@ describe.each(releases)('release %s', (release) => {
     expect(inputs.filter(({ path }) => stated.includes(path))).toEqual([]);
   });
 
-  test('every JSON field of the saved plans is still written', () => {
+  test('every JSON field of the saved plans is still written', async () => {
     const current = new Set(
       profiles.flatMap((name) => {
         const plan = library.plan(library.loadProfile({ preset: name.replace('.yaml', '') }));
         return listFields(JSON.parse(library.renderJson(plan)));
       }),
     );
+    const priced = await runInMemory(['plan', '--preset=sqs-fifo-to-dynamodb', '--cost=aws-dynamodb', '--format=json']);
+    for (const field of listFields(JSON.parse(priced.stdout))) current.add(field);
     const saved = new Set(plans.flatMap((name) => listFields(JSON.parse(read(`plans/${name}`)))));
     expect([...saved].filter((field) => !current.has(field))).toEqual([]);
   });
+});
+
+test('the budget and price files of 0cf7ee7 give their results', async () => {
+  const cwd = fileURLToPath(new URL('0cf7ee7', import.meta.url));
+  const run = (flags: string) =>
+    runInMemory(['plan', 'profiles/payments-ledger.yaml', '--format=json', ...flags.split(' ')], { cwd });
+  const gated = await run('--cost aws-rds --budgets budgets.yaml --baseline plans/payments-ledger.json');
+  expect(gated.code).toBe(0);
+  expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(1);
+  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
 });
