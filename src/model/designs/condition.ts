@@ -40,11 +40,11 @@ export function practice<Path extends ChoicePath>(
   { profile }: DesignContext,
   path: Path,
   good: readonly ChoiceWord<Path>[],
-  wording: Pick<Condition, 'id' | 'text' | 'brief'>,
+  { id, text, brief }: Pick<Condition, 'id' | 'text' | 'brief'>,
 ): Condition {
   const said = chosen(profile, path);
   const holds = said === undefined ? undefined : good.includes(said);
-  const condition = { ...wording, holds, isPractice: true } as const;
+  const condition = { id, text, brief, holds, isPractice: true } as const;
   return holds === false ? { ...condition, instead: because(path) } : condition;
 }
 

@@ -22,7 +22,7 @@ export interface Condition {
   /** A template, see `Finding`. */
   readonly text: string;
   /** A few words for the summary, which lists the condition unless the profile confirms it. */
-  readonly brief?: string;
+  readonly brief?: string | undefined;
   /** Decided from the profile; `undefined` where only a code review can tell. */
   readonly holds: boolean | undefined;
   /** A template: what the profile has instead, where it does not hold and the text does not say so itself. */

@@ -11,7 +11,7 @@ export function listClientSettings(context: DesignContext, storesOffsets: boolea
   const { profile } = context;
   if (!readsKafka(profile)) return [];
   const reset = `auto.offset.reset=none${storesOffsets ? '' : ' or earliest'}`;
-  const { instead, ...isolation } = practice(context, 'practices.readers', ['read-committed'], {
+  const isolation = practice(context, 'practices.readers', ['read-committed'], {
     id: 'reads-committed',
     text: 'The consumer uses isolation.level=read_committed, so that it skips the records of aborted transactions.',
     brief: 'isolation.level=read_committed',
@@ -23,7 +23,10 @@ export function listClientSettings(context: DesignContext, storesOffsets: boolea
       text: `The consumer uses ${reset}, so that an offset out of range does not skip the backlog.`,
       brief: reset,
     }),
-    instead === undefined ? isolation : { ...isolation, ...(hasTransactions ? { instead } : { holds: undefined }) },
+    // Without transactions the setting has no effect, until a producer starts to use them.
+    isolation.holds === false && !hasTransactions
+      ? { id: isolation.id, text: isolation.text, brief: isolation.brief, holds: undefined }
+      : isolation,
   ];
 }
 
