@@ -51,6 +51,7 @@ export function fleetReview(fleet: Fleet, extent: FleetExtent): Section[] {
     remarksSection('Failed budgets', budgetsOf(fleet.rows, isBroken), extent.remarks),
     remarksSection('Budgets without a baseline', budgetsOf(fleet.rows, isNew), extent.remarks),
     findingsSection(fleet.rows),
+    remarksSection('Failures and warnings', listProblems(fleet.rows), extent.remarks),
   ]);
 }
 
@@ -85,6 +86,12 @@ interface Remark {
 
 function faultsOf(rows: readonly FleetRow[]): Remark[] {
   return rows.flatMap(({ faults }) => faults.map(({ at, message }) => ({ about: at, text: message })));
+}
+
+/** A report on one profile has room for the text of its findings. */
+function listProblems(rows: readonly FleetRow[]): Remark[] {
+  const findings = rows.length === 1 ? rows.flatMap((row) => row.findings) : [];
+  return findings.flatMap(({ level, rule, message }) => (level === 'info' ? [] : { about: rule, text: message }));
 }
 
 /** A budget against a baseline that does not have the profile: seen, so that a wrong folder does not pass for ever. */
