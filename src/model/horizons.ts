@@ -1,6 +1,7 @@
 import { derivedFrom, evaluateProfile, type Evaluation, type FigureReader } from './evaluation.ts';
 import { evictionProviso } from './eviction.ts';
 import { inputAt } from './inputs/index.ts';
+import { findWindowInput, judgeCleanup } from './measured-window.ts';
 import type { HorizonVerdict, WindowLimit } from './plan-result.ts';
 import { applies, chosen, type Profile } from './profile.ts';
 
@@ -51,7 +52,8 @@ export function withAssumptions(
   profile: Profile,
   { figures, vary }: Evaluation,
 ): readonly HorizonVerdict[] {
-  const proviso = evictionProviso(profile);
+  const isShorter = findWindowInput(profile) === 'inbox.window' && judgeCleanup(profile) === 'shorter';
+  const proviso = evictionProviso(profile) ?? (isShorter ? 'the table, which holds less, is still filling' : undefined);
   return horizons.map((horizon) => {
     const moves = (path: string, value: number): boolean =>
       [value / 2, value * 2].some((other) => vary([path])(other)(horizon.figure) !== horizon.seconds);

@@ -24,7 +24,8 @@ import { judgeDesigns } from './recommend/verdicts.ts';
 import { checkShortWindow } from './resend-window.ts';
 import { rules } from './rules/index.ts';
 import type { RuleContext } from './rules/rule.ts';
-import { applyRule, describeConcern, windowDesignOf } from './rules/scope.ts';
+import { describeConcern, windowDesignOf } from './rules/scope.ts';
+import { judgeRule } from './rules/unread-source.ts';
 import { roles } from './system.ts';
 import { estimateCost, listCostFigures } from './cost/estimate.ts';
 import { planProvisioning } from './cost/provisioning.ts';
@@ -105,7 +106,7 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
 function findingsOf(context: RuleContext): readonly Finding[] {
   return rules
     .flatMap((rule): readonly Finding[] => {
-      const finding = applyRule(rule, context);
+      const finding = judgeRule(rule, context);
       if (finding === undefined) return [];
       return [{ ...finding, figures: finding.figures.filter((id) => context.value(id) !== undefined) }];
     })

@@ -70,6 +70,8 @@ export interface ResolvedInput {
   readonly range?: QuantityRange;
   readonly written: string;
   readonly origin: Origin;
+  /** The value was not stated, and is taken from the measurement at `origin`. */
+  readonly isMeasured?: true;
 }
 
 /** A checked profile: every value resolved, defaults included. Made by `loadProfile`. */

@@ -39,7 +39,7 @@ export function checkShortWindow(context: DesignContext, design: Design): ShortW
       : [];
   const storesOffsets = design.id === 'stored-position';
   const retainsDeadLetters =
-    storesOffsets && shortWindowCleanup(profile) !== 'ttl' && !hasSeparateKeys(profile, design);
+    storesOffsets && shortWindowCleanup(profile) === 'delete' && !hasSeparateKeys(profile, design);
   const delays = [
     ...(isUnnumberedLog(profile) ? [reaching('producerRetry')] : ifStated('producerRetry', 'idempotent-producer')),
     ...(findUpstreamDelay(profile) === 0 ? [] : [reaching('upstream')]),

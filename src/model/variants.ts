@@ -7,7 +7,7 @@ import { chooseDesigns, type DesignChoice } from './recommend/choice.ts';
 import { decide } from './recommend/decide.ts';
 import { rules } from './rules/index.ts';
 import type { Rule, RuleContext } from './rules/rule.ts';
-import { applyRule } from './rules/scope.ts';
+import { judgeRule } from './rules/unread-source.ts';
 import { Variation } from './variation.ts';
 
 /** The design that a variant is answered with. */
@@ -84,7 +84,7 @@ export class Variants extends Variation {
 }
 
 function graveFindingOf(rule: Rule, context: RuleContext): readonly VariantFinding[] {
-  const level = applyRule(rule, context)?.level ?? 'info';
+  const level = judgeRule(rule, context)?.level ?? 'info';
   return level === 'info' ? [] : [{ rule: rule.id, level }];
 }
 

@@ -9,6 +9,7 @@ import { flagTree, type FlagValue, type ProfileValues, programTree } from './giv
 import { type Chain, type ProfileSources, type ProfileText, readFileChain, readPresetChain } from './layers.ts';
 import { contradictions, type Layer, merge } from './merge.ts';
 import { withoutOutdated } from './derived-horizons.ts';
+import { withMeasuredWindow } from './measured-window.ts';
 import { systemDefaults } from './system-defaults.ts';
 import { defaultStore, designConflicts, withoutOverridden } from './reconcile.ts';
 import { findTableFaults } from './table-faults.ts';
@@ -96,7 +97,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   if (lacking.length > 0) throw new InputError(lacking);
   const { store, ...prices } = resolvePricing(merged, sources, request.base);
   if (store !== undefined) merged.set(store.path, store);
-  return { ...withoutOutdated(profileOf(merged, spoken, systems.named, request.base)), ...prices };
+  return { ...withMeasuredWindow(withoutOutdated(profileOf(merged, spoken, systems.named, request.base))), ...prices };
 }
 
 /** Whether a text says anything that a profile can say, so that other configuration in YAML is told apart. */
@@ -152,7 +153,9 @@ function profileOf(
 
 /** What somebody said in a loaded profile; what followed from that or from nothing is found again. */
 function layerOf({ inputs }: Profile): Layer {
-  const said = [...inputs.values()].filter(({ origin }) => origin.kind !== 'default' && origin.kind !== 'system');
+  const said = [...inputs.values()].filter(
+    ({ origin, isMeasured }) => isMeasured !== true && origin.kind !== 'default' && origin.kind !== 'system',
+  );
   return new Map(said.map((input) => [input.path, { ...input, place: input.path }]));
 }
 

@@ -1,13 +1,12 @@
 import type { Fault } from '../errors/input-error.ts';
 import {
   type Fields,
-  indexKinds,
   listRecords,
   parseField,
   parseIndexParts,
   type TableRole,
-  valuePatterns,
 } from '../model/table/declared-table.ts';
+import { columnDefaults, indexKinds, valuePatterns } from '../model/table/shape.ts';
 import { parseSqlType } from '../model/table/sql-types.ts';
 import type { Layer } from './merge.ts';
 import { whereOf } from './provenance.ts';
@@ -26,7 +25,7 @@ function checkTable(merged: Layer, role: TableRole): Fault[] {
     `columns of the table, separated by commas: ${names.join(', ')}`,
   ];
   const checks: Readonly<Record<string, FieldCheck>> = {
-    ...(hasColumns && { name: oneOf(names), columns, include: columns }),
+    ...(hasColumns && { name: oneOf(names), columns, include: columns, equalNulls: columns }),
     type: [
       (text) => parseSqlType(text) !== undefined,
       'a SQL type such as varchar(255), jsonb or timestamptz, or "other"',
@@ -35,6 +34,7 @@ function checkTable(merged: Layer, role: TableRole): Fault[] {
     nulls: fraction,
     rows: fraction,
     values: oneOf(valuePatterns),
+    default: oneOf(columnDefaults),
     kind: oneOf(indexKinds),
   };
   return ['columns', 'indexes', 'overrides', 'key'].flatMap((part) => {

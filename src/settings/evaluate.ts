@@ -114,6 +114,8 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
         questions.push(...whyOpen(setting, last, sight));
     }
   }
+  const open = section.kind.asks?.(sight);
+  if (open !== undefined) questions.push(openQuestion({ label: section.kind.name, place: section.place }, open));
   return { section, values, questions, dead, unlimited };
 }
 

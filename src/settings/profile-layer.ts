@@ -62,6 +62,11 @@ export function layerOf(
       }
     }
   }
+  const source = layer.get('source.system');
+  const isDeclared = chosen.some(({ evaluations }) =>
+    evaluations.some(({ section }) => section.kind.part === 'source'),
+  );
+  if (source !== undefined && !isDeclared) put(layer, 'practices.sourceRead', false, source.origin);
   return layer;
 }
 

@@ -111,6 +111,8 @@ export type Part = 'producer' | 'source' | 'consumer' | 'outbox' | 'store' | 'br
 export interface SettingsKind {
   readonly id: string;
   readonly name: string;
+  /** What stays open because a resource that the section refers to is declared elsewhere. */
+  readonly asks?: (sight: Sight) => SettingQuestion | undefined;
   /** The entry of the catalogue that it configures. */
   readonly system: string;
   readonly part: Part;

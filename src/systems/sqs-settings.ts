@@ -206,6 +206,10 @@ export const lambdaMappingKind: SettingsKind = {
     { names: ['queues'], measure: 'words' },
     { names: ['topics'], measure: 'words' },
   ],
+  asks: (sight) =>
+    readsQueue(sight) && sight.linked('queue')?.client !== 'sqs-queue'
+      ? { input: 'source.lease', why: 'the queue is declared elsewhere, so its visibility timeout is unknown' }
+      : undefined,
   fills: (sight) => {
     // A declared queue or stream identifies its own system.
     if (['sqs-queue', 'kinesis-stream'].includes(sight.linked('queue')?.client ?? '')) return {};

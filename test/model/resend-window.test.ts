@@ -99,3 +99,8 @@ test('read_uncommitted behind a transactional producer is a failure', () => {
   const plan = planOf({ ...kafka, producer, practices: { readers: 'read-uncommitted' } });
   expect(levelOf(plan, 'transaction.readers-uncommitted')).toBe('failure');
 });
+
+test('the SQL shows a window that is too short while another design runs today', () => {
+  const plan = ledger({ practices: { reliesOn: 'keyed-inbox' }, inbox: { shortWindow: { length: '1 min' } } });
+  expect(renderDdl(plan, 'postgres')).toContain('Failure (window.resend-not-covered)');
+});

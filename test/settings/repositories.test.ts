@@ -90,10 +90,16 @@ test.each<[string, Files, string, unknown]>([
     'consumer.fetch',
     9,
   ],
-])('reads %s', async (_, files, input, value) => {
+])('reads %s', async (about, files, input, value) => {
   const reading = await read(files);
+  const lacksQueue = ['an SQS event without its queue', 'a mapping without a starting position'].includes(about);
   expect(valuesOf(reading, input)).toEqual([value]);
-  expect(reading).toMatchObject({ faults: [], dead: [], conflicts: [], questions: [] });
+  expect(reading).toMatchObject({
+    faults: [],
+    dead: [],
+    conflicts: [],
+    questions: lacksQueue ? [{ input: 'source.lease' }] : [],
+  });
 });
 
 test.each<[string, Files, string]>([

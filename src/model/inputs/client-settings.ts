@@ -146,6 +146,11 @@ export const clientSettings = {
     label: 'settings found',
     note: 'Whether the files given with --from contain any relevant setting.',
   },
+  'practices.sourceRead': {
+    kind: 'switch',
+    label: 'queue or topic read',
+    note: 'Whether the files given with --from declare the queue or topic. If not, a failure that rests on its defaults is a warning.',
+  },
   'practices.timeSpanInDays': {
     kind: 'switch',
     label: 'TimeSpan read as days',

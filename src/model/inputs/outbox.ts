@@ -31,6 +31,7 @@ export const outboxTable = {
   'outbox.table.indexes': alike(declaredTable['inbox.table.indexes']),
   'outbox.table.overrides': alike(declaredTable['inbox.table.overrides']),
   'outbox.table.key': alike(declaredTable['inbox.table.key']),
+  'outbox.table.storage': alike(declaredTable['inbox.table.storage']),
   'outbox.messagesPerTransaction': alike(inbox['inbox.messagesPerTransaction']),
   'outbox.checkpointInterval': alike(inbox['inbox.checkpointInterval']),
   'outbox.freeDisk': alike(memory['inbox.freeDisk']),

@@ -1,5 +1,5 @@
 import type { DesignContext } from '../designs/design.ts';
-import { chosen, nameOf, type Profile, quantity, type ResolvedInput, subjectOf, text } from '../profile.ts';
+import { chosen, flag, nameOf, type Profile, quantity, type ResolvedInput, subjectOf, text } from '../profile.ts';
 import type { Found, Rule } from './rule.ts';
 
 /** A rule that looks at inputs only, so that it can judge settings without a plan. */
@@ -61,6 +61,24 @@ export const clientSettingsRules: readonly SettingsRule[] = [
         figures: [],
         inputs: ['source.lease', 'consumer.functionTimeout'],
         advice: `Set the visibility timeout to at least ${leaseOverFunction} times the function timeout, plus the batching window. Alternatively, shorten the function timeout.`,
+      };
+    },
+  },
+  {
+    id: 'lease.not-read',
+    level: 'warning',
+    when: 'A function reads a queue whose visibility timeout is declared elsewhere.',
+    why: 'A timeout that is too short redelivers a message while the function is still processing it.',
+    check: ({ profile }) => {
+      const timeout = quantity(profile, 'consumer.functionTimeout');
+      const isUnread = flag(profile, 'practices.sourceRead') === false && chosen(profile, 'source.kind') === 'queue';
+      if (timeout === undefined || !isUnread || profile.inputs.has('source.lease')) return undefined;
+      const least = leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0);
+      return {
+        message: `The queue is declared elsewhere, so its visibility timeout (source.lease) is unknown. It should be at least ${least} s for a function timeout of {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')}).`,
+        figures: [],
+        inputs: ['consumer.functionTimeout'],
+        advice: 'Set source.lease, or add the file that declares the queue.',
       };
     },
   },

@@ -1,14 +1,19 @@
 import type { ShortWindow } from '../plan-result.ts';
+import { designToBuild } from '../recommend/choice.ts';
 import { checkShortWindow } from '../resend-window.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 import { designInUse } from './scope.ts';
 
-/** Runs a check only if the design in use has a short-window dedup table. */
+/** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
 const withShortWindow =
-  (check: (window: ShortWindow, context: RuleContext) => Found | undefined): Rule['check'] =>
+  (
+    applies: (context: RuleContext) => boolean,
+    check: (window: ShortWindow, context: RuleContext) => Found | undefined,
+  ): Rule['check'] =>
   (context) => {
-    if (context.value('narrowCheck.share') === undefined) return undefined;
-    const about = designInUse(context.choice());
+    if (context.value('narrowCheck.share') === undefined || !applies(context)) return undefined;
+    const inUse = designInUse(context.choice());
+    const about = inUse.parts.includes('narrow-key-check') ? inUse : designToBuild(context, context.choice());
     const window = checkShortWindow(context, about);
     const found = window && check(window, context);
     return found && { ...found, about };
@@ -30,58 +35,67 @@ export const shortWindowRules: readonly Rule[] = [
     level: 'failure',
     when: 'A resend can arrive after its key has left the short-window dedup table. If only the margin or an assumed delay is not covered, this is a warning.',
     why: 'A resend has a new offset, so only its key identifies it as a duplicate.',
-    check: withShortWindow(({ assumed, missing }, context) => {
-      const window = context.value('narrowCheck.window') ?? Infinity;
-      const isFailure = window < sumStatedDelays(context);
-      if (!isFailure && window >= (context.value('narrowCheck.safeWindow') ?? 0)) return undefined;
-      const verdict =
-        window < (context.value('narrowCheck.required') ?? Infinity) ? 'does not cover' : 'has too little margin over';
-      const delay =
-        missing.length > 0
-          ? ''
-          : ` ({narrowCheck.required}${assumed.map((path) => `, with ${path} assumed`).join('')})`;
-      return {
-        level: isFailure ? 'failure' : 'warning',
-        message: `The short dedup window of {narrowCheck.window} ${verdict} the longest resend delay${delay}.`,
-        figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
-        inputs: ['inbox.shortWindow.length'],
-        advice:
+    check: withShortWindow(
+      ({ profile }) => profile.inputs.has('inbox.shortWindow.length'),
+      ({ assumed, missing }, context) => {
+        const window = context.value('narrowCheck.window') ?? Infinity;
+        const isFailure = window < sumStatedDelays(context);
+        if (!isFailure && window >= (context.value('narrowCheck.safeWindow') ?? 0)) return undefined;
+        const verdict =
+          window < (context.value('narrowCheck.required') ?? Infinity)
+            ? 'does not cover'
+            : 'has too little margin over';
+        const delay =
           missing.length > 0
-            ? `Set ${missing.join(' and ')} to find the window that is needed.`
-            : 'Retain keys for at least {narrowCheck.safeWindow}.',
-      };
-    }),
+            ? ''
+            : ` ({narrowCheck.required}${assumed.map((path) => `, with ${path} assumed`).join('')})`;
+        return {
+          level: isFailure ? 'failure' : 'warning',
+          message: `The short dedup window of {narrowCheck.window} ${verdict} the longest resend delay${delay}.`,
+          figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
+          inputs: ['inbox.shortWindow.length'],
+          advice:
+            missing.length > 0
+              ? `Set ${missing.join(' and ')} to find the window that is needed.`
+              : 'Retain keys for at least {narrowCheck.safeWindow}.',
+        };
+      },
+    ),
   },
   {
     id: 'window.resend-delay-unknown',
     level: 'warning',
     when: 'Upstream resends reach a short-window dedup table, and their maximum delay is not set.',
     why: 'The window can be neither sized nor checked.',
-    check: withShortWindow(({ missing }, { value }) =>
-      missing.includes('producer.upstreamHorizon') && (value('duplicates.upstreamResend') ?? 0) > 0
-        ? {
-            message: 'Upstream resends {duplicates.upstreamResend}, and the profile does not say how late.',
-            figures: ['duplicates.upstreamResend'],
-            advice: 'Set producer.upstreamHorizon, or measure it with observe.',
-          }
-        : undefined,
+    check: withShortWindow(
+      ({ value }) => (value('duplicates.upstreamResend') ?? 0) > 0,
+      ({ missing }) =>
+        missing.includes('producer.upstreamHorizon')
+          ? {
+              message: 'Upstream resends {duplicates.upstreamResend}, and the profile does not say how late.',
+              figures: ['duplicates.upstreamResend'],
+              advice: 'Set producer.upstreamHorizon, or measure it with observe.',
+            }
+          : undefined,
     ),
   },
   {
     id: 'window.redrive-not-covered',
     level: 'warning',
     when: 'A dead letter can be redriven after the short dedup window, and the store cannot retain its key until then.',
-    why: 'If a resend of the message was applied in the meantime, the redrive applies it again.',
-    check: withShortWindow(({ delays }) =>
-      delays.some(({ id, covered }) => id === 'deadLetter' && covered === false)
-        ? {
-            message:
-              'Keys expire after {narrowCheck.window}, so a redrive after {horizon.deadLetter} can repeat a message whose resend was applied.',
-            figures: ['narrowCheck.window', 'horizon.deadLetter'],
-            advice:
-              'Set inbox.shortWindow.length to at least {horizon.deadLetter}, or review each dead letter before the redrive.',
-          }
-        : undefined,
+    why: 'If a resend of the message was applied in the meantime, the redrive applies it again. A partitioned table rejects the redrive.',
+    check: withShortWindow(
+      ({ value }) => value('horizon.deadLetter') !== undefined,
+      ({ delays }) =>
+        delays.some(({ id, covered }) => id === 'deadLetter' && covered === false)
+          ? {
+              message:
+                'Keys expire after {narrowCheck.window}, so a redrive after {horizon.deadLetter} cannot tell whether a resend was applied.',
+              figures: ['narrowCheck.window', 'horizon.deadLetter'],
+              advice:
+                'Set inbox.shortWindow.length to at least {horizon.deadLetter}, or review each dead letter before the redrive.',
+            }
+          : undefined,
     ),
   },
 ];

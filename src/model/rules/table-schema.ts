@@ -1,35 +1,17 @@
 import { printEstimate } from '../../units/index.ts';
-import { chosen, type Profile, quantity, text } from '../profile.ts';
+import { chosen, quantity, text } from '../profile.ts';
 import { storeNamed } from '../stores/index.ts';
 import { findClusteredIndex } from '../stores/mysql-layout.ts';
 import { isNamedLike } from '../table/column-names.ts';
-import { type DeclaredTable, findTable, type TableColumn, type TableRole } from '../table/declared-table.ts';
-import type { Found, Rule } from './rule.ts';
-
-interface Subject {
-  readonly profile: Profile;
-  readonly table: DeclaredTable;
-  readonly role: TableRole;
-  /** Known only in a plan. */
-  readonly insertsPerSecond?: number | undefined;
-  readonly rows?: number | undefined;
-}
-
-interface Problem extends Pick<Found, 'message' | 'advice' | 'level'> {
-  readonly at: string | undefined;
-}
-
-/** A rule about a table definition. It works without a plan, so `settings` runs it too. */
-interface SchemaRule extends Omit<Rule, 'check'> {
-  readonly inspect: (subject: Subject) => Problem | undefined;
-}
+import { findTable } from '../table/declared-table.ts';
+import type { TableColumn } from '../table/shape.ts';
+import type { Rule } from './rule.ts';
+import { nameWithPlace, type Problem, type SchemaRule, type Subject } from './schema-rule.ts';
+import { tableKeyRules } from './table-key.ts';
 
 const year = 365 * 86_400;
 const exampleRate = 100;
 const uuidLength = 36;
-
-const nameWithPlace = ({ name, at }: Pick<TableColumn, 'name' | 'at'>): string =>
-  at === undefined ? name : `${name} (${at})`;
 
 function inspectId({ profile, table, role, insertsPerSecond }: Subject): Problem | undefined {
   const id = table.columns.find(({ values, type }) => values === 'sequence' && (type === 'int' || type === 'smallint'));
@@ -108,38 +90,7 @@ function inspectAssumptions({ table, role }: Subject): Problem | undefined {
 }
 
 export const schemaRules: readonly SchemaRule[] = [
-  {
-    id: 'table.no-unique-key',
-    level: 'failure',
-    when: 'The inbox table has no unique constraint on the message key.',
-    why: 'Two concurrent deliveries both find no row, and both are applied.',
-    inspect: ({ table: { key, keyIndex, columns }, role }) =>
-      role === 'inbox' && keyIndex === undefined
-        ? {
-            at: (key ?? columns[0])?.at,
-            message: `No unique constraint protects ${nameWithPlace(key ?? { name: 'a message key', at: columns[0]?.at })}, so the table accepts duplicates.`,
-            advice:
-              'Add a unique constraint on the key. If another column identifies a message, name it in inbox.table.key.',
-          }
-        : undefined,
-  },
-  {
-    id: 'table.arrival-time-in-key',
-    level: 'failure',
-    when: 'The unique constraint of the inbox table includes the arrival time.',
-    why: 'A duplicate arrives at another time, so it does not violate the constraint.',
-    inspect: ({ table: { keyIndex }, role, profile }) => {
-      const time = keyIndex?.columns.find((column) => isNamedLike('arrival', column));
-      const stated = profile.inputs.get('inbox.retention.partitionBy');
-      const isEventTime = stated?.value === 'event-time' && ['file', 'flag', 'program'].includes(stated.origin.kind);
-      if (role !== 'inbox' || time === undefined || isEventTime) return undefined;
-      return {
-        at: keyIndex?.at,
-        message: `The ${nameWithPlace({ name: 'unique key', at: keyIndex?.at })} includes the arrival time ${time.name}, so a later duplicate is accepted.`,
-        advice: `Remove ${time.name} from the key. If it is identical in every resend, set inbox.retention.partitionBy: event-time.`,
-      };
-    },
-  },
+  ...tableKeyRules,
   {
     id: 'table.no-cleanup-index',
     level: 'warning',

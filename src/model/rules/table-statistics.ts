@@ -1,28 +1,12 @@
 import { printEstimate } from '../../units/index.ts';
-import { chosen, type Profile, quantity, weightOf } from '../profile.ts';
-import { partitionLength } from '../stores/table-layout.ts';
+import { findWindowInput, judgeCleanup } from '../measured-window.ts';
+import { type Profile, quantity } from '../profile.ts';
 import type { Rule } from './rule.ts';
-
-/** Allows for the sampling error of database statistics. */
-const tolerance = 0.05;
-
-/** Compares the measured retention with the window plus one cleanup period. */
-function judgeCleanup(profile: Profile): 'behind' | 'keeps-up' | 'shorter' | undefined {
-  const retention = quantity(profile, 'inbox.measured.retention');
-  const window = quantity(profile, 'inbox.rowRetention') ?? quantity(profile, 'inbox.window');
-  if (retention === undefined || window === undefined) return undefined;
-  const period =
-    chosen(profile, 'inbox.retention.kind') === 'drop-partitions'
-      ? partitionLength(profile)
-      : (quantity(profile, 'inbox.retention.interval') ?? 0);
-  if (retention > window * (1 + tolerance) + period) return 'behind';
-  return retention < window * (1 - tolerance) ? 'shorter' : 'keeps-up';
-}
 
 function describeRetention(profile: Profile): string {
   const target = profile.inputs.has('inbox.rowRetention')
     ? 'row retention is {inbox.rowRetention}'
-    : `${weightOf(profile, 'inbox.window') === 0 ? 'default ' : ''}dedup window is {inbox.window}`;
+    : `dedup window is {${findWindowInput(profile)}}`;
   return `The table holds {inbox.measured.retention} of rows, and the ${target}.`;
 }
 
@@ -40,6 +24,26 @@ function describeDisk(profile: Profile): string {
 /** Rules that compare the statistics of a running table with the plan. */
 export const tableStatisticsRules: readonly Rule[] = [
   {
+    id: 'table.window-measured',
+    level: 'warning',
+    when: 'No window is stated, so the retention of the running table is used. Unless its statistics show no deletes, this is a note.',
+    why: 'A table that is still filling, or has no cleanup, outgrows a plan that uses its present retention.',
+    check: ({ profile }) => {
+      const path = findWindowInput(profile);
+      if (profile.inputs.get(path)?.isMeasured !== true) return undefined;
+      const hasNoDeletes = quantity(profile, 'inbox.measured.deletedRows') === 0;
+      const doubt = hasNoDeletes
+        ? ' The statistics show no deletes, so the table may still be filling, or have no cleanup.'
+        : '';
+      return {
+        level: hasNoDeletes ? 'warning' : 'info',
+        message: `The dedup window is taken from the table, which holds {${path}} of rows.${doubt}${describeDisk(profile)}`,
+        figures: [],
+        advice: `Set ${path} to the retention of your cleanup job, to check that the job keeps up.`,
+      };
+    },
+  },
+  {
     id: 'table.cleanup-behind',
     level: 'warning',
     when: 'The running table holds rows that cleanup should have removed.',
@@ -47,7 +51,7 @@ export const tableStatisticsRules: readonly Rule[] = [
     check: ({ profile }) =>
       judgeCleanup(profile) === 'behind'
         ? {
-            message: `Cleanup ${weightOf(profile, 'inbox.window') === 0 ? 'may' : 'does'} not keep up. ${describeRetention(profile)}${describeDisk(profile)}`,
+            message: `Cleanup does not keep up. ${describeRetention(profile)}${describeDisk(profile)}`,
             figures: [],
             advice:
               'Check that cleanup runs and deletes faster than rows arrive. If this retention is intended, set inbox.window to it.',

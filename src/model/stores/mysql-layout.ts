@@ -1,5 +1,6 @@
 import type { Column } from '../input.ts';
-import { type DeclaredTable, findInsertOrder, type TableColumn, type TableIndex } from '../table/declared-table.ts';
+import { findInsertOrder } from '../table/declared-table.ts';
+import type { DeclaredTable, TableColumn, TableIndex } from '../table/shape.ts';
 import { storeConstants } from './constants.ts';
 import { contentLength, isVariable, sumOf } from './store-model.ts';
 

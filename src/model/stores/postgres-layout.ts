@@ -1,11 +1,6 @@
 import type { Column } from '../input.ts';
-import {
-  type DeclaredTable,
-  findInsertOrder,
-  isUnique,
-  type TableColumn,
-  type TableIndex,
-} from '../table/declared-table.ts';
+import { findInsertOrder } from '../table/declared-table.ts';
+import { type DeclaredTable, isUnique, type TableColumn, type TableIndex } from '../table/shape.ts';
 import { contentLength, isVariable, sumOf } from './store-model.ts';
 
 /** Content up to this length has a one-byte header and no alignment. */

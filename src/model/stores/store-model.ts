@@ -1,7 +1,8 @@
 import type { InputPath } from '../inputs/index.ts';
 import type { FigureDeclaration } from '../figure.ts';
 import { type Column, columnTypes } from '../input.ts';
-import { type DeclaredTable, findTable, type TableColumn, tablePaths } from '../table/declared-table.ts';
+import { findTable, tablePaths } from '../table/declared-table.ts';
+import type { DeclaredTable, TableColumn } from '../table/shape.ts';
 import { type DerivedInput, type Profile, weightOf } from '../profile.ts';
 
 const shapeKeys = [

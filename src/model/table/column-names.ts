@@ -3,6 +3,8 @@ export const toSnakeCase = (name: string): string => name.replaceAll(/([a-z\d])(
 
 const conventions = {
   key: /^(?:(?:idempoten\w+|dedup\w*|message|msg|event)_?(?:id|key|uuid|token|hash)|key)$/,
+  externalKey: /(?:^|_)(?:message|msg|event|delivery|request|webhook|external|idempotency)_(?:id|key|uuid)$/,
+  partition: /(?:^|_)(?:partition|shard|stream)(?:_(?:id|no|num|number|name))?$/,
   identifier: /(?:^|_|message|event)(?:id|key|uuid|guid|token)$/,
   uuid: /uuid|guid/,
   category:

@@ -1,46 +1,20 @@
 import { parseQuantity, type Unit } from '../../units/index.ts';
-import type { Column } from '../input.ts';
 import { type InputValue, type Profile, type ResolvedInput, weightOf } from '../profile.ts';
 import { isNamedLike } from './column-names.ts';
 import { isVariable, parseSqlType, type SqlType } from './sql-types.ts';
+import { findMessageKey } from './message-key.ts';
+import {
+  columnDefaults,
+  type DeclaredTable,
+  indexKinds,
+  type TableColumn,
+  type TableIndex,
+  type ValuePattern,
+  valuePatterns,
+} from './shape.ts';
 
 export type TableRole = 'inbox' | 'outbox';
 export type Fields = Readonly<Record<string, string>>;
-
-export const valuePatterns = ['sequence', 'ascending', 'random', 'few'] as const;
-export type ValuePattern = (typeof valuePatterns)[number];
-export const indexKinds = ['primary', 'unique', 'index', 'brin'] as const;
-
-export interface TableColumn extends Column {
-  readonly name: string;
-  readonly sqlType: SqlType;
-  readonly isLengthAssumed: boolean;
-  /** The fraction of NULLs; undefined for NOT NULL. */
-  readonly nulls: number | undefined;
-  readonly values: ValuePattern;
-  /** `file:line` of the declaration. */
-  readonly at: string | undefined;
-}
-
-export interface TableIndex {
-  readonly kind: (typeof indexKinds)[number];
-  readonly columns: readonly TableColumn[];
-  readonly included: readonly TableColumn[];
-  /** The fraction of rows that have an entry. */
-  readonly rows: number;
-  readonly at: string | undefined;
-}
-
-/** A table whose columns and indexes are all listed. The model adds nothing to it. */
-export interface DeclaredTable {
-  readonly columns: readonly TableColumn[];
-  readonly indexes: readonly TableIndex[];
-  /** The column that identifies a message. */
-  readonly key: TableColumn | undefined;
-  /** The unique index that contains the key. */
-  readonly keyIndex: TableIndex | undefined;
-  readonly arrival: TableColumn | undefined;
-}
 
 /** The inputs that `findTable` reads. */
 export const tablePaths = [
@@ -85,7 +59,7 @@ function assumeValues(name: string, type: SqlType): ValuePattern {
   return isNamedLike('category', { name }) ? 'few' : 'random';
 }
 
-function resolveColumn({ name = '', type = '', length, nulls, values, at }: Fields): TableColumn {
+function resolveColumn({ name = '', type = '', length, nulls, values, default: given, at }: Fields): TableColumn {
   const sqlType = parseSqlType(type);
   if (sqlType === undefined) throw new Error(`the column type ${type} was not validated`);
   const known = sqlType.length ?? parseField(length, 'B');
@@ -98,6 +72,7 @@ function resolveColumn({ name = '', type = '', length, nulls, values, at }: Fiel
     isLengthAssumed: varies && known === undefined,
     nulls: parseField(nulls, 'share'),
     values: valuePatterns.find((pattern) => pattern === values) ?? assumeValues(name, sqlType),
+    default: columnDefaults.find((kind) => kind === given),
     at,
   };
 }
@@ -114,11 +89,11 @@ function resolveIndex(fields: Fields, columns: ReadonlyMap<string, TableColumn>)
     columns: resolve(fields['columns']),
     included: resolve(fields['include']),
     rows: parseField(fields['rows'], 'share') ?? 1,
+    where: fields['where'],
+    equalNulls: resolve(fields['equalNulls']),
     at: fields['at'],
   };
 }
-
-export const isUnique = ({ kind }: TableIndex): boolean => kind === 'primary' || kind === 'unique';
 
 /** Applies the defaults for everything that the column and index lists leave open. */
 export function resolveTable(
@@ -129,26 +104,9 @@ export function resolveTable(
   const columns = columnList.map(resolveColumn);
   const byName = new Map(columns.map((column) => [column.name, column]));
   const indexes = indexList.map((index) => resolveIndex(index, byName));
-  // An index that contains a generated id accepts every duplicate.
-  const constraints = indexes
-    .filter((index) => isUnique(index) && index.columns.every(({ values }) => values !== 'sequence'))
-    .toSorted((a, b) => Number(a.kind === 'primary') - Number(b.kind === 'primary'));
-  const constrained = constraints
-    .flatMap((index) => index.columns.toReversed())
-    .filter(({ sqlType }) => !sqlType.isTime);
-  const natural = columns.filter(({ values }) => values !== 'sequence');
-  const key =
-    columns.find(({ name }) => name === keyName) ??
-    [...constrained, ...natural].find((column) => isNamedLike('key', column)) ??
-    constrained.find(({ values }) => values !== 'few') ??
-    constrained[0] ??
-    natural.find((column) => isNamedLike('identifier', column));
-  const [keyIndex] = constraints
-    .filter((index) => index.columns.some(({ name }) => name === key?.name))
-    .toSorted((a, b) => a.columns.length - b.columns.length);
   const times = columns.filter(({ sqlType }) => sqlType.isTime).toSorted((a, b) => (a.nulls ?? -1) - (b.nulls ?? -1));
   const arrival = times.find((column) => isNamedLike('arrival', column)) ?? times[0];
-  return { columns, indexes, key, keyIndex, arrival };
+  return { columns, indexes, ...findMessageKey(columns, indexes, keyName), arrival };
 }
 
 /** A plan asks for its table hundreds of times. The last answer for a column list is valid while its sources are the same. */

@@ -10,8 +10,9 @@ import { summarizeDuplicates } from './duplicates.ts';
 import { describeRecommendation } from './headline.ts';
 import {
   summarizeAlternatives,
-  summarizeConditions,
+  describeConditions,
   summarizeFindings,
+  summarizeKey,
   summarizeMissing,
   summarizeThresholds,
 } from './lists.ts';
@@ -72,7 +73,7 @@ export interface Answer {
 }
 
 export function answerOf(plan: Plan, extent: Extent, gate?: Gate): Answer {
-  const window = describeWindow(plan);
+  const [window, conditions] = [describeWindow(plan), describeConditions(plan)];
   return {
     title: plan.profile.name ?? 'Deduplication plan',
     workload: describeWorkload(plan),
@@ -87,7 +88,8 @@ export function answerOf(plan: Plan, extent: Extent, gate?: Gate): Answer {
       servicesSection(plan),
       plan.onQueue && { title: 'On a queue', blocks: [paragraph(queueLine(plan.onQueue))] },
       window === undefined ? undefined : { title: 'Dedup window', blocks: [paragraph(window)] },
-      summarizeConditions(plan),
+      summarizeKey(plan),
+      conditions === undefined ? undefined : { title: 'Requires', blocks: [paragraph(conditions)] },
       gate && budgetsLine(gate),
       plan.uncertainty && { title: 'Ranges', blocks: [paragraph(rangesLine(plan, plan.uncertainty))] },
       countedLine(plan),

@@ -43,11 +43,15 @@ export function summarizeAlternatives(plan: Plan, most: number): Section | undef
 }
 
 /** What the guarantee of the design to build rests on, unless the profile confirms it. */
-export function summarizeConditions({ selected }: Plan): Section | undefined {
+export function describeConditions({ selected }: Plan): string | undefined {
   const open = selected.conditions.flatMap(({ brief, holds }) => (holds === true ? [] : (brief ?? [])));
-  return open.length === 0 || !selected.possible
-    ? undefined
-    : { title: 'Requires', blocks: [paragraph(`${open.join(', ')}.`)] };
+  return open.length === 0 || !selected.possible ? undefined : `${open.join(', ')}.`;
+}
+
+/** The columns that were taken as the message key of the user's table. */
+export function summarizeKey(plan: Plan): Section | undefined {
+  const finding = plan.findings.find(({ rule }) => rule === 'table.message-key');
+  return finding && { title: 'Your table', blocks: [paragraph(templateText(finding.message, plan))] };
 }
 
 /** Replaces a finding that repeats the review word for word. */
@@ -55,8 +59,10 @@ const seeReview = 'Your design is not suitable; see above.';
 
 /** The most severe findings; the title counts the rest. */
 export function summarizeFindings(plan: Plan, most: number, withNotes: boolean): Section {
-  // Missing inputs have their own section.
-  const found = plan.findings.filter(({ rule }) => rule !== 'inputs.missing' || plan.missing.length === 0);
+  // The message key and missing inputs have their own sections.
+  const found = plan.findings.filter(
+    ({ rule }) => rule !== 'table.message-key' && (rule !== 'inputs.missing' || plan.missing.length === 0),
+  );
   const sorted = levels.toReversed().flatMap((level) => found.filter((finding) => finding.level === level));
   const shown = sorted.filter(({ level }) => withNotes || level !== 'info').slice(0, most);
   const hidden = sorted.slice(shown.length);

@@ -1,3 +1,4 @@
+import { findWindowInput } from '../../model/measured-window.ts';
 import { usesOutbox } from '../../model/outbox.ts';
 import type { HorizonVerdict, Plan } from '../../model/plan-result.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
@@ -13,13 +14,18 @@ export function describeWindow(plan: Plan): Text | undefined {
 }
 
 /** A window that only an alternative has gets no verdict here. A finding reports it if it is too short. */
-export const usesInboxWindow = ({ windowDesign, selected, review }: Plan): boolean =>
-  windowDesign.name === selected.name || windowDesign.name === review?.name;
+export const usesInboxWindow = ({ windowDesign, selected, review, profile }: Plan): boolean =>
+  (profile.inputs.has('inbox.measured.retention') && findWindowInput(profile) === 'inbox.window') ||
+  windowDesign.name === selected.name ||
+  windowDesign.name === review?.name;
 
 function describeInboxWindow(plan: Plan): readonly Inline[] | undefined {
   const window = describeLength(plan);
   if (window === undefined) return undefined;
-  const scope = plan.review === undefined ? '' : ` Applies to the ${plan.windowDesign.name}.`;
+  const scope =
+    plan.review === undefined && plan.windowDesign.role === 'recommended'
+      ? ''
+      : ` Applies to the ${plan.windowDesign.name}.`;
   const missed = plan.horizons.filter(({ covered }) => !covered);
   const [longest] = (missed.length > 0 ? missed : plan.horizons).toSorted((a, b) => b.seconds - a.seconds);
   if (longest === undefined) return [...window, ', not checked because no duplicate delay is set.', scope];
@@ -32,6 +38,7 @@ function describeLength(plan: Plan): readonly Inline[] | undefined {
   if (effective === undefined) return undefined;
   if (requested !== undefined && requested.value !== effective.value)
     return [effective, ' (', requested, ' requested)'];
+  if (plan.profile.inputs.get('inbox.window')?.isMeasured === true) return [effective, ' (measured)'];
   const isDefault =
     isAssumed(plan, 'inbox.window') && effective.value === plan.profile.inputs.get('inbox.window')?.value;
   return isDefault ? [effective, ' (default)'] : [effective];

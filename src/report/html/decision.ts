@@ -1,6 +1,7 @@
 import { levels } from '../../model/figure.ts';
 import type { DesignReview, Plan } from '../../model/plan-result.ts';
 import { describeSize } from '../answer/headline.ts';
+import { describeConditions } from '../answer/lists.ts';
 import { describeWorkload } from '../answer/workload.ts';
 import { amountOf, joinedByCommas, plainText, type Text, type Tone } from '../content.ts';
 import { findRecommended, labelRecommendation } from '../diagram/subjects.ts';
@@ -60,10 +61,12 @@ export function renderDecision(plan: Plan): Html {
         <dd>${textHtml(plan, text)}</dd>
       </div>`,
   );
+  const conditions = describeConditions(plan);
   const severity = levels.findLast((level) => plan.findings.some((finding) => finding.level === level));
   return html`${opening}
     <dl class="tiles">${tiles}</dl>
     ${plan.review && renderReview(plan, plan.review)} ${renderFailures(plan)}
+    ${conditions === undefined ? undefined : html`<p><strong>Requires:</strong> ${conditions}</p>`}
     <p class="counts">
       <span>Workload: ${textHtml(plan, joinedByCommas(describeWorkload(plan)))}</span>
       <a class="level ${severity ?? 'none'}" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>

@@ -6,7 +6,7 @@ import { paragraph, present, tableOf, templateText } from '../template.ts';
 const mechanisms: Readonly<Record<DelayCheck['removedBy'], string>> = {
   window: 'covered',
   offsets: 'removed by offsets',
-  'idempotent-producer': 'removed by the broker',
+  'idempotent-producer': 'removed by broker',
   'dead-letters': 'key kept until redrive',
 };
 

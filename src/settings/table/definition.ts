@@ -1,4 +1,4 @@
-import type { TableIndex, ValuePattern } from '../../model/table/declared-table.ts';
+import type { TableColumn, TableIndex, ValuePattern } from '../../model/table/shape.ts';
 import type { Place } from '../tree.ts';
 
 export type SqlDialect = 'postgres' | 'mysql';
@@ -8,10 +8,18 @@ export interface ColumnDefinition {
   type: string;
   isNullable: boolean;
   values?: ValuePattern | undefined;
+  default?: TableColumn['default'];
   /** The average length and the NULL fraction are known only from a database. */
   length?: number | undefined;
   nulls?: number | undefined;
   place?: Place;
+}
+
+/** The condition of a partial index, without its constants. */
+export interface Predicate {
+  readonly columns: readonly ColumnDefinition[];
+  /** Present if the condition is only this test, for each of the columns. */
+  readonly test?: 'IS NULL' | 'IS NOT NULL' | undefined;
 }
 
 export interface IndexDefinition {
@@ -21,6 +29,9 @@ export interface IndexDefinition {
   readonly parts: readonly { readonly column: ColumnDefinition; readonly prefix?: number | undefined }[];
   readonly included?: readonly ColumnDefinition[];
   readonly rows?: number | undefined;
+  readonly predicate?: Predicate | undefined;
+  /** The columns in which two NULLs conflict. */
+  readonly equalNulls?: readonly ColumnDefinition[];
   /** InnoDB creates an index for a foreign key, unless another index serves it. */
   readonly isImplicit?: boolean;
   /** What had to be assumed to size the index. */
@@ -38,6 +49,7 @@ export interface TableDefinition extends TableName {
   readonly store: SqlDialect | 'mariadb';
   columns: ColumnDefinition[];
   indexes: IndexDefinition[];
+  storage?: 'unlogged' | 'non-transactional' | undefined;
   /** The column of a range or list partitioning. */
   partitionColumn?: ColumnDefinition | undefined;
   readonly place: Place;
@@ -46,7 +58,15 @@ export interface TableDefinition extends TableName {
 /** What a database reports about a table. Sizes are in bytes and times in seconds. */
 export type TableStatistics = Partial<
   Record<
-    'rows' | 'bytes' | 'indexBytes' | 'deadRows' | 'retention' | 'insertRate' | 'lastId' | 'partitionLength',
+    | 'rows'
+    | 'bytes'
+    | 'indexBytes'
+    | 'deadRows'
+    | 'deletedRows'
+    | 'retention'
+    | 'insertRate'
+    | 'lastId'
+    | 'partitionLength',
     number | undefined
   >
 >;
@@ -54,6 +74,8 @@ export type TableStatistics = Partial<
 export interface TableReading {
   readonly table: TableDefinition;
   readonly statistics?: TableStatistics;
+  /** The table is the short-window dedup table that `ddl` prints next to stored offsets. */
+  readonly followsOffsets?: boolean;
   /** Missing privileges and statistics. */
   readonly notes?: readonly string[];
 }

@@ -1,4 +1,5 @@
 import { readKeywords, type Token } from './statements.ts';
+import { classifyDefault } from './table-traits.ts';
 
 // Rewrites MySQL's DDL clauses to their PostgreSQL equivalents, so that one parser reads both dialects.
 // A clause that is not recognized is passed on, and the parser reports it.
@@ -95,6 +96,27 @@ const attributes: readonly (readonly [RegExp, string])[] = [
   [/ UNIQUE /, 'UNIQUE'],
 ];
 
+/** The remaining tokens in upper case, without strings and quoted names. */
+const readWords = (cursor: Cursor): string =>
+  ` ${cursor
+    .rest()
+    .map(({ text }) => (/^['"`]/.test(text) ? '?' : text.toUpperCase()))
+    .join(' ')} `;
+
+/** Only the kind of a default matters. ON UPDATE changes a key just as a default does. */
+function rewriteDefault(words: string): Tokens {
+  const kind = classifyDefault(/ (?:DEFAULT|ON UPDATE) .*?(?= CHECK | REFERENCES |$)/.exec(words)?.[0] ?? '');
+  if (kind === undefined) return sql`DEFAULT NULL`;
+  return kind === 'clock' ? sql`DEFAULT now()` : sql`DEFAULT gen_random_uuid()`;
+}
+
+/** The engine among the table options. It is passed on as an access method. */
+function findEngine(options: Tokens): Tokens {
+  const words = options.filter(({ text }) => text !== '=');
+  const engine = words.find((_token, at) => words[at - 1]?.text.toUpperCase() === 'ENGINE');
+  return engine === undefined ? [] : quote([{ ...engine, text: engine.text.replaceAll("'", '') }]);
+}
+
 function rewriteColumn(cursor: Cursor, name: Tokens): Tokens {
   if (cursor.accept('SERIAL'))
     return sql`${name} bigserial NOT NULL ${cursor.sees('PRIMARY') ? sql`PRIMARY KEY` : sql`UNIQUE`}`;
@@ -102,13 +124,11 @@ function rewriteColumn(cursor: Cursor, name: Tokens): Tokens {
   if (type === undefined) throw new SyntaxError('a column has no type');
   const base = cursor.accept('VARYING') ? 'varchar' : type.text.toLowerCase();
   const size = cursor.group()[0]?.text ?? '';
-  const words = ` ${cursor
-    .rest()
-    .map(({ text }) => (/^['"`]/.test(text) ? '?' : text.toUpperCase()))
-    .join(' ')} `;
+  const words = readWords(cursor);
   const text = [
     `"${base}${/^\d+$/.test(size) ? `(${size})` : ''}${words.includes(' UNSIGNED ') ? ' unsigned' : ''}"`,
     ...attributes.flatMap(([pattern, clause]) => (pattern.test(words) ? clause : [])),
+    ...rewriteDefault(words).map((token) => token.text),
   ].join(' ');
   return [...name, { ...type, text }];
 }
@@ -118,7 +138,8 @@ function rewriteIndexParts(cursor: Cursor): Tokens {
   cursor.accept('USING \\w+');
   return joinList(
     splitList(cursor.group()).map((part) => {
-      if (part.sees('\\(')) return sql`coalesce(${listNames(part.group())})`;
+      if (part.sees('\\( (?:COALESCE|IFNULL)')) return sql`coalesce(${listNames(part.group())})`;
+      if (part.sees('\\(')) return sql`greatest(${listNames(part.group())})`;
       const [name, prefix] = [part.name(), part.group()];
       return prefix.length === 0 ? name : sql`${name}(${prefix})`;
     }),
@@ -156,16 +177,26 @@ function rewriteCreateTable(cursor: Cursor): Tokens {
   const items = splitList(cursor.group());
   const indexes = items.filter((item) => item.sees(indexWords));
   const columns = items.filter((item) => !item.sees(indexWords)).map((item) => rewriteColumn(item, item.name()));
-  return sql`CREATE TABLE ${condition} ${table} (${joinList(columns)}) ${rewritePartitioning(cursor.rest())};
+  const options = cursor.rest();
+  const engine = findEngine(options).flatMap((name) => sql`USING ${[name]}`);
+  return sql`CREATE TABLE ${condition} ${table} (${joinList(columns)}) ${rewritePartitioning(options)} ${engine};
     ${indexes.flatMap((item) => rewriteIndex(item, table))}`;
 }
 
-const withoutEffect =
-  'ALTER|ALGORITHM|LOCK|ENGINE|COMMENT|AUTO_INCREMENT|ROW_FORMAT|STATS_\\w+|CONVERT|DEFAULT|CHARACTER|CHARSET|COLLATE|FORCE|(?:DIS|EN)ABLE|\\w+ PARTITION|DROP (?:FOREIGN|CHECK)';
+/** Of these clauses, only the engine affects a plan. */
+const tableOptions =
+  'ALGORITHM|LOCK|ENGINE|COMMENT|AUTO_INCREMENT|ROW_FORMAT|STATS_\\w+|CONVERT|DEFAULT|CHARACTER|CHARSET|COLLATE|FORCE|(?:DIS|EN)ABLE|\\w+ PARTITION|DROP (?:FOREIGN|CHECK)';
 
 function rewriteAlteration(cursor: Cursor, table: Tokens): Tokens {
   const alter = (action: Tokens): Tokens => sql`ALTER TABLE ${table} ${action};`;
-  if (cursor.sees(withoutEffect)) return [];
+  if (cursor.accept('ALTER(?: COLUMN)?')) {
+    const name = cursor.name();
+    return cursor.sees('(?:SET|DROP) DEFAULT')
+      ? alter(sql`ALTER ${name} SET ${rewriteDefault(readWords(cursor))}`)
+      : [];
+  }
+  if (cursor.sees(tableOptions))
+    return findEngine(cursor.rest()).flatMap((name) => alter(sql`SET ACCESS METHOD ${[name]}`));
   if (cursor.sees('PARTITION BY'))
     return sql`CREATE TABLE IF NOT EXISTS ${table} () ${rewritePartitioning(cursor.rest())};`;
   if (cursor.accept('ADD(?: COLUMN)?(?: IF NOT EXISTS)?')) {

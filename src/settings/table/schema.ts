@@ -12,6 +12,7 @@ import {
   readStrings,
   requireColumn,
 } from './table-changes.ts';
+import { classifyEngine } from './table-traits.ts';
 
 /** CREATE_TABLE_LIKE_INDEXES in PostgreSQL's parsenodes.h. */
 const likeIndexes = 1 << 6;
@@ -86,10 +87,16 @@ export class Schema {
   }
 
   #create(
-    { relation = {}, tableElts = [], inhRelations, partspec, if_not_exists: isConditional }: CreateStmt,
+    { relation = {}, tableElts = [], inhRelations, partspec, accessMethod, if_not_exists: isConditional }: CreateStmt,
     locate: Locate,
   ): void {
-    if (inhRelations !== undefined) return;
+    const storage =
+      relation.relpersistence === 'u' ? 'unlogged' : classifyEngine(this.#dialect === 'mysql' ? accessMethod : '');
+    if (inhRelations !== undefined) {
+      const [parent] = inhRelations.flatMap((node) => ('RangeVar' in node ? (this.#find(node.RangeVar) ?? []) : []));
+      if (parent !== undefined) parent.storage ??= storage;
+      return;
+    }
     const existing = isConditional === true ? this.#find(relation) : undefined;
     const table: TableDefinition = existing ?? {
       schema: relation.schemaname,
@@ -97,6 +104,7 @@ export class Schema {
       store: this.#dialect,
       columns: [],
       indexes: [],
+      storage,
       place: locate(relation.location),
     };
     const elements = existing === undefined ? tableElts : [];
@@ -117,6 +125,7 @@ export class Schema {
     if (original.columns.some(({ name }) => findNamed(table.columns, name) !== undefined))
       throw new SyntaxError('LIKE repeats a column');
     table.columns.push(...original.columns);
+    if (this.#dialect === 'mysql') table.storage = original.storage;
     if ((options & likeIndexes) === 0) return;
     for (const index of original.indexes) {
       addIndex(

@@ -1,6 +1,13 @@
 import type { AlterTableCmd, ColumnDef, Constraint, IndexStmt, Node, TypeName } from 'libpg-query';
 import type { Place } from '../tree.ts';
-import { type ColumnDefinition, findNamed, type IndexDefinition, type TableDefinition } from './definition.ts';
+import {
+  type ColumnDefinition,
+  findNamed,
+  type IndexDefinition,
+  type Predicate,
+  type TableDefinition,
+} from './definition.ts';
+import { classifyDefault, classifyEngine } from './table-traits.ts';
 
 /** Turns an offset in the parsed text into a place; without one, the place of the statement. */
 export type Locate = (offset?: number) => Place;
@@ -30,10 +37,32 @@ function readType({ names, typmods, arrayBounds }: TypeName = {}): string {
   return `${usualNames.get(name) ?? name}${modifier === undefined ? '' : `(${modifier})`}${arrayBounds ? '[]' : ''}`;
 }
 
-function readDefault(expression: Node | undefined): ColumnDefinition['values'] {
-  const words = listWords(expression);
-  if (words.includes('nextval')) return 'sequence';
-  return words.some((word) => /^uuid\w*v7$/.test(word)) ? 'ascending' : undefined;
+/** The functions that an expression calls, as SQL. */
+function listCalls(node: unknown): string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  return Object.entries(node).flatMap(([field, child]) => {
+    if (field === 'funcname') return `${listWords(child).at(-1)}()`;
+    if (field === 'CoalesceExpr') return ['coalesce()', ...listCalls(child)];
+    return field === 'SQLValueFunction'
+      ? listWords(child).map((word) => word.replaceAll(/^SVFOP_|_N$/g, ''))
+      : listCalls(child);
+  });
+}
+
+function readDefault(expression: Node | undefined): Pick<ColumnDefinition, 'values' | 'default'> {
+  const calls = listCalls(expression).join(' ');
+  if (calls.includes('nextval(')) return { values: 'sequence', default: undefined };
+  return { values: /uuid\w*v7/.test(calls) ? 'ascending' : undefined, default: classifyDefault(calls) };
+}
+
+function readPredicate(table: TableDefinition, clause: Node): Predicate {
+  const terms = 'BoolExpr' in clause && clause.BoolExpr.boolop === 'AND_EXPR' ? (clause.BoolExpr.args ?? []) : [clause];
+  return {
+    columns: [...new Set(listWords(clause).flatMap((word) => findNamed(table.columns, word) ?? []))],
+    test: (['IS NULL', 'IS NOT NULL'] as const).find((test) =>
+      terms.every((term) => 'NullTest' in term && term.NullTest.nulltesttype === test.replaceAll(' ', '_')),
+    ),
+  };
 }
 
 export function requireColumn(table: TableDefinition, name = ''): ColumnDefinition {
@@ -80,12 +109,15 @@ export function addConstraint(
   const existing = findNamed(table.indexes, indexname);
   if (existing !== undefined) {
     Object.assign(existing, { kind, name: conname ?? existing.name });
+    if (kind === 'primary') for (const part of existing.parts) part.column.isNullable = false;
     return;
   }
+  const columns = column ? [column] : readStrings(keys).map((name) => requireColumn(table, name));
   addIndex(table, {
     name: conname ?? '',
     kind,
-    parts: column ? [{ column }] : readStrings(keys).map((name) => ({ column: requireColumn(table, name) })),
+    parts: columns.map((each) => ({ column: each })),
+    equalNulls: constraint.nulls_not_distinct === true ? columns : [],
     included: readStrings(including).map((name) => requireColumn(table, name)),
     place: locate(location),
   });
@@ -103,12 +135,17 @@ export function defineColumn(table: TableDefinition, definition: ColumnDef, loca
     name: definition.colname ?? '',
     type,
     isNullable: !isGenerated && find('CONSTR_NOTNULL') === undefined,
-    values: isGenerated ? 'sequence' : readDefault(find('CONSTR_DEFAULT')?.raw_expr),
+    ...readDefault(find('CONSTR_DEFAULT')?.raw_expr),
+    ...(isGenerated && { values: 'sequence' }),
     place: locate(definition.location),
   };
   const existing = findNamed(table.columns, column.name);
   if (existing === undefined) table.columns.push(column);
-  else Object.assign(existing, column);
+  else {
+    // A column of the primary key stays NOT NULL, whatever its new definition says.
+    const primary = table.indexes.find(({ kind }) => kind === 'primary')?.parts ?? [];
+    Object.assign(existing, column, primary.some((part) => part.column === existing) && { isNullable: false });
+  }
   for (const constraint of constraints) addConstraint(table, constraint, locate, existing ?? column);
 }
 
@@ -135,6 +172,9 @@ export function createIndex(table: TableDefinition, statement: IndexStmt, place:
     (parts.every(({ prefix }) => prefix === undefined) &&
       indexParams.some((node) => 'IndexElem' in node && node.IndexElem.expr !== undefined));
   const coverage = whereClause && `is partial and assumed to hold ${isForPending ? 'almost no' : 'all'} rows`;
+  const nullSafe = indexParams.filter(
+    (node) => statement.nulls_not_distinct === true || listCalls(node).includes('coalesce()'),
+  );
   const plainKind = accessMethod === 'brin' ? 'brin' : 'index';
   const index: IndexDefinition = {
     name: idxname,
@@ -142,6 +182,8 @@ export function createIndex(table: TableDefinition, statement: IndexStmt, place:
     parts,
     included: readParts(table, statement.indexIncludingParams).map(({ column }) => column),
     rows: isForPending ? 0 : undefined,
+    predicate: whereClause && readPredicate(table, whereClause),
+    equalNulls: readParts(table, nullSafe).map(({ column }) => column),
     isImplicit: accessMethod === 'foreign_key',
     assumption: coverage ?? (isApproximate ? 'is sized as a plain B-tree on its columns' : undefined),
     place,
@@ -156,7 +198,8 @@ function dropColumn(table: TableDefinition, name: string | undefined): void {
   table.indexes = table.indexes.flatMap((index) => {
     const parts = index.parts.filter(({ column }) => column !== dropped);
     const isAffected =
-      parts.length < index.parts.length || index.included?.some((column) => column === dropped) === true;
+      parts.length < index.parts.length ||
+      [...(index.included ?? []), ...(index.predicate?.columns ?? [])].some((column) => column === dropped);
     return parts.length === 0 || (isAffected && table.store === 'postgres') ? [] : { ...index, parts };
   });
 }
@@ -180,7 +223,10 @@ export function alterTable(
   else if (subtype === 'AT_DropColumn') dropColumn(table, name);
   else if (subtype === 'AT_DropConstraint') dropIndex(table, name);
   else if (subtype === 'AT_ColumnDefault' || subtype === 'AT_DropIdentity')
-    requireColumn(table, name).values = readDefault(def);
+    Object.assign(requireColumn(table, name), readDefault(def));
+  else if (subtype === 'AT_SetLogged' || subtype === 'AT_SetUnLogged')
+    table.storage = subtype === 'AT_SetLogged' ? undefined : 'unlogged';
+  else if (subtype === 'AT_SetAccessMethod' && table.store !== 'postgres') table.storage = classifyEngine(name);
   else if (subtype === 'AT_SetNotNull' || subtype === 'AT_DropNotNull')
     requireColumn(table, name).isNullable = subtype === 'AT_DropNotNull';
 }

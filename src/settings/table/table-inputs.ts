@@ -1,7 +1,8 @@
 import type { InputPath } from '../../model/inputs/index.ts';
 import type { InputValue } from '../../model/profile.ts';
 import { isNamedLike } from '../../model/table/column-names.ts';
-import { type DeclaredTable, type Fields, resolveTable, type TableRole } from '../../model/table/declared-table.ts';
+import { type Fields, resolveTable, type TableRole } from '../../model/table/declared-table.ts';
+import type { DeclaredTable } from '../../model/table/shape.ts';
 import { isVariable, parseSqlType } from '../../model/table/sql-types.ts';
 import type { Place } from '../tree.ts';
 import type { ColumnDefinition, IndexDefinition, TableDefinition, TableReading } from './definition.ts';
@@ -23,17 +24,44 @@ function describeColumn(column: ColumnDefinition): Fields {
     ...(length !== undefined && isVariable({ type: known?.base ?? 'bytes' }) && { length: `${Math.round(length)} B` }),
     ...(isNullable && { nulls: toPercent(nulls) }),
     ...(values !== undefined && { values }),
+    ...(column.default !== undefined && { default: column.default }),
     ...locate(place),
   };
 }
 
-const describeIndex = ({ parts, kind, included = [], rows, place }: IndexDefinition): Fields => ({
+const listNames = (columns: readonly ColumnDefinition[]): string =>
+  columns.map(({ name }) => sanitizeName(name)).join(', ');
+
+/** Which rows a unique index protects. */
+function describeUniqueness({
+  kind,
+  parts,
+  predicate,
+  equalNulls = [],
+}: Pick<IndexDefinition, 'kind' | 'parts' | 'predicate' | 'equalNulls'>): Fields {
+  if (kind !== 'unique') return {};
+  const isIndexed = (column: ColumnDefinition): boolean => parts.some((part) => part.column === column);
+  const nullSafe = equalNulls.filter(isIndexed);
+  const nulls = nullSafe.length > 0 ? { equalNulls: listNames(nullSafe) } : undefined;
+  if (predicate === undefined) return { ...nulls };
+  const { columns, test } = predicate;
+  // Such rows would not conflict in a full index either.
+  if (test === 'IS NOT NULL' && columns.every(isIndexed)) return {};
+  return {
+    ...nulls,
+    where:
+      test === undefined ? `its condition on ${listNames(columns) || 'constants'}` : `${listNames(columns)} ${test}`,
+  };
+}
+
+const describeIndex = ({ parts, kind, included = [], rows, place, ...rest }: IndexDefinition): Fields => ({
   columns: parts
     .map(({ column, prefix }) => `${sanitizeName(column.name)}${prefix === undefined ? '' : `(${prefix})`}`)
     .join(', '),
   kind,
-  ...(included.length > 0 && { include: included.map(({ name }) => sanitizeName(name)).join(', ') }),
+  ...(included.length > 0 && { include: listNames(included) }),
   ...(rows !== undefined && { rows: toPercent(rows) }),
+  ...describeUniqueness({ parts, kind, ...rest }),
   ...locate(place),
 });
 
@@ -62,7 +90,10 @@ const roundTime = (seconds = 0): number | undefined =>
   );
 
 /** The profile inputs that a table determines. */
-export function listInputs(role: TableRole, { table, statistics = {} }: TableReading): [InputPath, InputValue][] {
+export function listInputs(
+  role: TableRole,
+  { table, statistics = {}, followsOffsets }: TableReading,
+): [InputPath, InputValue][] {
   const indexes = describeIndexes(table);
   const isPartitioned = parseSqlType(table.partitionColumn?.type ?? '')?.isTime === true;
   const { rows, bytes, indexBytes, deadRows, retention, insertRate, lastId, partitionLength } = statistics;
@@ -70,6 +101,7 @@ export function listInputs(role: TableRole, { table, statistics = {} }: TableRea
     [`${role}.store`, table.store],
     [`${role}.table.columns`, table.columns.map(describeColumn)],
     [`${role}.table.indexes`, indexes.length > 0 ? indexes : undefined],
+    [`${role}.table.storage`, table.storage],
     [`${role}.retention.kind`, isPartitioned ? 'drop-partitions' : undefined],
     [`${role}.retention.partition`, isPartitioned ? roundTime(partitionLength) : undefined],
   ];
@@ -81,6 +113,9 @@ export function listInputs(role: TableRole, { table, statistics = {} }: TableRea
       ['inbox.measured.bytes', bytes],
       ['inbox.measured.indexBytes', indexBytes],
       ['inbox.measured.deadRows', deadRows],
+      // Dropping a partition does not count as a delete.
+      ['inbox.measured.deletedRows', isPartitioned ? undefined : statistics.deletedRows],
+      ['practices.reliesOn', followsOffsets === true ? 'stored-position' : undefined],
       ['inbox.measured.retention', roundTime(retention)],
       ['inbox.measured.insertRate', round(insertRate)],
       ['inbox.measured.lastId', lastId],

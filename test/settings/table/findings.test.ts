@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { renderText } from '../../../src/index.ts';
+import { keyRules, mysqlShapes, postgresShapes } from './key-shapes.ts';
 import { planTable } from './plan-table.ts';
 
 const sound = {
@@ -69,4 +71,31 @@ test('a random unique key behind an auto-increment id must be cached on MySQL', 
     expect(figure(id)).toBeGreaterThan(entries);
     expect(figure(id)).toBeLessThan(figure('inbox.bytes'));
   }
+});
+
+test.for([...postgresShapes, ...mysqlShapes])('the key has the finding %s: %s', async ([rule, sql]) => {
+  const { findings } = await planTable({ 'a.sql': sql });
+  expect(Object.keys(findings).filter((id) => keyRules.test(id))).toEqual(rule === undefined ? [] : [`table.${rule}`]);
+});
+
+test('the summary names the message key, and a stated key may have a default', async () => {
+  const files = { 'a.sql': 'create table inbox (id uuid default gen_random_uuid(), n int, primary key (n, id))' };
+  const { plan, findings } = await planTable(files, ['inbox.table.key=id']);
+  expect(Object.keys(findings).filter((id) => keyRules.test(id))).toEqual([]);
+  expect(renderText(plan)).toContain('identified by (n, id)');
+});
+
+test.each([
+  ['6 h', [], '✗ 6 h (measured)'],
+  ['6.998 d', [], '✓ 7 d (measured)'],
+  ['30 d', [], '✓ 30 d (measured)'],
+  ['6 h', ['inbox.window=7d'], 'only if the table, which holds less, is still filling'],
+])('a measured retention of %s with %j gives "%s"', async (retention, set, verdict) => {
+  const { plan } = await planTable(sound, [
+    'source.kind=queue',
+    'horizons.replay=7d',
+    `inbox.measured.retention=${retention}`,
+    ...set,
+  ]);
+  expect(renderText(plan).replaceAll(/\s+/g, ' ')).toContain(verdict);
 });

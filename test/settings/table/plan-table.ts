@@ -23,9 +23,10 @@ export async function planTable(
     readSetting,
   );
   const result = plan(loadProfile({ settings: reading.layer, flags }, profileSources(cwd, filesRead)));
-  const findings = result.findings.filter(({ rule }) => rule.startsWith('table.'));
+  const findings = result.findings.filter(({ rule }) => rule.startsWith('table.') && rule !== 'table.message-key');
   return {
     reading,
+    plan: result,
     notes: tableNotes.join('\n'),
     value: (path: string) => reading.values.find(({ input }) => input === path)?.value,
     figure: (id: string) => result.figures.get(id)?.value ?? Number.NaN,

@@ -1,12 +1,19 @@
 import { StoreError } from '../../../connections/driver.ts';
 import type { Query, Row } from '../../../connections/sql-connection.ts';
-import { findNamed, type IndexDefinition, type TableDefinition, type TableReading } from '../definition.ts';
+import {
+  type ColumnDefinition,
+  findNamed,
+  type IndexDefinition,
+  type TableDefinition,
+  type TableReading,
+} from '../definition.ts';
+import { classifyDefault, classifyEngine } from '../table-traits.ts';
 import { type Catalog, findMedian, noTimeRange, readNumber, readText } from './catalog.ts';
 import { sampleTable } from './mysql-sample.ts';
 
 const ofTable = 'WHERE table_schema = ? AND table_name = ?';
 
-const columnsQuery = `SELECT column_name AS name, is_nullable AS nullable, extra AS extra,
+const columnsQuery = `SELECT column_name AS name, is_nullable AS nullable, extra AS extra, column_default AS default_value,
     IF(data_type IN ('enum', 'set'), 'enum', column_type) AS type
   FROM information_schema.columns ${ofTable} ORDER BY ordinal_position`;
 const indexesQuery = `SELECT index_name AS name, non_unique AS repeats, column_name AS part, sub_part AS prefix
@@ -14,13 +21,21 @@ const indexesQuery = `SELECT index_name AS name, non_unique AS repeats, column_n
 const partitionsQuery = `SELECT partition_expression AS expression, partition_description AS bound
   FROM information_schema.partitions ${ofTable} AND partition_method REGEXP '^(RANGE|LIST)' ORDER BY partition_ordinal_position`;
 const sizesQuery = `SELECT table_rows AS row_count, data_length + index_length AS bytes, index_length AS index_bytes,
-    auto_increment - 1 AS last_id, version() AS version
+    auto_increment - 1 AS last_id, version() AS version, engine AS engine
   FROM information_schema.tables ${ofTable}`;
 /** MySQL caches the sizes in information_schema for a day. InnoDB's own are recalculated when 10% of the rows change. */
 const innodbQuery = `SELECT sum(n_rows) AS row_count, sum(sum_of_other_index_sizes) * @@innodb_page_size AS index_bytes,
     sum(clustered_index_size + sum_of_other_index_sizes) * @@innodb_page_size AS bytes,
     timestampdiff(DAY, max(last_update), now()) AS age
   FROM mysql.innodb_table_stats WHERE database_name = ? AND substring_index(table_name, '#', 1) = ? HAVING count(*) > 0`;
+
+function readDefault(row: Row): ColumnDefinition['default'] {
+  const [expression, extra] = [readText(row, 'default_value'), readText(row, 'extra')];
+  // After ALTER COLUMN ... SET DEFAULT (expression), MySQL may report that there is an expression, but not which.
+  return expression === '' && extra.includes('DEFAULT_GENERATED')
+    ? 'generated'
+    : classifyDefault(`${expression} ${extra}`);
+}
 
 function toIndexes(rows: readonly Row[], { columns }: TableDefinition): IndexDefinition[] {
   return [...new Set(rows.map((row) => readText(row, 'name')))].map((name) => {
@@ -49,7 +64,7 @@ async function readStatistics(
   query: Query,
   table: TableDefinition,
   cached: Row | undefined,
-): Promise<Required<TableReading>> {
+): Promise<Required<Omit<TableReading, 'followsOffsets'>>> {
   const notes = [
     'InnoDB estimates the row count from a few pages, so it and the insert rate are approximate. Dead rows are not reported.',
   ];
@@ -92,12 +107,14 @@ export const mysqlCatalog: Catalog = {
       ...name,
       place,
       store: readText(sizes, 'version').includes('MariaDB') ? 'mariadb' : 'mysql',
+      storage: classifyEngine(readText(sizes, 'engine')),
       indexes: [],
       columns: (await read(columnsQuery)).map((row) => ({
         name: readText(row, 'name'),
         type: readText(row, 'type'),
         isNullable: readText(row, 'nullable') === 'YES',
         values: readText(row, 'extra').includes('auto_increment') ? 'sequence' : undefined,
+        default: readDefault(row),
       })),
     };
     table.indexes = toIndexes(await read(indexesQuery), table);

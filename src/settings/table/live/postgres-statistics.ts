@@ -10,7 +10,7 @@ const withLeaves = `WITH RECURSIVE tree(oid) AS (
     SELECT $1::oid UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = tree.oid
   ), leaves AS (
     SELECT c.oid, n.nspname, c.relname, c.reltoastrelid, greatest(c.reltuples, 0)::float8 AS tuples,
-      pg_get_expr(c.relpartbound, c.oid) AS bounds
+      pg_get_expr(c.relpartbound, c.oid) AS bounds, c.relpersistence = 'u' AS unlogged
     FROM tree JOIN pg_class c ON c.oid = tree.oid JOIN pg_namespace n ON n.oid = c.relnamespace WHERE c.relkind = 'r'
   ), sources AS (
     SELECT nspname, relname, tuples, false AS inherited FROM leaves WHERE has_table_privilege(oid, 'SELECT')
@@ -24,7 +24,8 @@ const statistics = `sources l JOIN pg_stats s
   ON s.schemaname = l.nspname AND s.tablename = l.relname AND s.inherited = l.inherited AND l.tuples > 0`;
 
 const sizesQuery = `${withLeaves}
-  SELECT tuples, bounds, pg_total_relation_size(oid) AS bytes, pg_indexes_size(oid) AS index_bytes,
+  SELECT tuples, bounds, unlogged, pg_stat_get_tuples_deleted(oid) AS deleted,
+    pg_total_relation_size(oid) AS bytes, pg_indexes_size(oid) AS index_bytes,
     pg_relation_size(nullif(reltoastrelid, 0)) AS toast_bytes, pg_stat_get_live_tuples(oid) AS live,
     pg_stat_get_dead_tuples(oid) AS dead, pg_stat_get_mod_since_analyze(oid) AS changed,
     has_table_privilege(oid, 'SELECT') AND NOT row_security_active(oid) AS readable, pg_is_in_recovery() AS standby
@@ -114,6 +115,7 @@ export async function readPostgresStatistics(query: Query, oid: string, table: T
     leaves.reduce((sum, leaf) => sum + (sumField([leaf], 'tuples') || sumField([leaf], 'live')), 0),
   );
   applyColumnStatistics(table, columns, sumField(leaves, 'toast_bytes') / Math.max(1, rows));
+  if (leaves.some((leaf) => leaf['unlogged'] === true)) table.storage = 'unlogged';
   const { arrival } = interpretTable(table);
   const [times] = arrival === undefined ? [] : (await query(timesQuery, [oid, arrival.name])).rows;
   const measured: TableStatistics = {
@@ -121,6 +123,7 @@ export async function readPostgresStatistics(query: Query, oid: string, table: T
     bytes: sumField(leaves, 'bytes'),
     indexBytes: sumField(leaves, 'index_bytes'),
     deadRows: leaves[0]?.['standby'] === true ? undefined : sumField(leaves, 'dead'),
+    deletedRows: leaves[0]?.['standby'] === true ? undefined : sumField(leaves, 'deleted'),
     retention: readNumber(times, 'retention'),
     insertRate: readNumber(times, 'rate'),
     lastId: readNumber((await query(sequenceQuery, [oid])).rows[0], 'last_id'),

@@ -1,5 +1,6 @@
 import type { Query, Row } from '../../../connections/sql-connection.ts';
 import { findNamed, type IndexDefinition, type TableDefinition } from '../definition.ts';
+import { classifyDefault } from '../table-traits.ts';
 import { type Catalog, readNumber, readText } from './catalog.ts';
 import { readPostgresStatistics } from './postgres-statistics.ts';
 
@@ -7,6 +8,7 @@ const columnsQuery = `SELECT a.attname AS name, a.attnotnull AS required,
     CASE t.typtype WHEN 'e' THEN 'enum' WHEN 'd' THEN format_type(t.typbasetype, t.typtypmod)
       ELSE format_type(a.atttypid, a.atttypmod) END AS type,
     a.attidentity <> '' OR pg_get_expr(d.adbin, d.adrelid) LIKE 'nextval(%' AS generated,
+    CASE WHEN a.attgenerated = '' THEN pg_get_expr(d.adbin, d.adrelid) END AS default_value,
     EXISTS (SELECT FROM pg_partitioned_table p
       WHERE p.partrelid = a.attrelid AND p.partstrat <> 'h' AND p.partattrs[0] = a.attnum) AS partitions
   FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
@@ -21,17 +23,19 @@ const indexesQuery = `SELECT c.relname AS name, m.amname AS method, i.indnkeyatt
       FROM pg_index x JOIN pg_class part ON part.oid = x.indexrelid JOIN pg_class heap ON heap.oid = x.indrelid
       WHERE part.relkind = 'i' AND (part.oid = c.oid OR part.oid IN (SELECT relid FROM pg_partition_tree(c.oid)))
     ) END AS coverage,
+    pg_get_expr(i.indpred, i.indrelid, true) AS predicate, pg_get_indexdef(c.oid) LIKE '%) NULLS NOT DISTINCT%' AS equal_nulls,
     ARRAY(SELECT pg_get_indexdef(c.oid, k, true) FROM generate_series(1, i.indnatts) k ORDER BY k) AS parts
   FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid JOIN pg_am m ON m.oid = c.relam
   WHERE i.indrelid = $1 ORDER BY c.oid`;
 
 function toIndex(row: Row, { columns }: TableDefinition): IndexDefinition {
   const expressions: readonly unknown[] = Array.isArray(row['parts']) ? row['parts'] : [];
-  const parts = expressions.map((expression) =>
+  const findColumns = (expression: unknown): TableDefinition['columns'] =>
     (String(expression).match(/"(?:[^"]|"")+"|[\w$]+/g) ?? []).flatMap(
       (word) => findNamed(columns, word.replaceAll(/^"|"$/g, '').replaceAll('""', '"')) ?? [],
-    ),
-  );
+    );
+  const parts = expressions.map(findColumns);
+  const predicate = readText(row, 'predicate');
   const [keys, coverage, method] = [readNumber(row, 'keys'), readNumber(row, 'coverage'), readText(row, 'method')];
   const plainKind = method === 'brin' ? 'brin' : 'index';
   return {
@@ -42,6 +46,18 @@ function toIndex(row: Row, { columns }: TableDefinition): IndexDefinition {
       .flat()
       .map((column) => ({ column })),
     included: parts.slice(keys).flat(),
+    predicate:
+      predicate === ''
+        ? undefined
+        : {
+            columns: [...new Set(findColumns(predicate))],
+            test: (['IS NULL', 'IS NOT NULL'] as const).find((test) =>
+              predicate.split(' AND ').every((term) => term.replace(/^(?:"[^"]+"|\w+) /, '') === test),
+            ),
+          },
+    equalNulls: expressions
+      .filter((part) => row['equal_nulls'] === true || String(part).includes('COALESCE('))
+      .flatMap(findColumns),
     rows: coverage === undefined ? undefined : Math.min(1, coverage),
     assumption:
       row['computed'] === true || !['btree', 'brin'].includes(method)
@@ -59,6 +75,7 @@ async function readShape(query: Query, oid: string, table: TableDefinition): Pro
       .replace(/^timestamp(.*) with time zone/, 'timestamptz$1'),
     isNullable: row['required'] !== true,
     values: row['generated'] === true ? 'sequence' : undefined,
+    default: row['generated'] === true ? undefined : classifyDefault(readText(row, 'default_value')),
   }));
   table.partitionColumn = table.columns[rows.findIndex((row) => row['partitions'] === true)];
   table.indexes = (await query(indexesQuery, [oid])).rows.map((row) => toIndex(row, table));

@@ -26,7 +26,13 @@ export async function readDatabase(
         const names = rows.map((row) => ({ schema: readText(row, 'table_schema'), name: readText(row, 'name') }));
         const readings = new Map<TableRole, TableReading>();
         for (const [role, name] of selectTables(names, requests)) {
-          readings.set(role, await catalog.readTable(query, name, { file: address.label, line: 1 }));
+          const followsOffsets =
+            /^(?:retried_)?inbox$/.test(name.name) &&
+            names.some((other) => other.schema === name.schema && other.name === 'consumer_position');
+          readings.set(role, {
+            ...(await catalog.readTable(query, name, { file: address.label, line: 1 })),
+            followsOffsets,
+          });
         }
         return readings;
       },

@@ -1,0 +1,25 @@
+import type { Profile } from '../profile.ts';
+import type { TableRole } from '../table/declared-table.ts';
+import type { DeclaredTable, TableColumn } from '../table/shape.ts';
+import type { Found, Rule } from './rule.ts';
+
+export interface Subject {
+  readonly profile: Profile;
+  readonly table: DeclaredTable;
+  readonly role: TableRole;
+  /** Known only in a plan. */
+  readonly insertsPerSecond?: number | undefined;
+  readonly rows?: number | undefined;
+}
+
+export interface Problem extends Pick<Found, 'message' | 'advice' | 'level'> {
+  readonly at: string | undefined;
+}
+
+/** A rule about a table definition. It works without a plan, so `settings` runs it too. */
+export interface SchemaRule extends Omit<Rule, 'check'> {
+  readonly inspect: (subject: Subject) => Problem | undefined;
+}
+
+export const nameWithPlace = ({ name, at }: Pick<TableColumn, 'name' | 'at'>): string =>
+  at === undefined ? name : `${name} (${at})`;

@@ -1,0 +1,123 @@
+import { chosen } from '../profile.ts';
+import { findPosition, isArrivalTime } from '../table/message-key.ts';
+import { nameWithPlace, type SchemaRule } from './schema-rule.ts';
+
+/** Rules about whether a table rejects every duplicate. */
+export const tableKeyRules: readonly SchemaRule[] = [
+  {
+    id: 'table.no-unique-key',
+    level: 'failure',
+    when: 'The inbox table has no unique constraint on the message key.',
+    why: 'Two concurrent deliveries both find no row, and both are applied.',
+    inspect: ({ table: { key, keyIndex, columns }, role }) =>
+      role === 'inbox' && keyIndex === undefined
+        ? {
+            at: (key ?? columns[0])?.at,
+            message: `No unique constraint protects ${nameWithPlace(key ?? { name: 'a message key', at: columns[0]?.at })}, so the table accepts duplicates.`,
+            advice:
+              'Add a unique constraint on the key. If another column identifies a message, name it in inbox.table.key.',
+          }
+        : undefined,
+  },
+  {
+    id: 'table.arrival-time-in-key',
+    level: 'failure',
+    when: 'The unique constraint of the inbox table includes the arrival time.',
+    why: 'A duplicate arrives at another time, so it does not violate the constraint.',
+    inspect: ({ table: { keyIndex }, role, profile }) => {
+      const time = keyIndex?.columns.find(isArrivalTime);
+      const stated = profile.inputs.get('inbox.retention.partitionBy');
+      const isEventTime = stated?.value === 'event-time' && ['file', 'flag', 'program'].includes(stated.origin.kind);
+      if (role !== 'inbox' || time === undefined || isEventTime) return undefined;
+      return {
+        at: keyIndex?.at,
+        message: `The ${nameWithPlace({ name: 'unique key', at: keyIndex?.at })} includes the arrival time ${time.name}, so a later duplicate is accepted.`,
+        advice: `Remove ${time.name} from the key. If it is identical in every resend, set inbox.retention.partitionBy: event-time.`,
+      };
+    },
+  },
+  {
+    id: 'table.nullable-key',
+    level: 'warning',
+    when: 'The unique constraint of the inbox table combines the message key with a nullable column.',
+    why: 'Rows with a NULL in a unique constraint never conflict.',
+    inspect: ({ table: { nullableParts }, role }) =>
+      role === 'inbox' && nullableParts.length > 0
+        ? {
+            at: nullableParts[0]?.at,
+            message: `The unique key accepts duplicates whenever ${nullableParts.map(nameWithPlace).join(' or ')} is NULL.`,
+            advice: 'Declare the column NOT NULL. On PostgreSQL 15 and later, NULLS NOT DISTINCT also works.',
+          }
+        : undefined,
+  },
+  {
+    id: 'table.partial-key',
+    level: 'warning',
+    when: 'The message key is protected only by a partial index.',
+    why: 'A duplicate is accepted once the first row no longer matches the predicate.',
+    inspect: ({ table: { keyIndex }, role }) =>
+      role === 'inbox' && keyIndex?.where !== undefined
+        ? {
+            at: keyIndex.at,
+            message: `The ${nameWithPlace({ name: 'unique index', at: keyIndex.at })} protects only rows that match ${keyIndex.where}. A duplicate of any other row is accepted.`,
+            advice: 'Remove the WHERE clause, unless it matches every processed message for the whole dedup window.',
+          }
+        : undefined,
+  },
+  {
+    id: 'table.generated-key',
+    level: 'warning',
+    when: 'The column that appears to be the message key has a generated default.',
+    why: 'An insert that omits the column gets a new value, so it never conflicts.',
+    inspect: ({ table: { keyIndex }, role, profile }) => {
+      const stated = profile.inputs.get('inbox.table.key')?.value;
+      const column = keyIndex?.columns.find((each) => each.default === 'generated' && each.name !== stated);
+      if (role !== 'inbox' || column === undefined) return undefined;
+      return {
+        at: column.at,
+        message: `The database generates ${nameWithPlace(column)} if an insert omits it, and then accepts duplicates.`,
+        advice: 'Drop the default, or name the column that the application sets in inbox.table.key.',
+      };
+    },
+  },
+  {
+    id: 'table.not-durable',
+    level: 'warning',
+    when: 'The table is unlogged, or uses a storage engine without transactions.',
+    why: 'After a crash or a rollback, the table no longer agrees with the business data.',
+    inspect: ({ table: { columns }, role, profile }) => {
+      const storage = chosen(profile, `${role}.table.storage`) ?? 'durable';
+      if (storage === 'durable') return undefined;
+      const at = columns[0]?.at;
+      const table = nameWithPlace({ name: `${role} table`, at });
+      return storage === 'unlogged'
+        ? {
+            at,
+            message: `The ${table} is unlogged, so a crash or failover empties it.`,
+            advice: 'Run ALTER TABLE ... SET LOGGED.',
+          }
+        : {
+            at,
+            message: `The engine of the ${table} has no transactions, so a row remains when its business change is rolled back.`,
+            advice: 'Run ALTER TABLE ... ENGINE = InnoDB.',
+          };
+    },
+  },
+  {
+    id: 'table.message-key',
+    level: 'info',
+    when: 'The inbox table has a unique constraint on the columns that were taken as the message key.',
+    why: 'SQL does not say which columns identify a message, so the choice needs a check.',
+    inspect: ({ table: { keyIndex }, role }) => {
+      if (role !== 'inbox' || keyIndex === undefined) return undefined;
+      const caveat = findPosition(keyIndex)
+        ? ' A position in a log detects redeliveries, but not producer resends.'
+        : '';
+      return {
+        at: keyIndex.at,
+        message: `A message is identified by (${keyIndex.columns.map(({ name }) => name).join(', ')}).${caveat}`,
+        advice: 'If another column identifies a message, name it in inbox.table.key.',
+      };
+    },
+  },
+];
