@@ -73,6 +73,19 @@ export async function loadDriver<Module>(name: string, load: () => Promise<Modul
   }
 }
 
+/** Sets up a new connection, and closes it if that fails: the caller does not have it yet. */
+export async function closeOnError<Connection extends { readonly close: () => Promise<void> }, Result>(
+  connection: Connection,
+  setUp: (connection: Connection) => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await setUp(connection);
+  } catch (error) {
+    await connection.close();
+    throw error;
+  }
+}
+
 /** What a driver gives for a text or a number, as text; empty for anything else. */
 export function replyText(value: unknown): string {
   switch (typeof value) {

@@ -11,7 +11,7 @@ export interface QueryResult {
 export type Query = (sql: string, values?: readonly unknown[]) => Promise<QueryResult>;
 
 /**
- * A connection that sets no session state, so it is safe behind a transaction pooler.
+ * A connection that sets no session state of its own, so it is safe behind a transaction pooler.
  * Calls run one at a time and reject with `StoreError` or `Cancelled`.
  */
 export interface SqlConnection {

@@ -1,4 +1,4 @@
-import type { Limits } from '../connections/driver.ts';
+import { closeOnError, type Limits } from '../connections/driver.ts';
 import { connectMysql } from '../connections/mysql.ts';
 import { connectPostgres } from '../connections/postgres.ts';
 import { connectRedis } from '../connections/redis.ts';
@@ -34,17 +34,5 @@ export async function openStore(address: StoreAddress, limits: Limits, signal?: 
       );
     default:
       return openSqlite(address);
-  }
-}
-
-async function closeOnError<Connection extends Pick<Store, 'close'>>(
-  connection: Connection,
-  createStore: (connection: Connection) => Promise<Store>,
-): Promise<Store> {
-  try {
-    return await createStore(connection);
-  } catch (error) {
-    await connection.close();
-    throw error;
   }
 }

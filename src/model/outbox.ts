@@ -17,6 +17,9 @@ export function usesOutbox(profile: Profile): boolean {
   return false;
 }
 
+export const isRelayOutageUnknown = (profile: Profile): boolean =>
+  usesOutbox(profile) && !profile.inputs.has('outbox.outage');
+
 /** Whether a connector reads the log of the database: then nobody has to mark a row. */
 const isRead = (profile: Profile): boolean =>
   profile.systems?.producer?.id === 'debezium' || quantity(profile, 'outbox.flushInterval') !== undefined;

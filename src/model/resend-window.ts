@@ -4,7 +4,7 @@ import { hasSeparateKeys } from './designs/key-table.ts';
 import { horizonWords } from './horizons.ts';
 import type { InputPath } from './inputs/index.ts';
 import { findUpstreamDelay, isUnnumberedLog, shortWindowCleanup } from './key-check.ts';
-import { usesOutbox } from './outbox.ts';
+import { isRelayOutageUnknown, usesOutbox } from './outbox.ts';
 import type { DelayCheck, ShortWindow } from './plan-result.ts';
 
 type Cause = keyof typeof horizonWords;
@@ -54,6 +54,6 @@ export function checkShortWindow(context: DesignContext, design: Design): ShortW
     delays,
     ...(delays.some(({ covered }) => covered === false) ? { covered: false } : compare('narrowCheck.required')),
     missing: listMissingDelays(context),
-    assumed: usesOutbox(profile) && !profile.inputs.has('outbox.outage') ? ['outbox.outage'] : [],
+    assumed: isRelayOutageUnknown(profile) ? ['outbox.outage'] : [],
   };
 }

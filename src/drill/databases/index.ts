@@ -1,4 +1,4 @@
-import { StoreError } from '../../connections/driver.ts';
+import { closeOnError, StoreError } from '../../connections/driver.ts';
 import { findActiveSchemas, startHeartbeat } from '../../connections/heartbeat.ts';
 import { connectMysql } from '../../connections/mysql.ts';
 import { connectPostgres } from '../../connections/postgres.ts';
@@ -20,13 +20,8 @@ const connect = (address: StoreAddress, signal?: AbortSignal): Promise<SqlConnec
 export async function openSession(address: StoreAddress): Promise<Session> {
   if (address.kind === 'pglite') return openEmbeddedSession();
   const connection = await connect(address);
-  try {
-    await preventReplication(connection);
-    return connection;
-  } catch (error) {
-    await connection.close();
-    throw error;
-  }
+  await closeOnError(connection, preventReplication);
+  return connection;
 }
 
 /** Connects the drill itself. Aborting the signal closes the connection. */

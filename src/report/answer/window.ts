@@ -1,5 +1,5 @@
 import { findWindowInput } from '../../model/measured-window.ts';
-import { usesOutbox } from '../../model/outbox.ts';
+import { isRelayOutageUnknown } from '../../model/outbox.ts';
 import type { HorizonVerdict, Plan } from '../../model/plan-result.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
 import { describeMargin, describeShortWindow } from '../sections/short-window.ts';
@@ -64,8 +64,7 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
   // A verdict that rests on an assumption names it and gets no tick.
   const conditions = [...(proviso === undefined ? [] : [proviso]), ...(assumed ?? []).map(stating)];
   const seconds = plan.figures.get('window.effective')?.value ?? 0;
-  const isRelayUnknown = usesOutbox(plan.profile) && !plan.profile.inputs.has('outbox.outage');
-  if (isRelayUnknown) conditions.push('the relay is never down for longer');
+  if (isRelayOutageUnknown(plan.profile)) conditions.push('the relay is never down for longer');
   const spare = describeMargin(seconds, horizon.seconds);
   return conditions.length === 0
     ? [{ strong: '✓ ', tone: 'good' }, ...window, ' covers ', ...delay, ` with ${spare}`]

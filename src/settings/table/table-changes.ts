@@ -55,10 +55,14 @@ function readDefault(expression: Node | undefined): Pick<ColumnDefinition, 'valu
   return { values: /uuid\w*v7/.test(calls) ? 'ascending' : undefined, default: classifyDefault(calls) };
 }
 
+const listColumnsIn = (table: TableDefinition, expression: Node): ColumnDefinition[] => [
+  ...new Set(listWords(expression).flatMap((word) => findNamed(table.columns, word) ?? [])),
+];
+
 function readPredicate(table: TableDefinition, clause: Node): Predicate {
   const terms = 'BoolExpr' in clause && clause.BoolExpr.boolop === 'AND_EXPR' ? (clause.BoolExpr.args ?? []) : [clause];
   return {
-    columns: [...new Set(listWords(clause).flatMap((word) => findNamed(table.columns, word) ?? []))],
+    columns: listColumnsIn(table, clause),
     test: (['IS NULL', 'IS NOT NULL'] as const).find((test) =>
       terms.every((term) => 'NullTest' in term && term.NullTest.nulltesttype === test.replaceAll(' ', '_')),
     ),
@@ -84,11 +88,16 @@ function nameIndex(table: TableDefinition, { kind, parts }: IndexDefinition, suf
   return name;
 }
 
+/** The columns of a primary key are NOT NULL, whatever their definitions say. */
+function forbidNullsInPrimaryKey({ kind, parts }: IndexDefinition): void {
+  if (kind === 'primary') for (const { column } of parts) column.isNullable = false;
+}
+
 export function addIndex(table: TableDefinition, index: IndexDefinition, suffix = 'key'): void {
   if (table.indexes.length >= mostItems)
     throw new SyntaxError(`table ${table.name} has more than ${mostItems} indexes`);
   index.name ||= nameIndex(table, index, suffix);
-  if (index.kind === 'primary') for (const { column } of index.parts) column.isNullable = false;
+  forbidNullsInPrimaryKey(index);
   if (findNamed(table.indexes, index.name) === undefined) table.indexes.push(index);
 }
 
@@ -109,7 +118,7 @@ export function addConstraint(
   const existing = findNamed(table.indexes, indexname);
   if (existing !== undefined) {
     Object.assign(existing, { kind, name: conname ?? existing.name });
-    if (kind === 'primary') for (const part of existing.parts) part.column.isNullable = false;
+    forbidNullsInPrimaryKey(existing);
     return;
   }
   const columns = column ? [column] : readStrings(keys).map((name) => requireColumn(table, name));
@@ -142,9 +151,8 @@ export function defineColumn(table: TableDefinition, definition: ColumnDef, loca
   const existing = findNamed(table.columns, column.name);
   if (existing === undefined) table.columns.push(column);
   else {
-    // A column of the primary key stays NOT NULL, whatever its new definition says.
-    const primary = table.indexes.find(({ kind }) => kind === 'primary')?.parts ?? [];
-    Object.assign(existing, column, primary.some((part) => part.column === existing) && { isNullable: false });
+    Object.assign(existing, column);
+    for (const index of table.indexes) forbidNullsInPrimaryKey(index);
   }
   for (const constraint of constraints) addConstraint(table, constraint, locate, existing ?? column);
 }
@@ -154,8 +162,7 @@ function readParts(table: TableDefinition, nodes: readonly Node[] = []): IndexDe
     const { name, expr } = 'IndexElem' in node ? node.IndexElem : {};
     if (expr === undefined) return { column: requireColumn(table, name) };
     const prefix = 'FuncCall' in expr ? readInteger(expr.FuncCall.args?.[0]) : undefined;
-    const columns = new Set(listWords(expr).flatMap((word) => findNamed(table.columns, word) ?? []));
-    return [...columns].map((column) => ({ column, prefix }));
+    return listColumnsIn(table, expr).map((column) => ({ column, prefix }));
   });
 }
 
