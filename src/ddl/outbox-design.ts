@@ -1,14 +1,18 @@
+import type { Column } from '../model/input.ts';
 import {
   chooseClaim,
   listRelayColumns,
   markedBy,
   outboxAsInbox,
   type RelayColumn,
+  relayColumnNames,
   skipsClaimedRows,
 } from '../model/outbox.ts';
 import type { Plan } from '../model/plan-result.ts';
 import { choice, quantity } from '../model/profile.ts';
-import { furtherColumns, keyColumns } from '../model/stores/store-model.ts';
+import { furtherColumns, keyColumns, listFurtherColumns } from '../model/stores/store-model.ts';
+import { findPayload, findTable } from '../model/table/declared-table.ts';
+import type { DeclaredTable } from '../model/table/shape.ts';
 import { dayInSeconds, type DeletedBy, deletes, type NamedColumn } from './inbox-design.ts';
 
 /** An outbox as the SQL needs to know it. */
@@ -37,9 +41,8 @@ export function outboxDesign(plan: Plan): OutboxDesign {
   const columns = keyColumns(table);
   const mark = markedBy(profile);
   const relayColumns = listRelayColumns(profile);
-  // A table that was read has only its own columns, which end with the payload and the time of publishing.
-  const named = profile.inputs.has('outbox.table.columns') ? 1 + Number(mark === 'update') : relayColumns.length;
-  const further = furtherColumns(table).slice(0, -named);
+  const declared = findTable(table);
+  const further = declared ? listOwnColumns(declared, mark) : furtherColumns(table).slice(0, -relayColumns.length);
   return {
     keyColumns: columns.map((column, index) => ({
       ...column,
@@ -59,4 +62,15 @@ export function outboxDesign(plan: Plan): OutboxDesign {
     rowsLeaveBy: deletes(table, plan.figures.get('outbox.insertsPerSecond')?.value ?? 0),
     asksForPartitions: choice(table, 'inbox.retention.kind') === 'drop-partitions',
   };
+}
+
+/** The columns of a table that was read, without those that the relay's columns replace. */
+function listOwnColumns(table: DeclaredTable, mark: OutboxDesign['mark']): readonly Column[] {
+  const columns = listFurtherColumns(table);
+  // Under another name, the time of publishing is assumed to be the last time column.
+  const published =
+    columns.find(({ name }) => name === 'published_at') ??
+    (mark === 'update' ? columns.findLast(({ sqlType }) => sqlType.isTime) : undefined);
+  const replaced = new Set([...relayColumnNames, findPayload(table)?.name, published?.name]);
+  return columns.filter(({ name }) => !replaced.has(name));
 }

@@ -44,9 +44,18 @@ export function skipsClaimedRows(profile: Profile): boolean {
 
 const leasesRows = (profile: Profile): boolean => markedBy(profile) !== undefined && chooseClaim(profile) === 'lease';
 
+export const relayColumnNames = [
+  'sequence_number',
+  'claimed_until',
+  'published_at',
+  'topic',
+  'record_key',
+  'payload',
+] as const;
+
 /** A column that the printed outbox has in addition to its id, its creation time and the profile's own columns. */
 export interface RelayColumn extends Column {
-  readonly name: 'sequence_number' | 'claimed_until' | 'published_at' | 'topic' | 'record_key' | 'payload';
+  readonly name: (typeof relayColumnNames)[number];
 }
 
 /** A connector reads events in commit order, so it needs no sequence. The lengths of topic and key are assumed. */

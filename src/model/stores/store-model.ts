@@ -63,9 +63,12 @@ export function keyColumns(profile: Profile): readonly Column[] {
 /** The columns of the row beside the key and the time of arrival. */
 export function furtherColumns(profile: Profile): readonly Column[] {
   const table = findTable(profile);
-  if (table === undefined) return columnsAt(profile, 'inbox.columns');
+  return table === undefined ? columnsAt(profile, 'inbox.columns') : listFurtherColumns(table).map(toColumn);
+}
+
+export function listFurtherColumns(table: DeclaredTable): readonly TableColumn[] {
   const taken = new Set([table.arrival, ...listKeyColumns(table)].map((column) => column?.name));
-  return table.columns.filter(({ name, nulls }) => !taken.has(name) && nulls !== 1).map(toColumn);
+  return table.columns.filter(({ name, nulls }) => !taken.has(name) && nulls !== 1);
 }
 
 /** The columns of the secondary indexes, one each. */

@@ -128,6 +128,9 @@ export function findTable(profile: Profile, role: TableRole = 'inbox'): Declared
   return table;
 }
 
+export const findPayload = ({ columns }: DeclaredTable): TableColumn | undefined =>
+  columns.find((column) => isVariable(column) && isNamedLike('payload', column) && !/meta/i.test(column.name));
+
 function completeTable(profile: Profile, role: TableRole, listed: ResolvedInput): DeclaredTable {
   const { inputs } = profile;
   const columns = listRecords(listed.value);
@@ -137,9 +140,7 @@ function completeTable(profile: Profile, role: TableRole, listed: ResolvedInput)
   const stated = (path: `${TableRole}.key.${'length' | 'order'}` | 'outbox.payload'): InputValue | undefined =>
     weightOf(profile, path) >= weightOf(profile, `${role}.table.columns`) ? inputs.get(path)?.value : undefined;
   const [length, order, size] = [stated(`${role}.key.length`), stated(`${role}.key.order`), stated('outbox.payload')];
-  const payload = listed.path.startsWith('outbox.')
-    ? table.columns.find((column) => isVariable(column) && isNamedLike('payload', column) && !/meta/i.test(column.name))
-    : undefined;
+  const payload = listed.path.startsWith('outbox.') ? findPayload(table) : undefined;
   const completed = columns.map((column): Fields => {
     const isKey = column['name'] === table.key?.name;
     return {
