@@ -32,7 +32,7 @@ export const markedBy = (profile: Profile): 'update' | 'delete' | undefined =>
 export function chooseClaim(profile: Profile): 'single' | 'session-lock' | 'skip-locked' | 'lease' {
   const stated = chosen(profile, 'outbox.claim');
   if (stated !== undefined && stated !== 'none' && stated !== 'permanent-mark') return stated;
-  if (profile.inputs.has('outbox.claimLease')) return 'lease';
+  if (stated === undefined && profile.inputs.has('outbox.claimLease')) return 'lease';
   return (quantity(profile, 'outbox.relays') ?? 1) > 1 ? 'skip-locked' : 'single';
 }
 

@@ -28,3 +28,14 @@ test.each([
   );
   expect(table.match(/column_\d+ \w+/g)).toEqual(['column_1 integer']);
 });
+
+test.each([
+  [{}, true],
+  [{ claim: 'lease' }, true],
+  [{ claim: 'none' }, false],
+  [{ claim: 'permanent-mark' }, false],
+])('with %j, a lease is printed only if the dedup window counts it', (claim, isLeased) => {
+  const plan = planPreset('payments-ledger', { outbox: { outage: '1 min', claimLease: '1 h', ...claim } });
+  expect(printOutbox(plan).includes('claimed_until')).toBe(isLeased);
+  expect(plan.figures.get('narrowCheck.relayDelay')?.value).toBe(isLeased ? 3600 : 60);
+});
