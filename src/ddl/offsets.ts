@@ -154,9 +154,7 @@ ${sql.endOfTable}`,
 function buildRedrive(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlPart {
   return {
     title: 'Redrive',
-    notes: [
-      'Applies a row of dead_record once, at any age. Take the parameters from that row. The stored offset does not change.',
-    ],
+    notes: ['Applies a row of dead_record once. Take the parameters from that row. The stored offset does not change.'],
     setup: [],
     application: sql.bind([
       ...sql.begin(pause.seconds).map(withoutNotes),

@@ -111,7 +111,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     inspect: ({ table: { keyIndex }, role }) => {
       if (role !== 'inbox' || keyIndex === undefined) return undefined;
       const caveat = findPosition(keyIndex)
-        ? ' A position in a log detects redeliveries, but not producer resends.'
+        ? ' A key made of an offset detects redeliveries, but not producer resends.'
         : '';
       return {
         at: keyIndex.at,
