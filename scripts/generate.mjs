@@ -18,7 +18,8 @@ function checksum() {
 if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== checksum()) {
   mkdirSync('src/generated', { recursive: true });
   // The generator imports the model for its declarations, and the model imports this module.
-  if (!existsSync(formulas)) writeFileSync(formulas, 'export const slotNames = [], formulas = {};\n');
+  // A copy from an older checkout may no longer load.
+  writeFileSync(formulas, 'export const slotNames = [], formulas = {};\n');
   await runTypeScript('scripts/generate/main.ts');
   writeFileSync(stamp, checksum());
 }

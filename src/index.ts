@@ -3,8 +3,8 @@ import { type JsonSchema, jsonSchemaOf } from './documents/index.ts';
 import { planSchema } from './documents/plan.ts';
 import { profileSources, readProfile } from './files/profile-files.ts';
 import { pageAsset } from './generated/page-asset.ts';
-import type { Plan } from './model/plan-result.ts';
-import type { Profile } from './model/profile.ts';
+import type { Plan } from './model/index.ts';
+import type { Profile } from './model/inputs.ts';
 import { loadProfile as load, type ProfileRequest, type ProfileText } from './profile/index.ts';
 import { InputsWithFormerPaths } from './profile/migration.ts';
 import { renderFullText } from './report/full-text.ts';
@@ -16,12 +16,10 @@ import type { Settings } from './library/settings.ts';
 import { refuseConflicts, selectVariant } from './settings/select-variant.ts';
 import { version } from './version.ts';
 
-export type { Figure } from './model/figure.ts';
-export type { Finding, Level } from './model/figure.ts';
-export type * from './model/plan-result.ts';
-export { plan } from './model/plan.ts';
-export { type Sampling, sensitivityOf, withUncertainty } from './model/uncertainty/index.ts';
-export type { InputValue, Origin, Profile, ResolvedInput } from './model/profile.ts';
+export { type Figure, type Finding, type Level, plan } from './model/index.ts';
+export type * from './model/results/plan.ts';
+export { type Sampling, sensitivityOf, withUncertainty } from './model/explore.ts';
+export type { InputPath, InputValue, Origin, Profile, QuantityPath, ResolvedInput } from './model/inputs.ts';
 export { type Fault, InputError, type ProfileText, type ProfileValue, type ProfileValues } from './profile/index.ts';
 export type { PlanDocument } from './documents/plan.ts';
 export type * from './documents/plan-parts.ts';
@@ -41,7 +39,6 @@ export type { PlanSource } from './library/plan-source.ts';
 export { readSettings, type Settings } from './library/settings.ts';
 export { solve } from './library/solve.ts';
 export { sweep, type SweepOptions, type SweepRange } from './library/sweep.ts';
-export type { InputPath, QuantityPath } from './model/inputs/index.ts';
 export { version } from './version.ts';
 
 /** The sources of a profile. */

@@ -29,8 +29,8 @@ export const paperReader: SettingsKind = { id: 'paper-reader', name: 'Paper read
   },
   {
     file: 'src/model/designs/paper-ledger.ts',
-    text: `import { keyedInbox } from './keyed-inbox.ts';
-export const paperLedger = { ...keyedInbox, parts: ['paper'], figureName: 'paperLedger', name: 'paper ledger' };`,
+    text: `import { keyedInbox } from './inbox.ts';
+export const paperLedger = { ...keyedInbox, parts: ['paper'], key: 'paperLedger', name: 'paper ledger' };`,
     lines: [['src/model/designs/index.ts', '  atMostOnce,\n  atLeastOnce,', '  paperLedger,']],
   },
   {

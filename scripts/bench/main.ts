@@ -5,9 +5,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadProfile, plan } from '../../src/index.ts';
-import { inputNumber } from '../../src/model/evaluation.ts';
-import { sheet } from '../../src/model/sheet/index.ts';
-import { withUncertainty } from '../../src/model/uncertainty/index.ts';
+import { inputNumber } from '../../src/model/evaluation/input-values.ts';
+import { sheet } from '../../src/model/evaluation/sheet.ts';
+import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
 
 const starter = 'bin/dedup-planner.js';
 const preset = 'payments-ledger';

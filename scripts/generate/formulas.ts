@@ -1,6 +1,6 @@
 import { parse } from 'mathjs/number';
-import { allDeclarations } from '../../src/model/sheet/index.ts';
-import { unaryVocabulary, vocabulary } from '../../src/model/vocabulary.ts';
+import { allDeclarations } from '../../src/model/evaluation/sheet.ts';
+import { unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
 import { namesIn, translateAbsence, translateValue } from './translate.ts';
 
 /** Every formula as a function, so that planning needs neither mathjs nor `eval`. */
@@ -20,8 +20,8 @@ export function generateFormulas(): string {
     )
     .join('\n');
   const called = Object.keys({ ...vocabulary, ...unaryVocabulary }).filter((name) => entries.includes(`${name}(`));
-  return `import type { Formula } from '../model/sheet/formula.ts';
-import { unaryVocabulary, vocabulary } from '../model/vocabulary.ts';
+  return `import type { Formula } from '../model/formula/formula.ts';
+import { unaryVocabulary, vocabulary } from '../model/formula/vocabulary.ts';
 
 const { ${called.join(', ')} } = { ...vocabulary, ...unaryVocabulary };
 

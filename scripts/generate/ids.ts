@@ -1,6 +1,6 @@
-import { derivedInputs } from '../../src/model/derived.ts';
+import { derivedInputs } from '../../src/model/evaluation/derived.ts';
 import { inputPaths } from '../../src/model/inputs/index.ts';
-import { allDeclarations } from '../../src/model/sheet/index.ts';
+import { allDeclarations } from '../../src/model/evaluation/sheet.ts';
 
 /** Union types of the ids. They cannot be inferred, because designs and stores compute the ids of their figures. */
 export function generateIds(): string {

@@ -10,8 +10,8 @@ import {
   isSymbolNode,
   type MathNode,
 } from 'mathjs/number';
-import { constants } from '../../src/model/figure.ts';
-import { unaryVocabulary, vocabulary } from '../../src/model/vocabulary.ts';
+import { constants } from '../../src/model/formula/constants.ts';
+import { unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
 
 /** Returns the code that refers to an input or figure. */
 type Reference = (name: string) => string;

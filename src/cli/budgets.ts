@@ -1,6 +1,6 @@
 import { type Budget, BudgetBook, fileStatements, type Figures, judgeBudgets, noBaseline } from '../gate/index.ts';
-import type { Gate } from '../model/check-result.ts';
-import type { Profile } from '../model/profile.ts';
+import type { Gate } from '../model/index.ts';
+import type { Profile } from '../model/inputs.ts';
 import { profileSources, readProfile } from '../files/profile-files.ts';
 import type { Io } from './io.ts';
 import { baselineFinder, needsBaseline } from './baseline.ts';

@@ -1,5 +1,5 @@
 import type { InferredOptionTypes, Options, PositionalOptions } from 'yargs';
-import type { InputPath } from '../model/inputs/index.ts';
+import type { InputPath } from '../model/inputs.ts';
 import type { Io } from './io.ts';
 import type { ExitCode } from './verdict.ts';
 

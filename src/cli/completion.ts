@@ -1,6 +1,5 @@
-import { inputAt, inputPaths } from '../model/inputs/index.ts';
-import { rules } from '../model/rules/index.ts';
-import { listKnownFigures } from '../model/sheet/known-figures.ts';
+import { inputAt, inputPaths } from '../model/inputs.ts';
+import { listKnownFigures, rules } from '../model/index.ts';
 import { knownWords } from '../profile/value.ts';
 import { systemIds } from '../systems/index.ts';
 import type { Command, Flag, Positional } from './command.ts';

@@ -1,4 +1,4 @@
-import { inputPaths } from '../model/inputs/index.ts';
+import { inputPaths } from '../model/inputs.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { nearest } from '../units/index.ts';
 import type { Command, Flag } from './command.ts';

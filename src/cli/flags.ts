@@ -1,4 +1,4 @@
-import { inputAt, type InputPath } from '../model/inputs/index.ts';
+import { inputAt, type InputPath } from '../model/inputs.ts';
 import type { Flag, FlagGroup, Positional } from './command.ts';
 import { formatNames, type DocumentKind, formats } from './formats.ts';
 import { failOnLevels } from '../gate/fail-on.ts';

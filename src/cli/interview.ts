@@ -1,9 +1,6 @@
 import { input, select } from '@inquirer/prompts';
-import { headlineFigures } from '../model/causes.ts';
-import { inputAt } from '../model/inputs/index.ts';
-import type { Plan } from '../model/plan-result.ts';
-import { plan } from '../model/plan.ts';
-import { applies, choice, type Profile } from '../model/profile.ts';
+import { headlineFigures, plan, type Plan } from '../model/index.ts';
+import { applies, choice, inputAt, type Profile } from '../model/inputs.ts';
 import { type FlagValue, InputError, loadProfile, type ProfileSources } from '../profile/index.ts';
 import type { WrittenInput } from '../profile/profile-text.ts';
 import { amountOf, amountText, printAmounts } from '../report/content.ts';

@@ -1,6 +1,5 @@
-import type { Profile } from '../model/profile.ts';
-import { pricedSheetFor } from '../model/cost/priced-sheet.ts';
-import { type Sampling, usualSampling } from '../model/uncertainty/uncertainty.ts';
+import type { Profile } from '../model/inputs.ts';
+import { type Sampling, selectedSheetFor, usualSampling } from '../model/explore.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { parseQuantity, printQuantity, type Unit } from '../units/index.ts';
 import { suggestId } from '../profile/suggestions.ts';
@@ -95,7 +94,7 @@ export function samplingOf({
  */
 export function figureList(flag: string, text: string | undefined, profile: Profile): readonly string[] | undefined {
   if (text === undefined) return undefined;
-  const known = pricedSheetFor(profile).figures.map(({ id }) => id);
+  const known = selectedSheetFor(profile).figures.map(({ id }) => id);
   const named = [...new Set(text.split(/[\s,]+/).filter((word) => word !== ''))];
   const faults = named.filter((id) => !known.includes(id)).map((id) => unknownFigure(flag, id, known));
   if (named.length === 0)

@@ -1,6 +1,5 @@
-import type { Plan } from '../model/plan-result.ts';
-import { plan } from '../model/plan.ts';
-import type { Profile } from '../model/profile.ts';
+import { plan, type Plan } from '../model/index.ts';
+import type { Profile } from '../model/inputs.ts';
 import { InputError, loadProfile, type ProfileSources, type ProfileText } from '../profile/index.ts';
 import { readSavedPlan, type SavedPlan } from '../gate/index.ts';
 import { readProfile, readStandardInput } from '../files/profile-files.ts';

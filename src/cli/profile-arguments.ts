@@ -9,7 +9,7 @@ import {
   type ProfileValues,
   readSetting,
 } from '../profile/index.ts';
-import type { Profile } from '../model/profile.ts';
+import type { Profile } from '../model/inputs.ts';
 import type { Flags } from './command.ts';
 import { profileSources, readProfile, readStandardInput } from '../files/profile-files.ts';
 import { keyFlags, systemFlags, workloadFlags } from './flags.ts';

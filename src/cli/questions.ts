@@ -1,4 +1,4 @@
-import type { Role } from '../model/system.ts';
+import type { Role } from '../model/inputs.ts';
 import { systems } from '../systems/index.ts';
 
 /** A question that decides a plan. */

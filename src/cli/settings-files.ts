@@ -1,5 +1,5 @@
 import { readSettingsSources, type SettingsSources } from '../files/settings-sources.ts';
-import type { Profile } from '../model/profile.ts';
+import type { Profile } from '../model/inputs.ts';
 import type { SettingsVariant } from '../settings/index.ts';
 import { selectVariant } from '../settings/select-variant.ts';
 import type { Io } from './io.ts';

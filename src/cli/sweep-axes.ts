@@ -1,6 +1,5 @@
-import { inputAt } from '../model/inputs/index.ts';
-import { applies, type Profile } from '../model/profile.ts';
-import { mostCells, type SweepAxis, type SweepScale, sweepSteps, usualScale } from '../model/sweep.ts';
+import { applies, inputAt, type Profile } from '../model/inputs.ts';
+import { mostCells, type SweepAxis, type SweepScale, sweepSteps, usualScale } from '../model/explore.ts';
 import { type Fault, type FlagValue, InputError, readAssignment } from '../profile/index.ts';
 import { isRangeText } from '../units/index.ts';
 import { readWholeNumber } from './numbers.ts';

@@ -1,5 +1,5 @@
 import { InputError } from '../errors/input-error.ts';
-import { findCapabilities } from '../model/capabilities.ts';
+import { findCapabilities } from '../model/index.ts';
 import type { FlagValue } from '../profile/index.ts';
 import { findSystem } from '../systems/index.ts';
 

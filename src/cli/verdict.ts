@@ -1,7 +1,6 @@
 import { type FailOn, refusedBudgetLevels, refusedFindingLevels } from '../gate/fail-on.ts';
 import type { DrillDocument } from '../documents/drill.ts';
-import type { Finding } from '../model/figure.ts';
-import type { BudgetVerdict, Gate } from '../model/check-result.ts';
+import type { BudgetVerdict, Finding, Gate } from '../model/index.ts';
 
 /** What the exit code of a run says; the numbers are documented and do not change. */
 export const exitCodes = {

@@ -1,5 +1,4 @@
-import { usesOutbox } from '../model/outbox.ts';
-import type { Plan } from '../model/plan-result.ts';
+import { type Plan, usesOutbox } from '../model/index.ts';
 import { InputError } from '../errors/input-error.ts';
 import type { Dialect } from './dialect.ts';
 import { inboxDesign, narrowCheckDesign, pauseLimit } from './inbox-design.ts';

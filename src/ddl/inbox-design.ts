@@ -1,10 +1,6 @@
 import type { FigureId } from '../generated/ids.ts';
-import type { Column } from '../model/input.ts';
-import { shortWindowCleanup } from '../model/key-check.ts';
-import type { Plan } from '../model/plan-result.ts';
-import { choice, type Profile, quantity } from '../model/profile.ts';
-import { furtherColumns, keyColumns } from '../model/stores/store-model.ts';
-import { partitionLength } from '../model/stores/table-layout.ts';
+import { choice, type Column, type Profile, quantity } from '../model/inputs.ts';
+import { furtherColumns, keyColumns, partitionLength, type Plan, shortWindowCleanup } from '../model/index.ts';
 
 export const dayInSeconds = 86_400;
 

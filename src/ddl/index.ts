@@ -1,4 +1,4 @@
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan } from '../model/index.ts';
 import { mysqlScript } from './mysql.ts';
 import { postgresScript } from './postgres.ts';
 import type { DdlOptions } from './schema.ts';

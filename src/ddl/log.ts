@@ -1,5 +1,5 @@
-import { readsKafka } from '../model/designs/log-conditions.ts';
-import type { Profile } from '../model/profile.ts';
+import { readsKafka } from '../model/index.ts';
+import type { Profile } from '../model/inputs.ts';
 import type { Dialect } from './dialect.ts';
 
 /** How a log names its partitions and the positions in them. */

@@ -1,5 +1,5 @@
-import type { Plan } from '../model/plan-result.ts';
-import { contentLength, isVariable, sumOf } from '../model/stores/store-model.ts';
+import { contentLength, type Plan, sumOf } from '../model/index.ts';
+import { isVariable } from '../model/inputs.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, RelaySql } from './dialect.ts';
 import { dayInSeconds, type NamedColumn } from './inbox-design.ts';

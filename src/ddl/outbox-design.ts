@@ -1,18 +1,18 @@
-import type { Column } from '../model/input.ts';
+import { choice, type Column, findPayload, findTable, quantity } from '../model/inputs.ts';
 import {
   chooseClaim,
+  type DeclaredTable,
+  furtherColumns,
+  keyColumns,
+  listFurtherColumns,
   listRelayColumns,
   markedBy,
   outboxAsInbox,
+  type Plan,
   type RelayColumn,
   relayColumnNames,
   skipsClaimedRows,
-} from '../model/outbox.ts';
-import type { Plan } from '../model/plan-result.ts';
-import { choice, quantity } from '../model/profile.ts';
-import { furtherColumns, keyColumns, listFurtherColumns } from '../model/stores/store-model.ts';
-import { findPayload, findTable } from '../model/table/declared-table.ts';
-import type { DeclaredTable } from '../model/table/shape.ts';
+} from '../model/index.ts';
 import { dayInSeconds, type DeletedBy, deletes, type NamedColumn } from './inbox-design.ts';
 
 /** An outbox as the SQL needs to know it. */

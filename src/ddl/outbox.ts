@@ -1,4 +1,4 @@
-import type { RelayColumn } from '../model/outbox.ts';
+import type { RelayColumn } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import type { Dialect } from './dialect.ts';
 import type { OutboxDesign } from './outbox-design.ts';

@@ -1,4 +1,4 @@
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan } from '../model/index.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, RelaySql } from './dialect.ts';
 import type { NamedColumn } from './inbox-design.ts';

@@ -1,4 +1,4 @@
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import type { Dialect } from './dialect.ts';
 import { deletes, inboxDesign } from './inbox-design.ts';

@@ -1,4 +1,4 @@
-import type { DesignId } from '../model/designs/design.ts';
+import type { DesignId } from '../model/inputs.ts';
 
 /** A statement that the application runs, as it is written here: its parameters are `:names`. */
 export interface WrittenStatement {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { fleetFigures } from '../model/check-result.ts';
+import { fleetFigures } from '../model/inputs.ts';
 import {
   budget,
   count,

@@ -1,6 +1,5 @@
 import * as v from 'valibot';
-import { columnTypes } from '../model/input.ts';
-import { levels } from '../model/figure.ts';
+import { columnTypes, levels } from '../model/inputs.ts';
 
 /** The JSON values of a document as code holds them: nobody writes into them. */
 export type DocumentOf<Schema extends v.GenericSchema> = Unchanging<v.InferOutput<Schema>>;

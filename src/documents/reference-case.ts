@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { levels } from '../model/figure.ts';
+import { levels } from '../model/inputs.ts';
 
 // Strict objects: a misspelled expectation must be an error, not a check that never runs.
 const run = v.strictObject({

@@ -1,6 +1,6 @@
 // The entry point of a drill's consumer. It is a separate process, so that it can be killed and paused.
 import { messageOf, StoreError } from '../connections/driver.ts';
-import { SplitMix64 } from '../model/uncertainty/draws.ts';
+import { SplitMix64 } from '../model/explore.ts';
 import { translateBrokerError } from './brokers/errors.ts';
 import { openReader } from './brokers/index.ts';
 import type { ConsumerConfig } from './consumer/config.ts';

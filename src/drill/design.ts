@@ -3,7 +3,7 @@ import { describeLog } from '../ddl/log.ts';
 import { mysqlScript } from '../ddl/mysql.ts';
 import { postgresScript } from '../ddl/postgres.ts';
 import { type ApplicationStatement, numbered, positional } from '../ddl/script.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan } from '../model/index.ts';
 import type { Application } from './consumer/config.ts';
 import type { SqlDialect } from './databases/database.ts';
 import { listDeviations } from './practices.ts';

@@ -1,5 +1,5 @@
 import type { DrillDocument } from '../documents/drill.ts';
-import { chosen, flag, type Profile } from '../model/profile.ts';
+import { chosen, flag, type Profile } from '../model/inputs.ts';
 import type { Deviation } from './consumer/config.ts';
 
 /** How the consumers reproduce each practice. An empty list means that the printed SQL already follows it. */

@@ -1,4 +1,4 @@
-import { plan } from '../model/plan.ts';
+import { plan } from '../model/index.ts';
 import { loadProfile, type ProfileSources, type ProfileValues } from '../profile/index.ts';
 import type { Expectation } from './causes.ts';
 import type { Outcome, Scenario } from './scenario.ts';

@@ -1,6 +1,6 @@
 import type { DrillDocument } from '../documents/drill.ts';
-import { commitRule } from '../model/consumers/commits.ts';
-import { chosen, type Profile, quantity } from '../model/profile.ts';
+import { commitRule } from '../model/index.ts';
+import { chosen, type Profile, quantity } from '../model/inputs.ts';
 import { printQuantity, type Unit } from '../units/index.ts';
 import type { AckPolicy, HandlerSettings } from './consumer/config.ts';
 

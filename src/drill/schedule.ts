@@ -1,7 +1,7 @@
 import type { DrillDocument } from '../documents/drill.ts';
-import type { Plan } from '../model/plan-result.ts';
-import { choice, quantity } from '../model/profile.ts';
-import { SplitMix64 } from '../model/uncertainty/draws.ts';
+import type { Plan } from '../model/index.ts';
+import { choice, quantity } from '../model/inputs.ts';
+import { SplitMix64 } from '../model/explore.ts';
 import type { BrokerAddress } from './brokers/address.ts';
 import { getSessionMilliseconds } from './brokers/kafka-client.ts';
 import { type CauseName, causes, type Environment, type Expectation } from './causes.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cancelled, StoreError } from '../connections/driver.ts';
-import { SplitMix64 } from '../model/uncertainty/draws.ts';
+import { SplitMix64 } from '../model/explore.ts';
 import { groups } from './brokers/broker.ts';
 import type { Action, Counters, Milestone } from './consumer/messages.ts';
 import { ConsumerProcess } from './consumer/process.ts';

@@ -1,5 +1,5 @@
 import { type Fault, InputError } from '../errors/input-error.ts';
-import type { TableRole } from '../model/table/declared-table.ts';
+import type { TableRole } from '../model/index.ts';
 import type { SettingsFile } from '../settings/index.ts';
 import type { TableReading } from '../settings/table/definition.ts';
 import { readMigrations } from '../settings/table/migrations.ts';

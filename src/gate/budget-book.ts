@@ -1,4 +1,4 @@
-import type { Origin, Profile } from '../model/profile.ts';
+import type { Origin, Profile } from '../model/inputs.ts';
 import { FaultList } from '../profile/fault-list.ts';
 import { type Fault, InputError, type ProfileText } from '../profile/index.ts';
 import type { SourcePosition, Tree } from '../profile/tree.ts';

@@ -1,6 +1,6 @@
 import { isOperatorNode, type MathNode } from 'mathjs/number';
-import type { BudgetLevel } from '../model/check-result.ts';
-import type { Origin } from '../model/profile.ts';
+import type { BudgetLevel } from '../model/index.ts';
+import type { Origin } from '../model/inputs.ts';
 import { nearest, type Unit } from '../units/index.ts';
 import {
   compileWithFormerUnits,

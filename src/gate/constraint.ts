@@ -1,6 +1,6 @@
 import { isOperatorNode } from 'mathjs/number';
-import type { FigureReader } from '../model/evaluation.ts';
-import type { Constraint } from '../model/solve/solve.ts';
+import type { FigureReader } from '../model/index.ts';
+import type { Constraint } from '../model/explore.ts';
 import { figuresIn, sideOf } from './budget.ts';
 import { fromBase, toBase } from './dimension.ts';
 import { compileWithFormerUnits, isComparison, type ParsedExpression, parseExpression } from './expression.ts';

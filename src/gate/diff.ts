@@ -6,9 +6,8 @@ import type {
   RecommendationCause,
   SnapshotFinding,
   SnapshotRecommendation,
-} from '../model/diff-result.ts';
-import { applies, type Profile, type ResolvedInput } from '../model/profile.ts';
-import { type NamedSystem, type Role, roles } from '../model/system.ts';
+} from '../model/index.ts';
+import { applies, type NamedSystem, type Profile, type ResolvedInput, type Role, roles } from '../model/inputs.ts';
 
 /** The design that is recommended for a profile, with its parts, as one word. */
 export type Recommend = (profile: Profile) => string;

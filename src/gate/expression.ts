@@ -1,6 +1,6 @@
 import { isOperatorNode, isParenthesisNode, isRelationalNode, isSymbolNode, type MathNode, parse } from 'mathjs/number';
-import { inputAt } from '../model/inputs/index.ts';
-import { listKnownFigures } from '../model/sheet/known-figures.ts';
+import { inputAt } from '../model/inputs.ts';
+import { listKnownFigures } from '../model/index.ts';
 import type { Unit } from '../units/index.ts';
 import { formerUnits, migratePath } from '../profile/migration.ts';
 import { BudgetRefusal, refuse } from './problem.ts';

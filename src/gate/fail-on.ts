@@ -1,5 +1,4 @@
-import type { BudgetLevel } from '../model/check-result.ts';
-import type { Level } from '../model/figure.ts';
+import type { BudgetLevel, Level } from '../model/index.ts';
 
 /** The values of `--fail-on`, from strict to lenient: the mildest finding that makes a run exit with 1. */
 export const failOnLevels = ['warning', 'failure', 'never'] as const;

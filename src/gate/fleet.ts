@@ -1,22 +1,21 @@
-import {
-  type BudgetLevel,
-  type BudgetOutcome,
-  type Fleet,
-  type FleetBudget,
-  type FleetFault,
-  type FleetFigure,
-  fleetFigures,
-  type FleetFinding,
-  type FleetRecommendation,
-  type FleetRow,
-  type FleetStatus,
-  type FleetTotals,
-  type Gate,
-  type FilePlace,
-  summedFigures,
-} from '../model/check-result.ts';
-import { type Level, levels } from '../model/figure.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type {
+  BudgetLevel,
+  BudgetOutcome,
+  FilePlace,
+  Fleet,
+  FleetBudget,
+  FleetFault,
+  FleetFigure,
+  FleetFinding,
+  FleetRecommendation,
+  FleetRow,
+  FleetStatus,
+  FleetTotals,
+  Gate,
+  Level,
+  Plan,
+} from '../model/index.ts';
+import { fleetFigures, levels, summedFigures } from '../model/inputs.ts';
 import { holds } from './judge.ts';
 import { placeOfFigures, placeOfBudget } from './source-lines.ts';
 

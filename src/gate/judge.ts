@@ -1,5 +1,4 @@
-import type { Figure } from '../model/figure.ts';
-import type { BudgetOutcome, BudgetVerdict, Gate, Measured } from '../model/check-result.ts';
+import type { BudgetOutcome, BudgetVerdict, Figure, Gate, Measured } from '../model/index.ts';
 import { boundsOf } from './baseline-limit.ts';
 import type { Budget, Side } from './budget.ts';
 import type { Unit } from '../units/index.ts';

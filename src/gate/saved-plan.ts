@@ -1,8 +1,15 @@
 import { type PlanDocument, planSchema } from '../documents/plan.ts';
 import { readSaved, type SavedReading } from '../documents/saved.ts';
-import type { SnapshotFigure, SnapshotFinding, SnapshotRecommendation } from '../model/diff-result.ts';
-import type { InputValue, Profile, ResolvedInput } from '../model/profile.ts';
-import { type NamedSystem, type NamedSystems, type Role, roles } from '../model/system.ts';
+import type { SnapshotFigure, SnapshotFinding, SnapshotRecommendation } from '../model/index.ts';
+import {
+  type InputValue,
+  type NamedSystem,
+  type NamedSystems,
+  type Profile,
+  type ResolvedInput,
+  type Role,
+  roles,
+} from '../model/inputs.ts';
 import { migratePath, migrateTie, migrateValue } from '../profile/migration.ts';
 import { findSystem } from '../systems/index.ts';
 import { isUnit } from './dimension.ts';

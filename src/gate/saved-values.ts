@@ -1,6 +1,6 @@
 import type { PlanDocument } from '../documents/plan.ts';
-import { inputAt } from '../model/inputs/index.ts';
-import { listKnownFigures } from '../model/sheet/known-figures.ts';
+import { inputAt } from '../model/inputs.ts';
+import { listKnownFigures } from '../model/index.ts';
 import { programTree } from '../profile/given-tree.ts';
 import { formerUnits, migratePath } from '../profile/migration.ts';
 import { readValue } from '../profile/value.ts';

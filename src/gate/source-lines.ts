@@ -1,6 +1,5 @@
-import type { BudgetVerdict, FilePlace } from '../model/check-result.ts';
-import type { Plan } from '../model/plan-result.ts';
-import type { Origin } from '../model/profile.ts';
+import type { BudgetVerdict, FilePlace, Plan } from '../model/index.ts';
+import type { Origin } from '../model/inputs.ts';
 
 /** The line of a file, where an origin is one. */
 function placeOf(origin: Origin | undefined): FilePlace | undefined {

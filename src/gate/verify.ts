@@ -1,7 +1,6 @@
 import type { ReferenceCase, ReferenceRun } from '../documents/reference-case.ts';
 import type { Verification, VerificationCheck } from '../documents/verify.ts';
-import type { Plan } from '../model/plan-result.ts';
-import { plan } from '../model/plan.ts';
+import { plan, type Plan } from '../model/index.ts';
 import { loadProfile, type ProfileSources } from '../profile/index.ts';
 import { version } from '../version.ts';
 

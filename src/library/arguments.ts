@@ -1,7 +1,6 @@
 // Run-time checks for JavaScript callers, whom the types do not protect.
 import { InputError } from '../errors/input-error.ts';
-import type { QuantityInput } from '../model/input.ts';
-import { inputAt, inputPaths } from '../model/inputs/index.ts';
+import { inputAt, inputPaths, type QuantityInput } from '../model/inputs.ts';
 import { nearest } from '../units/index.ts';
 
 export function requireOneOf(

@@ -1,6 +1,5 @@
 import { type FailOn, failOnLevels, refusedBudgetLevels, refusedFindingLevels } from '../gate/fail-on.ts';
-import type { BudgetLevel, FleetRow } from '../model/check-result.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { BudgetLevel, FleetRow, Plan } from '../model/index.ts';
 import { fillRounded } from '../report/template.ts';
 import { requireOneOf } from './arguments.ts';
 import { type PlanSource, readPlanSource } from './plan-source.ts';

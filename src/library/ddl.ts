@@ -1,7 +1,7 @@
 import { type DdlDialect, ddlDialects, renderDdl as renderScript } from '../ddl/index.ts';
 import type { DdlOptions } from '../ddl/schema.ts';
 import { InputError } from '../errors/input-error.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan } from '../model/index.ts';
 import { listDesignProblems } from '../report/design-problems.ts';
 import { fillRounded } from '../report/template.ts';
 import { requireOneOf } from './arguments.ts';

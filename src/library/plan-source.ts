@@ -1,7 +1,6 @@
 import { InputError } from '../errors/input-error.ts';
 import { readSavedPlan } from '../gate/saved-plan.ts';
-import type { PlanSnapshot } from '../model/diff-result.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan, PlanSnapshot } from '../model/index.ts';
 import { snapshotPlan, snapshotSavedPlan } from '../report/snapshot.ts';
 
 /** A plan, or the JSON text of a plan saved by `renderJson` or `plan --format json`. */

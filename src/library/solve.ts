@@ -1,8 +1,7 @@
 import type { SolveDocument } from '../documents/solve.ts';
 import { InputError } from '../errors/input-error.ts';
-import type { QuantityPath } from '../model/inputs/index.ts';
-import type { Profile } from '../model/profile.ts';
-import { solve as solveConstraint } from '../model/solve/solve.ts';
+import type { Profile, QuantityPath } from '../model/inputs.ts';
+import { solve as solveConstraint } from '../model/explore.ts';
 import { migratePath } from '../profile/migration.ts';
 import { solutionDocument } from '../report/solution.ts';
 import { version } from '../version.ts';

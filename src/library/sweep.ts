@@ -2,18 +2,17 @@ import type { SweepDocument } from '../documents/sweep.ts';
 import { InputError } from '../errors/input-error.ts';
 import { profileSources } from '../files/profile-files.ts';
 import type { FigureId } from '../generated/ids.ts';
-import type { QuantityPath } from '../model/inputs/index.ts';
-import { applies, type Profile } from '../model/profile.ts';
-import { pricedSheetFor } from '../model/cost/priced-sheet.ts';
+import { applies, type Profile, type QuantityPath } from '../model/inputs.ts';
 import {
   mostCells,
+  selectedSheetFor,
   type SweepAxis,
   sweepProfile,
   type SweepScale,
   sweepScales,
   sweepSteps,
   usualScale,
-} from '../model/sweep.ts';
+} from '../model/explore.ts';
 import { loadProfile } from '../profile/index.ts';
 import { migratePath } from '../profile/migration.ts';
 import { sweepDocument } from '../report/sweep/index.ts';
@@ -51,7 +50,7 @@ export function sweep(base: Profile, { vary, show }: SweepOptions): SweepDocumen
   const axes = vary.map((range, index) => createAxis(profile, range, index));
   const points = axes.reduce((product, axis) => product * axis.values.length, 1);
   if (points > mostCells) reject('vary', `${points} points exceed the limit of ${mostCells}. Use fewer steps`);
-  const known = pricedSheetFor(profile).figures.map(({ id }) => id);
+  const known = selectedSheetFor(profile).figures.map(({ id }) => id);
   for (const id of show ?? []) requireOneOf('show', id, known, 'a metric of this plan');
   return sweepDocument(sweepProfile(profile, axes, show), version);
 }

@@ -1,6 +1,5 @@
-import type { Column } from '../model/input.ts';
-import type { Plan } from '../model/plan-result.ts';
-import { plan } from '../model/plan.ts';
+import type { Column } from '../model/inputs.ts';
+import { plan, type Plan } from '../model/index.ts';
 import { loadProfile } from '../profile/index.ts';
 import type { Measurement } from './measure.ts';
 import type { PartSize } from './store.ts';

@@ -1,7 +1,5 @@
-import type { Column } from '../model/input.ts';
-import { choice, type Profile, quantity } from '../model/profile.ts';
-import { furtherColumns, isVariable, keyColumns } from '../model/stores/store-model.ts';
-import { primaryKeyColumns } from '../model/stores/table-layout.ts';
+import { choice, type Column, isVariable, type Profile, quantity } from '../model/inputs.ts';
+import { furtherColumns, keyColumns, primaryKeyColumns } from '../model/index.ts';
 import type { StoreKind } from '../connections/store-url.ts';
 import { StoreError } from '../connections/driver.ts';
 

@@ -1,4 +1,4 @@
-import type { Column } from '../model/input.ts';
+import type { Column } from '../model/inputs.ts';
 import { StoreError } from '../connections/driver.ts';
 import { type MeasuredColumn, namedColumns, type RowShape } from './row-shape.ts';
 

@@ -1,4 +1,4 @@
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan } from '../model/index.ts';
 import { explanation } from '../report/html/explanation.ts';
 import { byId, element } from './element.ts';
 

@@ -1,6 +1,4 @@
-import type { QuantityInput } from '../model/input.ts';
-import { inputAt } from '../model/inputs/index.ts';
-import { applies, type Profile } from '../model/profile.ts';
+import { applies, inputAt, type Profile, type QuantityInput } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import { inputText, sentenceCase } from '../report/template.ts';
 import { parseQuantity, printExact } from '../units/index.ts';

@@ -1,5 +1,4 @@
-import { inputAt, inputPaths } from '../model/inputs/index.ts';
-import type { Profile } from '../model/profile.ts';
+import { inputAt, inputPaths, type Profile } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import { element } from './element.ts';
 import {

@@ -1,4 +1,4 @@
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan } from '../model/index.ts';
 import { announceDecision } from '../report/html/decision.ts';
 import { regions } from '../report/html/regions.ts';
 import { buildTools, byId } from './element.ts';

@@ -1,9 +1,7 @@
 import * as v from 'valibot';
-import { columnTypes } from '../model/input.ts';
-import type { Plan } from '../model/plan-result.ts';
-import { plan } from '../model/plan.ts';
-import type { Profile } from '../model/profile.ts';
-import { type Sampling, withUncertainty } from '../model/uncertainty/index.ts';
+import { columnTypes, type Profile } from '../model/inputs.ts';
+import { plan, type Plan } from '../model/index.ts';
+import { type Sampling, withUncertainty } from '../model/explore.ts';
 import { type Fault, InputError, loadProfile, type ProfileSources } from '../profile/index.ts';
 import { migratePath, migrateValue } from '../profile/migration.ts';
 

@@ -1,6 +1,5 @@
 import uPlot from 'uplot';
-import { windowCurve } from '../model/horizons.ts';
-import type { Plan } from '../model/plan-result.ts';
+import { type Plan, windowCurve } from '../model/index.ts';
 import { printRounded } from '../report/content.ts';
 import { printSignificant, type Unit } from '../units/index.ts';
 import { byId, element, themeChange } from './element.ts';

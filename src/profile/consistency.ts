@@ -1,5 +1,5 @@
-import { storeNamed } from '../model/stores/index.ts';
-import type { CommitRule, NamedSystem } from '../model/system.ts';
+import { storeNamed } from '../model/index.ts';
+import type { CommitRule, NamedSystem } from '../model/inputs.ts';
 import { printQuantity, type Unit } from '../units/index.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { lastWord } from './keys.ts';

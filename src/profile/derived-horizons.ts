@@ -1,5 +1,5 @@
-import { evaluateProfile } from '../model/evaluation.ts';
-import { type Profile, weightOf } from '../model/profile.ts';
+import { evaluateProfile } from '../model/index.ts';
+import { type Profile, precedenceOf } from '../model/inputs.ts';
 
 /** A horizon that follows from other inputs, as far as nobody states it. */
 interface Result {
@@ -38,10 +38,10 @@ const results: readonly Result[] = [
  */
 export function withoutOutdated(profile: Profile): Profile {
   return results.reduce((sofar, { path, figure, ingredients }) => {
-    const weight = weightOf(sofar, path);
+    const weight = precedenceOf(sofar, path);
     // What does not happen here does not follow from anything.
     const doesNotHappen = sofar.inputs.get(path)?.value === 0;
-    if (weight === 0 || doesNotHappen || !ingredients.some((ingredient) => weightOf(sofar, ingredient) > weight))
+    if (weight === 0 || doesNotHappen || !ingredients.some((ingredient) => precedenceOf(sofar, ingredient) > weight))
       return sofar;
     const inputs = new Map(sofar.inputs);
     inputs.delete(path);

@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../model/input.ts';
+import type { InputDeclaration } from '../model/inputs.ts';
 import type { FaultList } from './fault-list.ts';
 import { InputError } from '../errors/input-error.ts';
 import { type Entry, scalar, type Tree } from './tree.ts';

@@ -1,8 +1,6 @@
 import * as v from 'valibot';
-import { sqlTypeNames } from '../model/table/sql-types.ts';
+import { type InputDeclaration, inputs, sqlTypeNames } from '../model/inputs.ts';
 import { toJsonSchema } from '@valibot/to-json-schema';
-import type { InputDeclaration } from '../model/input.ts';
-import { inputs } from '../model/inputs/index.ts';
 import { exampleOf, expectedOf, knownWords, mayBeBare } from './value.ts';
 import { migrations } from './migration.ts';
 

@@ -1,4 +1,4 @@
-import { inputPaths } from '../model/inputs/index.ts';
+import { inputPaths } from '../model/inputs.ts';
 
 /** What stands beside the sections at the top of a profile. */
 export const HEADINGS = ['name', 'description', 'extends'] as const;

@@ -1,4 +1,4 @@
-import type { InputPath } from '../model/inputs/index.ts';
+import type { InputPath } from '../model/inputs.ts';
 
 /** What brokers, frameworks and their users call an input, where that differs from its key. Used only for searching. */
 export const keywords: Readonly<Partial<Record<InputPath, string>>> = {

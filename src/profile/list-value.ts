@@ -1,6 +1,13 @@
-import { type Column, columnTypes, type QuantityListInput, type RecordListInput } from '../model/input.ts';
-import { isVariable, parseSqlType, type SqlType } from '../model/table/sql-types.ts';
-import { inputAt } from '../model/inputs/index.ts';
+import {
+  type Column,
+  columnTypes,
+  inputAt,
+  isVariable,
+  parseSqlType,
+  type QuantityListInput,
+  type RecordListInput,
+} from '../model/inputs.ts';
+import type { SqlType } from '../model/index.ts';
 import { nearest } from '../units/index.ts';
 import { suggestPaths } from './suggestions.ts';
 import {

@@ -1,7 +1,12 @@
-import { inputAt, inputPaths } from '../model/inputs/index.ts';
-import type { Applicability, InputDeclaration } from '../model/input.ts';
-import type { Profile, ResolvedInput } from '../model/profile.ts';
-import type { NamedSystems } from '../model/system.ts';
+import {
+  type Applicability,
+  inputAt,
+  type InputDeclaration,
+  inputPaths,
+  type NamedSystems,
+  type Profile,
+  type ResolvedInput,
+} from '../model/inputs.ts';
 import { foreignCommitRule, inconsistencies, nothingGiven } from './consistency.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';

@@ -1,5 +1,5 @@
-import { findWindowInput } from '../model/measured-window.ts';
-import { type Profile, weightOf } from '../model/profile.ts';
+import { findWindowInput } from '../model/index.ts';
+import { type Profile, precedenceOf } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 
 /** Statistics miss the very oldest and newest rows, which must not turn 7 days into a window that is too short. */
@@ -15,7 +15,7 @@ export function withMeasuredWindow(profile: Profile): Profile {
   if (typeof measured?.value !== 'number') return profile;
   const path = findWindowInput(profile);
   const isStated = (input: string): boolean =>
-    weightOf(profile, input) > 0 && profile.inputs.get(input)?.origin.kind !== 'system';
+    precedenceOf(profile, input) > 0 && profile.inputs.get(input)?.origin.kind !== 'system';
   if (isStated(path)) return profile;
   const value = roundRetention(measured.value);
   const inputs = new Map(profile.inputs);

@@ -1,5 +1,4 @@
-import type { InputPath } from '../model/inputs/index.ts';
-import type { ResolvedInput } from '../model/profile.ts';
+import type { InputPath, ResolvedInput } from '../model/inputs.ts';
 import type { Unit } from '../units/index.ts';
 
 interface Migration {

@@ -1,5 +1,5 @@
 import type { InputLocation } from '../errors/location.ts';
-import type { Origin } from '../model/profile.ts';
+import type { Origin } from '../model/inputs.ts';
 import type { SourcePosition } from './tree.ts';
 
 export type Where = InputLocation;

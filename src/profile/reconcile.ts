@@ -1,6 +1,5 @@
 import type { Fault } from '../errors/input-error.ts';
-import { findCapabilities } from '../model/capabilities.ts';
-import { designFamilies } from '../model/designs/choices.ts';
+import { designFamilies, findCapabilities } from '../model/index.ts';
 import { findSystem } from '../systems/index.ts';
 import type { Layer } from './merge.ts';
 import type { Statement } from './statements.ts';

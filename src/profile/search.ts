@@ -1,6 +1,5 @@
-import type { InputDeclaration } from '../model/input.ts';
-import { inputs } from '../model/inputs/index.ts';
-import { listKnownFigures } from '../model/sheet/known-figures.ts';
+import { type InputDeclaration, inputs } from '../model/inputs.ts';
+import { listKnownFigures } from '../model/index.ts';
 import { keywords } from './keywords.ts';
 
 /** An input or metric that matches a query. */

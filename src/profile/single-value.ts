@@ -1,5 +1,4 @@
-import type { ChoiceInput, QuantityInput, TextInput } from '../model/input.ts';
-import type { InputValue } from '../model/profile.ts';
+import type { ChoiceInput, InputValue, QuantityInput, TextInput } from '../model/inputs.ts';
 import { EXPECTATIONS } from '../units/expectation.ts';
 import {
   isRangeText,

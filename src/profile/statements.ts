@@ -1,6 +1,4 @@
-import type { InputDeclaration } from '../model/input.ts';
-import { inputAt } from '../model/inputs/index.ts';
-import type { InputValue, Origin } from '../model/profile.ts';
+import { inputAt, type InputDeclaration, type InputValue, type Origin } from '../model/inputs.ts';
 import type { QuantityRange } from '../units/index.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { type FaultList, MOST_KEPT } from './fault-list.ts';

@@ -1,4 +1,4 @@
-import { inputPaths } from '../model/inputs/index.ts';
+import { inputPaths } from '../model/inputs.ts';
 import { nearest } from '../units/index.ts';
 import { firstWord, HEADINGS, keysOf, lastWord, sections, splitAtKnownSection } from './keys.ts';
 import { searchNames, suggestByMeaning } from './search.ts';

@@ -1,5 +1,4 @@
-import { inputAt } from '../model/inputs/index.ts';
-import type { NamedSystem, NamedSystems } from '../model/system.ts';
+import { inputAt, type NamedSystem, type NamedSystems } from '../model/inputs.ts';
 import { findSystem, type Role, systemIds } from '../systems/index.ts';
 import { nearest } from '../units/index.ts';
 import type { Fault } from '../errors/input-error.ts';

@@ -1,13 +1,14 @@
 import type { Fault } from '../errors/input-error.ts';
+import type { Fields, TableRole } from '../model/index.ts';
 import {
-  type Fields,
+  columnDefaults,
+  indexKinds,
   listRecords,
   parseField,
   parseIndexParts,
-  type TableRole,
-} from '../model/table/declared-table.ts';
-import { columnDefaults, indexKinds, valuePatterns } from '../model/table/shape.ts';
-import { parseSqlType } from '../model/table/sql-types.ts';
+  parseSqlType,
+  valuePatterns,
+} from '../model/inputs.ts';
 import type { Layer } from './merge.ts';
 import { whereOf } from './provenance.ts';
 

@@ -1,7 +1,5 @@
-import type { InputDeclaration } from '../model/input.ts';
-import { inputAt } from '../model/inputs/index.ts';
-import { storeNames, stores } from '../model/stores/index.ts';
-import { parseSqlType } from '../model/table/sql-types.ts';
+import { inputAt, type InputDeclaration, parseSqlType } from '../model/inputs.ts';
+import { storeNames, stores } from '../model/index.ts';
 import { findSystem, systemIds } from '../systems/index.ts';
 import { parseQuantity, type Unit } from '../units/index.ts';
 import {

@@ -1,6 +1,6 @@
 import type { RulesDocument, SystemsDocument } from '../documents/catalogue.ts';
-import type { Rule } from '../model/rules/rule.ts';
-import { describeEvidence, type HopCoverage } from '../model/system.ts';
+import type { Rule } from '../model/index.ts';
+import { describeEvidence, type HopCoverage } from '../model/inputs.ts';
 import type { SettingDefault } from '../systems/setting.ts';
 import type { Fact, System } from '../systems/index.ts';
 import { settingsOf } from '../systems/settings-registry.ts';

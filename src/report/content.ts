@@ -1,5 +1,4 @@
-import type { Bound, Level } from '../model/figure.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Bound, Level, Plan } from '../model/index.ts';
 import {
   type Estimate,
   estimateDigits,

@@ -1,4 +1,4 @@
-import type { InputChange, PlanDiff } from '../model/diff-result.ts';
+import type { InputChange, PlanDiff } from '../model/index.ts';
 import { printMoney } from '../units/money.ts';
 import { printCost } from './sections/cost.ts';
 import { inputText } from './template.ts';

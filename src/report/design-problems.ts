@@ -1,4 +1,4 @@
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan } from '../model/index.ts';
 import { fillRounded } from './template.ts';
 
 /** The failures and warnings that apply to the design to build, one paragraph each. */

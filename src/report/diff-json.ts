@@ -1,6 +1,6 @@
 import type { DiffDocument } from '../documents/diff.ts';
-import type { PlanDiff, PlanSnapshot, SnapshotFinding } from '../model/diff-result.ts';
-import type { ResolvedInput } from '../model/profile.ts';
+import type { PlanDiff, PlanSnapshot, SnapshotFinding } from '../model/index.ts';
+import type { ResolvedInput } from '../model/inputs.ts';
 import { recommendationText } from './diff.ts';
 import { inputUnit } from './template.ts';
 

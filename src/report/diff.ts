@@ -1,15 +1,15 @@
-import type { Design } from '../model/designs/design.ts';
-import { designs } from '../model/designs/index.ts';
-import type {
-  FigureChange,
-  InputChange,
-  PlanDiff,
-  PlanSnapshot,
-  RecommendationCause,
-  SnapshotFinding,
-  SnapshotRecommendation,
-} from '../model/diff-result.ts';
-import type { ResolvedInput } from '../model/profile.ts';
+import {
+  type Design,
+  designs,
+  type FigureChange,
+  type InputChange,
+  type PlanDiff,
+  type PlanSnapshot,
+  type RecommendationCause,
+  type SnapshotFinding,
+  type SnapshotRecommendation,
+} from '../model/index.ts';
+import type { ResolvedInput } from '../model/inputs.ts';
 import { printEstimate } from '../units/index.ts';
 import {
   type Amount,

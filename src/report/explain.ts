@@ -1,7 +1,6 @@
 import type { ExplainDocument } from '../documents/explain.ts';
-import { inputAt } from '../model/inputs/index.ts';
-import type { Plan } from '../model/plan-result.ts';
-import type { SheetFigure } from '../model/sheet/compile.ts';
+import { inputAt } from '../model/inputs.ts';
+import type { Plan, SheetFigure } from '../model/index.ts';
 import { amountOf, type Block, type Cell, type TableColumn, withExactAmounts } from './content.ts';
 import { inputLines, readerBlocks, readersOf } from './explain/input.ts';
 import {

@@ -1,7 +1,5 @@
-import { designs } from '../model/designs/index.ts';
-import { constants, type FigureDeclaration } from '../model/figure.ts';
-import { declarations } from '../model/sheet/index.ts';
-import { stores } from '../model/stores/index.ts';
+import { declarations, designs, type FigureDeclaration, stores } from '../model/index.ts';
+import { constants } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 import { codeSpan, markdownText } from './markdown.ts';
 
@@ -33,7 +31,7 @@ export function renderFormulaPage(): string {
   }
   parts.push('## Missed duplicates and overhead by design');
   for (const design of Object.values(designs)) {
-    const prefix = `design.${design.figureName}.`;
+    const prefix = `design.${design.key}.`;
     const figures = [...declarations].filter(([id]) => id.startsWith(prefix));
     parts.push(`### ${markdownText(design.name)}`, markdownText(design.summary), table(figures));
   }

@@ -1,5 +1,4 @@
-import type { Gate } from '../model/check-result.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Gate, Plan } from '../model/index.ts';
 import { review } from './review.ts';
 import { onOneLine, type Layout, wrap } from './text/wrap.ts';
 import { renderSection } from './text/blocks.ts';

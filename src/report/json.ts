@@ -6,19 +6,21 @@ import type {
   RecommendationDocument,
 } from '../documents/plan-parts.ts';
 import type { PlanDocument } from '../documents/plan.ts';
-import type { Condition, DesignPart } from '../model/designs/design.ts';
-import type { BudgetVerdict, Gate } from '../model/check-result.ts';
 import type {
+  BudgetVerdict,
+  Condition,
+  DesignPart,
   DesignReview,
   DesignVerdict,
   Feasibility,
+  FigureRange,
   FlipPoint,
+  Gate,
   Plan,
   Recommendation,
   Rejection,
-} from '../model/plan-result.ts';
-import type { ResolvedInput } from '../model/profile.ts';
-import type { FigureRange } from '../model/uncertainty/uncertainty.ts';
+} from '../model/index.ts';
+import type { ResolvedInput } from '../model/inputs.ts';
 import { budgetSentence } from './sections/budgets.ts';
 import { fillTemplate, inputUnit } from './template.ts';
 

@@ -1,4 +1,4 @@
-import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../model/check-result.ts';
+import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../model/index.ts';
 import { budgetSentence, isBroken } from './sections/budgets.ts';
 
 /** A test case as build servers count it. */

@@ -1,6 +1,4 @@
-import type { Gate } from '../model/check-result.ts';
-import type { Condition } from '../model/designs/design.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Condition, Gate, Plan } from '../model/index.ts';
 import { type Answer, answerOf, fittingAnswer, limitLines } from './answer/index.ts';
 import {
   type Block,

@@ -1,5 +1,4 @@
-import type { Gate } from '../model/check-result.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Gate, Plan } from '../model/index.ts';
 import { budgetsSection } from './sections/budgets.ts';
 import { findingsSection } from './sections/findings.ts';
 import type { Review, Section } from './content.ts';

@@ -1,8 +1,5 @@
-import type { Level } from '../model/figure.ts';
-import type { Fleet } from '../model/check-result.ts';
-import { rules } from '../model/rules/index.ts';
+import { type Fleet, type Level, type Rule, rules } from '../model/index.ts';
 import { budgetSentence, isBroken } from './sections/budgets.ts';
-import type { Rule } from '../model/rules/rule.ts';
 
 /** Something that was found, and where it stands. */
 export interface Located {

@@ -1,5 +1,5 @@
 import type { SensitivityDocument } from '../documents/sweep.ts';
-import type { FigureSensitivity, Influence, Sensitivity } from '../model/uncertainty/index.ts';
+import type { FigureSensitivity, Influence, Sensitivity } from '../model/explore.ts';
 import { printQuantity } from '../units/index.ts';
 import { type Block, type Cell, type TableColumn, fewDigits, type Section } from './content.ts';
 import { spreadDocument } from './json.ts';

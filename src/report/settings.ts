@@ -1,5 +1,5 @@
 import type { SettingsDocument } from '../documents/settings.ts';
-import type { Level } from '../model/figure.ts';
+import type { Level } from '../model/index.ts';
 import type { SettingsReading } from '../settings/index.ts';
 import type { Block, Cell, Section, Table } from './content.ts';
 import { commandLine } from './fleet/github.ts';

@@ -1,6 +1,5 @@
 import type { SavedPlan } from '../gate/saved-plan.ts';
-import type { PlanSnapshot } from '../model/diff-result.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Plan, PlanSnapshot } from '../model/index.ts';
 import { fillRounded } from './template.ts';
 
 /** One side of a diff, with the numbers filled into its findings. */

@@ -1,6 +1,6 @@
 import type { SolveDocument } from '../documents/solve.ts';
-import { inputAt } from '../model/inputs/index.ts';
-import type { Solution, SolvedPoint } from '../model/solve/solve.ts';
+import { inputAt } from '../model/inputs.ts';
+import type { Solution, SolvedPoint } from '../model/explore.ts';
 import { printEstimate, printQuantity, type Unit } from '../units/index.ts';
 import { inputUnit } from './template.ts';
 import { type Layout, wrap } from './text/wrap.ts';

@@ -1,8 +1,5 @@
-import { inputAt, saysNone } from '../model/inputs/index.ts';
-import { usesOutbox } from '../model/outbox.ts';
-import type { Plan } from '../model/plan-result.ts';
-import { applies, type Origin, type Profile, type ResolvedInput } from '../model/profile.ts';
-import { listKnownFigures } from '../model/sheet/known-figures.ts';
+import { applies, inputAt, type Origin, type Profile, type ResolvedInput, saysNone } from '../model/inputs.ts';
+import { listKnownFigures, type Plan, usesOutbox } from '../model/index.ts';
 import { printQuantity, type Unit } from '../units/index.ts';
 import {
   type Amount,

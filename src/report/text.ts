@@ -1,5 +1,4 @@
-import type { Gate } from '../model/check-result.ts';
-import type { Plan } from '../model/plan-result.ts';
+import type { Gate, Plan } from '../model/index.ts';
 import { type Answer, answerOf, fittingAnswer, limitLines } from './answer/index.ts';
 import { type Block, joinedByCommas, piecesOf, type Section, type Text } from './content.ts';
 import { renderBlocks } from './text/blocks.ts';

@@ -1,5 +1,5 @@
 import type { Verification } from '../documents/verify.ts';
-import { listKnownFigures } from '../model/sheet/known-figures.ts';
+import { listKnownFigures } from '../model/index.ts';
 import type { Block, Cell, TableColumn, Section } from './content.ts';
 import { renderJunit } from './junit.ts';
 import { markdownSections } from './markdown.ts';

@@ -1,11 +1,5 @@
-import type { Level } from '../model/figure.ts';
-import { inputAt } from '../model/inputs/index.ts';
-import type { InputValue, Origin, Profile, ResolvedInput } from '../model/profile.ts';
-import { chooseDesigns } from '../model/recommend/choice.ts';
-import { contextOf } from '../model/recommend/context.ts';
-import { rules, settingsRules } from '../model/rules/index.ts';
-import type { Found } from '../model/rules/rule.ts';
-import { storeNamed } from '../model/stores/index.ts';
+import { chooseDesigns, contextOf, type Found, type Level, rules, settingsRules, storeNamed } from '../model/index.ts';
+import { inputAt, type InputValue, type Origin, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 import type { SettingsValue } from '../profile/index.ts';
 import type { Alternative } from './alternatives.ts';

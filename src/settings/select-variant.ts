@@ -1,5 +1,5 @@
 import { type Fault, InputError } from '../errors/input-error.ts';
-import type { Profile } from '../model/profile.ts';
+import type { Profile } from '../model/inputs.ts';
 import type { Place, SettingsReading, SettingsVariant } from './index.ts';
 
 /**

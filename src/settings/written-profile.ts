@@ -1,6 +1,5 @@
 import { Document, isMap, isScalar, isSeq, type Pair, Scalar, stringify, YAMLMap } from 'yaml';
-import { inputAt } from '../model/inputs/index.ts';
-import type { ResolvedInput } from '../model/profile.ts';
+import { inputAt, type ResolvedInput } from '../model/inputs.ts';
 import type { ProfileText, SettingsValue } from '../profile/index.ts';
 import { writeValue } from '../profile/written-value.ts';
 import type { SettingsReading } from './index.ts';

@@ -1,5 +1,4 @@
-import type { InputPath } from '../model/inputs/index.ts';
-import type { Grade } from '../model/system.ts';
+import type { Grade, InputPath } from '../model/inputs.ts';
 
 /** A value in base units: seconds, bytes, messages, shares of 1, a word, yes or no. */
 export type SettingValue = string | number | boolean | readonly number[] | readonly string[];

@@ -1,5 +1,14 @@
-import type { DesignId } from '../model/designs/passing.ts';
-import type { ClientCommit, CommitRule, Cost, DedupWindow, Fact, Grade, Hops, Role } from '../model/system.ts';
+import type {
+  ClientCommit,
+  CommitRule,
+  Cost,
+  DedupWindow,
+  DesignId,
+  Fact,
+  Grade,
+  Hops,
+  Role,
+} from '../model/inputs.ts';
 import { findLink } from './source-links.ts';
 
 /** The keys of a profile that a system may fill in. */
@@ -73,8 +82,7 @@ export const memory = (texts: Texts): readonly Fact[] => graded('memory', 'unver
 /** Worked out from what is known: an assumption. */
 export const derived = (texts: Texts): readonly Fact[] => graded('derived', 'derived from related facts', texts);
 
-export type { DesignId } from '../model/designs/passing.ts';
-export type { Cost, DedupWindow, Fact, Hops, Role } from '../model/system.ts';
+export type { Cost, DedupWindow, DesignId, Fact, Hops, Role } from '../model/inputs.ts';
 
 /** What a system fills in where it stands in a role and the profile does not say. */
 export interface DefaultValue {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readReferenceCases } from '../../src/cli/reference-cases.ts';
 import type { ReferenceRun } from '../../src/documents/reference-case.ts';
 import { checkPlan, planRun } from '../../src/gate/verify.ts';
-import type { Plan } from '../../src/model/plan-result.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import { rules } from '../../src/model/rules/index.ts';
 import { profileSources } from '../../src/files/profile-files.ts';
 import { runInMemory } from '../cli/program.ts';

@@ -3,7 +3,7 @@ import { onTestFinished } from 'vitest';
 import { renderDdl } from '../../src/ddl/index.ts';
 import { mysqlScript } from '../../src/ddl/mysql.ts';
 import { postgresScript } from '../../src/ddl/postgres.ts';
-import type { Plan } from '../../src/model/plan-result.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import type { Connection, Server } from './servers.ts';
 import { Session } from './session.ts';
 

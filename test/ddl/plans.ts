@@ -1,6 +1,6 @@
 import { loadProfile as loadPreset } from '../../src/index.ts';
-import type { Plan } from '../../src/model/plan-result.ts';
-import { plan } from '../../src/model/plan.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import type { ProfileValues } from '../../src/profile/given-tree.ts';
 import { sourcesOf } from '../profile/sources.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { renderDdl } from '../../src/index.ts';
-import type { Plan } from '../../src/model/plan-result.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import { readSqlBlock } from '../docs/sql-block.ts';
 import { createSchema, hour, install, printTime, scriptOf } from './database.ts';
 import { planPreset } from './plans.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Plan } from '../../src/model/plan-result.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import { readSqlBlock } from '../docs/sql-block.ts';
 import { createSchema, day, hour, install, minute, printTime } from './database.ts';
 import { logPlan, queuePlan } from './plans.ts';

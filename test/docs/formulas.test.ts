@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { declarations } from '../../src/model/sheet/index.ts';
+import { declarations } from '../../src/model/evaluation/sheet.ts';
 import { runInMemory } from '../cli/program.ts';
 
 const page = fileURLToPath(new URL('../../docs/formulas.md', import.meta.url));

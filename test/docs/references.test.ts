@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { InputDeclaration } from '../../src/model/input.ts';
+import type { InputDeclaration } from '../../src/model/inputs/input.ts';
 import { inputs } from '../../src/model/inputs/index.ts';
 import { migrations } from '../../src/profile/migration.ts';
 import { runInMemory } from '../cli/program.ts';

@@ -1,4 +1,4 @@
-import type { Plan } from '../../src/model/plan-result.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import { type Given, log, planOf } from '../model/given.ts';
 
 const ledger: Given = {

@@ -6,7 +6,7 @@ import { createBaseline, extractDesign } from '../../src/drill/design.ts';
 import { runScenario } from '../../src/drill/run.ts';
 import type { Outcome, Scenario } from '../../src/drill/scenario.ts';
 import { DrillSpace } from '../../src/drill/space.ts';
-import type { Plan } from '../../src/model/plan-result.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import { services } from '../services.ts';
 
 const program = fileURLToPath(new URL('../../dist/bundle/drill-consumer.js', import.meta.url));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { designKey, diffPlans } from '../../src/gate/index.ts';
-import type { PlanDiff } from '../../src/model/diff-result.ts';
-import { plan } from '../../src/model/plan.ts';
-import type { Profile } from '../../src/model/profile.ts';
+import type { PlanDiff } from '../../src/model/results/diff.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import type { Profile } from '../../src/model/inputs/profile.ts';
 import { profileWith, snapshotOf } from './profiles.ts';
 
 const recommend = (profile: Profile): string => designKey(plan(profile).recommendation);

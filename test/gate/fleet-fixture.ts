@@ -1,5 +1,5 @@
 import { faultyRow, fleetOf } from '../../src/gate/index.ts';
-import type { Fleet, FleetBudget, FleetRow } from '../../src/model/check-result.ts';
+import type { Fleet, FleetBudget, FleetRow } from '../../src/model/results/check.ts';
 
 /** A budget made by hand that does not hold. */
 export function brokenBudget(given: Partial<FleetBudget> = {}): FleetBudget {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Baseline, type Figures, holds, judgeBudgets, noBaseline } from '../../src/gate/index.ts';
-import type { BudgetVerdict } from '../../src/model/check-result.ts';
-import { declarations } from '../../src/model/sheet/index.ts';
+import type { BudgetVerdict } from '../../src/model/results/check.ts';
+import { declarations } from '../../src/model/evaluation/sheet.ts';
 import { printExact } from '../../src/units/index.ts';
 import { figures } from './figures.ts';
 import { budgetsOf } from './reading.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { placeOfBudget, placeOfFigures } from '../../src/gate/source-lines.ts';
-import type { BudgetVerdict } from '../../src/model/check-result.ts';
-import { plan } from '../../src/model/plan.ts';
+import type { BudgetVerdict } from '../../src/model/results/check.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { load } from '../profile/sources.ts';
 
 const planned = plan(load('workload:\n  throughput: 100 msg/s\ninbox:\n  rowSize: 120 B\n  window: 7 d\n'));

@@ -1,6 +1,6 @@
-import type { PlanSnapshot } from '../../src/model/diff-result.ts';
-import { plan } from '../../src/model/plan.ts';
-import type { Profile } from '../../src/model/profile.ts';
+import type { PlanSnapshot } from '../../src/model/results/diff.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import type { Profile } from '../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { profileSources } from '../../src/files/profile-files.ts';
 import { fillTemplate } from '../../src/report/template.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readSavedPlan, type SavedPlan } from '../../src/gate/index.ts';
-import { plan } from '../../src/model/plan.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { renderJson } from '../../src/report/json.ts';
 import { profileWith } from './profiles.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Column } from '../../src/model/input.ts';
+import type { Column } from '../../src/model/inputs/input.ts';
 import { type RowShape } from '../../src/measure/row-shape.ts';
 import { rowSource } from '../../src/measure/row-source.ts';
 import { StoreError } from '../../src/connections/driver.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plan } from '../../src/model/plan.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { withoutKind } from './given.ts';
 
 /** A queue with a back-off, of which nobody says how slow its work can be. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sheet } from '../../src/model/sheet/index.ts';
+import { sheet } from '../../src/model/evaluation/sheet.ts';
 import { scopeAt, withUnits } from './dimensions.ts';
 import { agree, completeInputs, evaluated } from './random-inputs.ts';
 

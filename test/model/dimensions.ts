@@ -1,8 +1,8 @@
 import * as mathjs from 'mathjs';
-import { type Unit as Amount } from 'mathjs';
-import { constants } from '../../src/model/figure.ts';
+import type { Unit as Amount } from 'mathjs';
+import { constants } from '../../src/model/formula/constants.ts';
 import { pathOf } from '../../scripts/generate/translate.ts';
-import { sheet } from '../../src/model/sheet/index.ts';
+import { sheet } from '../../src/model/evaluation/sheet.ts';
 import type { Unit } from '../../src/units/index.ts';
 import { evaluated, type Inputs, unitOfInput } from './random-inputs.ts';
 

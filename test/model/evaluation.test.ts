@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadProfile } from '../../src/index.ts';
-import { evaluateProfile, withQuantity } from '../../src/model/evaluation.ts';
+import { evaluateProfile, withQuantity } from '../../src/model/evaluation/evaluation.ts';
 import { inputAt, inputPaths } from '../../src/model/inputs/index.ts';
 
 const quantities = inputPaths.filter((path) => inputAt(path)?.kind === 'quantity');

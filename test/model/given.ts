@@ -1,6 +1,6 @@
-import { plan } from '../../src/model/plan.ts';
-import type { Plan } from '../../src/model/plan-result.ts';
-import type { Profile } from '../../src/model/profile.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
+import type { Profile } from '../../src/model/inputs/profile.ts';
 import { loadProfile, type ProfileSources } from '../../src/profile/index.ts';
 
 /** Values of a profile by path, as a person would write them. */

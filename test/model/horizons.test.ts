@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { plan } from '../../src/model/plan.ts';
-import type { Plan } from '../../src/model/plan-result.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { renderMarkdown } from '../../src/report/markdown.ts';
 import { presetSources } from '../profile/presets.ts';

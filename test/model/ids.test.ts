@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadProfile, plan } from '../../src/index.ts';
-import { evaluateProfile } from '../../src/model/evaluation.ts';
+import { evaluateProfile } from '../../src/model/evaluation/evaluation.ts';
 
 const profile = loadProfile({ preset: 'payments-ledger' });
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { plan } from '../../src/model/plan.ts';
-import type { Plan } from '../../src/model/plan-result.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import { fillTemplate } from '../../src/report/template.ts';
 import { type Given, withoutKind } from './given.ts';
 

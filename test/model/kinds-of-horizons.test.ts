@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { evaluateProfile } from '../../src/model/evaluation.ts';
-import type { Profile } from '../../src/model/profile.ts';
+import { evaluateProfile } from '../../src/model/evaluation/evaluation.ts';
+import type { Profile } from '../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';
 import { presets, presetSources } from '../profile/presets.ts';

@@ -11,10 +11,10 @@ import {
   SymbolNode,
 } from 'mathjs/number';
 import { expect, test } from 'vitest';
-import { constants } from '../../src/model/figure.ts';
-import { unaryVocabulary, vocabulary } from '../../src/model/vocabulary.ts';
+import { constants } from '../../src/model/formula/constants.ts';
+import { unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
 import { namesIn, pathOf, translateValue } from '../../scripts/generate/translate.ts';
-import { declarations, sheet } from '../../src/model/sheet/index.ts';
+import { declarations, sheet } from '../../src/model/evaluation/sheet.ts';
 import type { Unit } from '../../src/units/index.ts';
 import { scopeAt, withUnits } from './dimensions.ts';
 import {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sheet } from '../../src/model/sheet/index.ts';
+import { sheet } from '../../src/model/evaluation/sheet.ts';
 import { partialInputs } from './random-inputs.ts';
 
 const { inputs: names, figures, evaluate, narrowed } = sheet();

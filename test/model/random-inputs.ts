@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 import * as fc from 'fast-check';
-import { derivedInputs } from '../../src/model/derived.ts';
+import { derivedInputs } from '../../src/model/evaluation/derived.ts';
 import { inputAt } from '../../src/model/inputs/index.ts';
-import { sheet } from '../../src/model/sheet/index.ts';
+import { sheet } from '../../src/model/evaluation/sheet.ts';
 import type { Unit } from '../../src/units/index.ts';
 
 export type Inputs = Readonly<Record<string, number>>;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sheet } from '../../src/model/sheet/index.ts';
+import { sheet } from '../../src/model/evaluation/sheet.ts';
 import { agree, completeInputs, evaluated, type Inputs, partialInputs } from './random-inputs.ts';
 import { derive } from './second-derivation.ts';
 

@@ -624,7 +624,7 @@ const harmless = always('retry', 'resend', 'relay', 'delivery');
 /**
  * Each design and combination as the parts that remove duplicates and the state that they take. The table
  * says that broker transactions remove hop 1; upstream resends and relay duplicates survive them, so they
- * are left. The delivery hop is judged whole, by the latest that it repeats a message by itself. The variants of the
+ * are left. The delivery hop is judged whole, by the latest that it repeats a message by itself. The scenario of the
  * keyed inbox are compared as such, whatever the profile's own retention is. A stored result answers what is published
  * again; a redelivery may come of a crash before the result was stored, when only the provider remembers.
  */

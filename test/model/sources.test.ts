@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sections } from '../../src/model/sections.ts';
+import { sections } from '../../src/model/formula/sections.ts';
 
 test('every section that a formula cites is a heading of the manual', () => {
   const page = readFileSync(new URL('../../docs/model.md', import.meta.url), 'utf8');

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { withQuantity } from '../../src/model/evaluation.ts';
-import { plan } from '../../src/model/plan.ts';
-import { type SweepAxis, sweepProfile, sweepSteps, usualScale } from '../../src/model/sweep.ts';
+import { withQuantity } from '../../src/model/evaluation/evaluation.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import { type SweepAxis, sweepProfile, sweepSteps, usualScale } from '../../src/model/explore/sweep.ts';
 import { ranged } from './uncertainty/ranged-profile.ts';
 
 const day = 86_400;

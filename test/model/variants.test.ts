@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { derivedInputs } from '../../src/model/derived.ts';
-import { withQuantity } from '../../src/model/evaluation.ts';
+import { derivedInputs } from '../../src/model/evaluation/derived.ts';
+import { withQuantity } from '../../src/model/evaluation/evaluation.ts';
 import { inputAt, inputPaths } from '../../src/model/inputs/index.ts';
-import { plan } from '../../src/model/plan.ts';
-import type { Profile } from '../../src/model/profile.ts';
-import { Variants } from '../../src/model/variants.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import type { Profile } from '../../src/model/inputs/profile.ts';
+import { Scenario } from '../../src/model/explore/scenario.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { presets, presetSources } from '../profile/presets.ts';
 
@@ -19,9 +19,9 @@ const given = (profile: Profile): Profile =>
     1,
   );
 
-describe.each(profiles)('variants of the preset $name', ({ profile }) => {
+describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
   const paths = ['inbox.window', 'workload.throughput', 'inbox.retention.partition'];
-  const variants = new Variants(given(profile), paths);
+  const scenario = new Scenario(given(profile), paths);
 
   it('have the figures, the answer and the findings of a plan of the same numbers', () => {
     const numbers = fc.tuple(
@@ -34,18 +34,18 @@ describe.each(profiles)('variants of the preset $name', ({ profile }) => {
         let changed = given(profile);
         for (const [index, value] of values.entries()) {
           changed = withQuantity(changed, paths[index] ?? '', value);
-          variants.set(index, value);
+          scenario.set(index, value);
         }
-        variants.evaluate();
+        scenario.evaluate();
         const planned = plan(changed);
-        expect([...planned.figures.values()].filter(({ id, value }) => !Object.is(variants.value(id), value))).toEqual(
+        expect([...planned.figures.values()].filter(({ id, value }) => !Object.is(scenario.value(id), value))).toEqual(
           [],
         );
         const { design, parts, name } = planned.recommendation;
-        expect(variants.answer()).toEqual({ design, parts, name });
+        expect(scenario.answer()).toEqual({ design, parts, name });
         const grave = planned.findings.filter(({ level }) => level !== 'info').map(({ rule }) => rule);
         expect(
-          variants
+          scenario
             .findings()
             .map(({ rule }) => rule)
             .toSorted(),
@@ -56,12 +56,12 @@ describe.each(profiles)('variants of the preset $name', ({ profile }) => {
   });
 
   it('reach exactly the figures that change', () => {
-    const reached = new Set(variants.reached().map(([id]) => id));
-    const before = variants.numbers.slice();
-    for (const [index, value] of [123_456, 777, 54_321].entries()) variants.set(index, value);
-    variants.evaluate();
-    for (const [index, { id }] of variants.figures.entries()) {
-      if (!Object.is(before[index], variants.numbers[index])) expect(reached).toContain(id);
+    const reached = new Set(scenario.reached().map(([id]) => id));
+    const before = scenario.numbers.slice();
+    for (const [index, value] of [123_456, 777, 54_321].entries()) scenario.set(index, value);
+    scenario.evaluate();
+    for (const [index, { id }] of scenario.figures.entries()) {
+      if (!Object.is(before[index], scenario.numbers[index])) expect(reached).toContain(id);
     }
   });
 });
@@ -88,7 +88,7 @@ describe('a derived input', () => {
 describe('an evaluator of some figures', () => {
   it.each(profiles)('of the preset $name gives the numbers that all of them have', ({ profile }) => {
     const paths = ['inbox.window', 'workload.throughput'];
-    const [some, all] = [new Variants(profile, paths), new Variants(profile, paths)];
+    const [some, all] = [new Scenario(profile, paths), new Scenario(profile, paths)];
     const reached = some.reached();
     for (const wanted of [reached, reached.slice(0, 1), reached.slice(-3)]) {
       const evaluate = some.evaluatorOf(wanted.map(([id]) => id));
@@ -96,7 +96,7 @@ describe('an evaluator of some figures', () => {
         [86_400, 5000],
         [3600, 12],
       ]) {
-        for (const [index, value] of values.entries()) for (const variants of [some, all]) variants.set(index, value);
+        for (const [index, value] of values.entries()) for (const scenario of [some, all]) scenario.set(index, value);
         evaluate();
         all.evaluate();
         for (const [id, position] of wanted) expect([id, some.numbers[position]]).toEqual([id, all.numbers[position]]);

@@ -1,4 +1,4 @@
-import { SplitMix64 } from '../../src/model/uncertainty/draws.ts';
+import { SplitMix64 } from '../../src/model/explore/draws.ts';
 
 /** How messages come and come again. Rates are a second or a day, shares are of messages. */
 export interface LogShape {

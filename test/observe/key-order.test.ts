@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SplitMix64 } from '../../src/model/uncertainty/draws.ts';
+import { SplitMix64 } from '../../src/model/explore/draws.ts';
 import { observeFile } from './small-log.ts';
 
 async function observeKeys(nextKey: (draw: (limit: number) => number) => string): Promise<unknown> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plan } from '../../src/model/plan.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { profileSources } from '../../src/files/profile-files.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { html, scriptData, templateHtml } from '../../src/report/html/markup.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { InputDeclaration } from '../../src/model/input.ts';
+import type { InputDeclaration } from '../../src/model/inputs/input.ts';
 import { inputs } from '../../src/model/inputs/index.ts';
 import { readSetting } from '../../src/profile/index.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';

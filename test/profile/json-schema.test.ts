@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import type { InputDeclaration } from '../../src/model/input.ts';
+import type { InputDeclaration } from '../../src/model/inputs/input.ts';
 import { inputs } from '../../src/model/inputs/index.ts';
 import { profileJsonSchema } from '../../src/profile/json-schema.ts';
 import { presets } from './presets.ts';

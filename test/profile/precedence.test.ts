@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { inputAt, inputPaths } from '../../src/model/inputs/index.ts';
-import { plan } from '../../src/model/plan.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { loadProfile, readSetting } from '../../src/profile/index.ts';
 import { complete, faultsOf, inputErrorOf, load, sourcesOf } from './sources.ts';
 

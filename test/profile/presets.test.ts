@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { isMap, isPair, LineCounter, parseDocument, visit } from 'yaml';
 import { inputPaths } from '../../src/model/inputs/index.ts';
-import { plan } from '../../src/model/plan.ts';
-import type { Profile } from '../../src/model/profile.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import type { Profile } from '../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { presets, presetSources } from './presets.ts';
 

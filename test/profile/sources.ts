@@ -1,5 +1,5 @@
 import { InputError, loadProfile, type ProfileRequest, type ProfileSources } from '../../src/profile/index.ts';
-import type { Profile } from '../../src/model/profile.ts';
+import type { Profile } from '../../src/model/inputs/profile.ts';
 
 /** Presets and files in memory; a file's name is its path, with a leading ./ dropped. */
 export function sourcesOf({ presets = {}, files = {} }: Texts): ProfileSources {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { InputValue } from '../../src/model/profile.ts';
+import type { InputValue } from '../../src/model/inputs/profile.ts';
 import { InputError, type ProfileValues, readSetting } from '../../src/profile/index.ts';
 import { complete, faultsOf, inputErrorOf, load } from './sources.ts';
 

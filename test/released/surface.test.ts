@@ -10,7 +10,7 @@ import { readSavedPlan } from '../../src/gate/index.ts';
 import * as library from '../../src/index.ts';
 import { inputAt } from '../../src/model/inputs/index.ts';
 import { rules } from '../../src/model/rules/index.ts';
-import { listKnownFigures } from '../../src/model/sheet/known-figures.ts';
+import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
 import { profileJsonSchema } from '../../src/profile/json-schema.ts';
 import { HEADINGS, sections } from '../../src/profile/keys.ts';
 import { migratePath } from '../../src/profile/migration.ts';

@@ -2,7 +2,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
 import { designKey, diffPlans } from '../../src/gate/index.ts';
-import { plan } from '../../src/model/plan.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { renderDiffMarkdown, renderDiffText } from '../../src/report/diff.ts';
 import { renderDiffJson } from '../../src/report/diff-json.ts';
 import { diffSchema } from '../../src/documents/diff.ts';

@@ -1,6 +1,6 @@
-import type { Figure } from '../../src/model/figure.ts';
-import type { DesignVerdict, Plan, Recommendation } from '../../src/model/plan-result.ts';
-import type { Origin, ResolvedInput } from '../../src/model/profile.ts';
+import type { Figure } from '../../src/model/formula/figure.ts';
+import type { DesignVerdict, Plan, Recommendation } from '../../src/model/results/plan.ts';
+import type { Origin, ResolvedInput } from '../../src/model/inputs/profile.ts';
 import type { Unit } from '../../src/units/index.ts';
 
 /** A figure made by hand. */

@@ -1,8 +1,8 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
-import { plan } from '../../src/model/plan.ts';
-import { withUncertainty } from '../../src/model/uncertainty/index.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
 import { planDocument } from '../../src/report/json.ts';
 import { renderMarkdown } from '../../src/report/markdown.ts';
 import { planSchema } from '../../src/documents/plan.ts';

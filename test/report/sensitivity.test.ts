@@ -1,6 +1,6 @@
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
-import { sensitivityOf } from '../../src/model/uncertainty/index.ts';
+import { sensitivityOf } from '../../src/model/explore/sensitivity.ts';
 import { sensitivityFormats } from '../../src/report/sensitivity.ts';
 import { ranged } from '../model/uncertainty/ranged-profile.ts';
 

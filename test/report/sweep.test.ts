@@ -1,7 +1,7 @@
 import { Chalk } from 'chalk';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { type SweepAxis, sweepProfile, sweepSteps } from '../../src/model/sweep.ts';
+import { type SweepAxis, sweepProfile, sweepSteps } from '../../src/model/explore/sweep.ts';
 import { verdictMark } from '../../src/report/sweep/review.ts';
 import { sweepFormats } from '../../src/report/sweep/index.ts';
 import { ranged } from '../model/uncertainty/ranged-profile.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { inputAt } from '../../src/model/inputs/index.ts';
-import { plan } from '../../src/model/plan.ts';
-import type { InputValue, Profile, ResolvedInput } from '../../src/model/profile.ts';
+import { plan } from '../../src/model/plan/plan.ts';
+import type { InputValue, Profile, ResolvedInput } from '../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { readSettings } from '../../src/settings/index.ts';
 import { plain } from '../../src/settings/tree.ts';

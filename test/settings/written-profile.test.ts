@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { applies } from '../../src/model/profile.ts';
-import { plan } from '../../src/model/plan.ts';
+import { applies } from '../../src/model/inputs/profile.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { loadProfile, type ProfileRequest, type ProfileSources } from '../../src/profile/index.ts';
 import { readSettings, type SettingsFile } from '../../src/settings/index.ts';
 import { writtenProfile } from '../../src/settings/written-profile.ts';

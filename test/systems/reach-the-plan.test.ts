@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { inputAt } from '../../src/model/inputs/index.ts';
-import { plan } from '../../src/model/plan.ts';
+import { plan } from '../../src/model/plan/plan.ts';
 import { fillTemplate } from '../../src/report/template.ts';
 import { findSystem, type Role, type System, systemIds } from '../../src/systems/index.ts';
 import { planOf, withoutKind } from '../model/given.ts';

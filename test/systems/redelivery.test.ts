@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { evaluateProfile } from '../../src/model/evaluation.ts';
+import { evaluateProfile } from '../../src/model/evaluation/evaluation.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';
 import { type Given, profileOf, withoutKind } from '../model/given.ts';
 

@@ -9,8 +9,7 @@ import {
   judgeBudgets,
   noBaseline,
 } from '../../gate/index.ts';
-import type { Fleet, FleetFinding, FleetRow, Gate } from '../../model/check-result.ts';
-import { plan } from '../../model/plan.ts';
+import { type Fleet, type FleetFinding, type FleetRow, type Gate, plan } from '../../model/index.ts';
 import {
   type Fault,
   InputError,

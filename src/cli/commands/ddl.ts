@@ -1,7 +1,5 @@
-import type { Plan } from '../../model/plan-result.ts';
-import { plan } from '../../model/plan.ts';
-import type { Profile } from '../../model/profile.ts';
-import { storeNamed, storeOf } from '../../model/stores/index.ts';
+import { plan, type Plan, storeNamed, storeOf } from '../../model/index.ts';
+import type { Profile } from '../../model/inputs.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { type DdlDialect, ddlDialects, isDialect } from '../../ddl/index.ts';
 import { listDesignProblems } from '../../report/design-problems.ts';

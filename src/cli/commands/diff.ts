@@ -1,6 +1,5 @@
 import { designKey, diffPlans } from '../../gate/index.ts';
-import type { PlanSnapshot } from '../../model/diff-result.ts';
-import { plan } from '../../model/plan.ts';
+import { plan, type PlanSnapshot } from '../../model/index.ts';
 import { type Fault, InputError, loadProfile } from '../../profile/index.ts';
 import { snapshotPlan, snapshotSavedPlan } from '../../report/snapshot.ts';
 import { command } from '../command.ts';

@@ -1,9 +1,7 @@
 import { InputError } from '../../errors/input-error.ts';
-import { inputAt, inputPaths } from '../../model/inputs/index.ts';
-import { plan } from '../../model/plan.ts';
-import type { Profile } from '../../model/profile.ts';
-import { pricedSheetFor } from '../../model/cost/priced-sheet.ts';
-import { listKnownFigures } from '../../model/sheet/known-figures.ts';
+import { inputAt, inputPaths, type Profile } from '../../model/inputs.ts';
+import { listKnownFigures, plan } from '../../model/index.ts';
+import { selectedSheetFor } from '../../model/explore.ts';
 import { sections } from '../../profile/keys.ts';
 import { searchNames } from '../../profile/search.ts';
 import { suggestId } from '../../profile/suggestions.ts';
@@ -69,7 +67,7 @@ function search(query: string): SearchResult {
 }
 
 function requireInProfile(id: string, profile: Profile): void {
-  if (inputAt(id) !== undefined || pricedSheetFor(profile).figures.some((figure) => figure.id === id)) return;
+  if (inputAt(id) !== undefined || selectedSheetFor(profile).figures.some((figure) => figure.id === id)) return;
   if (costFigure.test(id)) {
     const message = `${id} is not computed ${profile.pricing ? `for ${profile.pricing.service.id}` : 'without --cost'}`;
     const example = 'dedup-planner explain cost.monthly --preset payments-ledger --cost aws-rds';

@@ -1,6 +1,6 @@
-import type { Profile } from '../../model/profile.ts';
-import { plan as planOf } from '../../model/plan.ts';
-import { withUncertainty } from '../../model/uncertainty/index.ts';
+import type { Profile } from '../../model/inputs.ts';
+import { plan as planOf } from '../../model/index.ts';
+import { withUncertainty } from '../../model/explore.ts';
 import { answeredFlipPoints } from '../../report/answer/index.ts';
 import type { BudgetArguments } from '../budgets.ts';
 import { command } from '../command.ts';

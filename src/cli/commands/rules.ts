@@ -1,5 +1,4 @@
-import { rules as catalogue } from '../../model/rules/index.ts';
-import type { Rule } from '../../model/rules/rule.ts';
+import { type Rule, rules as catalogue } from '../../model/index.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { command } from '../command.ts';
 import { notOneOf } from '../faults.ts';

@@ -1,7 +1,6 @@
-import { headlineFigures } from '../../model/causes.ts';
-import { plan } from '../../model/plan.ts';
-import type { Profile } from '../../model/profile.ts';
-import { drawsOf, sensitivityOf } from '../../model/uncertainty/index.ts';
+import { headlineFigures, plan } from '../../model/index.ts';
+import type { Profile } from '../../model/inputs.ts';
+import { drawsOf, sensitivityOf } from '../../model/explore.ts';
 import { InputError } from '../../profile/index.ts';
 import { command } from '../command.ts';
 import { figureList, samplingOf } from '../numbers.ts';

@@ -1,6 +1,6 @@
-import { inputAt, inputPaths } from '../../model/inputs/index.ts';
+import { inputAt, inputPaths } from '../../model/inputs.ts';
 import { readConstraint } from '../../gate/index.ts';
-import { solve as solveFor } from '../../model/solve/solve.ts';
+import { solve as solveFor } from '../../model/explore.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { suggestId } from '../../profile/suggestions.ts';
 import { command } from '../command.ts';

@@ -1,4 +1,4 @@
-import { sweepProfile, sweepScales } from '../../model/sweep.ts';
+import { sweepProfile, sweepScales } from '../../model/explore.ts';
 import { InputError } from '../../profile/index.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../flags.ts';

@@ -1,6 +1,6 @@
 import { randomKey } from '../../measure/row-source.ts';
 import { createdAt } from '../../measure/store.ts';
-import type { Column } from '../../model/input.ts';
+import type { Column } from '../../model/inputs.ts';
 import type { Delivery } from '../brokers/message.ts';
 import type { Application, ConsumerConfig } from './config.ts';
 import type { Pool } from './pool.ts';

@@ -1,5 +1,5 @@
 import { StoreError } from '../../connections/driver.ts';
-import type { Column } from '../../model/input.ts';
+import type { Column } from '../../model/inputs.ts';
 import { lengthOf, moment, type RowSource } from '../row-source.ts';
 import { randomPart, type SpaceName } from '../store.ts';
 

@@ -1,11 +1,8 @@
 import type { Unit } from '../../units/index.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import { type BillingModel, billingModels } from './prices.ts';
-import { countPerSecond, type Declarations, declareProvisioning, listFootprints } from './provision-figures.ts';
-
-export const components = ['instance', 'storage', 'writes', 'effectSurcharge'] as const;
-
-export type Component = (typeof components)[number];
+import { countPerSecond, type Declarations, declareProvisioning, listFootprints } from '../capacity/demand-figures.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { type BillingModel, billingModels } from '../inputs/prices.ts';
+import { type Component, components } from '../results/cost.ts';
 
 /** One line of a bill: quantity × unit price. */
 interface Charge {

@@ -1,9 +1,9 @@
 import { printSignificant } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { type Placement, placeMemory, usableFraction } from './instances.ts';
-import { isDatabaseServer } from './prices.ts';
+import { isDatabaseServer } from '../inputs/prices.ts';
 import type { Quote } from './quote.ts';
-import type { InstanceChoice } from './result.ts';
+import type { InstanceChoice } from '../results/cost.ts';
 
 /** A size is near a step if this much more or less memory selects another one. */
 const stepMargin = 0.15;

@@ -1,5 +1,5 @@
-import { type Profile, quantity, text } from '../profile.ts';
-import { type Instance, isDatabaseServer, type Service } from './prices.ts';
+import { type Profile, quantity, text } from '../inputs/profile.ts';
+import { type Instance, isDatabaseServer, type Service } from '../inputs/prices.ts';
 
 /** The machines that hold a given amount of memory. */
 export interface Placement {

@@ -1,11 +1,17 @@
 import type { Unit } from '../../units/index.ts';
-import { keysAreSeparate } from '../capabilities.ts';
+import { keysAreSeparate } from '../stores/capabilities.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { declareBill } from './billing-figures.ts';
 import { findBaseInstance, type Placement, placeMemory, usableFraction } from './instances.ts';
-import { GiB, type Instance, type Price, type Service } from './prices.ts';
-import { footprintOf, isStateless, sizeResources } from './resources.ts';
-import { compileOnce, evaluateWorksheet, type Lookup, type Lookups, type Worksheet } from './worksheet.ts';
+import { GiB, type Instance, type Price, type Service } from '../inputs/prices.ts';
+import { footprintOf, isStateless, sizeResources } from '../capacity/demand.ts';
+import {
+  compileOnce,
+  evaluateWorksheet,
+  type FixedValue,
+  type FixedValues,
+  type Worksheet,
+} from '../evaluation/worksheet.ts';
 
 /** The bill of one design on one service. */
 export interface Quote extends Worksheet {
@@ -17,12 +23,12 @@ export interface Quote extends Worksheet {
   readonly base: Instance | undefined;
 }
 
-function lookUpPrice(label: string, price: Price | undefined): Lookup {
+function lookUpPrice(label: string, price: Price | undefined): FixedValue {
   const source = price?.date === undefined ? price?.source : `${price.source}, ${price.date}`;
   return { label, unit: 'USD', value: price?.amount ?? Number.NaN, source: source ?? 'not in the price file' };
 }
 
-function lookUpRule(label: string, value: number | undefined, unit: Unit = '1'): Lookup {
+function lookUpRule(label: string, value: number | undefined, unit: Unit = '1'): FixedValue {
   return { label, unit, value: value ?? Number.NaN, source: 'docs/cost.md#billing-rules' };
 }
 
@@ -34,7 +40,7 @@ export function quoteDesign(context: DesignContext, design: Design, service: Ser
   const isDedicated = keysAreSeparate(profile) && !isStateless(footprint) && !sharesDatabase(context, design);
   const base = isDedicated ? undefined : findBaseInstance(profile, service);
   const placement = placeMemory(service, resources.read('provision.memoryBytes'), base);
-  const lookups: Lookups = {
+  const lookups: FixedValues = {
     'price.storage': lookUpPrice('price per GiB-month', prices.storage),
     'price.memory': lookUpPrice('price per GiB-hour', prices.memory),
     'price.iops': lookUpPrice('price per IOPS-month', prices.iops),

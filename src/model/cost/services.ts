@@ -1,5 +1,5 @@
-import { findCapabilities } from '../capabilities.ts';
-import type { Service } from './prices.ts';
+import { findCapabilities } from '../stores/capabilities.ts';
+import type { Service } from '../inputs/prices.ts';
 
 export function runsStore({ stores }: Service, store: string): boolean {
   const capabilities = findCapabilities(store);

@@ -1,8 +1,9 @@
-import { choice } from '../profile.ts';
+import { choice } from '../inputs/profile.ts';
+import type { Condition } from '../results/design.ts';
 import { because, practice, refusedBy, sourceIsALog, unless } from './condition.ts';
-import type { Condition, Design, DedupMeasure, DesignContext } from './design.ts';
-import { letsThrough } from './passing.ts';
-import { narrowKeyCheck, transactionFlips } from './producing-side.ts';
+import { letsThrough } from './coverage.ts';
+import type { Design, Mechanism, DesignContext } from './design.ts';
+import { shortWindowKeys, transactionCrossings } from './producing-side.ts';
 
 function sourceHasTransactions(context: DesignContext): Condition {
   // A consumer library says nothing about what its broker supports.
@@ -18,7 +19,7 @@ function sourceHasTransactions(context: DesignContext): Condition {
 export const brokerTransactions: Design = {
   id: 'broker-transactions',
   parts: [],
-  figureName: 'brokerTransactions',
+  key: 'brokerTransactions',
   name: 'broker transactions',
   summary: 'Output records and consumed offsets commit in one broker transaction.',
   passes: letsThrough({ producerRetry: 'none', redelivery: 'none' }),
@@ -49,12 +50,12 @@ export const brokerTransactions: Design = {
     }),
   ],
   drawback: () => 'Output waits for each commit, and upstream resends are not removed.',
-  flips: () => transactionFlips,
+  crossings: () => transactionCrossings,
 };
 
 /** The same check in the state of a stream processor, whose changes are part of the transaction. */
-export const narrowKeyState: DedupMeasure = {
-  ...narrowKeyCheck,
+export const shortWindowState: Mechanism = {
+  ...shortWindowKeys,
   keeps: [{ rows: 'narrowCheck.rows', bytes: 'narrowCheck.bytes', writesPerSecond: 'narrowCheck.writesPerSecond' }],
   where: 'a state store with a changelog',
 };

@@ -1,6 +1,6 @@
 import type { ChoiceWord } from '../inputs/index.ts';
-import { chosen, type Profile } from '../profile.ts';
-import type { DesignId } from './passing.ts';
+import { chosen, type Profile } from '../inputs/profile.ts';
+import type { DesignId } from '../inputs/system.ts';
 
 type Reliance = ChoiceWord<'practices.reliesOn'>;
 

@@ -1,10 +1,11 @@
-import { keysAreSeparate } from '../capabilities.ts';
+import { findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import type { ChoiceWord, ChoicePath, InputPath } from '../inputs/index.ts';
-import { choice, chosen, flag, quantity } from '../profile.ts';
-import { evictionProviso } from '../eviction.ts';
-import type { Role } from '../system.ts';
-import { withoutNumbers } from '../key-check.ts';
-import type { Condition, DesignContext, DesignId, Kept } from './design.ts';
+import { choice, chosen, flag, quantity } from '../inputs/profile.ts';
+import type { DesignId, Role } from '../inputs/system.ts';
+import type { Condition } from '../results/design.ts';
+import { keysAreSeparate } from '../stores/capabilities.ts';
+import { evictionProviso } from '../tables/retention-inputs.ts';
+import type { DesignContext, Kept } from './design.ts';
 
 /** Conditions that several designs share, worded once. Each says what the profile has where it does not hold. */
 
@@ -30,8 +31,8 @@ export const refusedBy = (context: DesignContext, role: Role, design: DesignId):
 const notOfferedBy = (name: string): string => `not supported by ${name}`;
 
 /** What speaks against an idempotent producer where nothing numbers what producers send. */
-export function withoutNumbering({ profile }: Pick<DesignContext, 'profile'>): string | undefined {
-  const without = withoutNumbers(profile);
+export function explainMissingIdempotence({ profile }: Pick<DesignContext, 'profile'>): string | undefined {
+  const without = findSystemWithoutIdempotence(profile);
   return without === undefined ? undefined : notOfferedBy(without.name);
 }
 
@@ -145,7 +146,7 @@ export function shortWindowCovers({ value }: DesignContext): Condition {
   };
 }
 
-export function brokerRemembers(context: DesignContext): Condition {
+export function brokerHasWindow(context: DesignContext): Condition {
   const { profile } = context;
   const remembers = quantity(profile, 'producer.brokerWindow') !== undefined;
   const isOffered = offered(context, 'producer', 'broker-dedup');

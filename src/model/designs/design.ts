@@ -1,11 +1,11 @@
-import type { InputPath } from '../inputs/index.ts';
 import type { ValueId } from '../../generated/ids.ts';
-import type { Lookup } from '../ids.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import type { Profile } from '../profile.ts';
-import { type DesignId, leftFigures, type Passing } from './passing.ts';
-
-export type { DesignId } from './passing.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import type { Lookup } from '../inputs/ids.ts';
+import type { InputPath } from '../inputs/index.ts';
+import type { Profile } from '../inputs/profile.ts';
+import type { DesignId } from '../inputs/system.ts';
+import { type Condition, type DesignPart, designParts } from '../results/design.ts';
+import { leftFigures, type Coverage } from './coverage.ts';
 
 /** What a design may look at when it judges a profile. */
 export interface DesignContext {
@@ -16,25 +16,6 @@ export interface DesignContext {
   readonly assumed: readonly string[];
 }
 
-/** Something that must be true for a design to do what it says. */
-export interface Condition {
-  readonly id: string;
-  /** A template, see `Finding`. */
-  readonly text: string;
-  /** A few words for the summary, which lists the condition unless the profile confirms it. */
-  readonly brief?: string | undefined;
-  /** Decided from the profile; `undefined` where only a code review can tell. */
-  readonly holds: boolean | undefined;
-  /** A template: what the profile has instead, where it does not hold and the text does not say so itself. */
-  readonly instead?: string;
-  /** A practice, which a change of code or settings mends: broken, it does not rule the design out. */
-  readonly isPractice?: true;
-  /** The pipeline step that it belongs to; `possible` by default. A `sizing` condition is met by a longer window. */
-  readonly step?: 'correct' | 'sizing';
-  /** The two figures that it compares. */
-  readonly compares?: { readonly needed: string; readonly available: string };
-}
-
 /** Whether nothing rules the design out here; practices that can be mended do not. */
 export const isPossible = (conditions: readonly Condition[]): boolean =>
   conditions.every(({ holds, isPractice }) => holds !== false || isPractice === true);
@@ -42,23 +23,6 @@ export const isPossible = (conditions: readonly Condition[]): boolean =>
 /** Rows with their bytes, where the bytes a row are known. */
 export const rowsAndBytes = ({ value }: DesignContext, rows: string, bytes: string): string =>
   value(bytes) === undefined ? `{${rows}}` : `{${rows}} ({${bytes}})`;
-
-/** What a number of a design means. */
-export type DesignPart = (typeof designParts)[number];
-
-/** The parts in the order of a table. */
-export const designParts = [
-  'hop1Left',
-  'hop2Left',
-  'lost',
-  'rows',
-  'bytes',
-  'writesPerSecond',
-  'walPerSecond',
-  'pagesPerInsert',
-  'throughputLow',
-  'throughputHigh',
-] as const;
 
 /** What a design costs beside the effect, each as an expression over the sheet; what is not known is left out. */
 type Cost = Exclude<DesignPart, 'hop1Left' | 'hop2Left' | 'lost'>;
@@ -72,7 +36,7 @@ export interface Kept extends Costs {
 }
 
 /** Two figures or inputs that may cross as `input` changes: a possible threshold. */
-export interface Flip {
+export interface Crossing {
   readonly input: InputPath;
   readonly larger: ValueId;
   readonly smaller: ValueId;
@@ -86,7 +50,7 @@ interface Described {
   /** One sentence: how it works. */
   readonly summary: string;
   /** What it lets through to the effect: gives `hop1Left` and `hop2Left`. */
-  readonly passes?: Passing;
+  readonly passes?: Coverage;
   readonly keeps?: readonly Kept[];
   /** Where the state lives. */
   readonly where: string;
@@ -94,11 +58,11 @@ interface Described {
   readonly window: string;
   readonly conditions: (context: DesignContext) => readonly Condition[];
   /** Up to where it holds, and from where on another design is the better one. */
-  readonly flips?: (context: DesignContext) => readonly Flip[];
+  readonly crossings?: (context: DesignContext) => readonly Crossing[];
 }
 
 /** Something that removes duplicates of the publish hop beside a design of the consuming side. */
-export interface DedupMeasure extends Described {
+export interface Mechanism extends Described {
   /** What the parts of a recommendation call it. */
   readonly id: string;
   /** What still passes of the publish hop with it, in words. */
@@ -113,8 +77,8 @@ export interface Design extends Described {
   readonly parts: readonly string[];
   /** For a combination, the measures and the design that it consists of. */
   readonly components?: readonly Described[];
-  /** Its numbers are the figures `design.<figureName>.<part>`. */
-  readonly figureName: string;
+  /** Its numbers are the figures `design.<key>.<part>`. */
+  readonly key: string;
   /** Expressions for what does not follow from the above: nothing is lost otherwise. */
   readonly figures?: Readonly<Partial<Record<DesignPart, string>>>;
   /** Which effects it protects, in words. */
@@ -177,7 +141,7 @@ const parts = {
 } as const satisfies Record<DesignPart, Pick<FigureDeclaration, 'label' | 'unit' | 'note'>>;
 
 /** The id of a number of a design in the sheet. */
-export const designFigure = ({ figureName }: Design, part: DesignPart): string => `design.${figureName}.${part}`;
+export const designFigure = ({ key }: Design, part: DesignPart): string => `design.${key}.${part}`;
 
 /** All that a design keeps, added up; shares of the throughput are multiplied. */
 function costOf(kept: readonly Costs[], part: Cost): string | undefined {
@@ -240,3 +204,16 @@ function declared(design: Design, expressions: Expressions): Record<string, Figu
   }
   return declarations;
 }
+
+/** Why a design is recommended. The texts are templates, see `Finding`. */
+export interface Rationale {
+  readonly headline: string;
+  /** A reason is left out if the plan lacks one of its numbers. */
+  readonly reasons: readonly string[];
+  /** The deciding figures and inputs, the most important first. */
+  readonly decidedBy: readonly string[];
+  readonly uncovered: readonly string[];
+}
+
+/** The text if the condition is true, for spreading into a list. */
+export const when = (condition: boolean, text: string): readonly string[] => (condition ? [text] : []);

@@ -1,22 +1,15 @@
-import { usesOutbox } from '../outbox.ts';
-import { choice } from '../profile.ts';
-import { isUnnumberedLog, resendsNothing } from '../key-check.ts';
-import { brokerTransactions, narrowKeyState } from './broker-transactions.ts';
-import {
-  type Design,
-  type DesignContext,
-  designFigure,
-  isPossible,
-  type DedupMeasure,
-  rowsAndBytes,
-} from './design.ts';
-import { keyedInbox, keyedInboxExpiring, keyedInboxPartitioned } from './keyed-inbox.ts';
-import { both, letsThrough } from './passing.ts';
-import { brokerDedup, idempotentProducer, narrowKeyCheck, outbox } from './producing-side.ts';
+import { usesOutbox } from '../delivery/relay.ts';
+import { choice } from '../inputs/profile.ts';
+import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
+import { brokerTransactions, shortWindowState } from './broker-transactions.ts';
+import { type Design, type DesignContext, designFigure, isPossible, type Mechanism, rowsAndBytes } from './design.ts';
+import { keyedInbox, keyedInboxExpiring, keyedInboxPartitioned } from './inbox.ts';
+import { both, letsThrough } from './coverage.ts';
+import { brokerDedup, idempotentProducer, shortWindowKeys, outbox } from './producing-side.ts';
 import { externalIdempotencyKey, externalKeyStoredResults, reconcile, reconcileProviderKey } from './provider-key.ts';
 import { retryKeyCheck } from './retry-key-check.ts';
-import { sinkPosition, storedPosition } from './stored-position.ts';
-import { atLeastOnce, atMostOnce, idempotentUpsert, naturalIdempotence } from './without-memory.ts';
+import { sinkPosition, storedPosition } from './stored-offsets.ts';
+import { atLeastOnce, atMostOnce, idempotentUpsert, naturalIdempotence } from './stateless.ts';
 
 /**
  * A design of the consuming side with measures beside it: what any of them removes is removed, what they keep adds up,
@@ -24,9 +17,9 @@ import { atLeastOnce, atMostOnce, idempotentUpsert, naturalIdempotence } from '.
  * unless `when` says otherwise.
  */
 function compose(
-  figureName: string,
+  key: string,
   design: Design,
-  measures: readonly DedupMeasure[],
+  measures: readonly Mechanism[],
   when?: (context: DesignContext) => boolean,
 ): Design {
   const first = measures.filter(({ comesFirst }) => comesFirst === true);
@@ -37,7 +30,7 @@ function compose(
     ...design,
     parts: [...measures.map(({ id }) => id), ...design.parts],
     components: [...measures, design],
-    figureName,
+    key,
     name: [...first, design, ...beside].map(({ name }) => name).join(' + '),
     summary: [...first, design, ...beside].map(({ summary }) => summary).join(' '),
     passes: measures.reduce(
@@ -50,7 +43,7 @@ function compose(
     publishHop: 'none',
     uncovered: worded([leaves ?? 'none', design.uncovered]),
     conditions: (context) => [design, ...measures].flatMap(({ conditions }) => conditions(context)).filter(isFirst),
-    flips: (context) => [design, ...measures].flatMap(({ flips }) => flips?.(context) ?? []),
+    crossings: (context) => [design, ...measures].flatMap(({ crossings }) => crossings?.(context) ?? []),
     drawback: (context) => {
       const [rows, bytes, writes] = (['rows', 'bytes', 'writesPerSecond'] as const).map((part) =>
         designFigure(composed, part),
@@ -79,11 +72,11 @@ const publishHopLeft = (design: Design, { value }: DesignContext): number =>
   value(designFigure(design, 'hop1Left')) ?? 0;
 
 const always = (): boolean => true;
-const isUnnumbered = ({ profile }: DesignContext): boolean => isUnnumberedLog(profile);
+const keepsRetries = ({ profile }: DesignContext): boolean => lacksIdempotentProducer(profile);
 const hasOutbox = ({ profile }: DesignContext): boolean => usesOutbox(profile);
 const mayNeedNoKeys = ({ profile, value }: DesignContext): boolean =>
   choice(profile, 'source.kind') === 'log' &&
-  !isUnnumberedLog(profile) &&
+  !lacksIdempotentProducer(profile) &&
   (resendsNothing(profile) !== undefined || (value('duplicates.producerRetry') ?? 0) > 0);
 const publishesTwice = ({ profile, value }: DesignContext): boolean =>
   choice(profile, 'effect.kind') === 'broker-write' &&
@@ -96,7 +89,7 @@ export const designs = {
   brokerDedup,
   idempotentProducer,
   brokerTransactions,
-  brokerTransactionsNarrow: compose('brokerTransactionsNarrow', brokerTransactions, [narrowKeyState], publishesTwice),
+  brokerTransactionsNarrow: compose('brokerTransactionsNarrow', brokerTransactions, [shortWindowState], publishesTwice),
   keyedInbox,
   keyedInboxPartitioned,
   keyedInboxExpiring,
@@ -114,19 +107,19 @@ export const designs = {
     [idempotentProducer],
     mayNeedNoKeys,
   ),
-  storedPositionNarrow: compose('storedPositionNarrow', storedPosition, [idempotentProducer, narrowKeyCheck], always),
+  storedPositionNarrow: compose('storedPositionNarrow', storedPosition, [idempotentProducer, shortWindowKeys], always),
   outboxStoredPosition: compose(
     'outboxStoredPosition',
     storedPosition,
-    [outbox, idempotentProducer, narrowKeyCheck],
+    [outbox, idempotentProducer, shortWindowKeys],
     hasOutbox,
   ),
-  storedPositionUnnumbered: compose('storedPositionUnnumbered', storedPosition, [retryKeyCheck], isUnnumbered),
+  storedPositionUnnumbered: compose('storedPositionUnnumbered', storedPosition, [retryKeyCheck], keepsRetries),
   outboxStoredPositionUnnumbered: compose(
     'outboxStoredPositionUnnumbered',
     storedPosition,
     [outbox, retryKeyCheck],
-    (context) => isUnnumbered(context) && hasOutbox(context),
+    (context) => keepsRetries(context) && hasOutbox(context),
   ),
   sinkPosition,
   externalIdempotencyKey,

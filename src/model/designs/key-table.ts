@@ -1,5 +1,5 @@
-import { capabilitiesOf, keysAreSeparate } from '../capabilities.ts';
-import { type Profile, quantity } from '../profile.ts';
+import { capabilitiesOf, keysAreSeparate } from '../stores/capabilities.ts';
+import { type Profile, quantity } from '../inputs/profile.ts';
 import type { Design, DesignContext } from './design.ts';
 
 /** The kind of table in which a design keeps one row per message. */

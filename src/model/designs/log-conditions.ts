@@ -1,6 +1,7 @@
-import { choice, flag, type Profile, quantity } from '../profile.ts';
+import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
+import type { Condition } from '../results/design.ts';
 import { because, practice, unless } from './condition.ts';
-import type { Condition, DesignContext } from './design.ts';
+import type { DesignContext } from './design.ts';
 
 /** A log that is not named is described in Kafka's terms. */
 export const readsKafka = (profile: Profile): boolean =>

@@ -1,7 +1,8 @@
-import { choice, flag } from '../profile.ts';
+import { choice, flag } from '../inputs/profile.ts';
+import type { Condition } from '../results/design.ts';
 import { requestsShortWindowPartitions } from '../stores/table-layout.ts';
 import {
-  brokerRemembers,
+  brokerHasWindow,
   businessKey,
   keptKeys,
   keysExpire,
@@ -9,15 +10,15 @@ import {
   producerIsIdempotent,
   shortWindowCovers,
   unless,
-  withoutNumbering,
+  explainMissingIdempotence,
 } from './condition.ts';
-import type { Condition, Design, DesignContext, Flip, DedupMeasure } from './design.ts';
-import { diskFlips, keyTableFlip } from './flips.ts';
-import { eventTimeIsStable } from './keyed-inbox.ts';
-import { letsThrough } from './passing.ts';
+import { letsThrough } from './coverage.ts';
+import type { Design, DesignContext, Crossing, Mechanism } from './design.ts';
+import { eventTimeIsStable } from './inbox.ts';
+import { diskFlips, keyTableCrossing } from './thresholds.ts';
 
 /** Where transactions of the broker are aborted, or its memory of ids ends too early. */
-export const transactionFlips: readonly Flip[] = [
+export const transactionCrossings: readonly Crossing[] = [
   {
     input: 'horizons.outage',
     larger: 'horizons.outage',
@@ -65,7 +66,7 @@ export const transactionFlips: readonly Flip[] = [
 export const idempotentProducer: Design = {
   id: 'idempotent-producer',
   parts: [],
-  figureName: 'idempotentProducer',
+  key: 'idempotentProducer',
   name: 'idempotent producer',
   summary: 'The broker removes client retries by sequence number, within one producer session.',
   passes: letsThrough({ producerRetry: 'none' }),
@@ -82,7 +83,7 @@ export const idempotentProducer: Design = {
         choice(context.profile, 'source.kind') === 'log' || flag(context.profile, 'producer.idempotent') === true
           ? undefined
           : 'source.kind is {source.kind}',
-        withoutNumbering(context),
+        explainMissingIdempotence(context),
       ),
     },
     producerIsIdempotent(context),
@@ -90,19 +91,19 @@ export const idempotentProducer: Design = {
   drawback: () => 'Does not remove redeliveries ({duplicates.hop2}) or upstream resends.',
 };
 
-const whileRemembered = { within: ['broker.window'] } as const;
+const withinBrokerWindow = { within: ['broker.window'] } as const;
 
 /** The broker remembers the ids of published messages for a window. */
 export const brokerDedup: Design = {
   id: 'broker-dedup',
   parts: [],
-  figureName: 'brokerDedup',
+  key: 'brokerDedup',
   name: 'broker send-side dedup',
   summary: 'The broker retains message ids for a window and drops a second publish with the same id.',
   passes: letsThrough({
-    producerRetry: whileRemembered,
-    upstreamResend: whileRemembered,
-    outboxRelay: whileRemembered,
+    producerRetry: withinBrokerWindow,
+    upstreamResend: withinBrokerWindow,
+    outboxRelay: withinBrokerWindow,
   }),
   keeps: [{ rows: 'broker.ids', bytes: 'broker.bytes * either(source.replicas, 1)' }],
   where: 'in the broker',
@@ -111,7 +112,7 @@ export const brokerDedup: Design = {
   leaves: "resends after the broker's window or in another scope",
   uncovered: 'every redelivery, and resends after the window or in another scope (queue, group, partition key)',
   conditions: (context) => [
-    brokerRemembers(context),
+    brokerHasWindow(context),
     brokerWindowCovers(context),
     {
       ...businessKey(context),
@@ -123,7 +124,7 @@ export const brokerDedup: Design = {
     value('broker.window') === undefined
       ? 'Does not remove redeliveries ({duplicates.hop2}).'
       : 'Retains {design.brokerDedup.rows} for {broker.window}, and does not remove redeliveries ({duplicates.hop2}).',
-  flips: () => transactionFlips,
+  crossings: () => transactionCrossings,
 };
 
 function brokerWindowCovers({ value }: DesignContext): Condition {
@@ -149,7 +150,7 @@ export const listRetentionConditions = (context: DesignContext): readonly Condit
 ];
 
 /** A small keyed store beside a position or a transaction: it knows only what can be published again. */
-export const narrowKeyCheck: DedupMeasure = {
+export const shortWindowKeys: Mechanism = {
   id: 'narrow-key-check',
   name: 'short-window dedup table',
   summary: 'A small table of recent keys detects resends from upstream or from a restarted relay.',
@@ -168,11 +169,14 @@ export const narrowKeyCheck: DedupMeasure = {
   window: 'keys for the longest resend delay, plus a margin',
   leaves: 'resends that arrive after their key has expired',
   conditions: (context) => [businessKey(context), ...listRetentionConditions(context)],
-  flips: (context) => [keyTableFlip('producer.upstreamHorizon'), ...diskFlips(context, 'narrowCheck.outageBytes')],
+  crossings: (context) => [
+    keyTableCrossing('producer.upstreamHorizon'),
+    ...diskFlips(context, 'narrowCheck.outageBytes'),
+  ],
 };
 
 /** Events leave through rows of the business transaction; the consumer recognises what the relay publishes twice. */
-export const outbox: DedupMeasure = {
+export const outbox: Mechanism = {
   id: 'outbox',
   name: 'outbox',
   summary: 'Each event is written to an outbox in the business transaction and published at least once.',

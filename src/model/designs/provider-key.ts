@@ -1,8 +1,9 @@
-import { choice, flag, quantity } from '../profile.ts';
+import { choice, flag, quantity } from '../inputs/profile.ts';
+import type { Condition } from '../results/design.ts';
 import { because, businessKey, longestHorizons, practice, unless } from './condition.ts';
-import type { Condition, Design, DesignContext, Flip } from './design.ts';
-import { letsThrough, remembersAll } from './passing.ts';
-import { transactionFlips } from './producing-side.ts';
+import { letsThrough, coversWithin } from './coverage.ts';
+import type { Design, DesignContext, Crossing } from './design.ts';
+import { transactionCrossings } from './producing-side.ts';
 
 const isACall = ({ profile }: DesignContext): boolean => choice(profile, 'effect.kind') === 'external-call';
 
@@ -57,24 +58,24 @@ const resultIsStored = (context: DesignContext): Condition =>
 export const externalIdempotencyKey: Design = {
   id: 'external-idempotency-key',
   parts: [],
-  figureName: 'externalIdempotencyKey',
+  key: 'externalIdempotencyKey',
   name: 'idempotency key at the provider',
   summary: 'Each call carries a stable key, and the provider executes each key once.',
-  passes: remembersAll('keys.window'),
+  passes: coversWithin('keys.window'),
   where: 'at the provider',
   window: "the provider's retention of keys",
   covers: 'that API only',
   uncovered: "calls repeated after the key has expired, and the handler's other effects",
   conditions: (context) => [...keyConditions(context), keyWindowCovers(context)],
   drawback: () => 'Protects a call only while the provider retains its key.',
-  flips: providerFlips,
+  crossings: providerCrossings,
 };
 
 /** The same, with the result of each call stored: it answers what comes after the provider forgot. */
 export const externalKeyStoredResults: Design = {
   ...externalIdempotencyKey,
   parts: ['stored-call-results'],
-  figureName: 'externalKeyStoredResults',
+  key: 'externalKeyStoredResults',
   name: 'idempotency key at the provider + stored call results',
   summary: 'Each call carries a stable key that the provider executes once, and the stored result answers duplicates.',
   passes: {
@@ -103,7 +104,7 @@ const reconciliation: Condition = {
 export const reconcile: Design = {
   id: 'at-least-once',
   parts: ['reconcile-or-compensate'],
-  figureName: 'reconcile',
+  key: 'reconcile',
   name: 'at-least-once, reconciled',
   summary: 'Every duplicate reaches the effect and is found and undone afterwards.',
   passes: letsThrough({}),
@@ -117,7 +118,7 @@ export const reconcile: Design = {
     isACall(context) ||
     choice(context.profile, 'effect.kind') === 'broker-write' ||
     flag(context.profile, 'effect.transactional') !== true,
-  flips: () => transactionFlips,
+  crossings: () => transactionCrossings,
 };
 
 /** The provider's key for as long as it lasts, and reconciliation for what comes later. */
@@ -125,7 +126,7 @@ export const reconcileProviderKey: Design = {
   ...externalKeyStoredResults,
   id: 'at-least-once',
   parts: ['external-idempotency-key', 'stored-call-results', 'reconcile-or-compensate'],
-  figureName: 'reconcileProviderKey',
+  key: 'reconcileProviderKey',
   name: 'idempotency key + reconciliation',
   summary:
     'Each call carries a stable key and its result is stored. Duplicates that arrive after the key has expired are found and undone.',
@@ -135,11 +136,11 @@ export const reconcileProviderKey: Design = {
   conditions: (context) => [...keyConditions(context), resultIsStored(context), reconciliation],
   drawback: () => 'Protects a call for {effect.idempotencyKeyWindow} only; later duplicates must be found and undone.',
   combinesWhen: (context) => isACall(context) && (context.value('keys.coverage') ?? 1) < 1,
-  flips: (context) => [...providerFlips(context), ...transactionFlips],
+  crossings: (context) => [...providerCrossings(context), ...transactionCrossings],
 };
 
 /** Where the provider's keys expire before the last duplicate can arrive. */
-function providerFlips(context: DesignContext): readonly Flip[] {
+function providerCrossings(context: DesignContext): readonly Crossing[] {
   const smaller = 'effect.idempotencyKeyWindow';
   return ([smaller, ...longestHorizons(context)] as const).map((input) => ({
     input,

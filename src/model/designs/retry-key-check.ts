@@ -1,17 +1,18 @@
+import type { Condition } from '../results/design.ts';
 import { businessKey } from './condition.ts';
-import type { Condition, DedupMeasure, DesignContext } from './design.ts';
-import { keyTableFlip } from './flips.ts';
-import { letsThrough } from './passing.ts';
-import { listRetentionConditions, narrowKeyCheck } from './producing-side.ts';
+import { letsThrough } from './coverage.ts';
+import type { Mechanism, DesignContext } from './design.ts';
+import { listRetentionConditions, shortWindowKeys } from './producing-side.ts';
+import { keyTableCrossing } from './thresholds.ts';
 
 /** The narrow key check where producers are not numbered: it also knows what a client stored twice. */
-export const retryKeyCheck: DedupMeasure = {
-  ...narrowKeyCheck,
+export const retryKeyCheck: Mechanism = {
+  ...shortWindowKeys,
   summary: 'A small table of recent keys detects client retries and resends from upstream or from a restarted relay.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none' }),
   window: 'every key for as long as its client retries, and for as long as upstream can resend it',
   conditions: (context) => [retriesEnd(context), keyIsStable(context), ...listRetentionConditions(context)],
-  flips: (context) => [keyTableFlip('horizons.producerRetry'), ...(narrowKeyCheck.flips?.(context) ?? [])],
+  crossings: (context) => [keyTableCrossing('horizons.producerRetry'), ...(shortWindowKeys.crossings?.(context) ?? [])],
 };
 
 function retriesEnd({ value }: DesignContext): Condition {

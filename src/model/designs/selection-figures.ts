@@ -1,6 +1,6 @@
-import { keysAreSeparate } from '../capabilities.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import type { DerivedInput } from '../profile.ts';
+import { keysAreSeparate } from '../stores/capabilities.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import type { DerivedInput } from '../inputs/profile.ts';
 
 export const selectionInputs = {
   'inbox.separateStore': {

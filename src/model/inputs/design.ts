@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 /** The design to review, and the limits up to which the simplest design is recommended. */
 export const design = {

@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 /** Section `effect` of a profile: hop 3, what applying a message does and what a second time would cost. */
 export const effect = {

@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 const keyed = 'Data type of a single-column key. For a composite key, list its columns instead.';
 

@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 import { brokerSettings } from './broker-settings.ts';
 import { clientSettings } from './client-settings.ts';
 import { practices } from './practices.ts';

@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 /** Section `inbox` of a profile: what ends a memory before its window does, and filters and claims beside the table. */
 export const memory = {

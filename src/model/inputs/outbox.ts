@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 import { inbox } from './inbox.ts';
 import { declaredTable } from './table.ts';
 import { memory } from './memory.ts';

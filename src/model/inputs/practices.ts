@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 /**
  * Section `practices` of a profile: how the code and the clients are set up. Nothing here has a default: what is not

@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 /** Section `producer` of a profile: hop 1, from the producer's decision to the broker. */
 export const producer = {

@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 const deletes = { path: 'inbox.retention.kind', is: ['delete'] } as const;
 

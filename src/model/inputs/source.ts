@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 const log = { path: 'source.kind', is: ['log'] } as const;
 const queue = { path: 'source.kind', is: ['queue'] } as const;

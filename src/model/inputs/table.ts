@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 /** An existing table, column by column, and what its database reports about it. */
 export const declaredTable = {

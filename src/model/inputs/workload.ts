@@ -1,4 +1,4 @@
-import type { InputDeclaration } from '../input.ts';
+import type { InputDeclaration } from './input.ts';
 
 /** Section `workload` of a profile: what has to be remembered. */
 export const workload = {

@@ -1,8 +1,8 @@
 import type { Design, DesignContext } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { usesOutbox } from '../outbox.ts';
-import type { NamedDesign } from '../plan-result.ts';
-import { choice, type Profile } from '../profile.ts';
+import { usesOutbox } from '../delivery/relay.ts';
+import type { NamedDesign } from '../results/plan.ts';
+import { choice, type Profile } from '../inputs/profile.ts';
 
 /** A variant with an outbox precedes the same design without one: it is a candidate only if the producer has an outbox. */
 const preferred: readonly Design[] = [

@@ -1,12 +1,13 @@
-import { type Condition, type Design, type DesignContext, designFigure } from '../designs/design.ts';
-import { exceededSmallLimit, keyTableOf, storeName } from '../designs/key-table.ts';
-import { toleratesDuplicates } from '../designs/without-memory.ts';
-import type { Rejection } from '../plan-result.ts';
-import { quantity } from '../profile.ts';
-import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
-import { isExceeded, storeLimits } from './limits.ts';
 import { printMoney } from '../../units/money.ts';
+import { isExceeded, storeLimits } from '../capacity/checks.ts';
 import { quoteDesign } from '../cost/quote.ts';
+import { type Design, type DesignContext, designFigure } from '../designs/design.ts';
+import { exceededSmallLimit, keyTableOf, storeName } from '../designs/key-table.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
+import { quantity } from '../inputs/profile.ts';
+import type { Condition } from '../results/design.ts';
+import type { Rejection } from '../results/plan.ts';
+import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
 
 /** A design with its conditions, evaluated for one profile. */
 export interface Candidate {

@@ -1,5 +1,5 @@
 import { type Design, type DesignContext, designFigure } from '../designs/design.ts';
-import type { Rejection } from '../plan-result.ts';
+import type { Rejection } from '../results/plan.ts';
 import { isCandidate, simplestFirst } from './candidates.ts';
 import { type Candidate, criteria, evidenceOf, explainCondition } from './criteria.ts';
 

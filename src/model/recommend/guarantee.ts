@@ -1,11 +1,11 @@
-import { removesRetries } from '../derived.ts';
+import { removesRetries } from '../evaluation/derived.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { hasSeparateKeys } from '../designs/key-table.ts';
-import { toleratesDuplicates } from '../designs/without-memory.ts';
-import { resendsNothing, withoutNumbers } from '../key-check.ts';
-import { usesOutbox } from '../outbox.ts';
-import type { Guarantee } from '../plan-result.ts';
-import { type Profile, quantity } from '../profile.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
+import { resendsNothing, findSystemWithoutIdempotence } from '../delivery/resends.ts';
+import { usesOutbox } from '../delivery/relay.ts';
+import type { Guarantee } from '../results/plan.ts';
+import { type Profile, quantity } from '../inputs/profile.ts';
 
 /** From the strongest to the weakest. */
 const guarantees: readonly Guarantee[] = ['full', 'separate-store', 'partial', 'reconciled', 'none'];
@@ -15,7 +15,10 @@ export function unhandledCauses(profile: Profile, { passes }: Design): readonly 
   if (passes === undefined) return [];
   const causes: string[] = [];
   if (passes.redelivery === 'all') causes.push('redeliveries');
-  if (passes.producerRetry === 'all' && !(removesRetries(profile) && withoutNumbers(profile) === undefined)) {
+  if (
+    passes.producerRetry === 'all' &&
+    !(removesRetries(profile) && findSystemWithoutIdempotence(profile) === undefined)
+  ) {
     causes.push('producer retries');
   }
   if (passes.upstreamResend === 'all' && resendsNothing(profile) === undefined) causes.push('upstream resends');

@@ -1,11 +1,11 @@
 import type { Design, DesignContext } from '../designs/design.ts';
 import { hasSeparateKeys, storeName } from '../designs/key-table.ts';
-import type { DesignReview, Feasibility, Rejection } from '../plan-result.ts';
+import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
 import { nameDesign } from './candidates.ts';
 import type { StatedDesign } from './choice.ts';
 import { explainCondition } from './criteria.ts';
 import { candidateOf, penaltiesOf, rejectionOf } from './decide.ts';
-import { checkFeasibility, describeLimits } from './feasibility.ts';
+import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
 import { guaranteeOf } from './guarantee.ts';
 
 /** Why a design is not the recommended one; undefined if it is. */

@@ -1,15 +1,9 @@
-import {
-  type Design,
-  type DesignContext,
-  designFigure,
-  designParts,
-  isPossible,
-  uncoveredBy,
-} from '../designs/design.ts';
+import { type Design, type DesignContext, designFigure, isPossible, uncoveredBy } from '../designs/design.ts';
 import { hasSeparateKeys } from '../designs/key-table.ts';
-import type { DesignCost, DesignVerdict, Rejection } from '../plan-result.ts';
-import { choice } from '../profile.ts';
-import { roles } from '../system.ts';
+import { choice } from '../inputs/profile.ts';
+import { roles } from '../inputs/system.ts';
+import { designParts } from '../results/design.ts';
+import type { DesignCost, DesignVerdict, Rejection } from '../results/plan.ts';
 import { type Candidate, describeUnmet, residualOf } from './criteria.ts';
 import { candidateOf, penaltiesOf, rejectionOf } from './decide.ts';
 import { guaranteeOf } from './guarantee.ts';

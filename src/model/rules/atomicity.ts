@@ -1,4 +1,4 @@
-import { choice, chosen } from '../profile.ts';
+import { choice, chosen } from '../inputs/profile.ts';
 import { clause, isHarmful, type Rule } from './rule.ts';
 
 /** Rules about the one step that applies an effect and remembers it. */

@@ -1,4 +1,4 @@
-import { flag, nameOf, quantity, subjectOf } from '../profile.ts';
+import { flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
 import type { SettingsRule } from './client-settings.ts';
 
 const fewestReplicas = 3;

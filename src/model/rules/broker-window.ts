@@ -1,4 +1,4 @@
-import { flag, quantity, text } from '../profile.ts';
+import { flag, quantity, text } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
 /** Scopes within which a repeat of the same message can fall outside: it is compared with less than it seems. */

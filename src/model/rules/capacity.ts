@@ -1,6 +1,6 @@
 import { printQuantity } from '../../units/index.ts';
-import { capabilitiesOf } from '../capabilities.ts';
-import { quantity } from '../profile.ts';
+import { capabilitiesOf } from '../stores/capabilities.ts';
+import { quantity } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
 /** Rules about a relay, consumer or store that cannot take the load. */

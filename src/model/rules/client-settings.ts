@@ -1,5 +1,14 @@
 import type { DesignContext } from '../designs/design.ts';
-import { chosen, flag, nameOf, type Profile, quantity, type ResolvedInput, subjectOf, text } from '../profile.ts';
+import {
+  chosen,
+  flag,
+  nameOf,
+  type Profile,
+  quantity,
+  type ResolvedInput,
+  subjectOf,
+  text,
+} from '../inputs/profile.ts';
 import type { Found, Rule } from './rule.ts';
 
 /** A rule that looks at inputs only, so that it can judge settings without a plan. */

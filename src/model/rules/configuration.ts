@@ -1,4 +1,4 @@
-import { flag, subjectOf } from '../profile.ts';
+import { flag, subjectOf } from '../inputs/profile.ts';
 import type { SettingsRule } from './client-settings.ts';
 
 /** Rules about settings that do something other than they appear to. */

@@ -1,5 +1,5 @@
 import type { FigureId } from '../../generated/ids.ts';
-import { choice, chosen, quantity } from '../profile.ts';
+import { choice, chosen, quantity } from '../inputs/profile.ts';
 import { clause, type Rule } from './rule.ts';
 
 /** Rules about what consumers can do, and what a crash of one brings back. */

@@ -1,4 +1,4 @@
-import { flag, nameOf, quantity, subjectOf, text } from '../profile.ts';
+import { flag, nameOf, quantity, subjectOf, text } from '../inputs/profile.ts';
 import type { SettingsRule } from './client-settings.ts';
 
 const longestLock = 300;

@@ -1,11 +1,11 @@
-import { isValueId } from '../ids.ts';
-import { capabilitiesOf, findCapabilities } from '../capabilities.ts';
+import { isValueId } from '../inputs/ids.ts';
+import { capabilitiesOf, findCapabilities } from '../stores/capabilities.ts';
 import { designs } from '../designs/index.ts';
 import { hasSeparateKeys, keyTableOf, storeName } from '../designs/key-table.ts';
-import { choice, type Profile, text, weightOf } from '../profile.ts';
+import { choice, type Profile, text, precedenceOf } from '../inputs/profile.ts';
 import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
-import { isExceeded, storeLimits } from '../recommend/limits.ts';
+import { isExceeded, storeLimits } from '../capacity/checks.ts';
 import { compareWith } from '../recommend/review.ts';
 import { clause, isHarmful, type Rule } from './rule.ts';
 import { designInUse } from './scope.ts';
@@ -52,7 +52,7 @@ export const designRules: readonly Rule[] = [
       if (context.value('inbox.atRiskPerCrash') === undefined || !isHarmful(profile)) return undefined;
       const inUse = designInUse(context.choice());
       // Until the effect is rewritten as an upsert, the keys in the store that the profile names are all there is.
-      const usesKeys = inUse === designs.idempotentUpsert && weightOf(profile, 'inbox.store') > 0;
+      const usesKeys = inUse === designs.idempotentUpsert && precedenceOf(profile, 'inbox.store') > 0;
       const about = usesKeys ? configuredInbox(context) : inUse;
       if (!hasSeparateKeys(profile, about)) return undefined;
       const effect = findCapabilities(text(profile, 'effect.system'));

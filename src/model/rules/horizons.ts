@@ -1,4 +1,4 @@
-import { quantity } from '../profile.ts';
+import { quantity } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
 /** Rules about horizons that do not fit together. */

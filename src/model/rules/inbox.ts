@@ -1,11 +1,11 @@
-import { isValueId } from '../ids.ts';
+import { isValueId } from '../inputs/ids.ts';
 import { designs } from '../designs/index.ts';
 import { isPossible } from '../designs/design.ts';
 import { keyTableBytes, keyTableOf } from '../designs/key-table.ts';
-import { uniqueColumns } from '../memories/inbox-memory.ts';
-import { choice, flag, quantity } from '../profile.ts';
+import { uniqueColumns } from '../tables/retention-limits.ts';
+import { choice, flag, quantity } from '../inputs/profile.ts';
 import { statesCleanup } from '../recommend/choice.ts';
-import { diskLimit, isExceeded } from '../recommend/limits.ts';
+import { diskLimit, isExceeded } from '../capacity/checks.ts';
 import { clause, type Found, type Rule, type RuleContext } from './rule.ts';
 import { designInUse, windowDesignOf } from './scope.ts';
 

@@ -15,7 +15,7 @@ import { designRules } from './design.ts';
 import { relianceRules } from './reliance.ts';
 import { horizonRules } from './horizons.ts';
 import { inputRules } from './inputs.ts';
-import { memoryRules } from './memories.ts';
+import { retentionRules } from './retention.ts';
 import { leaseRules } from './leases.ts';
 import { outboxRules } from './outbox.ts';
 import { producerRules } from './producer.ts';
@@ -54,7 +54,7 @@ export const rules: readonly Rule[] = [
   ...storeRules,
   ...brokerRules,
   ...brokerWindowRules,
-  ...memoryRules,
+  ...retentionRules,
   ...leaseRules,
   ...consumerRules,
   ...capacityRules,

@@ -1,7 +1,7 @@
 import { inputAt } from '../inputs/index.ts';
-import { applies, flag, type Profile, quantity } from '../profile.ts';
-import type { MissingInput } from '../plan-result.ts';
-import { declarations } from '../sheet/index.ts';
+import { applies, flag, type Profile, quantity } from '../inputs/profile.ts';
+import type { MissingInput } from '../results/plan.ts';
+import { declarations } from '../evaluation/sheet.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 
 /** Two statements of one rate that differ by more than this share disagree. */

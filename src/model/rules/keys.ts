@@ -1,4 +1,4 @@
-import { chosen, type Profile } from '../profile.ts';
+import { chosen, type Profile } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
 const keyIs = (profile: Profile, key: string): boolean =>

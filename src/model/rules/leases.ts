@@ -1,9 +1,8 @@
 import type { ValueId } from '../../generated/ids.ts';
 import { printQuantity } from '../../units/index.ts';
-import { bufferOf } from '../consumers/deliveries.ts';
-import { deliveryIntervals } from '../consumers/deliveries.ts';
-import { lateCounts, neverSettles } from '../consumers/leases.ts';
-import { type Profile, quantity } from '../profile.ts';
+import { bufferOf, deliveryIntervals } from '../delivery/deliveries.ts';
+import { lateCounts, neverSettles } from '../delivery/leases.ts';
+import { type Profile, quantity } from '../inputs/profile.ts';
 import { clause, type Rule, type RuleContext } from './rule.ts';
 
 /** Work within this share of a whole number of leases has one copy more or less from one day to the next. */

@@ -1,5 +1,5 @@
-import { skipsClaimedRows } from '../outbox.ts';
-import { choice, chosen, type Profile, quantity } from '../profile.ts';
+import { skipsClaimedRows } from '../delivery/relay.ts';
+import { choice, chosen, type Profile, quantity } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
 /** An id that each publish makes anew tells nobody that two of them are one event. */

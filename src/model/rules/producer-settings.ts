@@ -1,6 +1,6 @@
-import { withoutNumbering } from '../designs/condition.ts';
-import { chosen, flag, nameOf, type Profile, quantity, subjectOf } from '../profile.ts';
-import { toleratesDuplicates } from '../designs/without-memory.ts';
+import { explainMissingIdempotence } from '../designs/condition.ts';
+import { chosen, flag, nameOf, type Profile, quantity, subjectOf } from '../inputs/profile.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
 import { isConfigured, type SettingsRule } from './client-settings.ts';
 
 /** The pause between two attempts of a producer client grows to this. */
@@ -50,7 +50,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       const idempotent = profile.inputs.get('producer.idempotent');
       if (idempotent?.value !== false || !isConfigured(idempotent) || isDisabledByAcks(profile)) return undefined;
       // Nobody can switch on what the broker does not have.
-      if (withoutNumbering({ profile }) !== undefined) return undefined;
+      if (explainMissingIdempotence({ profile }) !== undefined) return undefined;
       const isDefault = idempotent.origin.kind === 'setting' && idempotent.origin.isDefault === true;
       // Retries can also reorder records, which an idempotent write does not repair.
       const isHarmless = toleratesDuplicates(profile) && chosen(profile, 'source.order') !== 'required';

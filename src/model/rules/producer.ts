@@ -1,6 +1,6 @@
 import { reliesOn } from '../designs/choices.ts';
-import { mostInFlight } from '../derived.ts';
-import { chosen, flag, quantity } from '../profile.ts';
+import { mostInFlight } from '../evaluation/derived.ts';
+import { chosen, flag, quantity } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
 /** Rules about the producer client and what it is taken for. */

@@ -1,4 +1,4 @@
-import { chosen, flag } from '../profile.ts';
+import { chosen, flag } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
 /** Rules about the order of effect and progress: at-most-once in disguise. */

@@ -1,5 +1,5 @@
 import type { InputPath } from '../inputs/index.ts';
-import { chosen, flag, nameOf, type Profile, quantity, subjectOf, text } from '../profile.ts';
+import { chosen, flag, nameOf, type Profile, quantity, subjectOf, text } from '../inputs/profile.ts';
 import type { SettingsRule } from './client-settings.ts';
 
 const shortestExactlyOnce = 60;

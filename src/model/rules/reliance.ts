@@ -1,5 +1,5 @@
 import { reliesOn } from '../designs/choices.ts';
-import { choice, chosen, flag, quantity } from '../profile.ts';
+import { choice, chosen, flag, quantity } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
 import { describeUnmet } from '../recommend/criteria.ts';

@@ -1,10 +1,10 @@
-import type { InputPath } from '../inputs/index.ts';
 import type { ValueId, FigureId } from '../../generated/ids.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import type { Finding, Level } from '../figure.ts';
-import type { HorizonVerdict, MissingInput } from '../plan-result.ts';
-import { choice, nameOf, type Profile } from '../profile.ts';
+import type { InputPath } from '../inputs/index.ts';
+import { choice, nameOf, type Profile } from '../inputs/profile.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
+import type { Finding, Level } from '../results/finding.ts';
+import type { HorizonVerdict, MissingInput } from '../results/plan.ts';
 
 /** What a rule may look at. */
 export interface RuleContext extends DesignContext {

@@ -1,6 +1,6 @@
-import type { Profile } from '../profile.ts';
-import type { TableRole } from '../table/declared-table.ts';
-import type { DeclaredTable, TableColumn } from '../table/shape.ts';
+import type { Profile } from '../inputs/profile.ts';
+import type { TableRole } from '../schema/declared-table.ts';
+import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
 import type { Found, Rule } from './rule.ts';
 
 export interface Subject {

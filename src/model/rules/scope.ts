@@ -1,9 +1,9 @@
 import type { Design } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { usesWindow } from '../designs/key-table.ts';
-import { toleratesDuplicates } from '../designs/without-memory.ts';
-import type { ConcernedDesign, Finding } from '../figure.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
 import { configuredInbox, type DesignChoice } from '../recommend/choice.ts';
+import type { ConcernedDesign, Finding } from '../results/finding.ts';
 import { findingOf, type Rule, type RuleContext } from './rule.ts';
 
 /** Rules whose result follows from the length of the inbox window. */

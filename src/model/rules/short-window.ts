@@ -1,6 +1,6 @@
-import type { ShortWindow } from '../plan-result.ts';
+import type { ShortWindow } from '../results/plan.ts';
 import { designToBuild } from '../recommend/choice.ts';
-import { checkShortWindow } from '../resend-window.ts';
+import { checkShortWindow } from '../evaluation/resend-window.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 import { designInUse } from './scope.ts';
 

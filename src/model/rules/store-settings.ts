@@ -1,4 +1,4 @@
-import { chosen, flag, nameOf, quantity, subjectOf } from '../profile.ts';
+import { chosen, flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
 import type { SettingsRule } from './client-settings.ts';
 
 /** Rules about connectors that publish an outbox, and about the stores of keys and positions. */

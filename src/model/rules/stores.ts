@@ -1,5 +1,5 @@
-import { findCapabilities } from '../capabilities.ts';
-import { quantity, chosen, text } from '../profile.ts';
+import { findCapabilities } from '../stores/capabilities.ts';
+import { quantity, chosen, text } from '../inputs/profile.ts';
 import { storeOf, stores } from '../stores/index.ts';
 import { hasFlatRowSize, keyColumns, shapeOverridesRowSize } from '../stores/store-model.ts';
 import type { Rule, RuleContext } from './rule.ts';

@@ -1,6 +1,6 @@
 import { inputAt } from '../inputs/index.ts';
-import { applies, flag, type Profile, type ResolvedInput } from '../profile.ts';
-import { type Fact, isAssumption, type NamedSystem, roles } from '../system.ts';
+import { applies, flag, type Profile, type ResolvedInput } from '../inputs/profile.ts';
+import { type Fact, isAssumption, type NamedSystem, roles } from '../inputs/system.ts';
 import type { Rule, RuleContext } from './rule.ts';
 
 /** Each once, also one that stands in several roles. */

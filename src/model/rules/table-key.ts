@@ -1,5 +1,5 @@
-import { chosen } from '../profile.ts';
-import { findPosition, isArrivalTime } from '../table/message-key.ts';
+import { chosen } from '../inputs/profile.ts';
+import { findPosition, isArrivalTime } from '../schema/message-key.ts';
 import { nameWithPlace, type SchemaRule } from './schema-rule.ts';
 
 /** Rules about whether a table rejects every duplicate. */

@@ -1,10 +1,10 @@
 import { printEstimate } from '../../units/index.ts';
-import { chosen, quantity, text } from '../profile.ts';
+import { chosen, quantity, text } from '../inputs/profile.ts';
 import { storeNamed } from '../stores/index.ts';
 import { findClusteredIndex } from '../stores/mysql-layout.ts';
-import { isNamedLike } from '../table/column-names.ts';
-import { findTable } from '../table/declared-table.ts';
-import type { TableColumn } from '../table/shape.ts';
+import { isNamedLike } from '../schema/column-names.ts';
+import { findTable } from '../schema/declared-table.ts';
+import type { TableColumn } from '../schema/shape.ts';
 import type { Rule } from './rule.ts';
 import { nameWithPlace, type Problem, type SchemaRule, type Subject } from './schema-rule.ts';
 import { tableKeyRules } from './table-key.ts';

@@ -1,6 +1,6 @@
 import { printEstimate } from '../../units/index.ts';
-import { findWindowInput, judgeCleanup } from '../measured-window.ts';
-import { type Profile, quantity } from '../profile.ts';
+import { findWindowInput, judgeCleanup } from '../tables/measured-window.ts';
+import { type Profile, quantity } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
 function describeRetention(profile: Profile): string {

@@ -1,5 +1,5 @@
 import { reliesOn } from '../designs/choices.ts';
-import { choice, chosen, flag, type Profile, quantity } from '../profile.ts';
+import { choice, chosen, flag, type Profile, quantity } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
 const usesTransactions = (profile: Profile): boolean =>

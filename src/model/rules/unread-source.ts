@@ -1,8 +1,7 @@
-import { evaluateProfile, withQuantity } from '../evaluation.ts';
-import type { Finding } from '../figure.ts';
-import { judgeHorizons, unprotectedBy } from '../horizons.ts';
-import { flag } from '../profile.ts';
-import { contextOf } from '../recommend/context.ts';
+import { contextOf, evaluateProfile, withQuantity } from '../evaluation/evaluation.ts';
+import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
+import { flag } from '../inputs/profile.ts';
+import type { Finding } from '../results/finding.ts';
 import type { Rule, RuleContext } from './rule.ts';
 import { applyRule } from './scope.ts';
 

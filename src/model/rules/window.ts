@@ -1,9 +1,9 @@
-import { isValueId } from '../ids.ts';
+import { isValueId } from '../inputs/ids.ts';
 import type { ValueId } from '../../generated/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { keyTableOf } from '../designs/key-table.ts';
-import type { HorizonVerdict } from '../plan-result.ts';
-import { choice, flag, type Profile, quantity } from '../profile.ts';
+import type { HorizonVerdict } from '../results/plan.ts';
+import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
 import { partitionLength } from '../stores/table-layout.ts';
 import { clause, type Rule, type RuleContext } from './rule.ts';
 import { windowDesignOf } from './scope.ts';

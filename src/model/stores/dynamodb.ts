@@ -1,17 +1,10 @@
-import type { DerivedInput } from '../profile.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import { sections } from '../sections.ts';
-import type { Column } from '../input.ts';
-import {
-  contentLength,
-  furtherColumns,
-  isVariable,
-  keyColumns,
-  ofIndexes,
-  type StoreModel,
-  sumOf,
-} from './store-model.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import type { Column } from '../inputs/input.ts';
+import type { DerivedInput } from '../inputs/profile.ts';
+import { isVariable } from '../schema/sql-types.ts';
 import { modelledBytes, rowBytes } from './row-bytes.ts';
+import { contentLength, furtherColumns, keyColumns, ofIndexes, type StoreModel, sumOf } from './store-model.ts';
 
 /** Bytes of a value: UTF-8, or for a number one byte for two digits and one more. */
 function valueBytes(column: Column): number {

@@ -1,5 +1,5 @@
-import { capabilitiesOf } from '../capabilities.ts';
-import { choice, type DerivedInput, type Profile, weightOf } from '../profile.ts';
+import { capabilitiesOf } from './capabilities.ts';
+import { choice, type DerivedInput, type Profile, precedenceOf } from '../inputs/profile.ts';
 import { dynamodb } from './dynamodb.ts';
 import { orderInputs } from './key-order.ts';
 import { mysql } from './mysql.ts';
@@ -38,7 +38,7 @@ export function rowsLeaveBy(profile: Profile): 'delete' | 'drop-partitions' | 't
   const { timePartitions, ttl } = capabilitiesOf(profile);
   const kind = choice(profile, 'inbox.retention.kind');
   if (kind === 'drop-partitions' && timePartitions) return kind;
-  const asksForDeletes = kind === 'delete' && weightOf(profile, 'inbox.retention.kind') > 0;
+  const asksForDeletes = kind === 'delete' && precedenceOf(profile, 'inbox.retention.kind') > 0;
   return ttl === undefined || asksForDeletes ? 'delete' : 'ttl';
 }
 

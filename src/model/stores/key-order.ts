@@ -1,8 +1,8 @@
-import type { FigureDeclaration } from '../figure.ts';
-import { sections } from '../sections.ts';
-import type { Column } from '../input.ts';
-import { choice, type DerivedInput, type Profile, quantity, text } from '../profile.ts';
-import { findInsertOrder, findTable, tablePaths } from '../table/declared-table.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import type { Column } from '../inputs/input.ts';
+import { choice, type DerivedInput, type Profile, quantity, text } from '../inputs/profile.ts';
+import { findInsertOrder, findTable, tablePaths } from '../schema/declared-table.ts';
 import { findClusteredIndex } from './mysql-layout.ts';
 import { findUniqueIndex } from './postgres-layout.ts';
 import { impliesTimeIndex } from './store-model.ts';

@@ -1,8 +1,9 @@
-import type { Column } from '../input.ts';
-import { findInsertOrder } from '../table/declared-table.ts';
-import type { DeclaredTable, TableColumn, TableIndex } from '../table/shape.ts';
-import { storeConstants } from './constants.ts';
-import { contentLength, isVariable, sumOf } from './store-model.ts';
+import { storeConstants } from '../formula/store-constants.ts';
+import type { Column } from '../inputs/input.ts';
+import { findInsertOrder } from '../schema/declared-table.ts';
+import type { DeclaredTable, TableColumn, TableIndex } from '../schema/shape.ts';
+import { isVariable } from '../schema/sql-types.ts';
+import { contentLength, sumOf } from './store-model.ts';
 
 /** Content up to this length stores its length in one byte, longer content in two. */
 const shortContent = 255;

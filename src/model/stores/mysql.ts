@@ -1,10 +1,10 @@
-import { type DerivedInput, text } from '../profile.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import type { Column } from '../input.ts';
-import { furtherColumns, growsWithTime, ofIndexes, type StoreModel, sumOf, withDeclaredTable } from './store-model.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import type { Column } from '../inputs/input.ts';
+import { type DerivedInput, text } from '../inputs/profile.ts';
 import { jitterFill, pageReads } from './key-order.ts';
 import { layOutMysql, storedBytes } from './mysql-layout.ts';
 import { cleanupIndex, filePeak, modelledWithCleanup, rowBytes } from './row-bytes.ts';
+import { furtherColumns, growsWithTime, ofIndexes, type StoreModel, sumOf, withDeclaredTable } from './store-model.ts';
 import { primaryKeyColumns, primaryKeyPaths } from './table-layout.ts';
 import { withTableVariants } from './table-variants.ts';
 

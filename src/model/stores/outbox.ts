@@ -1,7 +1,7 @@
-import { isInputPath } from '../ids.ts';
-import type { DerivedInput } from '../profile.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import { outboxAsInbox } from '../outbox.ts';
+import { isInputPath } from '../inputs/ids.ts';
+import type { DerivedInput } from '../inputs/profile.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { outboxAsInbox } from '../delivery/relay.ts';
 import type { StoreModel } from './store-model.ts';
 
 const names = /[A-Za-z]\w*(?:\.\w+)+/g;

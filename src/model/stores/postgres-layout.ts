@@ -1,7 +1,8 @@
-import type { Column } from '../input.ts';
-import { findInsertOrder } from '../table/declared-table.ts';
-import { type DeclaredTable, isUnique, type TableColumn, type TableIndex } from '../table/shape.ts';
-import { contentLength, isVariable, sumOf } from './store-model.ts';
+import type { Column } from '../inputs/input.ts';
+import { findInsertOrder } from '../schema/declared-table.ts';
+import { type DeclaredTable, isUnique, type TableColumn, type TableIndex } from '../schema/shape.ts';
+import { isVariable } from '../schema/sql-types.ts';
+import { contentLength, sumOf } from './store-model.ts';
 
 /** Content up to this length has a one-byte header and no alignment. */
 const shortContent = 126;

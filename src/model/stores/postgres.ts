@@ -1,7 +1,11 @@
-import type { DerivedInput } from '../profile.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import { sections } from '../sections.ts';
-import type { Column } from '../input.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import type { Column } from '../inputs/input.ts';
+import type { DerivedInput } from '../inputs/profile.ts';
+import { deletedShare, integerKeyFigures, integerPair, isIntegerPair, jitterFill, pageReads } from './key-order.ts';
+import { indexTuple, laidOut, layOutPostgres } from './postgres-layout.ts';
+import { postgresOutbox, writeAhead } from './postgres-writes.ts';
+import { cleanupIndex, filePeak, modelledWithCleanup, rowBytes } from './row-bytes.ts';
 import {
   furtherColumns,
   growsWithTime,
@@ -12,10 +16,6 @@ import {
   sumOf,
   withDeclaredTable,
 } from './store-model.ts';
-import { deletedShare, integerKeyFigures, integerPair, isIntegerPair, jitterFill, pageReads } from './key-order.ts';
-import { indexTuple, laidOut, layOutPostgres } from './postgres-layout.ts';
-import { postgresOutbox, writeAhead } from './postgres-writes.ts';
-import { cleanupIndex, filePeak, modelledWithCleanup, rowBytes } from './row-bytes.ts';
 import { primaryKeyColumns, primaryKeyPaths } from './table-layout.ts';
 import { withTableVariants } from './table-variants.ts';
 

@@ -1,5 +1,5 @@
-import type { FigureDeclaration } from '../figure.ts';
-import { choice, type DerivedInput } from '../profile.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { choice, type DerivedInput } from '../inputs/profile.ts';
 
 /** Which allocator Redis was built with, as a number. */
 export const allocatorInputs = {

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../figure.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
 import { allocated, stringSize } from './redis-allocator.ts';
 
 const source = 'measured on Redis 8.8, Valkey 9.0 and Valkey 9.1 with the bundled allocator';

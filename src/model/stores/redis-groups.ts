@@ -1,5 +1,5 @@
-import type { FigureDeclaration } from '../figure.ts';
-import { choice, type DerivedInput } from '../profile.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { choice, type DerivedInput } from '../inputs/profile.ts';
 import { allocated } from './redis-allocator.ts';
 
 /** What the records are that hold several ids, as numbers. */

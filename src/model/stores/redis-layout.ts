@@ -1,4 +1,4 @@
-import { type DerivedInput, type Profile, text } from '../profile.ts';
+import { type DerivedInput, type Profile, text } from '../inputs/profile.ts';
 
 /** The memory layouts of a key, each named after the first version that has it. */
 type Layout = 'redis-7.0' | 'redis-7.2' | 'redis-8.2' | 'valkey-8.1' | 'valkey-9.1';

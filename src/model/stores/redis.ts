@@ -1,12 +1,13 @@
-import { type DerivedInput, chosen, type Profile, quantity } from '../profile.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import type { Column } from '../input.ts';
-import { contentLength, furtherColumns, isVariable, keyColumns, type StoreModel, sumOf } from './store-model.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import type { Column } from '../inputs/input.ts';
+import { type DerivedInput, chosen, type Profile, quantity } from '../inputs/profile.ts';
+import { isVariable } from '../schema/sql-types.ts';
 import { allocation, allocatorInputs, memory, stepFor, steps, stringSize } from './redis-allocator.ts';
 import { embeddedBytes } from './redis-embedded.ts';
-import { layoutInputs } from './redis-layout.ts';
 import { groupBytes, groupInputs } from './redis-groups.ts';
+import { layoutInputs } from './redis-layout.ts';
 import { modelledBytes, rowBytes } from './row-bytes.ts';
+import { contentLength, furtherColumns, keyColumns, type StoreModel, sumOf } from './store-model.ts';
 
 /** Characters of a column in a key or a value: Redis knows text only. */
 function characters(column: Column): number {

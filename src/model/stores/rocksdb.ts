@@ -1,9 +1,10 @@
-import type { DerivedInput } from '../profile.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import { sections } from '../sections.ts';
-import type { Column } from '../input.ts';
-import { contentLength, furtherColumns, isVariable, keyColumns, type StoreModel, sumOf } from './store-model.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import type { Column } from '../inputs/input.ts';
+import type { DerivedInput } from '../inputs/profile.ts';
+import { isVariable } from '../schema/sql-types.ts';
 import { modelledBytes, rowBytes } from './row-bytes.ts';
+import { contentLength, furtherColumns, keyColumns, type StoreModel, sumOf } from './store-model.ts';
 
 function storedBytes(column: Column): number {
   if (isVariable(column)) return contentLength(column);

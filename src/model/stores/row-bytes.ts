@@ -1,5 +1,5 @@
-import type { FigureDeclaration } from '../figure.ts';
-import { sections } from '../sections.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
 
 type IndexPart = 'UniqueIndex' | 'SecondaryIndex';
 

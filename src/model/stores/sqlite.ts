@@ -1,10 +1,11 @@
-import type { DerivedInput } from '../profile.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import { sections } from '../sections.ts';
-import type { Column } from '../input.ts';
-import { contentLength, furtherColumns, isVariable, ofIndexes, type StoreModel, sumOf } from './store-model.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import type { Column } from '../inputs/input.ts';
+import type { DerivedInput } from '../inputs/profile.ts';
+import { isVariable } from '../schema/sql-types.ts';
 import { deletedShare, pageReads } from './key-order.ts';
 import { cleanupIndex, filePeak, modelledWithCleanup, rowBytes } from './row-bytes.ts';
+import { contentLength, furtherColumns, ofIndexes, type StoreModel, sumOf } from './store-model.ts';
 import { primaryKeyColumns, primaryKeyPaths } from './table-layout.ts';
 import { withTableVariants } from './table-variants.ts';
 

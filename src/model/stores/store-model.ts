@@ -1,9 +1,9 @@
 import type { InputPath } from '../inputs/index.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import { type Column, columnTypes } from '../input.ts';
-import { findTable, tablePaths } from '../table/declared-table.ts';
-import type { DeclaredTable, TableColumn } from '../table/shape.ts';
-import { type DerivedInput, type Profile, weightOf } from '../profile.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { type Column, columnTypes } from '../inputs/input.ts';
+import { findTable, tablePaths } from '../schema/declared-table.ts';
+import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
+import { type DerivedInput, type Profile, precedenceOf } from '../inputs/profile.ts';
 
 const shapeKeys = [
   'key.type',
@@ -18,13 +18,13 @@ const shapeKeys = [
 
 /** Whether key, columns or indexes come from a more specific source than the row size, such as a file over a preset. */
 export function shapeOverridesRowSize(profile: Profile, table: 'inbox' | 'outbox' = 'inbox'): boolean {
-  const weight = weightOf(profile, `${table}.rowSize`);
-  return shapeKeys.some((key) => weightOf(profile, `${table}.${key}`) > weight);
+  const weight = precedenceOf(profile, `${table}.rowSize`);
+  return shapeKeys.some((key) => precedenceOf(profile, `${table}.${key}`) > weight);
 }
 
 /** Whether a stated row size is used instead of the model of the store. */
 export const hasFlatRowSize = (profile: Profile, table: 'inbox' | 'outbox' = 'inbox'): boolean =>
-  weightOf(profile, `${table}.rowSize`) > 0 && !shapeOverridesRowSize(profile, table);
+  precedenceOf(profile, `${table}.rowSize`) > 0 && !shapeOverridesRowSize(profile, table);
 
 const toColumn = ({ type, length }: Column): Column => ({ type, ...(length !== undefined && { length }) });
 
@@ -85,8 +85,6 @@ export const contentLength = (column: Column): number => column.length ?? defaul
 
 /** The default of `inbox.key.length`. */
 const defaultLength = 30;
-
-export { isVariable } from '../table/sql-types.ts';
 
 /** A column that grows with the clock: a secondary index on it fills from its right end. */
 export const growsWithTime = ({ type }: Column): boolean => type === 'timestamp';

@@ -1,7 +1,7 @@
 import type { InputPath } from '../inputs/index.ts';
-import { capabilitiesOf } from '../capabilities.ts';
-import type { Column } from '../input.ts';
-import { choice, flag, type Profile, quantity, weightOf } from '../profile.ts';
+import { capabilitiesOf } from './capabilities.ts';
+import type { Column } from '../inputs/input.ts';
+import { choice, flag, type Profile, quantity, precedenceOf } from '../inputs/profile.ts';
 import { keyColumns } from './store-model.ts';
 
 const day = 86_400;
@@ -14,7 +14,7 @@ export const partitionPaths = ['inbox.retention.partition', 'inbox.window'] as c
 /** Seconds per inbox partition. A partition outlives the window by its length, so the default follows the window. */
 export function partitionLength(profile: Profile): number {
   const stated = quantity(profile, 'inbox.retention.partition');
-  if (stated !== undefined && weightOf(profile, 'inbox.retention.partition') > 0) return stated;
+  if (stated !== undefined && precedenceOf(profile, 'inbox.retention.partition') > 0) return stated;
   const window = quantity(profile, 'inbox.window') ?? Infinity;
   return usualPartitionLengths.find((length) => 3 * length <= window) ?? minute;
 }

@@ -1,7 +1,7 @@
 import type { InputPath } from '../inputs/index.ts';
-import type { FigureDeclaration } from '../figure.ts';
-import type { DerivedInput, InputValue, Profile, ResolvedInput } from '../profile.ts';
-import { sections } from '../sections.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import type { DerivedInput, InputValue, Profile, ResolvedInput } from '../inputs/profile.ts';
+import { sections } from '../formula/sections.ts';
 import { impliesTimeIndex, type StoreModel } from './store-model.ts';
 import { requestsShortWindowPartitions } from './table-layout.ts';
 
@@ -21,7 +21,7 @@ interface TableVariant {
   readonly substitutes: Readonly<Record<string, string>>;
 }
 
-const variants: readonly TableVariant[] = [
+const scenario: readonly TableVariant[] = [
   {
     prefix: 'plainTable',
     label: 'inbox table',
@@ -141,6 +141,6 @@ const sizes = {
 
 /** The model of a SQL database, extended to every table that `ddl` can print. */
 export function withTableVariants(store: StoreModel): StoreModel {
-  const extended = variants.reduce((model, variant) => addVariant(model, variant), store);
+  const extended = scenario.reduce((model, variant) => addVariant(model, variant), store);
   return { ...extended, replaces: { ...store.replaces, ...sizes } };
 }

@@ -1,7 +1,7 @@
 import { InputError } from '../../errors/input-error.ts';
 import { listPriceFiles } from '../../generated/prices.ts';
-import { findCapabilities } from '../../model/capabilities.ts';
-import { type BillingModel, GiB, type Instance, type Price, type Service } from '../../model/cost/prices.ts';
+import { findCapabilities } from '../../model/index.ts';
+import { type BillingModel, GiB, type Instance, type Price, type Service } from '../../model/inputs.ts';
 import { nearest } from '../../units/index.ts';
 import type { PriceSource } from './read.ts';
 import type { PriceEntry, ServiceEntry } from './schema.ts';

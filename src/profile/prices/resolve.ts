@@ -1,8 +1,6 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
-import { findInstance } from '../../model/cost/instances.ts';
-import { isDatabaseServer, type Service } from '../../model/cost/prices.ts';
-import { findServiceFor } from '../../model/cost/services.ts';
-import type { Profile } from '../../model/profile.ts';
+import { findInstance, findServiceFor } from '../../model/index.ts';
+import { isDatabaseServer, type Profile, type Service } from '../../model/inputs.ts';
 import { nearest } from '../../units/index.ts';
 import type { ProfileSources, ProfileText } from '../layers.ts';
 import type { Layer } from '../merge.ts';

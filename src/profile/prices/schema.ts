@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { billingModels, priceNames } from '../../model/cost/prices.ts';
+import { billingModels, priceNames } from '../../model/inputs.ts';
 
 const optional = <Schema extends v.GenericSchema>(schema: Schema, description: string) =>
   v.exactOptional(v.pipe(schema, v.description<v.InferOutput<Schema>, string>(description)));

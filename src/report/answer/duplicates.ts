@@ -1,4 +1,4 @@
-import type { Plan } from '../../model/plan-result.ts';
+import type { Plan } from '../../model/index.ts';
 import { amountOf, type Cell, type Section } from '../content.ts';
 import { addsUp } from '../sections/duplicates.ts';
 import { paragraph, tableOf } from '../template.ts';

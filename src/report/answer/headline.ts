@@ -1,4 +1,4 @@
-import type { DesignVerdict, Plan } from '../../model/plan-result.ts';
+import type { DesignVerdict, Plan } from '../../model/index.ts';
 import { amountOf, type Inline, joinedByCommas, type Text } from '../content.ts';
 import { recommendedName } from '../sections/recommendation.ts';
 import { present, templateText } from '../template.ts';

@@ -1,7 +1,4 @@
-import { headlineFigures } from '../../model/causes.ts';
-import type { Gate } from '../../model/check-result.ts';
-import type { Plan } from '../../model/plan-result.ts';
-import type { Uncertainty } from '../../model/uncertainty/uncertainty.ts';
+import { type Gate, headlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { queueLine, reviewLine } from '../sections/recommendation.ts';
 import { fewDigits, type Section, type Text } from '../content.ts';

@@ -1,5 +1,5 @@
-import { levels } from '../../model/figure.ts';
-import type { DesignVerdict, Plan } from '../../model/plan-result.ts';
+import { levels } from '../../model/inputs.ts';
+import type { DesignVerdict, Plan } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinedByCommas, type ListItem, type Section } from '../content.ts';
 import { findingCounts, levelMarks } from '../sections/findings.ts';

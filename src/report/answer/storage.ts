@@ -1,6 +1,4 @@
-import { capabilitiesOf } from '../../model/capabilities.ts';
-import type { DesignVerdict, Plan } from '../../model/plan-result.ts';
-import { rowSizeBasis } from '../../model/stores/row-size-basis.ts';
+import { capabilitiesOf, type DesignVerdict, type Plan, rowSizeBasis } from '../../model/index.ts';
 import { amountOf, type Cell, type Section, type TableColumn } from '../content.ts';
 import { present, tableOf } from '../template.ts';
 import { isAssumed } from './workload.ts';

@@ -1,6 +1,4 @@
-import { findWindowInput } from '../../model/measured-window.ts';
-import { isRelayOutageUnknown } from '../../model/outbox.ts';
-import type { HorizonVerdict, Plan } from '../../model/plan-result.ts';
+import { findWindowInput, type HorizonVerdict, isRelayOutageUnknown, type Plan } from '../../model/index.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
 import { describeMargin, describeShortWindow } from '../sections/short-window.ts';
 import { fillRounded } from '../template.ts';

@@ -1,6 +1,5 @@
-import type { ChoiceWord } from '../../model/inputs/index.ts';
-import type { Plan } from '../../model/plan-result.ts';
-import { chosen } from '../../model/profile.ts';
+import { type ChoiceWord, chosen } from '../../model/inputs.ts';
+import type { Plan } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import { amountOf, type Text } from '../content.ts';
 import { present } from '../template.ts';

@@ -1,10 +1,12 @@
-import { findDesign } from '../../model/designs/index.ts';
-import { storeName } from '../../model/designs/key-table.ts';
-import type { Passage } from '../../model/designs/passing.ts';
-import type { DesignVerdict, Plan } from '../../model/plan-result.ts';
-import { chosen } from '../../model/profile.ts';
-import { listKnownFigures } from '../../model/sheet/known-figures.ts';
-import type { Role } from '../../model/system.ts';
+import {
+  type DesignVerdict,
+  findDesign,
+  listKnownFigures,
+  type Passage,
+  type Plan,
+  storeName,
+} from '../../model/index.ts';
+import { chosen, type Role } from '../../model/inputs.ts';
 import { isAssumed } from '../answer/workload.ts';
 import { amountOf, joinedByCommas, type Text, type Tone } from '../content.ts';
 import { fillTemplate, present, sentenceCase, templateText } from '../template.ts';

@@ -1,13 +1,11 @@
-import { findDesign } from '../../model/designs/index.ts';
-import type { Passing } from '../../model/designs/passing.ts';
-import type { DesignVerdict, Plan } from '../../model/plan-result.ts';
+import { type DesignVerdict, findDesign, type Coverage, type Plan } from '../../model/index.ts';
 import { type Amount, amountOf } from '../content.ts';
 import { present } from '../template.ts';
 
 const producerCauses = ['producerRetry', 'upstreamResend', 'outboxRelay'] as const;
 
 /** Designs tell producer-side causes apart, and treat every consumer-side cause as a redelivery. */
-export const classifyCause = (figure: string): keyof Passing =>
+export const classifyCause = (figure: string): keyof Coverage =>
   producerCauses.find((cause) => figure === `duplicates.${cause}`) ?? 'redelivery';
 
 /** The counts of missed duplicates assume that every condition is met. */

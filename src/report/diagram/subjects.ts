@@ -1,4 +1,4 @@
-import type { DesignVerdict, Plan } from '../../model/plan-result.ts';
+import type { DesignVerdict, Plan } from '../../model/index.ts';
 import { recommendedName } from '../sections/recommendation.ts';
 import { present } from '../template.ts';
 

@@ -1,9 +1,5 @@
-import { derivedInputs } from '../../model/derived.ts';
-import type { InputDeclaration } from '../../model/input.ts';
-import type { Plan } from '../../model/plan-result.ts';
-import { applies, type ResolvedInput } from '../../model/profile.ts';
-import type { SheetFigure } from '../../model/sheet/compile.ts';
-import { sheetFor } from '../../model/sheet/index.ts';
+import { derivedInputs, type Plan, type SheetFigure, sheetFor } from '../../model/index.ts';
+import { applies, type InputDeclaration, type ResolvedInput } from '../../model/inputs.ts';
 import type { Block } from '../content.ts';
 import { inputText, labelColumns, originText, sentenceCase, tableOf } from '../template.ts';
 import { type Layout, wrap } from '../text/wrap.ts';

@@ -1,12 +1,13 @@
-import { derivedInputs } from '../../model/derived.ts';
-import { inputNumber } from '../../model/evaluation.ts';
-import { constants } from '../../model/figure.ts';
-import { inputAt } from '../../model/inputs/index.ts';
-import type { Plan } from '../../model/plan-result.ts';
-import { applies, type DerivedInput } from '../../model/profile.ts';
-import type { SheetFigure } from '../../model/sheet/compile.ts';
-import { sheetFor } from '../../model/sheet/index.ts';
-import type { Constant } from '../../model/stores/constants.ts';
+import {
+  type Constant,
+  derivedInputs,
+  findCostFigure,
+  inputNumber,
+  type Plan,
+  type SheetFigure,
+  sheetFor,
+} from '../../model/index.ts';
+import { applies, constants, type DerivedInput, inputAt } from '../../model/inputs.ts';
 import { printQuantity } from '../../units/index.ts';
 import {
   type Amount,
@@ -20,7 +21,6 @@ import {
   type Table,
 } from '../content.ts';
 import { inputText, inputUnit, listOf, originText } from '../template.ts';
-import { findCostFigure } from '../../model/cost/estimate.ts';
 
 /** A figure of the plan, or as the sheet declares it when it does not apply to this profile; undefined for any other name. */
 export function declaredFigure(plan: Plan, id: string): SheetFigure | undefined {

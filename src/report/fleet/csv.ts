@@ -1,6 +1,7 @@
 import { stringify } from 'csv-stringify/sync';
 import type { CheckDocument } from '../../documents/check.ts';
-import { type Fleet, type FleetBudget, fleetFigures, type FleetRow } from '../../model/check-result.ts';
+import type { Fleet, FleetBudget, FleetRow } from '../../model/index.ts';
+import { fleetFigures } from '../../model/inputs.ts';
 import { budgetDocument, jsonWithLines } from '../json.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';

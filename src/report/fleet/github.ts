@@ -1,4 +1,4 @@
-import type { Fleet, FleetRow, FilePlace } from '../../model/check-result.ts';
+import type { Fleet, FleetRow, FilePlace } from '../../model/index.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';
 

@@ -1,11 +1,5 @@
-import {
-  type Fleet,
-  type FleetBudget,
-  type FleetRow,
-  type FleetStatus,
-  fleetStatuses,
-} from '../../model/check-result.ts';
-import { type Level, levels } from '../../model/figure.ts';
+import type { Fleet, FleetBudget, FleetRow, FleetStatus, Level } from '../../model/index.ts';
+import { fleetStatuses, levels } from '../../model/inputs.ts';
 import type { Block, Section } from '../content.ts';
 import { markdownSections } from '../markdown.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';

@@ -1,10 +1,5 @@
-import {
-  type Fleet,
-  type FleetFigure,
-  fleetFigures,
-  type FleetRow,
-  type FleetStatus,
-} from '../../model/check-result.ts';
+import type { Fleet, FleetFigure, FleetRow, FleetStatus } from '../../model/index.ts';
+import { fleetFigures } from '../../model/inputs.ts';
 import type { Cell, Table, TableColumn } from '../content.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { printCost } from '../sections/cost.ts';

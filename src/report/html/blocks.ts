@@ -1,5 +1,4 @@
-import type { Level } from '../../model/figure.ts';
-import type { Plan } from '../../model/plan-result.ts';
+import type { Level, Plan } from '../../model/index.ts';
 import { type Block, type FindingBlock, type ListItem, printTable, type Section, type Table } from '../content.ts';
 import { type Html, html, piecesHtml, textHtml } from './markup.ts';
 

@@ -1,4 +1,4 @@
-import type { DesignVerdict, Plan, Rejection } from '../../model/plan-result.ts';
+import type { DesignVerdict, Plan, Rejection } from '../../model/index.ts';
 import { describeSize } from '../answer/headline.ts';
 import { type Amount, amountOf, type Text } from '../content.ts';
 import { countMissed, hasUnmetCondition } from '../diagram/missed.ts';

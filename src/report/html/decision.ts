@@ -1,5 +1,5 @@
-import { levels } from '../../model/figure.ts';
-import type { DesignReview, Plan } from '../../model/plan-result.ts';
+import { levels } from '../../model/inputs.ts';
+import type { DesignReview, Plan } from '../../model/index.ts';
 import { describeSize } from '../answer/headline.ts';
 import { describeConditions } from '../answer/lists.ts';
 import { describeWorkload } from '../answer/workload.ts';

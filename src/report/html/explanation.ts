@@ -1,7 +1,5 @@
-import { inputAt } from '../../model/inputs/index.ts';
-import type { Plan } from '../../model/plan-result.ts';
-import { applies } from '../../model/profile.ts';
-import type { SheetFigure } from '../../model/sheet/compile.ts';
+import { applies, inputAt } from '../../model/inputs.ts';
+import type { Plan, SheetFigure } from '../../model/index.ts';
 import { printExact } from '../../units/index.ts';
 import type { Block } from '../content.ts';
 import { readerBlocks } from '../explain/input.ts';

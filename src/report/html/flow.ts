@@ -1,4 +1,4 @@
-import type { Plan } from '../../model/plan-result.ts';
+import type { Plan } from '../../model/index.ts';
 import { type Hop, type Stage, traceFlow } from '../diagram/flow.ts';
 import { listSubjects } from '../diagram/subjects.ts';
 import { type Html, html, textHtml } from './markup.ts';

@@ -1,5 +1,5 @@
-import { inputAt } from '../../model/inputs/index.ts';
-import type { Plan } from '../../model/plan-result.ts';
+import { inputAt } from '../../model/inputs.ts';
+import type { Plan } from '../../model/index.ts';
 import { type Piece, piecesOf, type Text } from '../content.ts';
 import { templateText } from '../template.ts';
 

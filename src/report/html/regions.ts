@@ -1,4 +1,4 @@
-import type { Plan } from '../../model/plan-result.ts';
+import type { Plan } from '../../model/index.ts';
 import type { Section } from '../content.ts';
 import { review } from '../review.ts';
 import { formulasSection } from '../sections/figures.ts';

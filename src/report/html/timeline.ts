@@ -1,4 +1,4 @@
-import type { HorizonVerdict, Plan, ShortWindow } from '../../model/plan-result.ts';
+import type { HorizonVerdict, Plan, ShortWindow } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { describeWindow, usesInboxWindow } from '../answer/window.ts';
 import { type Amount, amountOf, type Text, type Tone } from '../content.ts';

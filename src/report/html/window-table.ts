@@ -1,5 +1,4 @@
-import { windowCurve, type WindowPoint } from '../../model/horizons.ts';
-import type { Plan } from '../../model/plan-result.ts';
+import { type Plan, windowCurve, type WindowPoint } from '../../model/index.ts';
 import { printEstimates, type Unit } from '../../units/index.ts';
 import { type Html, html } from './markup.ts';
 

@@ -1,4 +1,4 @@
-import type { BudgetOutcome, BudgetVerdict, Measured } from '../../model/check-result.ts';
+import type { BudgetOutcome, BudgetVerdict, Measured } from '../../model/index.ts';
 import { amountText, type Cell, type ListItem, printAmounts, type Section, type TableColumn } from '../content.ts';
 
 /** What became of a budget, in a word: an unknown one is as bad as a broken one. */

@@ -1,5 +1,4 @@
-import type { CostEstimate, CostLine } from '../../model/cost/result.ts';
-import type { Plan } from '../../model/plan-result.ts';
+import type { CostEstimate, CostLine, Plan } from '../../model/index.ts';
 import { printSignificant } from '../../units/index.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
 import type { Cell, Section, Table, TableColumn } from '../content.ts';

@@ -1,5 +1,4 @@
-import type { DesignPart } from '../../model/designs/design.ts';
-import type { DesignVerdict, Plan } from '../../model/plan-result.ts';
+import type { DesignPart, DesignVerdict, Plan } from '../../model/index.ts';
 import { amountOf, type Block, type Cell, type Section, type TableColumn } from '../content.ts';
 
 /** Several narrow tables, because one with every column does not fit a terminal. */

@@ -1,4 +1,4 @@
-import type { Plan } from '../../model/plan-result.ts';
+import type { Plan } from '../../model/index.ts';
 import type { Cell, TableColumn, Paragraph, Section } from '../content.ts';
 import { figureRow, fillRounded, labelledFigures, present, tableOf } from '../template.ts';
 

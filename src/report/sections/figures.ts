@@ -1,5 +1,4 @@
-import type { Plan } from '../../model/plan-result.ts';
-import { rowSizeBasis } from '../../model/stores/row-size-basis.ts';
+import { type Plan, rowSizeBasis } from '../../model/index.ts';
 import { type Cell, figuresIn, type Section } from '../content.ts';
 import { idsUnder, labelledFigures, paragraph, sentence } from '../template.ts';
 import { comparedFigures } from './storage.ts';

@@ -1,5 +1,5 @@
-import { type Finding, type Level, levels } from '../../model/figure.ts';
-import type { Plan } from '../../model/plan-result.ts';
+import type { Finding, Level, Plan } from '../../model/index.ts';
+import { levels } from '../../model/inputs.ts';
 import type { FindingBlock, Section } from '../content.ts';
 import { paragraph, templateText } from '../template.ts';
 

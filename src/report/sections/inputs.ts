@@ -1,5 +1,5 @@
-import type { Plan } from '../../model/plan-result.ts';
-import type { ResolvedInput } from '../../model/profile.ts';
+import type { Plan } from '../../model/index.ts';
+import type { ResolvedInput } from '../../model/inputs.ts';
 import type { Cell, Section, Table } from '../content.ts';
 import { applicableInputs, inputText, labelColumns, originText, writtenText } from '../template.ts';
 

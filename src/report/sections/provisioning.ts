@@ -1,5 +1,4 @@
-import type { DesignResources, Growth, Resources } from '../../model/cost/result.ts';
-import type { Plan } from '../../model/plan-result.ts';
+import type { DesignResources, Growth, Plan, Resources } from '../../model/index.ts';
 import { printQuantity, type Unit } from '../../units/index.ts';
 import {
   type Amount,

@@ -1,6 +1,4 @@
-import { headlineFigures } from '../../model/causes.ts';
-import type { Plan } from '../../model/plan-result.ts';
-import type { FigureRange, Uncertainty } from '../../model/uncertainty/uncertainty.ts';
+import { type FigureRange, headlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { type Block, type Cell, fewDigits, printRounded, type Section, type TableColumn } from '../content.ts';
 import { listOf } from '../template.ts';

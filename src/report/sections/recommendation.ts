@@ -1,7 +1,5 @@
-import { describeEvidence } from '../../model/system.ts';
-import type { Condition } from '../../model/designs/design.ts';
-import { inputAt } from '../../model/inputs/index.ts';
-import type { DesignReview, DesignVerdict, FlipPoint, Plan, QueueAlternative } from '../../model/plan-result.ts';
+import { describeEvidence, inputAt } from '../../model/inputs.ts';
+import type { Condition, DesignReview, DesignVerdict, FlipPoint, Plan, QueueAlternative } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { Block, ListItem, Section, Text } from '../content.ts';
 import { inputText, labelColumns, labelledRow, listOf, paragraph, tableOf, templateText } from '../template.ts';

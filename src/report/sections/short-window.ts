@@ -1,4 +1,4 @@
-import type { DelayCheck, Plan, ShortWindow } from '../../model/plan-result.ts';
+import type { DelayCheck, Plan, ShortWindow } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import { amountOf, type Inline, type Section } from '../content.ts';
 import { paragraph, present, tableOf, templateText } from '../template.ts';

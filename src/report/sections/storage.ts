@@ -1,4 +1,4 @@
-import type { Plan } from '../../model/plan-result.ts';
+import type { Plan } from '../../model/index.ts';
 import type { Cell, Section, TableColumn } from '../content.ts';
 import { figureRow, fillRounded, present, sentence, tableOf } from '../template.ts';
 

@@ -1,5 +1,5 @@
-import type { Plan } from '../../model/plan-result.ts';
-import type { HopCoverage } from '../../model/system.ts';
+import type { Plan } from '../../model/index.ts';
+import type { HopCoverage } from '../../model/inputs.ts';
 import type { Cell, Section, TableColumn } from '../content.ts';
 
 const columns: readonly TableColumn[] = ['role', 'system', 'producer side', 'consumer side', 'effect'].map((head) => ({

@@ -1,4 +1,4 @@
-import type { HorizonVerdict, Plan, WindowLimit } from '../../model/plan-result.ts';
+import type { HorizonVerdict, Plan, WindowLimit } from '../../model/index.ts';
 import { amountOf, type Cell, type TableColumn, type Section } from '../content.ts';
 import { fillRounded, idsUnder, labelColumns, labelledRow, present, tableOf } from '../template.ts';
 

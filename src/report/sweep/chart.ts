@@ -1,5 +1,5 @@
 import { plot } from 'asciichart';
-import type { Sweep, SweepAxis, SweepCell, SweepFigure } from '../../model/sweep.ts';
+import type { Sweep, SweepAxis, SweepCell, SweepFigure } from '../../model/explore.ts';
 import { printRounded } from '../content.ts';
 import { displayWidth, type Layout, wrap, wrapBeside } from '../text/wrap.ts';
 import { changesLegend, changeText, sweepTitle, verdictText } from './review.ts';

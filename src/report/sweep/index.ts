@@ -1,6 +1,6 @@
 import { stringify } from 'csv-stringify/sync';
 import type { SweepDocument } from '../../documents/sweep.ts';
-import type { Sweep } from '../../model/sweep.ts';
+import type { Sweep } from '../../model/explore.ts';
 import type { Unit } from '../../units/index.ts';
 import { jsonWithLines } from '../json.ts';
 import { markdownSections } from '../markdown.ts';

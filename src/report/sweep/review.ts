@@ -1,4 +1,4 @@
-import type { Sweep, SweepAxis, SweepChange, SweepFigure, SweepVerdict } from '../../model/sweep.ts';
+import type { Sweep, SweepAxis, SweepChange, SweepFigure, SweepVerdict } from '../../model/explore.ts';
 import { type Block, type Cell, type TableColumn, printRoundedTogether, type Section, type Table } from '../content.ts';
 import { listOf } from '../template.ts';
 

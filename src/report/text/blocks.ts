@@ -1,5 +1,5 @@
 import type { ChalkInstance } from 'chalk';
-import type { Level } from '../../model/figure.ts';
+import type { Level } from '../../model/index.ts';
 import { type Block, type FindingBlock, type ListItem, piecesOf, type Section, type Text } from '../content.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { renderTable } from './table.ts';

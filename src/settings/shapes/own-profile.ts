@@ -1,4 +1,4 @@
-import { inputAt } from '../../model/inputs/index.ts';
+import { inputAt } from '../../model/inputs.ts';
 import { HEADINGS } from '../../profile/keys.ts';
 import { entriesOf, type Node } from '../tree.ts';
 

@@ -1,7 +1,5 @@
-import { inputAt } from '../../model/inputs/index.ts';
-import { type InputValue, type Profile, quantity } from '../../model/profile.ts';
-import { schemaRules } from '../../model/rules/table-schema.ts';
-import { listRecords, type TableRole } from '../../model/table/declared-table.ts';
+import { inputAt, type InputValue, listRecords, type Profile, quantity } from '../../model/inputs.ts';
+import { schemaRules, type TableRole } from '../../model/index.ts';
 import type { SettingsValue } from '../../profile/index.ts';
 import { printExact } from '../../units/index.ts';
 import type { SettingsFinding, SettingsReading, SettingsVariant } from '../index.ts';

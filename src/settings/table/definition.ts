@@ -1,4 +1,4 @@
-import type { TableColumn, TableIndex, ValuePattern } from '../../model/table/shape.ts';
+import type { TableColumn, TableIndex, ValuePattern } from '../../model/index.ts';
 import type { Place } from '../tree.ts';
 
 export type SqlDialect = 'postgres' | 'mysql';

@@ -1,6 +1,6 @@
 import { InputError } from '../../errors/input-error.ts';
-import { toSnakeCase } from '../../model/table/column-names.ts';
-import type { TableRole } from '../../model/table/declared-table.ts';
+import { toSnakeCase } from '../../model/inputs.ts';
+import type { TableRole } from '../../model/index.ts';
 import { nearest } from '../../units/index.ts';
 import type { Place } from '../tree.ts';
 import { qualifyName, type TableName } from './definition.ts';

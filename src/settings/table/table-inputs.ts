@@ -1,9 +1,12 @@
-import type { InputPath } from '../../model/inputs/index.ts';
-import type { InputValue } from '../../model/profile.ts';
-import { isNamedLike } from '../../model/table/column-names.ts';
-import { type Fields, resolveTable, type TableRole } from '../../model/table/declared-table.ts';
-import type { DeclaredTable } from '../../model/table/shape.ts';
-import { isVariable, parseSqlType } from '../../model/table/sql-types.ts';
+import {
+  type InputPath,
+  type InputValue,
+  isNamedLike,
+  isVariable,
+  parseSqlType,
+  resolveTable,
+} from '../../model/inputs.ts';
+import type { DeclaredTable, Fields, TableRole } from '../../model/index.ts';
 import type { Place } from '../tree.ts';
 import type { ColumnDefinition, IndexDefinition, TableDefinition, TableReading } from './definition.ts';
 

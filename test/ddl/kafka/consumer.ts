@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { onTestFinished } from 'vitest';
 import { renderDdl } from '../../../src/ddl/index.ts';
-import type { Plan } from '../../../src/model/plan-result.ts';
+import type { Plan } from '../../../src/model/results/plan.ts';
 import { install } from '../database.ts';
 import type { Row, Server } from '../servers.ts';
 import type { Session } from '../session.ts';

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { inputNumber } from '../../../src/model/evaluation.ts';
+import { inputNumber } from '../../../src/model/evaluation/input-values.ts';
 import {
   deliveriesWithin,
   deliveryIntervals,
   firstLongEnough,
   lastOffset,
   mostWithin,
-} from '../../../src/model/consumers/deliveries.ts';
+} from '../../../src/model/delivery/deliveries.ts';
 import { type Given, log, profileOf } from '../given.ts';
 
 const intervalsOf = (given: Given) => deliveryIntervals(profileOf(given));

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { SplitMix64 } from '../../../src/model/uncertainty/draws.ts';
+import { SplitMix64 } from '../../../src/model/explore/draws.ts';
 import { type Given, planOf } from '../given.ts';
 import { holdsFigures } from './figures.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { derivedInputs } from '../../../src/model/derived.ts';
-import { constants } from '../../../src/model/figure.ts';
-import { inputNumber } from '../../../src/model/input-values.ts';
+import { derivedInputs } from '../../../src/model/evaluation/derived.ts';
+import { constants } from '../../../src/model/formula/constants.ts';
+import { inputNumber } from '../../../src/model/evaluation/input-values.ts';
 import { inputAt } from '../../../src/model/inputs/index.ts';
-import { listKnownFigures } from '../../../src/model/sheet/known-figures.ts';
+import { listKnownFigures } from '../../../src/model/plan/known-figures.ts';
 import { buildCatalog } from '../../../src/profile/prices/catalog.ts';
 import { quantity, withUnits } from '../dimensions.ts';
 import { unitOfInput } from '../random-inputs.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { presetNames, profileSources } from '../../../src/files/profile-files.ts';
-import { plan } from '../../../src/model/plan.ts';
-import { Variation } from '../../../src/model/variation.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
+import { Variation } from '../../../src/model/evaluation/variation.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { flatInbox, type Given, inbox, loadExample, planOn, valueOf } from './priced.ts';
 

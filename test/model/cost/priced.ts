@@ -1,7 +1,7 @@
 import { profileSources } from '../../../src/files/profile-files.ts';
-import type { Plan } from '../../../src/model/plan-result.ts';
-import { plan } from '../../../src/model/plan.ts';
-import type { Profile } from '../../../src/model/profile.ts';
+import type { Plan } from '../../../src/model/results/plan.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
+import type { Profile } from '../../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 
 export type Given = Readonly<Record<string, string>>;

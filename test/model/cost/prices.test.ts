@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { profileSources } from '../../../src/files/profile-files.ts';
-import { plan } from '../../../src/model/plan.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { buildCatalog } from '../../../src/profile/prices/catalog.ts';
 import { flatInbox, type Given, inbox, planOn, valueOf } from './priced.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { DesignPart } from '../../../src/model/designs/design.ts';
+import type { DesignPart } from '../../../src/model/results/design.ts';
 import { designs } from '../../../src/model/designs/index.ts';
-import type { Plan } from '../../../src/model/plan-result.ts';
+import type { Plan } from '../../../src/model/results/plan.ts';
 import { type Given, log, planOf } from '../given.ts';
 
 /** 8,640 from the producer, 864 from upstream, 200 from a relay; 2,500 redelivered. */
@@ -194,7 +194,7 @@ describe('declarations', () => {
 
   test('names and figure names are unique, and the key is the figure name', () => {
     expect(new Set(all.map(([, { name }]) => name)).size).toBe(all.length);
-    for (const [key, { figureName }] of all) expect(figureName).toBe(key);
+    for (const [entry, { key }] of all) expect(key).toBe(entry);
   });
 
   test.each(all)('%s says what it covers, what not, where its state is and for how long', (_key, design) => {

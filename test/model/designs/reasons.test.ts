@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { designs } from '../../../src/model/designs/index.ts';
-import type { DesignVerdict, Plan } from '../../../src/model/plan-result.ts';
+import type { DesignVerdict, Plan } from '../../../src/model/results/plan.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, log, planOf } from '../given.ts';
 

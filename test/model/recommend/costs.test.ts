@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Plan } from '../../../src/model/plan-result.ts';
+import type { Plan } from '../../../src/model/results/plan.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, planOf } from '../given.ts';
 

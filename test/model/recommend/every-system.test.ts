@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withQuantity } from '../../../src/model/evaluation.ts';
+import { withQuantity } from '../../../src/model/evaluation/evaluation.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
-import { plan } from '../../../src/model/plan.ts';
-import type { Plan } from '../../../src/model/plan-result.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
+import type { Plan } from '../../../src/model/results/plan.ts';
 import { findSystem, type Role, systemIds } from '../../../src/systems/index.ts';
 import { type Given, withoutKind } from '../given.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { evaluateProfile, withQuantity } from '../../../src/model/evaluation.ts';
-import { plan } from '../../../src/model/plan.ts';
-import type { FlipPoint, Plan } from '../../../src/model/plan-result.ts';
+import { evaluateProfile, withQuantity } from '../../../src/model/evaluation/evaluation.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
+import type { FlipPoint, Plan } from '../../../src/model/results/plan.ts';
 import { type Given, log, profileOf } from '../given.ts';
 
 const call: Given = { 'effect.kind': 'external-call', 'effect.transactional': 'false' };
@@ -83,22 +83,28 @@ const profiles: Readonly<Record<string, Given>> = {
 const beside = 1e-3;
 
 const every = Object.entries(profiles).flatMap(([about, given]) =>
-  plan(profileOf(given)).recommendation.flipPoints.map((flip): [string, string, Given, FlipPoint] => [
+  plan(profileOf(given)).recommendation.flipPoints.map((crossing): [string, string, Given, FlipPoint] => [
     about,
-    `${flip.input} ${flip.side} ${flip.value}`,
+    `${crossing.input} ${crossing.side} ${crossing.value}`,
     given,
-    flip,
+    crossing,
   ]),
 );
 
-describe.each(every)('%s: %s', (_about, _name, given, flip) => {
+describe.each(every)('%s: %s', (_about, _name, given, crossing) => {
   const side = (direction: 'above' | 'below'): Plan =>
-    plan(withQuantity(profileOf(given), flip.input, flip.value * (direction === 'above' ? 1 + beside : 1 - beside)));
-  const beyond = side(flip.side);
-  const before = side(flip.side === 'above' ? 'below' : 'above');
+    plan(
+      withQuantity(
+        profileOf(given),
+        crossing.input,
+        crossing.value * (direction === 'above' ? 1 + beside : 1 - beside),
+      ),
+    );
+  const beyond = side(crossing.side);
+  const before = side(crossing.side === 'above' ? 'below' : 'above');
 
   test('is where the plan changes', () => {
-    const { changes } = flip;
+    const { changes } = crossing;
     if (changes.kind === 'finding') {
       const speaks = ({ findings }: Plan): boolean => findings.some(({ rule }) => rule === changes.rule);
       expect([speaks(before), speaks(beyond)]).toEqual([!changes.appears, changes.appears]);
@@ -106,14 +112,14 @@ describe.each(every)('%s: %s', (_about, _name, given, flip) => {
       expect(changes.kind).toBe('design');
       expect(before.recommendation.name).toBe(plan(profileOf(given)).recommendation.name);
       expect(beyond.recommendation.name).not.toBe(before.recommendation.name);
-      expect(flip.text).toContain(beyond.recommendation.name);
+      expect(crossing.text).toContain(beyond.recommendation.name);
     }
   });
 
   test('lies on the other side of today', () => {
-    const today = evaluateProfile(profileOf(given)).read(flip.input);
+    const today = evaluateProfile(profileOf(given)).read(crossing.input);
     if (Number.isNaN(today)) return;
-    expect(flip.side === 'above' ? today <= flip.value : today >= flip.value).toBe(true);
+    expect(crossing.side === 'above' ? today <= crossing.value : today >= crossing.value).toBe(true);
   });
 });
 
@@ -139,7 +145,7 @@ test('where all work outlasts its lease, no time of slow work is short enough', 
 
 test('the worked example turns where its formulas do', () => {
   const { flipPoints } = plan(profileOf(profiles['the worked example'] ?? {})).recommendation;
-  const value = (input: string): number | undefined => flipPoints.find((flip) => flip.input === input)?.value;
+  const value = (input: string): number | undefined => flipPoints.find((crossing) => crossing.input === input)?.value;
   // 2,000 msg/s over 24 partitions are 83.3 a partition: 12 ms each.
   expect(value('effect.transactionTime')).toBeCloseTo(0.012, 9);
   // The short-window table peaks at 1.1 times its window, which is 1.2 times the delay.

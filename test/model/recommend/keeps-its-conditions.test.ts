@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { plan } from '../../../src/model/plan.ts';
-import type { Plan } from '../../../src/model/plan-result.ts';
-import type { Role } from '../../../src/model/system.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
+import type { Plan } from '../../../src/model/results/plan.ts';
+import type { Role } from '../../../src/model/inputs/system.ts';
 import { findSystem, systemIds } from '../../../src/systems/index.ts';
 import { planOf, withoutKind } from '../given.ts';
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { plan } from '../../../src/model/plan.ts';
-import type { DesignVerdict, Plan } from '../../../src/model/plan-result.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
+import type { DesignVerdict, Plan } from '../../../src/model/results/plan.ts';
 import { type Given, profileOf } from '../given.ts';
 
 const left = ({ figures }: Plan, verdict: DesignVerdict): number =>

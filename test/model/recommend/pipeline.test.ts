@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { storeCapabilities } from '../../../src/model/capabilities.ts';
+import { storeCapabilities } from '../../../src/model/stores/capabilities.ts';
 import type { Given } from '../given.ts';
 import { failuresOf, findingOf, planned, rejectionOf } from './planned.ts';
 

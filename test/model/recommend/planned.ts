@@ -1,6 +1,6 @@
 import type { PlanDocument } from '../../../src/documents/plan.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
-import { plan } from '../../../src/model/plan.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { planDocument } from '../../../src/report/json.ts';
 import type { Given } from '../given.ts';

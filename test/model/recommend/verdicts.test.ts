@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { designs } from '../../../src/model/designs/index.ts';
-import { type Design, designFigure, type DesignPart, rowsAndBytes } from '../../../src/model/designs/design.ts';
+import { type Design, designFigure, rowsAndBytes } from '../../../src/model/designs/design.ts';
+import type { DesignPart } from '../../../src/model/results/design.ts';
 import { judgeDesigns } from '../../../src/model/recommend/verdicts.ts';
 import { profileOf } from '../given.ts';
 
@@ -13,7 +14,7 @@ function order(plain: Partial<Record<DesignPart, number>>, dropped: Partial<Reco
         [designs.keyedInboxPartitioned, dropped],
       ] as const
     ).flatMap(([design, parts]: readonly [Design, typeof plain]) =>
-      Object.entries(parts).map(([part, value]) => [`design.${design.figureName}.${part}`, value] as const),
+      Object.entries(parts).map(([part, value]) => [`design.${design.key}.${part}`, value] as const),
     ),
   );
   const context = { profile: profileOf({}), value: (id: string) => numbers.get(id), assumed: [] };

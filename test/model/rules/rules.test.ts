@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { applies } from '../../../src/model/profile.ts';
+import { applies } from '../../../src/model/inputs/profile.ts';
 import { rules, settingsRules } from '../../../src/model/rules/index.ts';
 import { fillTemplate, placeholders } from '../../../src/report/template.ts';
 import { inputAt } from '../../../src/model/inputs/index.ts';

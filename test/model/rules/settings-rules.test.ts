@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { inputAt } from '../../../src/model/inputs/index.ts';
-import type { Profile, ResolvedInput } from '../../../src/model/profile.ts';
+import type { Profile, ResolvedInput } from '../../../src/model/inputs/profile.ts';
 import { settingsRules } from '../../../src/model/rules/index.ts';
 import { placeholders } from '../../../src/report/template.ts';
 import { type Given, profileOf } from '../given.ts';

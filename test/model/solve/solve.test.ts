@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { evaluateProfile } from '../../../src/model/evaluation.ts';
+import { evaluateProfile } from '../../../src/model/evaluation/evaluation.ts';
 import { inputAt } from '../../../src/model/inputs/index.ts';
 import { readBudget, readConstraint } from '../../../src/gate/index.ts';
-import { type Constraint, type Solution, solve } from '../../../src/model/solve/solve.ts';
+import { type Constraint, type Solution, solve } from '../../../src/model/explore/solve.ts';
 import { parseQuantity, printQuantity } from '../../../src/units/index.ts';
 import { type Given, log, profileOf } from '../given.ts';
 

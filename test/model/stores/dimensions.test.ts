@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { derivedInputs } from '../../../src/model/derived.ts';
-import { constants, type FigureDeclaration } from '../../../src/model/figure.ts';
+import { derivedInputs } from '../../../src/model/evaluation/derived.ts';
+import { constants } from '../../../src/model/formula/constants.ts';
+import type { FigureDeclaration } from '../../../src/model/formula/figure.ts';
 import { inputAt } from '../../../src/model/inputs/index.ts';
-import { costsIn, declarationsWith } from '../../../src/model/sheet/index.ts';
+import { costsIn, declarationsWith } from '../../../src/model/evaluation/sheet.ts';
 import { stores } from '../../../src/model/stores/index.ts';
 import { outboxIn } from '../../../src/model/stores/outbox.ts';
 import { canonical, dimensionOf } from './dimension-of.ts';

@@ -1,5 +1,5 @@
-import { evaluateProfile } from '../../../src/model/evaluation.ts';
-import type { Profile } from '../../../src/model/profile.ts';
+import { evaluateProfile } from '../../../src/model/evaluation/evaluation.ts';
+import type { Profile } from '../../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 
 /** Inputs by path, as a person would write them. */

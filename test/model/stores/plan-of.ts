@@ -1,5 +1,5 @@
-import type { Plan } from '../../../src/model/plan-result.ts';
-import { plan } from '../../../src/model/plan.ts';
+import type { Plan } from '../../../src/model/results/plan.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
 import { type Inputs, profileWith } from './inbox-of.ts';
 
 /** The plan of a profile with these inputs. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { evaluateProfile } from '../../../src/model/evaluation.ts';
+import { evaluateProfile } from '../../../src/model/evaluation/evaluation.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { presetSources } from '../../profile/presets.ts';
 import { figuresWith, type Inputs } from './inbox-of.ts';

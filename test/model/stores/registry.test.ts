@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { declarations, declarationsWith, sheetFor } from '../../../src/model/sheet/index.ts';
+import { declarations, declarationsWith, sheetFor } from '../../../src/model/evaluation/sheet.ts';
 import { storeNamed, storeNames, stores } from '../../../src/model/stores/index.ts';
 import { figuresWith, profileWith } from './inbox-of.ts';
 

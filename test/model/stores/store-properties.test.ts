@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { inputNumber } from '../../../src/model/evaluation.ts';
-import type { Column } from '../../../src/model/input.ts';
-import type { InputValue, Profile } from '../../../src/model/profile.ts';
-import { sheetFor } from '../../../src/model/sheet/index.ts';
+import { inputNumber } from '../../../src/model/evaluation/input-values.ts';
+import type { Column } from '../../../src/model/inputs/input.ts';
+import type { InputValue, Profile } from '../../../src/model/inputs/profile.ts';
+import { sheetFor } from '../../../src/model/evaluation/sheet.ts';
 import { stores } from '../../../src/model/stores/index.ts';
 import { profileWith } from './inbox-of.ts';
 

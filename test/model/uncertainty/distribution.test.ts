@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { quantileOf, wholeQuantileOf } from '../../../src/model/uncertainty/uncertainty.ts';
-import { SplitMix64 } from '../../../src/model/uncertainty/draws.ts';
+import { quantileOf, wholeQuantileOf } from '../../../src/model/explore/ranges.ts';
+import { SplitMix64 } from '../../../src/model/explore/draws.ts';
 
 /** Mean and variance of samples at evenly spread draws, and at random ones. */
 function moments(values: readonly number[]): { mean: number; variance: number } {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { percentiles, spreadOf } from '../../../src/model/uncertainty/draws.ts';
+import { percentiles, spreadOf } from '../../../src/model/explore/draws.ts';
 
 describe('percentiles', () => {
   it('are by nearest rank: of 1 to 20, 5% are 1, half are 10, 95% are 19', () => {

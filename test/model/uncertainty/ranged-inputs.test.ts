@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drawsOf, valueAt } from '../../../src/model/uncertainty/uncertainty.ts';
+import { drawsOf, valueAt } from '../../../src/model/explore/ranges.ts';
 import { ranged } from './ranged-profile.ts';
 
 const peak = { 'workload.peakFactor': '1..3', 'producer.retryRate': '0.1%..0.5%' };

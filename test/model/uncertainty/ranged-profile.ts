@@ -1,4 +1,4 @@
-import type { Profile } from '../../../src/model/profile.ts';
+import type { Profile } from '../../../src/model/inputs/profile.ts';
 import { load } from '../../profile/sources.ts';
 
 /** A log with these inputs by path, written as in a profile, and ties if there are some. */

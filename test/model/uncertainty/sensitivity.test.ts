@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sensitivityOf } from '../../../src/model/uncertainty/index.ts';
+import { sensitivityOf } from '../../../src/model/explore/sensitivity.ts';
 import { ranged } from './ranged-profile.ts';
 
 const of = (inputs: Readonly<Record<string, string>>, figure: string, ties?: string) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type SobolIndices, sobolIndices } from '../../../src/model/uncertainty/sensitivity.ts';
-import { SplitMix64 } from '../../../src/model/uncertainty/draws.ts';
+import { type SobolIndices, sobolIndices } from '../../../src/model/explore/sensitivity.ts';
+import { SplitMix64 } from '../../../src/model/explore/draws.ts';
 
 /** The indices of a function of independent uniforms from 0 to 1. */
 function indicesOf(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SplitMix64 } from '../../../src/model/uncertainty/draws.ts';
+import { SplitMix64 } from '../../../src/model/explore/draws.ts';
 
 /** The first outputs as unsigned numbers of 64 bits. */
 function outputs(seed: number, count: number): bigint[] {

@@ -1,7 +1,7 @@
 import { loadProfile, readSetting } from '../../../src/profile/index.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
 import { readSettingsSources } from '../../../src/files/settings-sources.ts';
-import { plan } from '../../../src/model/plan.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { folderWith } from '../../cli/folder.ts';
 

@@ -1,6 +1,5 @@
 import type { Query, Row } from '../../../connections/sql-connection.ts';
-import { isNamedLike } from '../../../model/table/column-names.ts';
-import { parseSqlType } from '../../../model/table/sql-types.ts';
+import { isNamedLike, parseSqlType } from '../../../model/inputs.ts';
 import type { TableDefinition, TableReading, TableStatistics } from '../definition.ts';
 import { interpretTable } from '../table-inputs.ts';
 import { findMedian, noTimeRange, readNumber, readText, sumField } from './catalog.ts';

@@ -2,7 +2,7 @@ import { defaultLimits } from '../../../connections/driver.ts';
 import { connectMysql } from '../../../connections/mysql.ts';
 import { connectPostgres } from '../../../connections/postgres.ts';
 import type { StoreAddress } from '../../../connections/store-url.ts';
-import type { TableRole } from '../../../model/table/declared-table.ts';
+import type { TableRole } from '../../../model/index.ts';
 import type { TableReading } from '../definition.ts';
 import { selectTables } from '../select-tables.ts';
 import { readText, timeoutMilliseconds } from './catalog.ts';

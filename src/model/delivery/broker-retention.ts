@@ -1,0 +1,185 @@
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import { choice, chosen, type DerivedInput, quantity } from '../inputs/profile.ts';
+
+/** A window is at most as long as the sender knows the key itself; a lifetime alone makes no window. */
+const whileSent = (window: string): string => `${window} > producer.keyLifetime ? producer.keyLifetime : ${window}`;
+
+/**
+ * Messages of an operator replay that come after a memory has ended. The time that a replay needs grows with what arrives
+ * meanwhile: later messages of it come later still.
+ */
+export const replayedBeyond = (memory: string): string =>
+  `(horizon.replay > ${memory} ? shortest(workload.throughput * horizon.replay, workload.throughput * (horizon.replay - ${memory}) * either(1 / positive(1 - workload.throughput / drain.rate), 1)) : 0 * workload.throughput * horizon.replay)`;
+
+/** What the broker remembers of published messages, and what the provider of an external call remembers of keys. */
+export const brokerRetention = {
+  'broker.window': {
+    label: 'effective broker window',
+    unit: 's',
+    expression: whileSent('shortest(producer.brokerWindow, producer.brokerCountLimit / traffic.peakPerSecond)'),
+    note: 'How long the broker is guaranteed to detect a repeated ID. The key lifetime of the sender also limits it.',
+    source: sections.brokers,
+  },
+  'broker.countLimitRate': {
+    label: 'rate at which the broker count limit shortens its window',
+    unit: 'msg/s',
+    expression: 'producer.brokerCountLimit / (producer.brokerWindow * workload.peakFactor)',
+    note: 'Above this mean rate, the broker drops IDs early during peaks.',
+    source: sections.brokers,
+  },
+  'broker.required': {
+    label: 'required broker window',
+    unit: 's',
+    expression: 'longest(horizon.producerRetry, horizon.upstream, horizon.outbox)',
+    note: 'The longest delay after which a publish can be repeated.',
+    source: sections.brokers,
+  },
+  'broker.ids': {
+    label: 'IDs retained by the broker',
+    unit: 'row',
+    expression: 'shortest(producer.brokerWindow * workload.throughput, producer.brokerCountLimit) * rowPerMessage',
+    note: 'The number of IDs at the mean rate.',
+    source: sections.brokers,
+  },
+  'broker.bytes': {
+    label: 'broker dedup state per replica',
+    unit: 'B',
+    expression: 'broker.ids * producer.idBytes',
+    note: 'Each replica holds all retained IDs.',
+    source: sections.brokers,
+  },
+  'broker.ceiling': {
+    label: 'broker throughput limit with dedup',
+    unit: 'msg/s',
+    expression: 'shortest(producer.ceiling * either(producer.sendBatch, 1), producer.batchedCeiling)',
+    note: 'The limit at the stated number of messages per send.',
+    source: sections.brokers,
+  },
+  'broker.load': {
+    label: 'peak ÷ broker throughput limit',
+    unit: 'share',
+    expression:
+      'longest(traffic.peakPerSecond / broker.ceiling, traffic.peakPerSecond / oneMessage * source.messageSize / producer.byteCeiling)',
+    note: 'Uses the message limit or the byte limit, whichever is closer. Above 100% the broker throttles.',
+    source: sections.brokers,
+  },
+  'keys.window': {
+    label: 'provider window',
+    unit: 's',
+    expression: whileSent('effect.idempotencyKeyWindow'),
+    note: 'How long both the external API and the sender retain an idempotency key.',
+    source: sections.brokers,
+  },
+  'keys.coverage': {
+    label: 'provider window coverage',
+    unit: '1',
+    expression: 'keys.window / window.required',
+    note: 'The provider window divided by the required window. Below 1, late duplicates are missed.',
+    source: sections.brokers,
+  },
+  'keys.escaping': {
+    label: 'calls repeated by a manual replay',
+    unit: 'msg',
+    expression: `given(keys.window) * ${replayedBeyond('keys.window')}`,
+    note: 'Replayed messages whose idempotency keys expire before they are processed.',
+    source: sections.brokers,
+  },
+} as const satisfies Record<string, FigureDeclaration>;
+
+export const retentionInputs = {
+  'source.retentionParts': {
+    label: 'partitions with their own byte limit',
+    unit: '1',
+    note: 'The partition count if source.retentionOf is partition, otherwise 1.',
+    from: ['source.retentionOf', 'source.partitions'],
+    value: (profile) =>
+      choice(profile, 'source.retentionOf') === 'partition' ? (quantity(profile, 'source.partitions') ?? 1) : 1,
+  },
+} as const satisfies Record<string, DerivedInput>;
+
+/** The broker's own retention is a memory too: what it deleted can neither be replayed nor delivered. */
+export const logRetention = {
+  'retention.effective': {
+    label: 'source retention',
+    unit: 's',
+    expression:
+      'shortest(source.retention, source.retentionCount / workload.throughput, source.retentionParts * source.retentionBytes / total(workload.throughput / oneMessage * source.messageSize, source.otherBytes))',
+    note: 'The shortest of the time, count and byte limits of the broker, allowing for other traffic in the same storage.',
+    source: sections.brokers,
+  },
+  'retention.lostByOutage': {
+    label: 'deleted unread during an outage',
+    unit: 'msg',
+    expression: 'positive(horizons.outage - retention.effective) * workload.throughput',
+    note: 'Messages that expire before the consumer returns are lost.',
+    source: sections.brokers,
+  },
+} as const satisfies Record<string, FigureDeclaration>;
+
+/** What an insert token stands for, and what a store does with rows of the same key, as numbers. */
+export const warehouseInputs = {
+  'effect.messagesPerToken': {
+    label: 'messages per insert token',
+    unit: '1',
+    note: 'consumer.batch or one message. It is 0 if redelivery forms a different batch with a new token.',
+    from: ['effect.tokenOf', 'consumer.batch'],
+    value: (profile) => {
+      const token = chosen(profile, 'effect.tokenOf');
+      if (token === 'redelivered-batch') return 0;
+      return token === 'message' ? 1 : (quantity(profile, 'consumer.batch') ?? 1);
+    },
+  },
+  'effect.cutsAnew': {
+    label: 'redelivery forms a different batch',
+    unit: '1',
+    note: '1 if effect.tokenOf is redelivered-batch, otherwise absent.',
+    from: ['effect.tokenOf'],
+    value: (profile) => (chosen(profile, 'effect.tokenOf') === 'redelivered-batch' ? 1 : Number.NaN),
+  },
+  'effect.keepsRepeats': {
+    label: 'duplicate rows are stored',
+    unit: '1',
+    note: '1 if duplicates are removed on merge or on read, 0 if they are removed on write.',
+    from: ['effect.repeatsGo'],
+    value: (profile) => {
+      const moment = chosen(profile, 'effect.repeatsGo');
+      return moment === undefined ? Number.NaN : Number(moment !== 'at-write');
+    },
+  },
+} as const satisfies Record<string, DerivedInput>;
+
+/** What a warehouse remembers of inserts, and what repeats cost it. */
+export const warehouseRetention = {
+  'effect.dedupWindow': {
+    label: 'insert dedup window',
+    unit: 's',
+    expression:
+      '(effect.messagesPerToken <= 0 ? 0 : 1) * shortest(effect.dedupTime, effect.dedupBlocks * effect.messagesPerToken * oneMessage / (workload.throughput * either(effect.blocksPerInsert, 1)))',
+    note: 'How long the store detects a repeated insert at the mean rate. Tokens expire only as new inserts arrive.',
+    source: sections.brokers,
+  },
+  'effect.repeatedByLostAnswer': {
+    label: 'rewritten after a lost response, at most',
+    unit: 'msg',
+    expression: 'effect.cutsAnew * consumer.batch * (source.deliveries - 1)',
+    note: 'A redelivered batch has a new token. If one of its messages always fails, every delivery writes the batch again.',
+    source: sections.brokers,
+  },
+  'effect.rowsPerDay': {
+    label: 'rows stored per day before dedup',
+    unit: 'row/day',
+    expression:
+      'total(traffic.perDay, effect.keepsRepeats * duplicates.total) * given(effect.keepsRepeats * traffic.perDay) * rowPerMessage',
+    note: 'One row per delivery if the store removes duplicates later.',
+    source: sections.brokers,
+  },
+  'observed.rowsStored': {
+    label: 'observed rows before dedup',
+    unit: 'row',
+    expression:
+      '(effect.keepsRepeats > 0 ? observed.deliveries : observed.unique) * given(effect.keepsRepeats) * rowPerMessage',
+    note: 'The rows in the store at the end of the observed run.',
+    source: sections.brokers,
+  },
+} as const satisfies Record<string, FigureDeclaration>;

@@ -1,0 +1,242 @@
+import { applies, choice, chosen, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
+
+/** Equal but for rounding: 0.3 s are three times 0.1 s. */
+const rounding = 1e-9;
+
+/** The inputs that `deliveryIntervals` reads. */
+export const intervalPaths = [
+  'source.kind',
+  'source.lease',
+  'source.backoff',
+  'source.leaseMaximum',
+  'consumer.leaseRenewal',
+  'consumer.renewEvery',
+] as const;
+
+/**
+ * Seconds between two deliveries of a message that nobody settles, attempt by attempt; the last one repeats. Renewal
+ * makes each as long as the client renews, and the broker's longest lease ends it. None for a log, or where no lease is
+ * given.
+ */
+export function deliveryIntervals(profile: Profile): readonly number[] {
+  const bare = bareIntervals(profile);
+  if (bare.length === 0) return bare;
+  const renewed = renewedUpTo(profile, bare[0]);
+  const longest = quantity(profile, 'source.leaseMaximum') ?? Infinity;
+  return bare.map((interval) => Math.min(Math.max(interval, renewed), longest));
+}
+
+/** The same where nobody renews: after the consumer died, and for what waits in a buffer that its client leaves alone. */
+export function bareIntervals(profile: Profile): readonly number[] {
+  if (choice(profile, 'source.kind') !== 'queue') return [];
+  const lease = quantity(profile, 'source.lease');
+  const curve = backoff(profile);
+  return curve.length > 0 ? curve : lease === undefined ? [] : [lease];
+}
+
+function backoff(profile: Profile): readonly number[] {
+  const value = applies(profile, 'source.backoff') ? profile.inputs.get('source.backoff')?.value : undefined;
+  return typeof value === 'object' ? value.filter((item) => typeof item === 'number') : [];
+}
+
+/** The age up to which a living client extends a lease: without end when only the pace of its renewals is known. */
+function renewedUpTo(profile: Profile, lease: number | undefined): number {
+  const until = quantity(profile, 'consumer.leaseRenewal');
+  if (quantity(profile, 'consumer.renewEvery') === undefined) return until ?? 0;
+  return renewsInTime(profile, lease) ? (until ?? Infinity) : 0;
+}
+
+/** Whether renewals are known to come before the lease ends. */
+export function renewsInTime(profile: Profile, lease: number | undefined): boolean {
+  const every = quantity(profile, 'consumer.renewEvery');
+  if (every === 0 || quantity(profile, 'consumer.leaseRenewal') === 0) return false;
+  return every !== undefined && lease !== undefined && isShorter(every, lease);
+}
+
+/** How many deliveries begin before the first one's work ends. Work that is as long as the lease is one. */
+export function deliveriesWithin(intervals: readonly number[], work: number): number {
+  let start = 0;
+  for (const [index, interval] of intervals.entries()) {
+    start += interval;
+    if (!isShorter(start, work)) return index + 1;
+  }
+  const last = intervals.at(-1) ?? Number.NaN;
+  const further = (work - start) / last;
+  return intervals.length + Math.ceil(further * (1 - rounding));
+}
+
+/** The first delivery whose own interval is as long as the work; without end when none is. */
+export function firstLongEnough(intervals: readonly number[], work: number): number {
+  if (intervals.length === 0 || Number.isNaN(work)) return Number.NaN;
+  const index = intervals.findIndex((interval) => !isShorter(interval, work));
+  return index < 0 ? Infinity : index + 1;
+}
+
+/** The most deliveries, of so many in all, that begin within any span of this length: at least one. */
+export function mostWithin(intervals: readonly number[], span: number, deliveries: number): number {
+  if (intervals.length === 0 || Number.isNaN(span)) return Number.NaN;
+  let most = 1;
+  for (let first = 0; first < Math.min(intervals.length, deliveries); first++) {
+    const within = deliveriesWithin(intervals.slice(first), span);
+    most = Math.max(most, Math.min(within, deliveries - first));
+  }
+  return most;
+}
+
+/** More deliveries than anybody configures are not walked through one by one. */
+const walked = 1000;
+
+/**
+ * Seconds from the first of so many deliveries to the last, without end when there is no end to them. Each begins after
+ * its interval, and not before one of so many handlers has done its work on an earlier one.
+ */
+export function lastOffset(intervals: readonly number[], deliveries: number, handlers: number, work: number): number {
+  const last = intervals.at(-1);
+  if (last === undefined || deliveries <= 1) return Number.NaN;
+  const pause = Math.max(last, Number.isNaN(handlers) ? 0 : work / handlers);
+  const starts = [0];
+  const listed = Math.min(deliveries, walked);
+  while (starts.length < listed) {
+    const due = (starts.at(-1) ?? 0) + (intervals[starts.length - 1] ?? last);
+    const free = (starts[starts.length - handlers] ?? -Infinity) + work;
+    starts.push(Math.max(due, free));
+  }
+  const walkedTo = starts.at(-1) ?? 0;
+  return deliveries > listed ? walkedTo + (deliveries - listed) * pause : walkedTo;
+}
+
+/** Shorter by more than a rounding error. */
+const isShorter = (one: number, other: number): boolean => one < other * (1 - rounding);
+
+/** The inputs that say how much one instance holds and works on. */
+export const bufferPaths = [
+  'source.kind',
+  'source.system',
+  'source.deliveries',
+  'consumer.concurrency',
+  'consumer.prefetch',
+  'consumer.batch',
+] as const;
+
+/** A quorum queue replaces an unlimited prefetch with this limit: https://www.rabbitmq.com/docs/confirms */
+const quorumQueuePrefetch = 2000;
+
+/** The unacknowledged messages that one instance can hold. Those of a batch wait under their timeout like a prefetch. */
+export function bufferOf(profile: Profile): number {
+  const prefetch = quantity(profile, 'consumer.prefetch');
+  const batch = isQueue(profile) ? quantity(profile, 'consumer.batch') : undefined;
+  if (prefetch !== 0) return prefetch ?? concurrencyOf(profile) * (batch ?? Number.NaN);
+  if (profile.systems?.source?.id.startsWith('rabbitmq') !== true) return concurrencyOf(profile) * (batch ?? 1);
+  // Only quorum queues have a delivery limit.
+  return quantity(profile, 'source.deliveries') === undefined ? Infinity : quorumQueuePrefetch;
+}
+
+function receivesWhole(profile: Profile): boolean {
+  const receive = chosen(profile, 'consumer.receive');
+  if (receive !== undefined) return receive === 'whole';
+  return (quantity(profile, 'consumer.prefetch') ?? 0) === 0 && quantity(profile, 'consumer.batch') !== undefined;
+}
+
+const concurrencyOf = (profile: Profile): number => quantity(profile, 'consumer.concurrency') ?? 1;
+
+/** Messages at work at once in one instance: no more than it was handed. */
+export function handlersOf(profile: Profile): number {
+  const buffer = bufferOf(profile);
+  return Number.isNaN(buffer) ? concurrencyOf(profile) : Math.min(concurrencyOf(profile), buffer);
+}
+
+/** Messages at work at once in all instances, of a log one a partition at most; NaN where nobody counted the instances. */
+export function groupHandlersOf(profile: Profile): number {
+  const handlers = (quantity(profile, 'consumer.instances') ?? Number.NaN) * handlersOf(profile);
+  const partitions = quantity(profile, 'source.partitions') ?? Infinity;
+  return Math.min(handlers, partitions);
+}
+
+/** One mean for all messages, the slow ones included. */
+export function meanWorkTime(profile: Profile): number {
+  const work = quantity(profile, 'consumer.workTime') ?? Number.NaN;
+  const slowShare = quantity(profile, 'consumer.slowShare');
+  const slowTime = quantity(profile, 'consumer.slowTime');
+  return slowShare === undefined || slowTime === undefined ? work : (1 - slowShare) * work + slowShare * slowTime;
+}
+
+const isQueue = (profile: Profile): boolean => choice(profile, 'source.kind') === 'queue';
+
+/** Messages that a queue's consumer settles together; NaN where it settles each by itself, or by a timer. */
+function settledTogether(profile: Profile): number {
+  const isBatch = isQueue(profile) && chosen(profile, 'consumer.acknowledge') === 'batch';
+  return isBatch ? (quantity(profile, 'consumer.batch') ?? Number.NaN) : Number.NaN;
+}
+
+const settlesSingly = (profile: Profile): boolean =>
+  isQueue(profile) &&
+  chosen(profile, 'consumer.acknowledge') !== 'batch' &&
+  quantity(profile, 'consumer.acknowledgeInterval') === undefined;
+
+/** Choices about what an instance holds and how it settles. */
+export const bufferInputs = {
+  'consumer.handlers': {
+    label: 'concurrent messages per instance',
+    unit: 'msg',
+    note: 'consumer.concurrency, limited by consumer.prefetch.',
+    from: bufferPaths,
+    value: handlersOf,
+  },
+  'consumer.atWork': {
+    label: 'concurrent messages in all instances',
+    unit: 'msg',
+    note: 'The concurrency times consumer.instances. On a log it is at most one per partition.',
+    from: [...bufferPaths, 'consumer.instances', 'source.partitions'],
+    value: groupHandlersOf,
+  },
+  'consumer.buffer': {
+    label: 'messages buffered per instance',
+    unit: 'msg',
+    note: 'consumer.prefetch, or one batch per handler. On RabbitMQ a prefetch of 0 means 2,000 for quorum queues and no limit for classic queues.',
+    from: bufferPaths,
+    value: bufferOf,
+  },
+  'consumer.receivesWhole': {
+    label: 'the buffer is received at once',
+    unit: '1',
+    note: '1 if the client finishes a buffer before it requests the next, 0 if it refills continuously.',
+    from: ['consumer.receive', 'consumer.prefetch', 'consumer.batch'],
+    value: (profile) => Number(receivesWhole(profile)),
+  },
+  'consumer.settledTogether': {
+    label: 'messages acknowledged together',
+    unit: 'msg',
+    note: 'consumer.batch if consumer.acknowledge is batch.',
+    from: ['source.kind', 'consumer.acknowledge', 'consumer.batch'],
+    value: settledTogether,
+  },
+  'consumer.gatherers': {
+    label: 'handlers with their own batch',
+    unit: '1',
+    note: 'The number of concurrent handlers, if there is more than one.',
+    from: bufferPaths,
+    value: (profile) => (handlersOf(profile) > 1 ? handlersOf(profile) : Number.NaN),
+  },
+  'consumer.settledAfter': {
+    label: 'time from effect to acknowledgement',
+    unit: 's',
+    note: 'consumer.acknowledgeTime if queue messages are acknowledged individually.',
+    from: ['source.kind', 'consumer.acknowledge', 'consumer.acknowledgeInterval', 'consumer.acknowledgeTime'],
+    value: (profile) =>
+      settlesSingly(profile) ? (quantity(profile, 'consumer.acknowledgeTime') ?? Number.NaN) : Number.NaN,
+  },
+  'consumer.noCrashes': {
+    label: 'duplicates without crashes',
+    unit: 'msg/day',
+    note: '0 if consumer.crashRate is 0, otherwise absent.',
+    from: ['source.kind', 'consumer.crashRate'],
+    value: (profile) => (quantity(profile, 'consumer.crashRate') === 0 ? 0 : Number.NaN),
+  },
+  'consumer.noSlowWork': {
+    label: 'redeliveries without slow messages',
+    unit: '1',
+    note: '0 if consumer.slowShare is 0, otherwise absent.',
+    from: ['consumer.slowShare'],
+    value: (profile) => (quantity(profile, 'consumer.slowShare') === 0 ? 0 : Number.NaN),
+  },
+} as const satisfies Record<string, DerivedInput>;

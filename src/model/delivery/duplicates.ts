@@ -1,0 +1,151 @@
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+
+/** What arrives. */
+export const traffic = {
+  'traffic.perSecond': {
+    label: 'mean throughput',
+    unit: 'msg/s',
+    expression: 'workload.throughput',
+    note: 'The mean rate of unique messages. Storage is sized for this rate.',
+    source: sections.traffic,
+  },
+  'traffic.peakPerSecond': {
+    label: 'peak throughput',
+    unit: 'msg/s',
+    expression: 'workload.throughput * workload.peakFactor',
+    note: 'Capacity checks and worst cases use this rate.',
+    source: sections.traffic,
+  },
+  'traffic.perDay': {
+    label: 'messages per day',
+    unit: 'msg/day',
+    expression: 'workload.throughput * secondsPerDay',
+    note: 'Unique messages per day.',
+    source: sections.traffic,
+  },
+} as const satisfies Record<string, FigureDeclaration>;
+
+/** Duplicates a day by hop and by cause, for one handler or consumer group. */
+export const duplicates = {
+  'duplicates.producerRetry': {
+    label: 'producer retry after a lost acknowledgement',
+    unit: 'msg/day',
+    expression:
+      '(1 - producer.removesRetries) * producer.storedShare * total(producer.repeats * traffic.perDay, producer.connectionCuts * producer.inFlight)',
+    note: 'Sends that the broker stored and the client retried after a timeout or disconnect. An idempotent producer removes them within a session.',
+    source: sections.duplicates,
+  },
+  'duplicates.producerRetryWorst': {
+    label: 'producer retry, worst',
+    unit: 'msg/day',
+    expression:
+      '(1 - producer.removesRetries) * total(producer.repeats * traffic.perDay * workload.peakFactor, producer.connectionCuts * producer.inFlight)',
+    note: 'Assumes the peak rate, and that the broker had stored every retried send.',
+    source: sections.duplicates,
+  },
+  'duplicates.upstreamResend': {
+    label: 'upstream resend',
+    unit: 'msg/day',
+    expression: 'producer.upstreamRepeats * traffic.perDay',
+    note: 'Messages that a caller sends again with the same business key. The broker treats them as new.',
+    source: sections.duplicates,
+  },
+  'duplicates.upstreamResendWorst': {
+    label: 'upstream resend, worst',
+    unit: 'msg/day',
+    expression: 'duplicates.upstreamResend * workload.peakFactor',
+    note: 'Upstream resends at the peak rate.',
+    source: sections.duplicates,
+  },
+  'duplicates.outboxRelay': {
+    label: 'outbox relay crash',
+    unit: 'msg/day',
+    expression: 'outbox.restartRate * outbox.replayMean',
+    note: 'Events that the relay had published but not marked when it crashed.',
+    source: sections.duplicates,
+  },
+  'duplicates.outboxRelayWorst': {
+    label: 'outbox relay crash, worst',
+    unit: 'msg/day',
+    expression: 'total(outbox.restartRate * outbox.replayWorst, outbox.copiedPerDay * workload.peakFactor)',
+    note: 'Each crash repeats a whole batch, and concurrent relays publish the same events.',
+    source: sections.duplicates,
+  },
+  'duplicates.hop1': {
+    label: 'producer side',
+    unit: 'msg/day',
+    expression: 'total(duplicates.producerRetry, duplicates.upstreamResend, duplicates.outboxRelay)',
+    note: 'Duplicates created between the producer and the broker.',
+    source: sections.duplicates,
+  },
+  'duplicates.hop2': {
+    label: 'consumer side',
+    unit: 'msg/day',
+    expression: 'total(duplicates.rebalance, duplicates.consumerCrash, duplicates.leaseExpiry)',
+    note: 'Duplicates created between the broker and the consumer.',
+    source: sections.duplicates,
+  },
+  'duplicates.total': {
+    label: 'duplicates per day',
+    unit: 'msg/day',
+    expression: 'total(duplicates.hop1, duplicates.hop2)',
+    note: 'The duplicates that reach the consumer, from all causes.',
+    source: sections.duplicates,
+  },
+  'duplicates.worst': {
+    label: 'duplicates per day, worst',
+    unit: 'msg/day',
+    expression:
+      'total(duplicates.producerRetryWorst, duplicates.upstreamResendWorst, duplicates.outboxRelayWorst, duplicates.rebalanceWorst, duplicates.consumerCrashWorst, duplicates.leaseExpiryWorst, duplicates.bufferExpiry)',
+    note: 'The worst case of every cause on the same day.',
+    source: sections.duplicates,
+  },
+  'duplicates.shareOfUnique': {
+    label: 'duplicate rate of unique messages',
+    unit: 'share',
+    expression: 'duplicates.total / traffic.perDay',
+    note: 'Duplicates divided by unique messages.',
+    source: sections.duplicates,
+  },
+  'duplicates.shareOfDeliveries': {
+    label: 'duplicate rate of deliveries',
+    unit: 'share',
+    expression: 'duplicates.total / (traffic.perDay + duplicates.total)',
+    note: 'Duplicates divided by all deliveries.',
+    source: sections.duplicates,
+  },
+  'loss.atMostOnce': {
+    label: 'messages lost with at-most-once',
+    unit: 'msg/day',
+    expression: 'duplicates.hop2',
+    note: 'A consumer that commits before processing loses the messages that would otherwise be redelivered.',
+    source: sections.duplicates,
+  },
+} as const satisfies Record<string, FigureDeclaration>;
+
+/** The same id published again and again, against a broker window that counts from the first one or starts anew. */
+export const repeats = {
+  'repeats.perDay': {
+    label: 'publishes of one ID per day',
+    unit: '1/day',
+    expression: 'secondsPerDay / producer.repeatPeriod',
+    note: 'How often a periodic producer publishes the same ID.',
+    source: sections.brokers,
+  },
+  'repeats.acceptedPerDay': {
+    label: 'repeated publishes accepted',
+    unit: '1/day',
+    expression:
+      '(1 - producer.windowSliding) * repeats.perDay / longest(1, ceil(broker.window / producer.repeatPeriod)) + producer.windowSliding * (producer.repeatPeriod < broker.window ? 0 : 1) * repeats.perDay',
+    note: 'A fixed window accepts the first repeat after it ends. A sliding window restarts with each repeat, so it accepts none while they are less than a window apart.',
+    source: sections.brokers,
+  },
+  'repeats.droppedPerDay': {
+    label: 'repeated publishes dropped',
+    unit: '1/day',
+    expression: 'repeats.perDay - repeats.acceptedPerDay',
+    note: 'Publishes that the broker acknowledges but does not store.',
+    source: sections.brokers,
+  },
+} as const satisfies Record<string, FigureDeclaration>;

@@ -1,0 +1,209 @@
+import { type DerivedInput, chosen, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  bareIntervals,
+  bufferOf,
+  deliveriesWithin,
+  deliveryIntervals,
+  firstLongEnough,
+  groupHandlersOf,
+  handlersOf,
+  intervalPaths,
+  meanWorkTime,
+  mostWithin,
+  renewsInTime,
+} from './deliveries.ts';
+import { groupPaths, limit, longestWork, workPaths } from './redelivery.ts';
+
+const settlingPaths = [...intervalPaths, 'source.lateAcknowledgement', ...groupPaths] as const;
+
+/** Whether an acknowledgement after the lease settles the message. The newest receipt is the only one where nobody else can take it. */
+export function lateCounts(profile: Profile): boolean {
+  const late = chosen(profile, 'source.lateAcknowledgement') ?? 'counts';
+  return late === 'counts' || (late === 'until-redelivered' && receivers(profile) <= 1);
+}
+
+const receivers = (profile: Profile): number =>
+  (quantity(profile, 'consumer.instances') ?? Number.NaN) * bufferOf(profile);
+
+/** Deliveries that come about before a message of this work time is settled, were there no limit to them. */
+function begun(profile: Profile, work: number | undefined): number {
+  const intervals = deliveryIntervals(profile);
+  if (work === undefined || intervals.length === 0) return Number.NaN;
+  return lateCounts(profile) ? deliveriesWithin(intervals, work) : firstLongEnough(intervals, work);
+}
+
+/** The same up to the limit of deliveries; those that are out side by side are never more than all instances can hold. */
+function copiesOf(profile: Profile, work: number | undefined): number {
+  const room = lateCounts(profile) ? receivers(profile) : Number.NaN;
+  return Math.min(begun(profile, work), limit(profile), Number.isNaN(room) ? Infinity : room);
+}
+
+/** Whether every attempt at the longest work is too late to be settled, and nothing ends the attempts. */
+export const neverSettles = (profile: Profile): boolean => copiesOf(profile, longestWork(profile)) === Infinity;
+
+/** The lease of a message that waits in a buffer: bare where the client renews it only once a handler has it. */
+function leaseInBuffer(profile: Profile): number {
+  const intervals = renewsFromHandler(profile) ? bareIntervals(profile) : deliveryIntervals(profile);
+  return intervals[0] ?? Number.NaN;
+}
+
+/** A broker that notices a lost connection hands out again at once what was on it. */
+const noticesTheDead = (profile: Profile): boolean => profile.systems?.source?.id.startsWith('rabbitmq') === true;
+
+/** Renewal that is switched off, or comes after the timeout, does not protect the message being processed. */
+const renewsFromHandler = (profile: Profile): boolean =>
+  chosen(profile, 'consumer.renewsFrom') === 'handler' &&
+  quantity(profile, 'consumer.leaseRenewal') !== 0 &&
+  (quantity(profile, 'consumer.renewEvery') === undefined || renewsInTime(profile, bareIntervals(profile)[0]));
+
+/** Steps that a sum takes at most; beyond them it is a straight line to any accuracy that somebody reads. */
+const most = 10_000;
+
+/**
+ * What a buffer that comes whole repeats: its messages are worked off in rounds of as many as there are handlers, and
+ * each is handed out once more for every lease that ended before its round did, or until the broker gives it up.
+ */
+function wholeBufferRepeats(profile: Profile): number {
+  const buffer = bufferOf(profile);
+  const handlers = handlersOf(profile);
+  const rounds = leaseInBuffer(profile) / meanWorkTime(profile);
+  const head = renewsFromHandler(profile) ? 1 : 0;
+  const lateAfter = (leases: number): number =>
+    Math.max(0, buffer - handlers * (Math.floor(leases * rounds * (1 + 1e-9)) + head));
+  const late = lateAfter(1);
+  const further = limit(profile) - 1;
+  if (Number.isNaN(late) || late === 0 || !Number.isFinite(buffer)) return late;
+  if (!lateCounts(profile)) return late * further;
+  const copies = Math.min(further, Math.ceil(buffer / handlers / rounds));
+  if (copies > most) return (late * copies) / 2;
+  let repeats = 0;
+  for (let leases = 1; leases <= copies; leases += 1) repeats += lateAfter(leases);
+  return repeats;
+}
+
+/** The share of messages whose work outlasts every delivery that the broker allows, though an acknowledgement would count. */
+function givenUpShare(profile: Profile): number {
+  const slowShare = quantity(profile, 'consumer.slowShare');
+  if (slowShare === undefined || !lateCounts(profile)) return Number.NaN;
+  const outlasts = (path: 'consumer.slowTime' | 'consumer.workTime'): number =>
+    begun(profile, quantity(profile, path)) > limit(profile) ? 1 : 0;
+  const share = slowShare * outlasts('consumer.slowTime') + (1 - slowShare) * outlasts('consumer.workTime');
+  return share > 0 ? share : Number.NaN;
+}
+
+/** Work above this share of its lease outlasts it now and then, unless it always takes the same time. */
+const tightShare = 0.2;
+
+function meanThatVaries(profile: Profile): number {
+  const work = quantity(profile, 'consumer.workTime');
+  const lease = deliveryIntervals(profile)[0];
+  const isMeanOnly = work !== undefined && quantity(profile, 'consumer.slowTime') === undefined;
+  return isMeanOnly && lease !== undefined && work > tightShare * lease ? work : Number.NaN;
+}
+
+/** Numbers about leases that take a choice, or a walk along the list of intervals. */
+export const leaseInputs = {
+  'lease.firstInterval': {
+    label: 'timeout during processing',
+    unit: 's',
+    note: 'source.lease or the first entry of source.backoff, extended by renewal up to source.leaseMaximum.',
+    from: intervalPaths,
+    value: (profile) => deliveryIntervals(profile)[0] ?? Number.NaN,
+  },
+  'lease.inBuffer': {
+    label: 'timeout in the buffer',
+    unit: 's',
+    note: 'The timeout of a message that waits for a handler. It is not renewed if consumer.renewsFrom is handler.',
+    from: [...intervalPaths, 'consumer.renewsFrom'],
+    value: leaseInBuffer,
+  },
+  'lease.beginsAtHandler': {
+    label: 'renewal starts in the handler',
+    unit: '1',
+    note: '1 if the handler renews in time, so that only the wait in the buffer counts against the timeout. Otherwise 0.',
+    from: [...intervalPaths, 'consumer.renewsFrom'],
+    value: (profile) => (renewsFromHandler(profile) ? 1 : 0),
+  },
+  'lease.ofTheDead': {
+    label: 'timeout without renewal',
+    unit: 's',
+    note: 'source.lease or the first entry of source.backoff. Absent if the broker redelivers as soon as the connection closes.',
+    from: [...intervalPaths, 'source.system'],
+    value: (profile) => (noticesTheDead(profile) ? Number.NaN : (bareIntervals(profile)[0] ?? Number.NaN)),
+  },
+  'lease.renewedEvery': {
+    label: 'effective renewal interval',
+    unit: 's',
+    note: 'consumer.renewEvery if it is shorter than the timeout.',
+    from: intervalPaths,
+    value: (profile) =>
+      renewsInTime(profile, bareIntervals(profile)[0])
+        ? (quantity(profile, 'consumer.renewEvery') ?? Number.NaN)
+        : Number.NaN,
+  },
+  'lease.copiesOfSlow': {
+    label: 'deliveries of a slow message',
+    unit: '1',
+    note: 'The deliveries until one is acknowledged, for a processing time of consumer.slowTime. Limited by source.deliveries and the buffers of all instances.',
+    from: [...settlingPaths, 'source.deliveries', 'consumer.slowTime'],
+    value: (profile) => copiesOf(profile, quantity(profile, 'consumer.slowTime')),
+  },
+  'lease.copiesOfWork': {
+    label: 'deliveries of a normal message',
+    unit: '1',
+    note: 'The deliveries until one is acknowledged, for a processing time of consumer.workTime.',
+    from: [...settlingPaths, 'source.deliveries', 'consumer.workTime'],
+    value: (profile) => copiesOf(profile, quantity(profile, 'consumer.workTime')),
+  },
+  'lease.ordinaryShare': {
+    label: 'fraction of normal messages',
+    unit: 'share',
+    note: '100% minus consumer.slowShare. If that is not set, 100% when even normal messages time out, and otherwise unknown.',
+    from: [...settlingPaths, 'source.deliveries', 'consumer.workTime', 'consumer.slowShare'],
+    value: (profile) => {
+      const outlasts = copiesOf(profile, quantity(profile, 'consumer.workTime')) > 1;
+      return 1 - (quantity(profile, 'consumer.slowShare') ?? (outlasts ? 0 : Number.NaN));
+    },
+  },
+  'lease.mostAtOnce': {
+    label: 'deliveries within one processing time',
+    unit: '1',
+    note: 'The most deliveries that start within the longest processing time, limited by the number of handlers.',
+    from: [...settlingPaths, ...workPaths, 'source.deliveries'],
+    value: (profile) => {
+      const work = longestWork(profile);
+      const handlers = groupHandlersOf(profile);
+      const all = Math.min(begun(profile, work), limit(profile));
+      const within = work > 0 ? mostWithin(deliveryIntervals(profile), work, all) : Number.NaN;
+      return Number.isNaN(handlers) ? within : Math.min(within, handlers);
+    },
+  },
+  'lease.refusesLate': {
+    label: 'late acknowledgements are rejected',
+    unit: '1',
+    note: '1 if an acknowledgement after the timeout has no effect, otherwise 0.',
+    from: settlingPaths,
+    value: (profile) => (lateCounts(profile) ? 0 : 1),
+  },
+  'lease.wholeBufferRepeats': {
+    label: 'redeliveries per buffer',
+    unit: 'msg',
+    note: 'Each message is redelivered once per timeout that expires before it finishes, up to source.deliveries.',
+    from: [...settlingPaths, ...workPaths, 'consumer.slowShare', 'consumer.renewsFrom', 'source.deliveries'],
+    value: wholeBufferRepeats,
+  },
+  'lease.givenUpShare': {
+    label: 'fraction of messages that reach the delivery limit',
+    unit: 'share',
+    note: 'Messages whose processing takes longer than all allowed deliveries, on a broker that accepts late acknowledgements.',
+    from: [...settlingPaths, ...workPaths, 'consumer.slowShare', 'source.deliveries'],
+    value: givenUpShare,
+  },
+  'lease.meanOfVariedWork': {
+    label: 'mean processing time with unknown variance',
+    unit: 's',
+    note: 'consumer.workTime if it exceeds a fifth of the timeout and consumer.slowTime is not set.',
+    from: [...intervalPaths, ...workPaths],
+    value: meanThatVaries,
+  },
+} as const satisfies Record<string, DerivedInput>;

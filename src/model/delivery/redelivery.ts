@@ -1,0 +1,129 @@
+import { choice, chosen, type DerivedInput, isHeldTo, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  bareIntervals,
+  bufferPaths,
+  deliveryIntervals,
+  groupHandlersOf,
+  intervalPaths,
+  lastOffset,
+} from './deliveries.ts';
+
+const givenUpPaths = [...intervalPaths, 'source.deliveries', 'source.leaseCheck'] as const;
+
+const deadLetterPaths = ['source.deadLetterRetention', 'source.deadLetterAge', 'source.retention'] as const;
+
+/** What a redelivery horizon follows from, in each of the ways that there are. */
+const followedBy = [
+  ['source.lease', 'source.deliveries'],
+  ['source.backoff', 'source.deliveries'],
+  ['consumer.pollInterval'],
+] as const;
+
+/** The inputs that say how long a message is worked on. */
+export const workPaths = ['consumer.workTime', 'consumer.slowTime'] as const;
+
+/** The inputs that say how many messages all instances hold and work on. */
+export const groupPaths = [...bufferPaths, 'consumer.instances'] as const;
+
+/** The work time of a slow message, or of any where nobody says how slow they can be; 0 where nobody says either. */
+export const longestWork = (profile: Profile): number =>
+  Math.max(quantity(profile, 'consumer.slowTime') ?? 0, quantity(profile, 'consumer.workTime') ?? 0);
+
+/** Deliveries after which the broker gives a message up, without end where there is no limit. */
+export const limit = (profile: Profile): number => quantity(profile, 'source.deliveries') ?? Infinity;
+
+const isLimited = (profile: Profile): boolean => limit(profile) < Infinity;
+
+/** The intervals where a sweep finds ended leases: each is up to so much longer. */
+function swept(profile: Profile): readonly number[] {
+  const sweep = quantity(profile, 'source.leaseCheck') ?? 0;
+  return deliveryIntervals(profile).map((interval) => interval + sweep);
+}
+
+const intervalOf = (intervals: readonly number[], delivery: number): number =>
+  intervals[Math.min(delivery, intervals.length) - 1] ?? Number.NaN;
+
+function deadLetterRetention(profile: Profile): number {
+  const isKnownKind = chosen(profile, 'source.deadLetterAge') !== undefined;
+  const ofSource = isKnownKind ? quantity(profile, 'source.retention') : undefined;
+  return quantity(profile, 'source.deadLetterRetention') ?? ofSource ?? Number.NaN;
+}
+
+/** Whether the redelivery horizon is worked out: it is not given, or what it follows from was stated beside it. */
+function redeliveryFollows(profile: Profile): boolean {
+  const path = 'horizons.redelivery';
+  if (!profile.inputs.has(path)) return true;
+  return followedBy.some((ingredients) => isHeldTo(profile, path, ingredients));
+}
+
+/** The same of the dead-letter horizon; where it is stated as none there are no dead letters. */
+function deadLettersFollow(profile: Profile): boolean {
+  const path = 'horizons.deadLetter';
+  const stated = profile.inputs.get(path)?.value;
+  if (stated === undefined) return true;
+  const beginsAnew = chosen(profile, 'source.deadLetterAge') === 'anew';
+  return (
+    stated !== 0 &&
+    isHeldTo(profile, path, ['source.deadLetterRetention', ...(beginsAnew ? (['source.retention'] as const) : [])])
+  );
+}
+
+/** How late a queue delivers a message again. */
+export const redeliveryInputs = {
+  'lease.lastWait': {
+    label: 'timeout of the last delivery',
+    unit: 's',
+    note: 'Includes the time until the broker detects its expiry.',
+    from: givenUpPaths,
+    value: (profile) => intervalOf(swept(profile), limit(profile)),
+  },
+  'lease.waits': {
+    label: 'time until the last delivery',
+    unit: 's',
+    note: 'The sum of the timeouts, expiry checks and waits for a free handler, up to source.deliveries.',
+    from: [...givenUpPaths, ...workPaths, ...groupPaths],
+    value: (profile) =>
+      isLimited(profile)
+        ? lastOffset(swept(profile), limit(profile), groupHandlersOf(profile), longestWork(profile))
+        : Number.NaN,
+  },
+  'lease.withoutLimit': {
+    label: 'deliveries are unlimited',
+    unit: '1',
+    note: '1 if there is a timeout but no delivery limit. Redelivery then continues until the retention ends.',
+    from: givenUpPaths,
+    value: (profile) => (bareIntervals(profile).length > 0 && !isLimited(profile) ? 1 : Number.NaN),
+  },
+  'redelivery.follows': {
+    label: 'the redelivery delay is calculated',
+    unit: '1',
+    note: '1 if horizons.redelivery is not set, or if the inputs that determine it are set as well.',
+    from: ['horizons.redelivery', ...new Set(followedBy.flat())],
+    value: (profile) => (redeliveryFollows(profile) ? 1 : Number.NaN),
+  },
+  'replay.reach': {
+    label: 'default replay depth',
+    unit: 's',
+    note: 'source.retention of a log, unless horizons.replay is set.',
+    from: ['source.kind', 'source.retention', 'horizons.replay'],
+    value: (profile) =>
+      choice(profile, 'source.kind') === 'log' && !profile.inputs.has('horizons.replay')
+        ? (quantity(profile, 'source.retention') ?? Number.NaN)
+        : Number.NaN,
+  },
+  'deadLetter.kept': {
+    label: 'dead-letter retention',
+    unit: 's',
+    note: 'source.deadLetterRetention, if there is a delivery limit. It defaults to the source retention if source.deadLetterAge is set.',
+    from: [...deadLetterPaths, 'source.deliveries', 'horizons.deadLetter'],
+    value: (profile) => (isLimited(profile) && deadLettersFollow(profile) ? deadLetterRetention(profile) : Number.NaN),
+  },
+  'deadLetter.before': {
+    label: 'message age before dead-lettering',
+    unit: 's',
+    note: 'source.retention if dead-lettering resets the age of a message, otherwise 0.',
+    from: ['source.retention', 'source.deadLetterAge'],
+    value: (profile) =>
+      chosen(profile, 'source.deadLetterAge') === 'anew' ? (quantity(profile, 'source.retention') ?? Number.NaN) : 0,
+  },
+} as const satisfies Record<string, DerivedInput>;

@@ -1,0 +1,134 @@
+import { choice, flag, type Profile } from '../inputs/profile.ts';
+import type { Condition } from '../results/design.ts';
+import { because, offered, unless } from './condition.ts';
+import { letsThrough } from './coverage.ts';
+import type { Design, DesignContext } from './design.ts';
+import { transactionCrossings } from './producing-side.ts';
+
+/** Nothing stands beside the effect: the business update alone is the measure of its throughput. */
+const undisturbed = { throughputLow: '1', throughputHigh: '1' } as const;
+
+const harmIsNone = (profile: Profile): boolean => choice(profile, 'effect.harm') === 'none';
+
+const isIdempotent = (profile: Profile): boolean => ['absolute', 'versioned'].includes(choice(profile, 'effect.kind'));
+
+/** Whether applying a message twice is harmless. */
+export const toleratesDuplicates = (profile: Profile): boolean => harmIsNone(profile) || isIdempotent(profile);
+
+/** The effect first, progress afterwards, and nothing that remembers. */
+export const atLeastOnce: Design = {
+  id: 'at-least-once',
+  parts: [],
+  key: 'atLeastOnce',
+  name: 'at-least-once, no dedup',
+  summary: 'Processes each message and then acknowledges it; every duplicate reaches the effect.',
+  passes: letsThrough({}),
+  keeps: [undisturbed],
+  where: 'none',
+  window: 'none',
+  covers: 'nothing',
+  uncovered: 'every duplicate',
+  conditions: (context) => [
+    {
+      id: 'duplicates-are-bearable',
+      step: 'correct',
+      text: 'A duplicate has no impact, or the effect is idempotent.',
+      ...unless(
+        toleratesDuplicates(context.profile) ? undefined : `${because('effect.harm')}, and ${because('effect.kind')}`,
+      ),
+    },
+  ],
+  drawback: ({ profile }) =>
+    isIdempotent(profile)
+      ? 'Safe only for as long as the effect stays idempotent.'
+      : 'Applies {duplicates.total} twice.',
+  crossings: () => transactionCrossings,
+};
+
+/** Progress is recorded before the effect: a crash between the two loses the message. */
+export const atMostOnce: Design = {
+  id: 'at-most-once',
+  parts: [],
+  key: 'atMostOnce',
+  name: 'at-most-once',
+  summary: 'Acknowledges each message before processing it; a crash in between loses the message.',
+  keeps: [undisturbed],
+  figures: { hop2Left: '0', lost: 'loss.atMostOnce' },
+  where: 'none',
+  window: 'none',
+  covers: 'nothing: messages are lost instead of redelivered',
+  uncovered: 'messages acknowledged but not yet applied, and producer-side duplicates',
+  conditions: (context) => [
+    {
+      id: 'loss-is-acceptable',
+      step: 'correct',
+      text: 'Losing a message is acceptable.',
+      ...unless(harmIsNone(context.profile) ? undefined : because('effect.harm')),
+    },
+  ],
+  drawback: ({ value }) =>
+    value('loss.atMostOnce') === undefined
+      ? 'Loses the messages that are acknowledged but not yet applied when a consumer stops.'
+      : 'Loses {loss.atMostOnce} that would otherwise be redelivered.',
+};
+
+function orderIsKept({ profile }: DesignContext): Condition {
+  const inAnyOrder = choice(profile, 'source.order') === 'none' || choice(profile, 'effect.kind') === 'versioned';
+  return {
+    id: 'order-is-kept-or-versioned',
+    text: 'If order matters, a version check rejects a stale value.',
+    holds: inAnyOrder ? true : undefined,
+  };
+}
+
+/** The effect itself makes a repeat harmless. */
+export const naturalIdempotence: Design = {
+  id: 'natural-idempotence',
+  parts: [],
+  key: 'naturalIdempotence',
+  name: 'naturally idempotent effect',
+  summary: 'An absolute assignment, an upsert or a versioned write: applying it twice changes nothing.',
+  passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none', redelivery: 'none' }),
+  keeps: [undisturbed],
+  where: 'none',
+  window: 'no expiry',
+  covers: 'this effect; a version also survives reordering',
+  uncovered: "the handler's other calls, messages and counters, and stale values if writes carry no version",
+  conditions: (context) => [
+    {
+      id: 'effect-is-idempotent',
+      step: 'correct',
+      text: 'The effect sets a value, or writes by version.',
+      ...unless(isIdempotent(context.profile) ? undefined : because('effect.kind')),
+    },
+    orderIsKept(context),
+  ],
+  drawback: () => 'Without a version check, a late duplicate can overwrite a newer value.',
+};
+
+/** An effect that is not idempotent today, written by its business key instead. */
+export const idempotentUpsert: Design = {
+  ...naturalIdempotence,
+  parts: ['upsert-by-key'],
+  key: 'idempotentUpsert',
+  name: 'effect rewritten as an upsert by key',
+  summary: 'The effect is written as one row per business key, so a duplicate finds its row already there.',
+  keeps: [],
+  where: 'in the data itself',
+  window: 'as long as the data is retained',
+  covers: 'this effect',
+  conditions: (context) => [
+    {
+      id: 'effect-has-a-key',
+      text: 'The effect can be written as one row per business key.',
+      holds: undefined,
+    },
+    orderIsKept(context),
+  ],
+  drawback: () => 'Requires a different data model: one row per business operation instead of an update in place.',
+  combinesWhen: (context) =>
+    ['relative', 'append'].includes(choice(context.profile, 'effect.kind')) &&
+    (choice(context.profile, 'effect.harm') === 'internal' ||
+      flag(context.profile, 'effect.transactional') !== true ||
+      offered(context, 'effect', 'keyed-inbox') === false),
+};

@@ -1,0 +1,254 @@
+import { lacksFetch } from '../delivery/commits.ts';
+import { bareIntervals } from '../delivery/deliveries.ts';
+import { removesRetries } from './derived.ts';
+import type { Evaluation, FigureReader } from './evaluation.ts';
+import type { Figure } from '../formula/figure.ts';
+import { inputAt } from '../inputs/index.ts';
+import { lackedByCheck, lacksRetries } from '../delivery/resends.ts';
+import { usesOutbox } from '../delivery/relay.ts';
+import type { MissingInput, UnknownCause } from '../results/plan.ts';
+import { applies, choice, type Profile, quantity } from '../inputs/profile.ts';
+
+/** A cause of duplicates; its figures are `duplicates.<id>` and, at the worst, `duplicates.<id>Worst`. */
+export interface Cause {
+  readonly id: string;
+  readonly hop: 'hop1' | 'hop2';
+  /** What stands before "not given" where nobody stated its rate. */
+  readonly words: string;
+  /** The inputs that it needs, each with a number in its base unit at which the cause surely counts. */
+  readonly needs: Readonly<Record<string, number>>;
+  /** The same for an input that only some profiles need. */
+  readonly needsToo?: (profile: Profile) => Readonly<Record<string, number>>;
+  /** Whether it can occur here at all. */
+  readonly occurs: (profile: Profile) => boolean;
+}
+
+const isQueue = (profile: Profile): boolean => choice(profile, 'source.kind') === 'queue';
+
+/** A lease, or the back-off that takes its place. */
+const hasLease = (profile: Profile): boolean => bareIntervals(profile).length > 0;
+
+/** Every cause, in the order of a message's path. A further one is an entry here, beside its figures. */
+const causes: readonly Cause[] = [
+  {
+    id: 'producerRetry',
+    hop: 'hop1',
+    words: 'producer retries',
+    needs: { 'producer.retryRate': 1 },
+    occurs: (profile) => !removesRetries(profile),
+  },
+  {
+    id: 'upstreamResend',
+    hop: 'hop1',
+    words: 'upstream resends',
+    needs: { 'producer.upstreamRetryRate': 1 },
+    occurs: (profile) => quantity(profile, 'producer.upstreamShare') !== 0,
+  },
+  {
+    id: 'outboxRelay',
+    hop: 'hop1',
+    words: 'outbox relay restarts',
+    needs: { 'outbox.restartRate': 1 },
+    occurs: usesOutbox,
+  },
+  {
+    id: 'rebalance',
+    hop: 'hop2',
+    words: 'rebalances',
+    needs: { 'consumer.rebalanceRate': 1 },
+    needsToo: (profile) => (lacksFetch(profile) ? { 'consumer.fetch': 500 } : {}),
+    occurs: (profile) => choice(profile, 'source.kind') === 'log',
+  },
+  {
+    id: 'consumerCrash',
+    hop: 'hop2',
+    words: 'consumer crashes',
+    needs: { 'consumer.crashRate': 1, 'consumer.unacked': 1 },
+    occurs: isQueue,
+  },
+  {
+    id: 'leaseExpiry',
+    hop: 'hop2',
+    words: 'slow messages',
+    needs: { 'consumer.slowShare': 1, 'consumer.slowTime': 1e7 },
+    needsToo: (profile) => (hasLease(profile) ? {} : { 'source.lease': 1 }),
+    // A system that is named and fills in no lease has none.
+    occurs: (profile) => isQueue(profile) && (hasLease(profile) || profile.systems?.source === undefined),
+  },
+];
+
+/** What the causes that nobody gave leave open in the figures of a plan. */
+export interface OpenCauses {
+  readonly causes: readonly UnknownCause[];
+  /** What is open about a figure with this id and value. */
+  readonly of: (id: string, value: number) => Pick<Figure, 'bound' | 'without'>;
+}
+
+const nothingOpen: OpenCauses = { causes: [], of: () => ({}) };
+
+/**
+ * The causes that can occur here and have no figure, and for each figure that reads one whether it would rise or fall.
+ * Which of both it is shows by trial: the sheet is evaluated once more for each of them, with a rate that surely counts.
+ */
+export function openCauses(profile: Profile, { figures, read: now, vary }: Evaluation): OpenCauses {
+  const unknown = causes.flatMap((cause) => {
+    const figure = `duplicates.${cause.id}`;
+    if (!Number.isNaN(now(figure)) || !cause.occurs(profile)) return [];
+    const lacking = Object.entries({ ...needsOf(profile, cause), [throughput]: 1 }).filter(
+      ([path]) => !isGiven(profile, path),
+    );
+    const read = vary(lacking.map(([path]) => path))(...lacking.map(([, value]) => value));
+    return read(figure) === 0
+      ? []
+      : [{ ...cause, figure, read, readers: readersOf(figures, figure, `${figure}Worst`) }];
+  });
+  const lacked = lackedByCheck(now);
+  if (unknown.length === 0 && lacked === undefined) return nothingOpen;
+  const unsized = lacked === undefined ? new Set() : sizedBy(figures);
+  return {
+    causes: unknown.map((cause) => unknownCause(profile, cause)),
+    of: (id, value) => {
+      if (lacked !== undefined && unsized.has(id)) return { bound: 'at-least', without: [lacked] };
+      // A total without end leaves its share without a value.
+      const open = unknown.filter(({ read, readers }) => readers.has(id) && read(id) !== value);
+      const [first] = open;
+      if (first === undefined) return {};
+      return { bound: first.read(id) < value ? 'at-most' : 'at-least', without: open.map(({ figure }) => figure) };
+    },
+  };
+}
+
+/** What adds up the rows of a narrow key check that is written to, and of which nobody said how long it remembers. */
+const sizedBy = (figures: Evaluation['figures']): ReadonlySet<string> =>
+  readersOf(figures, 'narrowCheck.rows', 'narrowCheck.bytes');
+
+const needsOf = (profile: Profile, { needs, needsToo }: Cause): Cause['needs'] => ({
+  ...needs,
+  ...needsToo?.(profile),
+});
+
+function unknownCause(profile: Profile, cause: Cause): UnknownCause {
+  const { id, hop, words } = cause;
+  const inputs = Object.keys(needsOf(profile, cause)).filter((path) => !isGiven(profile, path));
+  const lacksRate = inputs.length === 0 && !isGiven(profile, throughput);
+  return {
+    figure: `duplicates.${id}`,
+    hop,
+    words: lacksRate ? 'the throughput' : words,
+    inputs: lacksRate ? [throughput] : inputs,
+  };
+}
+
+const throughput = 'workload.throughput';
+
+const isGiven = ({ inputs }: Profile, path: string): boolean => inputs.has(path);
+
+const readersByName = new WeakMap<Evaluation['figures'], Map<string, ReadonlySet<string>>>();
+
+/** Some figures and those that read one of them, directly or through others; what is read stands before what reads it. */
+function readersOf(figures: Evaluation['figures'], ...names: readonly string[]): ReadonlySet<string> {
+  const known = readersByName.get(figures) ?? new Map<string, ReadonlySet<string>>();
+  readersByName.set(figures, known);
+  const key = names.join(' ');
+  const found = known.get(key);
+  if (found !== undefined) return found;
+  const reached = new Set(names);
+  for (const { id, reads } of figures) if (reads.some((name) => reached.has(name))) reached.add(id);
+  known.set(key, reached);
+  return reached;
+}
+
+/** The figures that a review asks for first, for reports with room for few. */
+export const headlineFigures = [
+  'cost.monthly',
+  'duplicates.total',
+  'duplicates.shareOfUnique',
+  'inbox.bytes',
+  'inbox.rows',
+  'inbox.peakBytes',
+  'inbox.insertsPerSecond',
+  'cleanup.utilisation',
+  'window.coverage',
+  'window.effective',
+  'window.required',
+  'window.escaping',
+  'narrowCheck.bytes',
+  'position.updatesPerSecond',
+] as const;
+
+/** An input that has no default, where a person reads it off, and a number to try it with. */
+interface Wanted {
+  readonly readOff: string;
+  readonly trial: number;
+}
+
+/** What makes a plan fuller, the weightiest first; rates of trouble are asked for only where their cause can occur. */
+const wanted: Readonly<Record<string, Wanted>> = {
+  'workload.throughput': { readOff: 'messages counted at the broker in a day, divided by 86,400', trial: 1 },
+  'producer.retryRate': { readOff: 'retries divided by sends, from the metrics of the producer client', trial: 1 },
+  'producer.upstreamRetryRate': {
+    readOff: 'the fraction of business keys published more than once in a day',
+    trial: 1,
+  },
+  'outbox.restartRate': { readOff: 'relay restarts per day, including deploys and crashes', trial: 1 },
+  'consumer.rebalanceRate': {
+    readOff: 'rebalances in a week, from the log of the group coordinator or the client, divided by 7',
+    trial: 1,
+  },
+  'consumer.crashRate': {
+    readOff: 'consumer restarts per day, including deploys without a graceful shutdown',
+    trial: 1,
+  },
+  'consumer.unacked': {
+    readOff: 'messages applied and not yet acknowledged at a crash, at most the prefetch',
+    trial: 1,
+  },
+  'consumer.instances': { readOff: 'the number of running consumer processes or pods', trial: 1 },
+  'consumer.fetch': { readOff: 'messages per fetch or poll, such as max.poll.records', trial: 500 },
+  'source.lease': { readOff: 'visibility timeout, lock duration or acknowledgement deadline of the queue', trial: 1 },
+  'consumer.slowShare': { readOff: 'the fraction of messages in the slow tail of the processing time', trial: 1 },
+  'consumer.slowTime': { readOff: 'the 99.9th percentile of the processing time', trial: 1e7 },
+  'horizons.producerRetry': {
+    readOff: 'the total retry time of the producer client: its delivery timeout, or all attempts with their back-offs',
+    trial: 3600,
+  },
+  'horizons.outage': { readOff: 'the longest outage of the consumer in the runbook, or none', trial: 1e7 },
+  'horizons.replay': { readOff: 'how far back an operator resets offsets or restores a backup, or none', trial: 1e7 },
+  'horizons.deadLetter': { readOff: 'the maximum age of a redriven dead letter, or none', trial: 1e7 },
+};
+
+/** Whether the plan needs an input for something other than a cause of duplicates. */
+function isNeeded(input: string, profile: Profile, read: FigureReader): boolean {
+  if (input === 'horizons.producerRetry') return lacksRetries(profile, read);
+  if (input === 'consumer.instances') return isGiven(profile, 'consumer.workTime');
+  return input === throughput || input.startsWith('horizons.');
+}
+
+/**
+ * The inputs to give for a fuller plan, each with the figures that it would give or change.
+ * @param decides whether another design would be recommended with these figures
+ */
+export function missingInputs(
+  profile: Profile,
+  { read, vary }: Evaluation,
+  open: OpenCauses,
+  decides: (reading: FigureReader) => boolean,
+): readonly MissingInput[] {
+  const ofCauses = new Map(open.causes.flatMap((cause) => cause.inputs.map((input) => [input, cause])));
+  return Object.entries(wanted).flatMap(([input, { readOff, trial }]): readonly MissingInput[] => {
+    const cause = ofCauses.get(input);
+    const isWanted = cause !== undefined || isNeeded(input, profile, read);
+    if (!isWanted || profile.inputs.has(input) || !applies(profile, input)) return [];
+    // A cause counts only once all that it needs is there.
+    const together = Object.fromEntries((cause?.inputs ?? []).map((path) => [path, wanted[path]?.trial ?? 1]));
+    const trials = { ...together, [input]: trial };
+    const tried = vary(Object.keys(trials))(...Object.values(trials));
+    const changes = [...headlineFigures, 'consumer.capacity'].filter(
+      (id) => Number.isFinite(tried(id)) && tried(id) !== read(id),
+    );
+    const label = inputAt(input)?.label ?? input;
+    return [
+      { input, label, readOff, changes: [...(cause ? [cause.figure] : []), ...changes], decides: decides(tried) },
+    ];
+  });
+}

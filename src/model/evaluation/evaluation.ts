@@ -1,0 +1,77 @@
+import type { DesignContext } from '../designs/design.ts';
+import type { SheetFigure } from '../formula/compile.ts';
+import type { Lookup } from '../inputs/ids.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { inputNumber } from './input-values.ts';
+import { sheetFor } from './sheet.ts';
+import { Variation } from './variation.ts';
+
+/** Returns the value of a figure or input: NaN if it does not apply, Infinity if it is unbounded. */
+export type FigureReader = Lookup<number>;
+
+/** The formulas evaluated for one profile. */
+export interface Evaluation {
+  /** The figures of this profile, in dependency order. */
+  readonly figures: readonly SheetFigure[];
+  readonly read: FigureReader;
+  /**
+   * Returns the results as a function of some inputs, one argument per path, in base units. A reader stays valid after
+   * later calls. Coverage `wanted` makes repeated calls much faster; any other id then reads as NaN.
+   */
+  readonly vary: (
+    paths: readonly string[],
+    wanted?: readonly string[],
+  ) => (...values: readonly number[]) => FigureReader;
+}
+
+/** @param sheetOf Pass `selectedSheetFor` to include the cost of the design to build. */
+export function evaluateProfile(profile: Profile, sheetOf: typeof sheetFor = sheetFor): Evaluation {
+  const sheet = sheetOf(profile);
+  const inputs = sheet.inputs.map((path) => inputNumber(profile, path));
+  const results = new Float64Array(sheet.figures.length);
+  sheet.evaluate(inputs, results);
+  return {
+    figures: sheet.figures,
+    read: (id) => results[sheet.positions.get(id) ?? -1] ?? inputNumber(profile, id),
+    vary: (paths, wanted) => {
+      const variation = new Variation(profile, paths, { sheet, inputs, results }, sheetOf);
+      const evaluate = wanted === undefined ? () => variation.evaluate() : variation.evaluatorOf(wanted);
+      return (...values) => {
+        values.forEach((value, index) => variation.set(index, value));
+        evaluate();
+        return wanted === undefined ? snapshotAll(variation) : snapshot(variation, wanted);
+      };
+    },
+  };
+}
+
+function snapshot(variation: Variation, ids: readonly string[]): FigureReader {
+  const values = ids.map((id) => variation.read(id));
+  return (id) => values[ids.indexOf(id)] ?? Number.NaN;
+}
+
+function snapshotAll(variation: Variation): FigureReader {
+  const results = variation.numbers.slice();
+  const changed = new Map(variation.changingInputs.map((name) => [name, variation.read(name)]));
+  return (id) => results[variation.position(id) ?? -1] ?? changed.get(id) ?? variation.read(id);
+}
+
+/** A copy of the profile with one input set, in its base unit. */
+export function withQuantity(profile: Profile, path: string, value: number): Profile {
+  const inputs = new Map(profile.inputs).set(path, {
+    path,
+    value,
+    written: String(value),
+    origin: { kind: 'program' },
+  });
+  return { ...profile, inputs };
+}
+
+/** The context in which to decide for a changed profile. */
+export function contextOf(profile: Profile, read: FigureReader = evaluateProfile(profile).read): DesignContext {
+  const value = (id: string): number | undefined => {
+    const number = read(id);
+    return Number.isFinite(number) ? number : undefined;
+  };
+  return { profile, value, assumed: [] };
+}

@@ -1,0 +1,147 @@
+import { inputNumber, withDerivedInputs } from './input-values.ts';
+import type { InputValue, Profile, ResolvedInput } from '../inputs/profile.ts';
+import type { Sheet, SheetFigure } from '../formula/compile.ts';
+import { selectedSheetFor } from '../explore/selected-sheet.ts';
+
+type VariedInput = Omit<ResolvedInput, 'value'> & { value: InputValue };
+
+/** The input values already read from a profile, in the order of its sheet. */
+interface KnownInputs {
+  readonly sheet: Sheet;
+  readonly inputs: readonly number[];
+  readonly results?: Float64Array;
+}
+
+type Reached = readonly (readonly [id: string, position: number])[];
+
+/** Every plan varies the same few inputs to find its thresholds. */
+const reachedBySheet = new WeakMap<Sheet, Map<string, Reached>>();
+
+/**
+ * Re-evaluates the formulas while some inputs change. Thresholds, solve, sweep and sampling all go through this class.
+ * It updates in place, because they evaluate up to millions of times: call `set`, then `evaluate`, then read.
+ */
+export class Variation {
+  /** A copy of the profile with the current values. */
+  readonly profile: Profile;
+  readonly figures: readonly SheetFigure[];
+  /** The results of the last evaluation, in the order of `figures`: NaN if not applicable, Infinity if unbounded. */
+  readonly numbers: Float64Array;
+  /** The varied inputs and those derived from them. */
+  readonly changingInputs: readonly string[];
+  readonly #varied: readonly VariedInput[];
+  readonly #sheet: Sheet;
+  readonly #knownResults: Float64Array | undefined;
+  readonly #inputs: number[];
+  readonly #updates: readonly { readonly name: string; readonly index: number }[];
+
+  /**
+   * @param paths The inputs to vary. `set` refers to them by index.
+   * @param known Saves reading the unchanged inputs again.
+   */
+  constructor(
+    profile: Profile,
+    paths: readonly string[],
+    known?: KnownInputs,
+    sheetOf: (profile: Profile) => Sheet = selectedSheetFor,
+  ) {
+    this.#varied = paths.map((path): VariedInput => {
+      const given = profile.inputs.get(path);
+      // A value from a range keeps the precedence of that range. Any other value counts as set by the user.
+      const origin = given?.range === undefined ? ({ kind: 'program' } as const) : given.origin;
+      return { path, value: given?.value ?? Number.NaN, written: given?.written ?? '', origin };
+    });
+    const inputs = new Map(profile.inputs);
+    for (const input of this.#varied) inputs.set(input.path, input);
+    this.profile = { ...profile, inputs };
+    // Setting an input can select other formulas: inbox.rowSize replaces the store's row model.
+    const sheet = sheetOf(this.profile);
+    this.#sheet = sheet;
+    this.figures = sheet.figures;
+    this.numbers = new Float64Array(sheet.figures.length);
+    this.changingInputs = withDerivedInputs(paths);
+    this.#inputs =
+      known?.sheet === sheet ? [...known.inputs] : sheet.inputs.map((name) => inputNumber(this.profile, name));
+    this.#knownResults = known?.sheet === sheet ? known.results : undefined;
+    this.#updates = this.changingInputs
+      .map((name) => ({ name, index: sheet.inputPositions.get(name) ?? -1 }))
+      .filter(({ index }) => index >= 0);
+  }
+
+  /** Sets a varied input, in its base unit. */
+  set(index: number, value: number): void {
+    const input = this.#varied[index];
+    if (input !== undefined) input.value = value;
+  }
+
+  /** The current value of a varied input, or NaN if it is not set. */
+  input(index: number): number {
+    const value = this.#varied[index]?.value;
+    return typeof value === 'number' ? value : Number.NaN;
+  }
+
+  evaluate(): void {
+    this.#updateInputs();
+    this.#sheet.evaluate(this.#inputs, this.numbers);
+  }
+
+  /** Returns a faster `evaluate` that updates only these figures and their dependencies. */
+  evaluatorOf(figureIds: readonly string[]): () => void {
+    if (this.#knownResults === undefined) this.evaluate();
+    else this.numbers.set(this.#knownResults);
+    // Pruning absent figures pays off in sampling, but not in a short search from known results.
+    const absent = this.#knownResults === undefined ? this.#listAbsentInputs() : [];
+    const evaluate = this.#sheet.narrowed(figureIds, new Set(this.reached().map(([id]) => id)), absent);
+    return () => {
+      this.#updateInputs();
+      evaluate(this.#inputs, this.numbers);
+    };
+  }
+
+  /** The figures that depend on the varied inputs, with their indexes in `numbers`. */
+  reached(): Reached {
+    const cache = reachedBySheet.get(this.#sheet) ?? new Map<string, Reached>();
+    const key = this.changingInputs.join(' ');
+    const reached = cache.get(key) ?? this.#findReached();
+    reachedBySheet.set(this.#sheet, cache.set(key, reached));
+    return reached;
+  }
+
+  #findReached(): Reached {
+    const names = new Set(this.changingInputs);
+    return this.figures.flatMap(({ id, reads }, position) => {
+      if (!reads.some((name) => names.has(name))) return [];
+      names.add(id);
+      return [[id, position] as const];
+    });
+  }
+
+  /** Copies the results at `positions` to one row of `columns`. */
+  copy(positions: Int32Array, columns: readonly Float64Array[], row: number): void {
+    for (let index = 0; index < columns.length; index++) {
+      const column = columns[index];
+      if (column !== undefined) column[row] = this.numbers[positions[index] ?? 0] ?? Number.NaN;
+    }
+  }
+
+  /** The index of a figure in `numbers`, or undefined if this profile has no such figure. */
+  position(figureId: string): number | undefined {
+    return this.#sheet.positions.get(figureId);
+  }
+
+  /** The current value of a figure or input. */
+  read(id: string): number {
+    const position = this.position(id);
+    return position === undefined ? inputNumber(this.profile, id) : (this.numbers[position] ?? Number.NaN);
+  }
+
+  #listAbsentInputs(): readonly string[] {
+    return this.#sheet.inputs.filter(
+      (name, index) => Number.isNaN(this.#inputs[index]) && !this.changingInputs.includes(name),
+    );
+  }
+
+  #updateInputs(): void {
+    for (const { name, index } of this.#updates) this.#inputs[index] = inputNumber(this.profile, name);
+  }
+}

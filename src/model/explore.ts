@@ -1,0 +1,21 @@
+// Plans with changed inputs: solve, sweep and ranges.
+export { SplitMix64 } from './explore/draws.ts';
+export { drawsOf, type Sampling, usualSampling } from './explore/ranges.ts';
+export { selectedSheetFor } from './explore/selected-sheet.ts';
+export { type FigureSensitivity, type Influence, type Sensitivity, sensitivityOf } from './explore/sensitivity.ts';
+export { type Constraint, type Solution, solve, type SolvedPoint } from './explore/solve.ts';
+export {
+  mostCells,
+  type Sweep,
+  type SweepAxis,
+  type SweepCell,
+  type SweepChange,
+  type SweepFigure,
+  sweepProfile,
+  type SweepScale,
+  sweepScales,
+  sweepSteps,
+  type SweepVerdict,
+  usualScale,
+} from './explore/sweep.ts';
+export { withUncertainty } from './explore/uncertainty.ts';

@@ -1,0 +1,128 @@
+import type { Variation } from '../evaluation/variation.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { levels } from '../results/finding.ts';
+import type { DesignShare, FigureRange, FindingShare, Uncertainty } from '../results/uncertainty.ts';
+import { SplitMix64, spreadOf } from './draws.ts';
+import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
+import { type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
+
+/** Judging designs and rules takes many times as long as the figures, and shares need fewer samples than percentiles. */
+const mostJudged = 10_000;
+
+/**
+ * Samples the ranges of a profile (Monte Carlo): each sample draws every range once, tied ones together, and evaluates
+ * the whole sheet. Undefined when no input that counts has a range.
+ * @param isWanted the figures to keep the spread of
+ */
+export function sampleProfile(
+  profile: Profile,
+  { samples, seed }: Sampling,
+  isWanted: (figureId: string) => boolean = () => true,
+): Uncertainty | undefined {
+  const draws = drawsOf(profile);
+  if (draws.length === 0) return undefined;
+  const scenario = new Scenario(
+    profile,
+    draws.flat().map(({ path }) => path),
+  );
+  const judged = Math.min(samples, mostJudged);
+  // One function for both, since the engine takes thousands of samples to make it fast.
+  const evaluate = scenario.evaluatorOf(scenario.reached().map(([id]) => id));
+  return {
+    samples,
+    seed,
+    judged,
+    inputs: draws.map((draw) => draw.map(({ path, isReversed }) => `${isReversed ? '-' : ''}${path}`)),
+    figures: spreads(scenario, evaluate, draws, { samples, seed }, isWanted),
+    ...verdictShares(scenario, evaluate, draws, { samples: judged, seed }),
+  };
+}
+
+/** The spread of each figure that the ranges move. */
+function spreads(
+  scenario: Scenario,
+  evaluate: () => void,
+  draws: readonly Draw[],
+  { samples, seed }: Sampling,
+  isWanted: (figureId: string) => boolean,
+): ReadonlyMap<string, FigureRange> {
+  const wanted = scenario.reached().filter(([id]) => isWanted(id));
+  const positions = Int32Array.from(wanted, ([, position]) => position);
+  const columns = wanted.map(() => new Float64Array(samples));
+  eachSample(scenario, draws, { samples, seed }, (sample) => {
+    evaluate();
+    scenario.copy(positions, columns, sample);
+  });
+  return new Map(
+    wanted.flatMap(([id], index) => {
+      const range = spreadOf(columns[index] ?? new Float64Array());
+      return range === undefined ? [] : [[id, range] as const];
+    }),
+  );
+}
+
+/** How often each design is the answer, and how often a rule finds something in some samples and not in others. */
+function verdictShares(
+  scenario: Scenario,
+  evaluate: () => void,
+  draws: readonly Draw[],
+  sampling: Sampling,
+): Pick<Uncertainty, 'designs' | 'findings'> {
+  const designs = new Map<string, Counted<ScenarioDesign>>();
+  const findings = new Map<string, Counted<ScenarioFinding>>();
+  eachSample(scenario, draws, sampling, () => {
+    evaluate();
+    const answer = scenario.answer();
+    count(designs, [answer.design, ...answer.parts].join(' '), answer);
+    for (const finding of scenario.findings()) count(findings, finding.rule, finding);
+  });
+  return { designs: designShares(designs, sampling.samples), findings: findingShares(findings, sampling.samples) };
+}
+
+/** Draws one sample after the other; the same seed gives the same samples, however many. */
+function eachSample(
+  scenario: Scenario,
+  draws: readonly Draw[],
+  { samples, seed }: Sampling,
+  read: (sample: number) => void,
+): void {
+  const generator = new SplitMix64(seed);
+  const uniforms = new Float64Array(draws.length);
+  for (let sample = 0; sample < samples; sample++) {
+    for (let draw = 0; draw < uniforms.length; draw++) uniforms[draw] = generator.next();
+    setDraws(scenario, draws, uniforms);
+    read(sample);
+  }
+}
+
+/** Sets every input to its value at the draw that moves it, a number from 0 to 1. */
+export function setDraws(variation: Variation, draws: readonly Draw[], uniforms: Float64Array): void {
+  let place = 0;
+  for (let index = 0; index < uniforms.length; index++) {
+    for (const input of draws[index] ?? []) variation.set(place++, valueAt(input, uniforms[index] ?? 0));
+  }
+}
+
+interface Counted<Value> {
+  readonly value: Value;
+  count: number;
+}
+
+function count<Value>(counts: Map<string, Counted<Value>>, key: string, value: Value): void {
+  const known = counts.get(key);
+  if (known === undefined) counts.set(key, { value, count: 1 });
+  else known.count++;
+}
+
+function designShares(counts: ReadonlyMap<string, Counted<ScenarioDesign>>, of: number): DesignShare[] {
+  return [...counts.values()]
+    .toSorted((one, other) => other.count - one.count)
+    .map(({ value, count: times }) => ({ ...value, share: times / of }));
+}
+
+function findingShares(counts: ReadonlyMap<string, Counted<ScenarioFinding>>, of: number): FindingShare[] {
+  return [...counts.values()]
+    .filter(({ count: times }) => times < of)
+    .map(({ value, count: times }) => ({ ...value, share: times / of }))
+    .toSorted((one, other) => levels.indexOf(other.level) - levels.indexOf(one.level) || other.share - one.share);
+}

@@ -1,0 +1,199 @@
+import type { Unit } from '../../units/index.ts';
+import { Variation } from '../evaluation/variation.ts';
+import type { Profile } from '../inputs/profile.ts';
+import type { FigureRange } from '../results/uncertainty.ts';
+import { SplitMix64, spreadOf } from './draws.ts';
+import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
+import { setDraws } from './sample.ts';
+
+/** How much of the variance of an output one input explains. */
+export interface SobolIndices {
+  /** Of the variance, what goes away on average when this input is known (first order). */
+  readonly first: number;
+  /** The same with all that it does together with other inputs (total effect); equal to `first` without interactions. */
+  readonly total: number;
+}
+
+/**
+ * The Sobol indices of one input from three runs of the same length: the output at the samples A, at the samples B,
+ * independent of A, and at the samples A with this one input taken from B.
+ *
+ * First order: the estimator of Janon, Klein, Lagnoux, Nodet and Prieur, "Asymptotic normality and efficiency of two
+ * Sobol index estimators" (ESAIM: Probability and Statistics 18, 2014, equation 6): the covariance of B and A-with-B, which
+ * share this input alone, over the variance of both together. Total: Jansen, "Analysis of variance designs for model
+ * output" (Computer Physics Communications 117, 1999): half the mean square of A less A-with-B, over the variance.
+ *
+ * Sampling errors can push an index a little below 0 or above 1; it is cut there. Undefined when an output is not finite
+ * or never changes.
+ */
+export function sobolIndices(a: Float64Array, b: Float64Array, aWithB: Float64Array): SobolIndices | undefined {
+  const count = a.length;
+  // Shifted by one output, so that squares of large numbers do not drown small differences.
+  const shift = a[0] ?? 0;
+  let [sumA, sumB, sumMixed, squaresA, squaresB, squaresMixed, products, differences] = [0, 0, 0, 0, 0, 0, 0, 0];
+  for (let index = 0; index < count; index++) {
+    const [x, y, z] = [(a[index] ?? 0) - shift, (b[index] ?? 0) - shift, (aWithB[index] ?? 0) - shift];
+    sumA += x;
+    sumB += y;
+    sumMixed += z;
+    squaresA += x * x;
+    squaresB += y * y;
+    squaresMixed += z * z;
+    products += y * z;
+    differences += (x - z) * (x - z);
+  }
+  // An input that never changes the output explains exactly nothing, whatever chance says of B and A-with-B.
+  if (differences === 0 && squaresA > 0) return { first: 0, total: 0 };
+  const mean = (sumB + sumMixed) / (2 * count);
+  const variance = (squaresB + squaresMixed) / (2 * count) - mean * mean;
+  const meanOfAll = (sumA + sumB) / (2 * count);
+  const varianceOfAll = (squaresA + squaresB) / (2 * count) - meanOfAll * meanOfAll;
+  if (!(variance > 0 && varianceOfAll > 0 && Number.isFinite(variance) && Number.isFinite(varianceOfAll)))
+    return undefined;
+  return {
+    first: cut((products / count - mean * mean) / variance),
+    total: cut(differences / (2 * count) / varianceOfAll),
+  };
+}
+
+const cut = (share: number): number => Math.min(Math.max(share, 0), 1);
+
+/** What one input, or several that are tied, does to a figure. */
+export interface Influence extends SobolIndices {
+  /** The paths; a leading `-` moves one the other way. */
+  readonly inputs: readonly string[];
+  /** The figure with this input at its low end (a tied one that is reversed: at its high end), all others likely. */
+  readonly atLow: number;
+  readonly atHigh: number;
+}
+
+/** Why the spread of a figure cannot be divided among inputs. */
+export type NoSpread = 'constant' | 'unbounded';
+
+/** How the spread of one figure divides among the inputs. */
+export interface FigureSensitivity {
+  readonly figure: string;
+  readonly label: string;
+  readonly unit: Unit;
+  /** Absent when the figure is the same in every sample, or does not apply. */
+  readonly range?: FigureRange;
+  /** The one that explains most first; empty when there is no finite spread. */
+  readonly influences: readonly Influence[];
+  /** Why there are no influences. */
+  readonly because?: NoSpread;
+}
+
+/** The sensitivity of figures of one profile. */
+export interface Sensitivity {
+  readonly profile: Profile;
+  readonly samples: number;
+  readonly seed: number;
+  readonly figures: readonly FigureSensitivity[];
+}
+
+/**
+ * Ranks the ranges of a profile by how much of the variance of each figure they explain (Sobol indices; see
+ * `sobolIndices`). Takes samples · (2 + draws) evaluations, by the scheme of Saltelli, "Making best use of model
+ * evaluations to compute sensitivity indices" (Computer Physics Communications 145, 2002).
+ * @param figureIds figures of the sheet of this profile
+ */
+export function sensitivityOf(
+  profile: Profile,
+  figureIds: readonly string[],
+  { samples, seed }: Sampling,
+): Sensitivity {
+  const draws = drawsOf(profile);
+  const runner = new Runner(profile, draws, figureIds, samples);
+  const generator = new SplitMix64(seed);
+  const a = Float64Array.from({ length: samples * draws.length }, () => generator.next());
+  const b = Float64Array.from({ length: samples * draws.length }, () => generator.next());
+  const atA = runner.run(a);
+  const atB = runner.run(b);
+  const mixed = draws.map((_, changed) => runner.run(withColumn(a, b, changed, draws.length)));
+  const ends = draws.map((draw) => runner.ends(draw));
+  const figures = figureIds.map((figure, index): FigureSensitivity => {
+    const { label, unit } = runner.declaration(figure);
+    const [outputA, outputB] = [atA[index] ?? none, atB[index] ?? none];
+    const influences = draws.flatMap((draw, at): readonly Influence[] => {
+      const indices = sobolIndices(outputA, outputB, mixed[at]?.[index] ?? none);
+      const [atLow, atHigh] = ends[at]?.[index] ?? [Number.NaN, Number.NaN];
+      const inputs = draw.map(({ path, isReversed }) => `${isReversed ? '-' : ''}${path}`);
+      return indices === undefined ? [] : [{ inputs, ...indices, atLow, atHigh }];
+    });
+    const range = spreadOf(outputA.slice());
+    const reason = influences.length > 0 ? undefined : range === undefined ? 'constant' : 'unbounded';
+    return {
+      figure,
+      label,
+      unit,
+      ...(range && { range }),
+      influences: influences.toSorted((one, other) => other.first - one.first || other.total - one.total),
+      ...(reason && { because: reason }),
+    };
+  });
+  return { profile, samples, seed, figures };
+}
+
+const none = new Float64Array();
+
+/** The samples A with one of their draws taken from B. */
+function withColumn(a: Float64Array, b: Float64Array, column: number, width: number): Float64Array {
+  const mixed = a.slice();
+  for (let place = column; place < mixed.length; place += width) mixed[place] = b[place] ?? 0;
+  return mixed;
+}
+
+/** Evaluates the figures at many draws. */
+class Runner {
+  readonly #variation: Variation;
+  readonly #evaluate: () => void;
+  readonly #likely: Variation;
+  readonly #draws: readonly Draw[];
+  readonly #positions: readonly number[];
+  readonly #samples: number;
+
+  constructor(profile: Profile, draws: readonly Draw[], figureIds: readonly string[], samples: number) {
+    const paths = draws.flat().map(({ path }) => path);
+    this.#variation = new Variation(profile, paths);
+    this.#likely = new Variation(profile, paths);
+    this.#draws = draws;
+    this.#samples = samples;
+    this.#positions = figureIds.map((id) => this.#variation.position(id) ?? -1);
+    this.#evaluate = this.#variation.evaluatorOf(figureIds);
+  }
+
+  declaration(figure: string): { readonly label: string; readonly unit: Unit } {
+    const declared = this.#variation.figures[this.#variation.position(figure) ?? -1];
+    if (declared === undefined) throw new Error(`${figure} is not a figure of this profile`);
+    return declared;
+  }
+
+  /** One output of each figure a sample, from the draws of all samples one after the other. */
+  run(uniforms: Float64Array): readonly Float64Array[] {
+    const outputs = this.#positions.map(() => new Float64Array(this.#samples));
+    const width = this.#draws.length;
+    for (let sample = 0; sample < this.#samples; sample++) {
+      setDraws(this.#variation, this.#draws, uniforms.subarray(sample * width, (sample + 1) * width));
+      this.#evaluate();
+      for (const [index, output] of outputs.entries()) output[sample] = this.#number(this.#variation, index);
+    }
+    return outputs;
+  }
+
+  /** Each figure with one draw at its low end and at its high end, the others at their likely values. */
+  ends(draw: Draw): readonly (readonly [low: number, high: number])[] {
+    const first = this.#draws.slice(0, this.#draws.indexOf(draw)).flat().length;
+    const likely = draw.map((_, index) => this.#likely.input(first + index));
+    const [low, high] = [0, 1].map((u) => {
+      for (const [index, input] of draw.entries()) this.#likely.set(first + index, valueAt(input, u));
+      this.#likely.evaluate();
+      return this.#positions.map((_, index) => this.#number(this.#likely, index));
+    });
+    for (const [index, value] of likely.entries()) this.#likely.set(first + index, value);
+    return this.#positions.map((_, index) => [low?.[index] ?? Number.NaN, high?.[index] ?? Number.NaN]);
+  }
+
+  #number(variation: Variation, index: number): number {
+    return variation.numbers[this.#positions[index] ?? -1] ?? Number.NaN;
+  }
+}

@@ -1,0 +1,186 @@
+import { parseQuantity, printQuantity, type Unit } from '../../units/index.ts';
+import { type Evaluation, evaluateProfile, type FigureReader } from '../evaluation/evaluation.ts';
+import { derivedInputs } from '../evaluation/derived.ts';
+import type { QuantityInput } from '../inputs/input.ts';
+import { inputAt } from '../inputs/index.ts';
+import { applies, type Profile } from '../inputs/profile.ts';
+import { boundariesOf, domainOf, type Interval, intervalsWhere, sampled, usualSteps } from '../evaluation/intervals.ts';
+import { selectedSheetFor } from './selected-sheet.ts';
+
+const fewestDigits = 4;
+const mostDigits = 15;
+
+/** The units in which a person reads a number of this unit, the largest first. */
+const scales: Readonly<Partial<Record<Unit, readonly number[]>>> = {
+  s: [86_400, 3600, 60, 1, 1e-3],
+  share: [0.01],
+  B: [1e15, 1e12, 1e9, 1e6, 1e3, 1],
+  'B/row': [1e3, 1],
+};
+
+/**
+ * A value near a boundary that reads easily and for which the condition still holds as printed: what is written down
+ * from the answer is an answer. Falls back on the value itself.
+ */
+function roundedInside(value: number, unit: Unit, holds: (value: number) => boolean): number {
+  const scale = (scales[unit] ?? [1]).find((size) => size <= value) ?? 1;
+  for (let digits = fewestDigits; digits <= mostDigits; digits++) {
+    for (const candidate of roundings(value / scale, digits)) {
+      const printed = parseQuantity(printQuantity(candidate * scale, unit), unit);
+      if (printed.ok && isNear(printed.value, value, digits) && holds(printed.value)) return printed.value;
+    }
+  }
+  return value;
+}
+
+function roundings(value: number, digits: number): readonly number[] {
+  if (value === 0) return [0];
+  const nearest = Number(value.toPrecision(digits));
+  const step = 10 ** (Math.floor(Math.log10(value)) + 1 - digits);
+  return [nearest, nearest - step, nearest + step];
+}
+
+const isNear = (one: number, other: number, digits: number): boolean =>
+  Math.abs(one - other) <= 2 * 10 ** (1 - digits) * Math.abs(other);
+
+/** What has to hold, as an expression says it. */
+export interface Constraint {
+  /** As it was written. */
+  readonly text: string;
+  /** The side that is measured: the id of a figure, or arithmetic with figures. */
+  readonly figure: string;
+  /** The unit of that side; absent where no unit measures what it comes to. */
+  readonly unit?: Unit;
+  /** The figures and inputs that both sides read. */
+  readonly reads: readonly string[];
+  /** Whether a smaller number on the measured side is nearer to it; absent where both sides have to meet, or must not. */
+  readonly wantsLess?: boolean;
+  /** There instead: whether the measured side is the smaller one. Where that changes, the sides may meet. */
+  readonly isLess?: (read: FigureReader) => boolean;
+  /** The measured side in its unit; NaN where it does not apply. */
+  readonly measure: (read: FigureReader) => number;
+  /** Whether it holds; undefined where one of its numbers does not apply. */
+  readonly holds: (read: FigureReader) => boolean | undefined;
+}
+
+/** A value of the input with what the figure comes to there. */
+export interface SolvedPoint {
+  readonly value: number;
+  readonly figure: number;
+}
+
+/** The values of one input for which a constraint holds, or why there is none. */
+export interface Solution {
+  readonly input: string;
+  readonly constraint: Pick<Constraint, 'text' | 'figure' | 'unit'>;
+  /** What the input and the figure are now; absent where they do not apply. */
+  readonly now: { readonly value?: number; readonly figure?: number; readonly holds?: boolean };
+  /** Rounded inwards: every end satisfies the constraint as it is printed. Empty when nothing does. */
+  readonly intervals: readonly { readonly from?: SolvedPoint; readonly to?: SolvedPoint }[];
+  /** Why there is no value, or why every value will do (a template). */
+  readonly reason?: string;
+  /** The value that comes nearest when none satisfies. */
+  readonly closest?: SolvedPoint;
+}
+
+/** All values of a numeric input for which a constraint holds, the rest of the profile unchanged. */
+export function solve(profile: Profile, input: string, constraint: Constraint): Solution {
+  const evaluation = evaluateProfile(profile, selectedSheetFor);
+  const declaration = inputAt(input);
+  const figureNow = constraint.measure(evaluation.read);
+  const valueNow = evaluation.read(input);
+  const holds = constraint.holds(evaluation.read);
+  const now = {
+    ...(Number.isNaN(valueNow) ? {} : { value: valueNow }),
+    ...(Number.isNaN(figureNow) ? {} : { figure: figureNow }),
+    ...(holds !== undefined && { holds }),
+  };
+  const { text, figure, unit } = constraint;
+  const answer = { input, constraint: { text, figure, ...(unit && { unit }) }, now };
+  if (declaration?.kind !== 'quantity' || !applies(profile, input)) {
+    return { ...answer, intervals: [], reason: notCounting(profile, input) };
+  }
+  const at = evaluation.vary([input], constraint.reads);
+  const satisfied = (value: number): boolean => constraint.holds(at(value)) === true;
+  const point = (value: number): SolvedPoint => ({ value, figure: constraint.measure(at(value)) });
+  const domain = domainOf(declaration);
+  const { isLess } = constraint;
+  const meetings = isLess === undefined ? [] : boundariesOf((value) => isLess(at(value)), domain, usualSteps);
+  const also = [...present(valueNow), ...meetings.flatMap(({ holds: below, fails: above }) => [below, above])];
+  const found = intervalsWhere(satisfied, domain, also);
+  const intervals = found.map((interval) => rounded(interval, declaration, satisfied, point));
+  if (intervals.length > 0) {
+    const unbounded = intervals.every(({ from, to }) => from === undefined && to === undefined);
+    return { ...answer, intervals, ...(unbounded && { reason: whyAlways(evaluation, input, constraint) }) };
+  }
+  return { ...answer, intervals, ...whyNever(evaluation, declaration, input, constraint, at) };
+}
+
+const present = (value: number): readonly number[] => (Number.isNaN(value) ? [] : [value]);
+
+function rounded(
+  { from, to }: Interval,
+  { unit }: QuantityInput,
+  satisfied: (value: number) => boolean,
+  point: (value: number) => SolvedPoint,
+): Solution['intervals'][number] {
+  const end = (value: number): SolvedPoint => point(roundedInside(value, unit, satisfied));
+  return { ...(from !== undefined && { from: end(from) }), ...(to !== undefined && { to: end(to) }) };
+}
+
+function notCounting(profile: Profile, input: string): string {
+  const condition = inputAt(input)?.onlyWhen;
+  return condition !== undefined && !applies(profile, input)
+    ? `${input} does not count here: it does so only with ${condition.path}: ${condition.is.join(' or ')}.`
+    : `${input} is not a number that can be varied.`;
+}
+
+function whyAlways(evaluation: Evaluation, input: string, constraint: Constraint): string {
+  return inputsOf(evaluation, constraint).includes(input)
+    ? `Every value of ${input} satisfies it.`
+    : `${constraint.figure} does not depend on ${input}, and satisfies it as it is.`;
+}
+
+function whyNever(
+  evaluation: Evaluation,
+  declaration: QuantityInput,
+  input: string,
+  constraint: Constraint,
+  at: (value: number) => FigureReader,
+): Pick<Solution, 'reason' | 'closest'> {
+  const { figure, wantsLess } = constraint;
+  const needed = inputsOf(evaluation, constraint);
+  const values = sampled(domainOf(declaration), 8).map((value) => ({ value, figure: constraint.measure(at(value)) }));
+  const known = values.filter((entry) => !Number.isNaN(entry.figure));
+  if (known.length === 0) {
+    const absent = needed.filter((name) => name !== input && Number.isNaN(evaluation.read(name)));
+    return {
+      reason: `${figure} does not apply here${absent.length === 0 ? '' : `: it reads ${absent.join(', ')}, which the profile does not give`}.`,
+    };
+  }
+  if (!needed.includes(input)) return { reason: `${figure} does not depend on ${input}.` };
+  if (wantsLess === undefined) return { reason: `No value of ${input} brings ${figure} to it.` };
+  const [first] = known;
+  const closest = known.reduce(
+    (best, entry) => ((wantsLess ? entry.figure < best.figure : entry.figure > best.figure) ? entry : best),
+    first ?? { value: Number.NaN, figure: Number.NaN },
+  );
+  return { reason: `No value of ${input} brings ${figure} ${wantsLess ? 'down' : 'up'} to the limit.`, closest };
+}
+
+/** The inputs that a constraint reads, through figures and derived inputs. */
+function inputsOf({ figures }: Evaluation, { reads }: Constraint): readonly string[] {
+  const readBy = new Map(figures.map(({ id, reads: names }) => [id, names]));
+  const derived = new Map(Object.entries(derivedInputs).map(([name, { from }]) => [name, from]));
+  const found = new Set<string>();
+  const visited = new Set<string>();
+  const visit = (name: string): void => {
+    if (visited.has(name)) return;
+    visited.add(name);
+    const further = readBy.get(name) ?? derived.get(name);
+    if (further === undefined) found.add(name);
+    else for (const next of further) visit(next);
+  };
+  for (const name of reads) visit(name);
+  return [...found];
+}

@@ -1,0 +1,74 @@
+// Inputs and profiles, without loading the planner.
+export { constants } from './formula/constants.ts';
+export {
+  type ChoiceWord,
+  inputAt,
+  type InputPath,
+  inputPaths,
+  inputs,
+  type QuantityPath,
+  saysNone,
+} from './inputs/index.ts';
+export {
+  type Applicability,
+  type ChoiceInput,
+  type Column,
+  columnTypes,
+  type InputDeclaration,
+  type QuantityInput,
+  type QuantityListInput,
+  type RecordListInput,
+  type TextInput,
+} from './inputs/input.ts';
+export {
+  type BillingModel,
+  billingModels,
+  GiB,
+  type Instance,
+  isDatabaseServer,
+  type Price,
+  priceNames,
+  type Service,
+} from './inputs/prices.ts';
+export {
+  applies,
+  choice,
+  chosen,
+  type DerivedInput,
+  flag,
+  type InputValue,
+  type Origin,
+  precedenceOf,
+  type Profile,
+  quantity,
+  type ResolvedInput,
+} from './inputs/profile.ts';
+export {
+  type ClientCommit,
+  type CommitRule,
+  type Cost,
+  type DedupWindow,
+  describeEvidence,
+  type DesignId,
+  type Fact,
+  type Grade,
+  type HopCoverage,
+  type Hops,
+  type NamedSystem,
+  type NamedSystems,
+  type Role,
+  roles,
+} from './inputs/system.ts';
+export { fleetFigures, fleetStatuses, summedFigures } from './results/check.ts';
+export { levels } from './results/finding.ts';
+export { isNamedLike, toSnakeCase } from './schema/column-names.ts';
+export {
+  findPayload,
+  findTable,
+  listRecords,
+  parseField,
+  parseIndexParts,
+  resolveTable,
+} from './schema/declared-table.ts';
+export { columnDefaults, indexKinds, valuePatterns } from './schema/shape.ts';
+export { isVariable, parseSqlType, sqlTypeNames } from './schema/sql-types.ts';

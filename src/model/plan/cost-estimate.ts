@@ -1,0 +1,142 @@
+import { printMoney } from '../../units/money.ts';
+import { footprintOf, isStateless, isUnsized } from '../capacity/demand.ts';
+import { billing } from '../cost/billing-figures.ts';
+import { describeDemand, explainInstance } from '../cost/instance-choice.ts';
+import { type Quote, quoteDesign } from '../cost/quote.ts';
+import { usesOutbox } from '../delivery/relay.ts';
+import type { Design, DesignContext } from '../designs/design.ts';
+import { hasSeparateKeys } from '../designs/key-table.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
+import { evaluateDesign, hasCostFigures } from '../explore/selected-sheet.ts';
+import type { Figure } from '../formula/figure.ts';
+import { inputAt } from '../inputs/index.ts';
+import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { chooseDesigns, designToBuild } from '../recommend/choice.ts';
+import { components, type CostEstimate, type CostLine, knownOrNull } from '../results/cost.ts';
+import { compareServices, findSaving } from './savings.ts';
+
+/** The known `provision.*` and `cost.*` figures of a design, with the prices that they read. */
+export function listCostFigures(context: DesignContext, design: Design): readonly Figure[] {
+  if (!hasCostFigures(context.profile)) return [];
+  const unsized = new Set(isUnsized(context, design) ? ['narrowCheck.outageBytes', 'price.instance'] : []);
+  return evaluateDesign(context, design)
+    .listFigures()
+    .filter(({ value }) => Number.isFinite(value))
+    .map((figure): Figure => {
+      if (!figure.reads.some((id) => unsized.has(id))) return figure;
+      unsized.add(figure.id);
+      return { ...figure, bound: 'at-least', without: ['producer.upstreamHorizon'] };
+    });
+}
+
+/** A figure of the design to build, even if its value is unknown. */
+export function findCostFigure(profile: Profile, id: string): Figure | undefined {
+  if (!hasCostFigures(profile) || inputAt(id) !== undefined) return undefined;
+  const context = contextOf(profile);
+  return evaluateDesign(context, designToBuild(context, chooseDesigns(context)))
+    .listFigures()
+    .find((figure) => figure.id === id);
+}
+
+/** @param comparison whether to search for savings and to price the provider's other services */
+export function estimateCost(
+  context: DesignContext,
+  design: Design,
+  pricing: Pricing,
+  comparison: boolean,
+): CostEstimate {
+  const { profile } = context;
+  const { service } = pricing;
+  const quote = quoteDesign(context, design, service);
+  const hasState = !isStateless(footprintOf(profile, design));
+  const instance = hasState ? explainInstance(quote) : undefined;
+  const saving = comparison ? findSaving(context, design, quote) : undefined;
+  return {
+    service: service.id,
+    serviceName: service.name,
+    design: design.name,
+    currency: 'USD',
+    basis: describeBasis(quote),
+    monthly: knownOrNull(quote.monthly),
+    isLowerBound: isUnsized(context, design),
+    weaker: hasSeparateKeys(profile, design),
+    lines: hasState ? listLines(quote) : [],
+    ...(!Number.isFinite(quote.monthly) && { problem: `${pricing.place}: ${explainUnknown(quote)}` }),
+    ...(instance && { instance }),
+    ...(saving && { saving }),
+    notes: hasState ? listNotes(quote) : ['This design stores nothing in this service.'],
+    notSized: [
+      'CPU',
+      ...(service.billing === 'instance' ? ['write IOPS'] : []),
+      'data transfer',
+      'backups',
+      ...(usesOutbox(profile) ? ["the producer's outbox"] : []),
+    ],
+    services: comparison ? compareServices(profile, pricing) : [],
+  };
+}
+
+function listLines({ service, read, base }: Quote): readonly CostLine[] {
+  return components.flatMap((component): CostLine[] => {
+    const charge = billing[service.billing][component];
+    const quantity = knownOrNull(read(`cost.${component}Quantity`));
+    if (charge === undefined || (component === 'effectSurcharge' && quantity === 0)) return [];
+    const isWholeServer = component === 'instance' && isDatabaseServer(service) && base === undefined;
+    return [
+      {
+        component,
+        label: isWholeServer ? 'Instance' : charge.label,
+        quantity,
+        unit: charge.unit,
+        unitPrice: knownOrNull(read(charge.price)),
+        monthly: knownOrNull(read(`cost.${component}`)),
+      },
+    ];
+  });
+}
+
+function listNotes({ service, read, base }: Quote): readonly string[] {
+  const notes: string[] = [];
+  if (base !== undefined && read('cost.total') > 0) {
+    notes.push(`The whole database costs ${printMoney(read('cost.total'))} per month.`);
+  }
+  if (read('cost.writesLow') > 0) {
+    const low = printMoney(read('cost.writesLow'));
+    notes.push(`Write I/O is the high estimate. It falls to ${low} if concurrent commits fill every log write.`);
+  }
+  if (read('cost.effectSurcharge') > 0) {
+    notes.push(
+      "The transaction also doubles the effect's own writes. That surcharge is in addition to the dedup total.",
+    );
+  }
+  return service.note === undefined ? notes : [...notes, service.note];
+}
+
+function describeBasis({ service, placement }: Quote): string {
+  const prices = [...Object.values(service.prices), ...(placement ? [placement.instance.hourly] : [])];
+  const parts = [true, false].flatMap((isList) => {
+    const group = prices.filter(({ isListPrice }) => isListPrice === isList);
+    const dates = group.flatMap(({ date }) => date ?? []).toSorted();
+    const asOf = dates.length === 0 ? '' : ` as of ${[...new Set([dates[0], dates.at(-1)])].join(' to ')}`;
+    return group.length === 0 ? [] : [`${isList ? 'list' : 'your'} prices${asOf}`];
+  });
+  return [parts.join(' and ') || 'no prices', service.region].filter(Boolean).join(', ');
+}
+
+function explainUnknown(quote: Quote): string {
+  const { service, placement, read } = quote;
+  if (!Number.isFinite(read('provision.dataBytes') + read('provision.writesPerSecond'))) {
+    return 'the size of the design is unknown. Set workload.throughput and inbox.window, and source.partitions for stored offsets.';
+  }
+  const largest = service.instances.at(-1);
+  if (placement === undefined && largest !== undefined) {
+    return Number.isNaN(read('provision.memoryBytes'))
+      ? 'the size of the hot index is unknown for this store, so no instance can be chosen.'
+      : `no instance of ${service.id} is large enough. The ${describeDemand(quote)}, and the largest size is ${largest.name}. Shorten the window${isDatabaseServer(service) ? ', use time-ordered keys or shorter partitions,' : ''} or add a larger size with --prices.`;
+  }
+  const missing = listLines(quote).filter(
+    ({ monthly, component }) => monthly === null && component !== 'effectSurcharge',
+  );
+  return `${service.id} has no price for ${missing.map(({ component }) => component).join(' and ')}. Add it with --prices.`;
+}

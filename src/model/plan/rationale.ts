@@ -1,0 +1,165 @@
+import { type Design, type DesignContext, designFigure, type Rationale, when } from '../designs/design.ts';
+import { designs } from '../designs/index.ts';
+import { choice, type Profile, quantity } from '../inputs/profile.ts';
+import { residualOf } from '../recommend/criteria.ts';
+import { explainInbox, explainOffsets } from './table-rationale.ts';
+
+/** Explains a design that the pipeline has selected. Nothing is decided here. */
+export function explainDesign(context: DesignContext, design: Design): Rationale {
+  switch (design.id) {
+    case 'keyed-inbox':
+      return explainInbox(context, design);
+    case 'stored-position':
+      return explainOffsets(context, design);
+    case 'at-most-once':
+      return atMostOnce;
+    case 'natural-idempotence':
+      return design === designs.idempotentUpsert ? explainUpsert(context) : explainIdempotence(context);
+    case 'broker-transactions':
+      return explainTransactions(design);
+    case 'external-idempotency-key':
+      return explainProviderKey(context);
+    default:
+      return design.parts.includes('reconcile-or-compensate')
+        ? explainReconciliation(context, design)
+        : { headline: design.summary, reasons: [], decidedBy: ['duplicates.total'], uncovered: [] };
+  }
+}
+
+const otherEffects = 'Anything else the handler does, such as calls, messages and counters.';
+const inboxOverhead =
+  'An inbox table would store {inbox.rows} and write {design.keyedInbox.writesPerSecond} for the same result.';
+
+const atMostOnce: Rationale = {
+  headline: 'Neither a duplicate nor a lost message has any impact, so keep no dedup state.',
+  reasons: [
+    'Loses {loss.atMostOnce} of {traffic.perDay}. If that matters, acknowledge after processing instead.',
+    'Stores and writes nothing; an inbox table would store {inbox.rows}.',
+    'Producer-side duplicates ({duplicates.hop1}) are applied twice.',
+  ],
+  decidedBy: ['loss.atMostOnce', 'traffic.perDay', 'duplicates.hop1', 'inbox.rows'],
+  uncovered: ['Messages that are acknowledged but not yet applied when a consumer stops.'],
+};
+
+function explainIdempotence({ profile }: DesignContext): Rationale {
+  const isAbsolute = choice(profile, 'effect.kind') === 'absolute';
+  return {
+    headline: 'The effect is already idempotent: deliver at least once and keep no dedup state.',
+    reasons: [
+      'Duplicates ({duplicates.total}) do not change the result.',
+      inboxOverhead,
+      ...when(
+        isAbsolute && choice(profile, 'source.order') === 'required',
+        'Order matters here: write by version, so that a late duplicate cannot overwrite a newer value.',
+      ),
+    ],
+    decidedBy: ['duplicates.total', 'inbox.rows', 'design.keyedInbox.writesPerSecond'],
+    uncovered: [
+      otherEffects,
+      ...when(isAbsolute, 'A late duplicate that overwrites a newer value, unless writes carry a version.'),
+    ],
+  };
+}
+
+function explainUpsert({ profile }: DesignContext): Rationale {
+  const isInternal = choice(profile, 'effect.harm') === 'internal';
+  return {
+    headline: isInternal
+      ? 'The impact of a duplicate is internal: write the effect as an upsert on its business key, and keep no dedup state.'
+      : 'Write the effect as an upsert on its business key, or else reconcile duplicates.',
+    reasons: [
+      ...when(!isInternal, 'The effect is not transactional, so no dedup key or offset can commit with it.'),
+      'With an upsert, duplicates ({duplicates.total}) find their row already written.',
+      inboxOverhead,
+      'Until the effect is rewritten, {duplicates.shareOfUnique} of messages are applied twice.',
+    ],
+    decidedBy: ['duplicates.total', 'duplicates.shareOfUnique', 'inbox.rows'],
+    uncovered: [
+      otherEffects,
+      'Running totals, which count duplicates unless they are derived from the rows.',
+      ...when(!isInternal, 'Every duplicate, if the effect cannot be written by key.'),
+    ],
+  };
+}
+
+function explainTransactions({ parts }: Design): Rationale {
+  const hasKeys = parts.includes('narrow-key-check');
+  return {
+    headline: `Input and output are in the same cluster: commit offsets and output in one broker transaction.${hasKeys ? ' Keep the keys of possible resends in a state store.' : ''}`,
+    reasons: [
+      'Removes {duplicates.hop2} without a database, because offsets and output commit together.',
+      ...when(hasKeys, 'A resend is a new record to the broker; a state store of {narrowCheck.rows} detects it.'),
+      'Every reader of the output must use read_committed, and waits for each commit.',
+      'An outage longer than {producer.transactionTimeout} aborts open transactions.',
+    ],
+    decidedBy: ['duplicates.hop2', 'duplicates.upstreamResend', 'producer.transactionTimeout', 'duplicates.total'],
+    uncovered: [...when(!hasKeys, 'Upstream resends.'), 'Writes and calls outside the cluster.'],
+  };
+}
+
+const keyRetention =
+  'The provider retains a key for {effect.idempotencyKeyWindow}, and the longest duplicate delay is {window.required}.';
+
+function explainProviderKey({ value }: DesignContext): Rationale {
+  return {
+    headline: 'Send a stable idempotency key with each call, and store the result.',
+    reasons: [
+      value('window.required') === undefined
+        ? 'The provider retains a key for {effect.idempotencyKeyWindow}. Set the delays under horizons to check that this is enough.'
+        : keyRetention,
+      'The key or the stored result handles {duplicates.total}.',
+    ],
+    decidedBy: ['effect.idempotencyKeyWindow', 'window.required', 'duplicates.total', 'duplicates.shareOfUnique'],
+    uncovered: [
+      otherEffects,
+      'A call whose response was lost and that is retried after {effect.idempotencyKeyWindow}. Look it up before calling again.',
+    ],
+  };
+}
+
+function whyReconcile(profile: Profile): string {
+  if (choice(profile, 'effect.kind') === 'broker-write') {
+    return choice(profile, 'source.kind') === 'log'
+      ? 'this broker cannot commit offsets and output together. Deduplicate downstream, or reconcile.'
+      : 'a queue has no offset to commit with the output. Deduplicate downstream, or reconcile.';
+  }
+  if (quantity(profile, 'effect.idempotencyKeyWindow') !== undefined) {
+    return "the provider's keys expire before the last duplicate can arrive. Send the key anyway, and reconcile later duplicates.";
+  }
+  const system = profile.systems?.effect;
+  return system?.designs.includes('external-idempotency-key') === true
+    ? `${system.name} accepts idempotency keys, but their retention is unknown. Set effect.idempotencyKeyWindow, and reconcile until then.`
+    : 'the provider has no idempotency key. Ask for one, or reconcile duplicates.';
+}
+
+function explainReconciliation(context: DesignContext, design: Design): Rationale {
+  const hasKey = design.parts.includes('external-idempotency-key');
+  const isReplayed = hasKey && (context.value('keys.escaping') ?? 0) > 0;
+  const [producerSide, consumerSide] = [designFigure(design, 'hop1Left'), designFigure(design, 'hop2Left')];
+  return {
+    headline: `Exactly-once cannot be guaranteed: ${whyReconcile(context.profile)}`,
+    reasons: [
+      keyRetention,
+      `Expect {${producerSide}} from the producer side and {${consumerSide}} from the consumer side to be applied twice.`,
+      ...when(
+        residualOf(context, design) < residualOf(context, designs.atLeastOnce),
+        'With no deduplication it would be {duplicates.total}.',
+      ),
+      ...when(
+        isReplayed,
+        'A replay of {horizon.replay} repeats the calls for {keys.escaping} whose keys have expired.',
+      ),
+      'Duplicates are {duplicates.shareOfUnique} of unique messages.',
+    ],
+    decidedBy: [
+      ...when(isReplayed, 'keys.escaping'),
+      ...(hasKey ? ['effect.idempotencyKeyWindow', 'window.required'] : []),
+      producerSide,
+      consumerSide,
+      'duplicates.total',
+    ],
+    uncovered: hasKey
+      ? ['Calls repeated after their key has expired, until they are reconciled.', otherEffects]
+      : ['Every duplicate until it is reconciled, and effects that cannot be undone.'],
+  };
+}

@@ -1,0 +1,99 @@
+import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
+import { type Design, type DesignContext, designFigure } from '../designs/design.ts';
+import { hasSeparateKeys, keyTableOf, storeName } from '../designs/key-table.ts';
+import { applies, choice } from '../inputs/profile.ts';
+import { nameDesign } from '../recommend/candidates.ts';
+import { type DesignChoice, requestedDesign } from '../recommend/choice.ts';
+import { guaranteeOf } from '../recommend/guarantee.ts';
+import { reviewDesign } from '../recommend/review.ts';
+import type { DesignPart } from '../results/design.ts';
+import type { DesignVerdict, Feasibility, FlipPoint, Plan, Recommendation } from '../results/plan.ts';
+import { explainDesign } from './rationale.ts';
+import { inboxAlternative } from './table-rationale.ts';
+
+const decidingNumbers = 3;
+const placeholder = /\{([A-Za-z][\w.]*)\}/g;
+
+/** The recommended design with its reasons, its feasibility and the alternatives that were rejected. */
+export function recommend(
+  context: DesignContext,
+  design: Design,
+  verdicts: readonly DesignVerdict[],
+  flipPoints: readonly FlipPoint[],
+): Recommendation {
+  const { profile, value } = context;
+  const isKnown = (id: string): boolean => value(id) !== undefined || (profile.inputs.has(id) && applies(profile, id));
+  const { headline, reasons, decidedBy, uncovered } = explainDesign(context, design);
+  const feasibility = checkFeasibility(context, design);
+  const price = describeOverhead(context, design);
+  return {
+    ...nameDesign(profile, design),
+    headline: qualify(context, design, headline, feasibility),
+    guarantee: guaranteeOf(context, design),
+    ...feasibility,
+    ...(price !== undefined && { price }),
+    reasons: [...reasons, ...uncheckedThroughput(context, design, feasibility)].filter((reason) =>
+      [...reason.matchAll(placeholder)].every(([, id = '']) => isKnown(id)),
+    ),
+    decidedBy: decidedBy.filter(isKnown).slice(0, decidingNumbers),
+    conditions: design.conditions(context),
+    rejected: verdicts.flatMap(({ id, parts, name, rejection }) =>
+      rejection === undefined ? [] : [{ design: id, parts, name, ...rejection }],
+    ),
+    flipPoints,
+    uncovered,
+  };
+}
+
+function uncheckedThroughput({ profile }: DesignContext, design: Design, { feasible }: Feasibility): readonly string[] {
+  if (feasible !== null || (design.id !== 'keyed-inbox' && design.id !== 'stored-position')) return [];
+  const inputs =
+    choice(profile, 'source.kind') === 'log' ? 'effect.transactionTime' : 'consumer.workTime and consumer.instances';
+  return [`To check that the consumers keep up with {traffic.peakPerSecond} at peak, set ${inputs}.`];
+}
+
+function qualify({ profile }: DesignContext, design: Design, headline: string, feasibility: Feasibility): string {
+  if (feasibility.feasible === false) return `Nothing fits as configured: ${describeLimits(feasibility)}`;
+  return hasSeparateKeys(profile, design)
+    ? `${headline} This is a weaker guarantee, because ${storeName(profile)} cannot join the effect's transaction.`
+    : headline;
+}
+
+/** The review of the user's design, if there is one, and the design that `ddl` and `drill` build. */
+export function selectDesign(
+  context: DesignContext,
+  { recommended, stated }: DesignChoice,
+  recommendation: Recommendation,
+): Pick<Plan, 'review' | 'selected'> {
+  const review = stated && reviewDesign(context, stated, recommended);
+  const requested = requestedDesign(context, { recommended, stated });
+  const reviewed = requested === stated ? review : requested && reviewDesign(context, requested, recommended);
+  const { design, parts, name, headline, conditions } =
+    reviewed === undefined || reviewed.verdict === 'recommended' ? recommendation : reviewed;
+  const chosenBy = reviewed === undefined ? 'planner' : 'user';
+  return {
+    ...(review && { review }),
+    selected: { design, parts, name, headline, conditions, chosenBy, possible: reviewed?.verdict !== 'impossible' },
+  };
+}
+
+/** A template with the writes and storage of a design; for stored offsets, also those of the inbox they replace. */
+function describeOverhead(context: DesignContext, design: Design): string | undefined {
+  const own = overheadOf(context, design);
+  if (own === undefined) return undefined;
+  const inbox = design.id === 'stored-position' ? overheadOf(context, inboxAlternative(context, design)) : undefined;
+  return `In addition to the effect, it ${own}${inbox === undefined ? '' : `; an inbox ${inbox}`}.`;
+}
+
+function overheadOf({ value }: DesignContext, design: Design): string | undefined {
+  const amount = (part: DesignPart): string | undefined =>
+    value(designFigure(design, part)) === undefined ? undefined : `{${designFigure(design, part)}}`;
+  const [writes, low, high] = [amount('writesPerSecond'), amount('throughputLow'), amount('throughputHigh')];
+  if (writes === undefined) return undefined;
+  const isUnsized = keyTableOf(design) === 'short-window' && value('narrowCheck.rows') === undefined;
+  const size = isUnsized
+    ? '{narrowCheck.bytesPerMinute} per minute of dedup window'
+    : (amount('bytes') ?? amount('rows'));
+  const isEstimated = low !== undefined && high !== undefined && value('overhead.transactionTime') !== undefined;
+  return `writes ${writes}${size === undefined ? '' : ` and stores ${size}`}${isEstimated ? `, at ${low} to ${high} of the throughput without dedup` : ''}`;
+}

@@ -1,0 +1,134 @@
+import { printExact } from '../../units/index.ts';
+import { exceededLimits } from '../capacity/checks.ts';
+import { isUnsized } from '../capacity/demand.ts';
+import { type Quote, quoteDesign } from '../cost/quote.ts';
+import { runsStore } from '../cost/services.ts';
+import type { Design, DesignContext } from '../designs/design.ts';
+import { hasSeparateKeys, keyTableOf, usesWindow } from '../designs/key-table.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
+import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
+import { choice, type Profile, quantity, text } from '../inputs/profile.ts';
+import { chooseDesigns, designToBuild } from '../recommend/choice.ts';
+import { weaknessOf } from '../recommend/guarantee.ts';
+import { knownOrNull, type Saving, type ServiceCost } from '../results/cost.ts';
+import { capabilitiesOf, findCapabilities, keysAreSeparate } from '../stores/capabilities.ts';
+
+type Values = Readonly<Record<string, string | number>>;
+
+interface Proposal extends Omit<Saving, 'monthly'> {
+  readonly values: Values;
+}
+
+/** In USD per month. A smaller saving is not worth a change. */
+const smallestSaving = 1;
+
+function replan(profile: Profile, values: Values): { readonly context: DesignContext; readonly design: Design } {
+  const inputs = new Map(profile.inputs);
+  for (const [path, value] of Object.entries(values)) {
+    inputs.set(path, { path, value, written: String(value), origin: { kind: 'program' } });
+  }
+  const context = contextOf({ ...profile, inputs });
+  return { context, design: designToBuild(context, chooseDesigns(context)) };
+}
+
+function proposeChange(input: string, value: string | number, advice: string): Proposal {
+  return { input, value: String(value), text: advice, values: { [input]: value } };
+}
+
+function listChanges({ profile, value }: DesignContext, design: Design, { service, read }: Quote): readonly Proposal[] {
+  const changes: Proposal[] = [];
+  const { timePartitions, transactionItems } = capabilitiesOf(profile);
+  const table = keyTableOf(design);
+  if (isDatabaseServer(service) && choice(profile, 'inbox.key.order') === 'random') {
+    changes.push(proposeChange('inbox.key.order', 'time-ordered', 'Use time-ordered keys, such as UUIDv7'));
+  }
+  if (timePartitions && table === 'plain') {
+    changes.push(proposeChange('design', 'time-partitioned-inbox', 'Partition the inbox by time'));
+  }
+  if (timePartitions && table === 'short-window') {
+    changes.push(proposeChange('inbox.shortWindow.retention', 'drop-partitions', 'Partition the dedup table by time'));
+  }
+  // A message can take two items of a transaction, its key and its effect, and the offset takes one more.
+  const batch = transactionItems === undefined || table === undefined ? 50 : Math.floor((transactionItems - 1) / 2);
+  if (read('cost.writes') > 0 && (quantity(profile, 'inbox.messagesPerTransaction') ?? 1) < batch) {
+    changes.push(proposeChange('inbox.messagesPerTransaction', batch, `Batch ${batch} messages per transaction`));
+  }
+  const required = value('window.required') ?? Infinity;
+  const step = required > 3600 ? 3600 : 60;
+  const window = Math.ceil(required / step) * step;
+  if (usesWindow(design) && window > 0 && window < (value('window.requested') ?? 0)) {
+    const written = printExact(window, 's');
+    const advice = `Shorten the window to ${written}, which still covers every known duplicate delay`;
+    changes.push({ ...proposeChange('inbox.window', window, advice), value: written });
+  }
+  return changes;
+}
+
+const countFailures = (context: DesignContext, design: Design): number =>
+  design.conditions(context).filter(({ holds }) => holds === false).length + exceededLimits(context, design).length;
+
+/** The single change that saves most without weakening the guarantee or exceeding a limit. */
+export function findSaving(current: DesignContext, selected: Design, quote: Quote): Saving | undefined {
+  if (!(quote.monthly >= smallestSaving)) return undefined;
+  const savings = listChanges(current, selected, quote).flatMap(({ values, ...change }): Saving[] => {
+    const { context, design } = replan(current.profile, values);
+    const monthly = quote.monthly - quoteDesign(context, design, quote.service).monthly;
+    const isSafe =
+      weaknessOf(context, design) <= weaknessOf(current, selected) &&
+      countFailures(context, design) <= countFailures(current, selected);
+    const advice = design === selected || 'design' in values ? change.text : `${change.text}, with ${design.name}`;
+    return isSafe && monthly >= smallestSaving ? [{ ...change, text: advice, monthly }] : [];
+  });
+  return savings.toSorted((one, other) => other.monthly - one.monthly)[0];
+}
+
+/** Plans the keys on each service of a provider while the effect stays where it is. Safety orders before price. */
+export function compareServices(profile: Profile, pricing: Pricing): readonly ServiceCost[] {
+  const current = text(profile, 'inbox.store') ?? '';
+  const named = text(profile, 'effect.system');
+  const effect = findCapabilities(named)?.ids[0] ?? (keysAreSeparate(profile) ? named : current);
+  const rows = pricing.compared.flatMap((service) => {
+    const inUse = [effect, current].find((id) => id !== undefined && runsStore(service, id));
+    // A second SQL engine next to the one in use is not an alternative.
+    if (inUse === undefined && isDatabaseServer(service) && isDatabaseServer(pricing.service)) return [];
+    const store = service === pricing.service ? current : (inUse ?? service.stores[0] ?? current);
+    const hasTtl = findCapabilities(store)?.ttl !== undefined;
+    const inputs = new Map(profile.inputs);
+    if (store !== current) for (const path of storeSpecific) inputs.delete(path);
+    const { context, design } = replan(
+      { ...profile, inputs, pricing: { ...pricing, service } },
+      {
+        'inbox.store': store,
+        ...(effect !== undefined && { 'effect.system': effect }),
+        ...(store !== current && hasTtl && useTtl(profile)),
+      },
+    );
+    const cost: ServiceCost = {
+      service: service.id,
+      design: design.name,
+      monthly: knownOrNull(quoteDesign(context, design, service).monthly),
+      isLowerBound: isUnsized(context, design),
+      weaker: hasSeparateKeys(context.profile, design),
+    };
+    return [{ cost, weakness: weaknessOf(context, design) }];
+  });
+  const strongest = Math.min(...rows.map(({ weakness }) => weakness));
+  return rows
+    .map(({ cost, weakness }) => ({ ...cost, weaker: cost.weaker || weakness > strongest }))
+    .toSorted((a, b) => Number(a.weaker) - Number(b.weaker) || (a.monthly ?? Infinity) - (b.monthly ?? Infinity));
+}
+
+/** Inputs that describe the current store and say nothing about another one. */
+const storeSpecific = [
+  'inbox.memory',
+  'inbox.freeDisk',
+  'inbox.eviction',
+  'inbox.storeVersion',
+  'inbox.retention.kind',
+  'inbox.retention.expiryLag',
+];
+
+const useTtl = ({ inputs }: Profile): Values => ({
+  'inbox.retention.kind': 'ttl',
+  ...(inputs.get('design')?.value === 'time-partitioned-inbox' && { design: 'inbox-table' }),
+});

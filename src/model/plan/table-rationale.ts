@@ -1,0 +1,139 @@
+import { usesOutbox } from '../delivery/relay.ts';
+import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
+import { explainMissingIdempotence } from '../designs/condition.ts';
+import { type Design, type DesignContext, type Rationale, rowsAndBytes, when } from '../designs/design.ts';
+import { designs } from '../designs/index.ts';
+import { exceededSmallLimit, hasSeparateKeys, keyTableBytes, keyTableOf, storeName } from '../designs/key-table.ts';
+import { listMissingDelays } from '../evaluation/resend-window.ts';
+import { choice } from '../inputs/profile.ts';
+import { decide } from '../recommend/decide.ts';
+import { compareWith } from '../recommend/review.ts';
+
+const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
+const crashBetweenWrites =
+  'A crash between the key write and the effect, which loses or repeats up to {inbox.atRiskPerCrash}.';
+
+export function explainOffsets(context: DesignContext, design: Design): Rationale {
+  const { profile } = context;
+  const hasKeys = keyTableOf(design) !== undefined;
+  const isIdempotent = design.parts.includes('idempotent-producer');
+  const resends = `${usesOutbox(profile) ? 'relay and ' : ''}upstream resends`;
+  const keys = hasKeys
+    ? `Keep a short-window dedup table for ${isIdempotent ? '' : 'producer retries and '}${resends}.`
+    : 'No dedup table is needed, unless you use retry topics.';
+  return {
+    headline: `Store the consumer offset in the same transaction as the effect${isIdempotent ? ', and enable the idempotent producer' : ''}. ${keys}`,
+    reasons: [
+      `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
+      'The offsets take {position.rows}, never expire, and remove {duplicates.hop2}.',
+      isIdempotent
+        ? 'The idempotent producer removes client retries, which arrive at new offsets.'
+        : `Without an idempotent producer (${explainMissingIdempotence(context) ?? 'not available'}), a retry can be stored twice.`,
+      ...(hasKeys
+        ? explainKeyTable(context)
+        : [`Upstream resends nothing: ${resendsNothing(profile) ?? 'none is expected'}.`]),
+      ...when(
+        usesOutbox(profile),
+        'The outbox relay resends {duplicates.outboxRelay}, so the table must retain every key for the longest relay outage.',
+      ),
+      ...compareWrites(context, design),
+    ],
+    decidedBy: ['duplicates.hop2', 'position.rows', 'inbox.rows', 'duplicates.hop1'],
+    uncovered: [
+      ...when(hasSeparateKeys(profile, design), crashBetweenWrites),
+      ...when(hasKeys, 'Resends that arrive after their key has left the short-window dedup table.'),
+      'A recreated topic or a failover, after which offsets mean other records. Store the id of the log with each offset, and stop if it changes.',
+      'Retry topics, unless every message has a dedup key and each retry topic has its own offset rows.',
+      outsideTransaction,
+    ],
+  };
+}
+
+function explainKeyTable(context: DesignContext): readonly string[] {
+  const { profile, value } = context;
+  const coversRetries = lacksIdempotentProducer(profile);
+  if (value('narrowCheck.rows') === undefined) {
+    return [
+      `Set ${listMissingDelays(context).join(' and ') || 'workload.throughput'} to size the short-window dedup table.`,
+    ];
+  }
+  return [
+    `The short-window dedup table holds ${rowsAndBytes(context, 'narrowCheck.rows', 'narrowCheck.bytes')}.`,
+    ...when(coversRetries, 'It retains every key for the {horizon.producerRetry} in which clients retry.'),
+    ...when(
+      resendsNothing(profile) === undefined,
+      'It covers the {producer.upstreamShare} of messages that upstream can resend for {horizon.upstream}.',
+    ),
+  ];
+}
+
+function compareWrites(context: DesignContext, design: Design): readonly string[] {
+  const { value } = context;
+  const own = `design.${design.key}.writesPerSecond`;
+  const inbox = inboxAlternative(context, design);
+  const other = `design.${inbox.key}.writesPerSecond`;
+  return when(
+    (value(own) ?? 0) > (value(other) ?? Infinity),
+    `It saves storage but writes more than an inbox ({${own}} against {${other}}). Batching messages per transaction reduces the offset updates.`,
+  );
+}
+
+/** The inbox that stored offsets are compared with, behind the same outbox if there is one. */
+export function inboxAlternative(context: DesignContext, { parts }: Design): Design {
+  if (parts.includes('outbox')) return designs.outboxKeyedInbox;
+  return decide(context, [designs.keyedInboxExpiring, designs.keyedInbox, designs.keyedInboxPartitioned]);
+}
+
+export function explainInbox(context: DesignContext, design: Design): Rationale {
+  const { profile, value } = context;
+  const table = keyTableOf(design) ?? 'plain';
+  const isShort = (value('window.coverage') ?? 1) < 1 && value('window.required') !== undefined;
+  const isSeparate = hasSeparateKeys(profile, design);
+  const keys = isSeparate
+    ? `Record each message key in ${storeName(profile)}`
+    : 'Insert each message key into an inbox table in the same transaction as the effect';
+  const rowByRow = table === 'expiring' ? 'let keys expire by TTL' : 'delete old rows in batches';
+  const cleanup = table === 'partitioned' ? 'drop old partitions by event time' : rowByRow;
+  const late = table === 'partitioned' ? 'they are rejected once their partition is dropped' : 'they are applied again';
+  return {
+    headline: `${keys}, and ${cleanup}.${isShort ? ' Use a window of at least {window.required}.' : ''}`,
+    reasons: [
+      ...explainInboxChoice(context, design),
+      `It takes {${keyTableBytes[table]}} at {inbox.insertsPerSecond}.`,
+      ...when((value('duplicates.total') ?? 0) > 0, 'It rejects {duplicates.total} as duplicates.'),
+      `The window is ${isShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
+      'Each day of window adds {inbox.dayBytes}.',
+    ],
+    decidedBy: ['window.required', 'inbox.coveringBytes', 'inbox.peakInsertsPerSecond', 'duplicates.total'],
+    uncovered: [
+      ...when(isSeparate, crashBetweenWrites),
+      `Duplicates that arrive after the window ({window.effective}): ${late}.`,
+      `A database restore, which loses the messages since the backup unless you ${choice(profile, 'source.kind') === 'log' ? 'rewind the consumer group' : 'republish them'}.`,
+      outsideTransaction,
+    ],
+  };
+}
+
+/** Why an inbox and not offsets, and why this layout, taken from the rejection of the closest alternatives. */
+function explainInboxChoice(context: DesignContext, design: Design): readonly string[] {
+  const { profile } = context;
+  const isQueue = choice(profile, 'source.kind') === 'queue';
+  const noOffsets = 'A queue has no offsets to store, so each message needs its own key.';
+  const table = keyTableOf(design);
+  if (table !== 'partitioned' && exceededSmallLimit(context) === undefined) {
+    return [
+      'The workload is small, so one table is enough: {inbox.coveringBytes}, with {inbox.peakInsertsPerSecond} inserted at peak.',
+      ...when(isQueue, noOffsets),
+    ];
+  }
+  const against = (other: Design, lead: string): readonly string[] => {
+    const rejection = compareWith(context, other, design);
+    return rejection === undefined ? [] : [`${lead} ${rejection.reason}`];
+  };
+  const offsets = lacksIdempotentProducer(profile) ? designs.storedPositionUnnumbered : designs.storedPositionNarrow;
+  return [
+    ...(isQueue ? [noOffsets] : against(offsets, 'Stored offsets were rejected.')),
+    ...(table === 'partitioned' ? against(designs.keyedInbox, 'Batched deletes were rejected.') : []),
+    ...(table === 'plain' ? against(designs.keyedInboxPartitioned, 'Time partitions were rejected.') : []),
+  ];
+}

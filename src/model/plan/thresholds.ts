@@ -1,0 +1,114 @@
+import { storeLimits } from '../capacity/checks.ts';
+import type { Design, DesignContext, Crossing } from '../designs/design.ts';
+import { smallInboxCrossings } from '../designs/thresholds.ts';
+import { contextOf, type Evaluation, type FigureReader, withQuantity } from '../evaluation/evaluation.ts';
+import { type Boundary, boundariesOf, domainOf } from '../evaluation/intervals.ts';
+import { inputAt } from '../inputs/index.ts';
+import { decide } from '../recommend/decide.ts';
+import type { FlipPoint } from '../results/plan.ts';
+
+/** Each pair of figures crosses once, so a coarse scan finds the place. */
+const stepsPerDecade = 1;
+
+/** Two numbers that are equal by their formulas differ by no more than this. */
+const rounding = 1e-12;
+
+/** Far enough past a threshold to be clear of rounding, as a fraction of its value. */
+const margin = 1e-6;
+
+const digits = 6;
+
+/**
+ * The input values at which the recommendation or a verdict changes. A design says which figures may cross; the
+ * pipeline is then run just past each crossing to see whether anything changes there.
+ */
+export function findThresholds(
+  context: DesignContext,
+  design: Design,
+  evaluation: Evaluation,
+  most: number,
+): FlipPoint[] {
+  const found: FlipPoint[] = [];
+  const crossings = (design.crossings?.(context) ?? []).filter((crossing) => isBinding(crossing, evaluation.read));
+  for (const crossing of crossings) {
+    if (found.length >= most) break;
+    const point = thresholdOf(context, design, crossing, evaluation);
+    if (point !== undefined && !found.some((other) => isSame(other, point))) found.push(point);
+  }
+  return found;
+}
+
+/** Both limits of a small inbox are proportional to throughput, so only the tighter one can be a threshold. */
+function isBinding(crossing: Crossing, read: FigureReader): boolean {
+  const load = ({ larger, smaller }: Crossing): number => read(larger) / read(smaller);
+  const isTighter = (other: Crossing): boolean => Number.isFinite(load(other)) && load(other) > load(crossing);
+  return !smallInboxCrossings.includes(crossing) || !smallInboxCrossings.some(isTighter);
+}
+
+const isSame = (one: FlipPoint, other: FlipPoint): boolean =>
+  one.input === other.input && one.value === other.value && one.text === other.text;
+
+const exceeds = ({ larger, smaller }: Crossing, read: FigureReader): boolean =>
+  read(larger) > read(smaller) * (1 + rounding);
+
+function thresholdOf(
+  context: DesignContext,
+  design: Design,
+  crossing: Crossing,
+  evaluation: Evaluation,
+): FlipPoint | undefined {
+  const boundary = nearestCrossing(crossing, evaluation);
+  if (boundary === undefined) return undefined;
+  const { input, finding } = crossing;
+  const side = boundary.holds > boundary.fails ? 'above' : 'below';
+  let evaluateAt: ((value: number) => FigureReader) | undefined;
+  const decideAt = (value: number): Design => {
+    evaluateAt ??= evaluation.vary([input]);
+    return decide(contextOf(withQuantity(context.profile, input, value), evaluateAt(value)));
+  };
+  const outward = side === 'above' ? 1 + margin : 1 - margin;
+  const point = { input, value: Number(boundary.fails.toPrecision(digits)), side } as const;
+  // Of the findings, only a limit on the design's own table takes part in the selection.
+  const mayDecide = finding === undefined || storeLimits(context, design).some(({ rule }) => rule === finding.rule);
+  const beyond = mayDecide ? decideAt(boundary.holds * outward) : design;
+  const appears = !exceeds(crossing, evaluation.read);
+  if (beyond !== design) {
+    const [larger, smaller] = appears ? [crossing.larger, crossing.smaller] : [crossing.smaller, crossing.larger];
+    const changes = { kind: 'design', larger, smaller } as const;
+    // Otherwise the recommendation has already changed at a nearer threshold.
+    return decideAt(boundary.fails / outward) === design
+      ? { ...point, text: `The recommendation changes to ${beyond.name}.`, changes }
+      : undefined;
+  }
+  if (finding === undefined) return undefined;
+  return {
+    ...point,
+    text: appears ? finding.appears : finding.clears,
+    changes: { kind: 'finding', rule: finding.rule, appears },
+  };
+}
+
+function nearestCrossing(crossing: Crossing, { read, vary }: Evaluation): Boundary | undefined {
+  const { input, larger, smaller } = crossing;
+  const declaration = inputAt(input);
+  const now = read(input);
+  const isIncomplete = (reading: FigureReader): boolean => Number.isNaN(reading(larger) + reading(smaller));
+  // Another value of an input that is already set cannot supply a missing figure.
+  if (declaration?.kind !== 'quantity' || (!Number.isNaN(now) && isIncomplete(read))) return undefined;
+  const at = vary([input], [larger, smaller]);
+  const today = exceeds(crossing, read);
+  const domain = domainOf(declaration);
+  const differs = (value: number): boolean => exceeds(crossing, at(value)) !== today;
+  const [nearest] = boundariesOf(
+    differs,
+    { ...domain, withZero: false },
+    stepsPerDecade,
+    Number.isNaN(now) ? [] : [now],
+  ).toSorted((a, b) => distance(a.fails, now) - distance(b.fails, now));
+  return nearest === undefined || isIncomplete(at(nearest.holds)) || isIncomplete(at(nearest.fails))
+    ? undefined
+    : nearest;
+}
+
+const distance = (value: number, now: number): number =>
+  Number.isNaN(now) || now === 0 ? value : Math.abs(Math.log(value / now));

@@ -1,0 +1,197 @@
+import { chosen, flag, quantity } from '../inputs/profile.ts';
+import { clause, type Rule } from './rule.ts';
+
+/** Counted false positives this many times the expected ones are no accident. */
+const farMorePositives = 3;
+
+/** Rules about what remembers ids, and what ends it. */
+export const retentionRules: readonly Rule[] = [
+  {
+    id: 'claim.outlives-redelivery',
+    level: 'failure',
+    when: "A crashed consumer's in-progress claim outlasts all redeliveries.",
+    why: 'Every redelivery is rejected as already in progress, so the message is never processed.',
+    check: ({ profile, value }) => {
+      const expiry = quantity(profile, 'inbox.claim.expiry');
+      const last = value('claim.lastRetry');
+      return expiry !== undefined && last !== undefined && expiry >= last
+        ? {
+            message:
+              'An in-progress claim lasts {inbox.claim.expiry}, but the last retry comes {claim.lastRetry} after the first delivery. If a consumer crashes during processing, every retry is rejected and the message is lost.',
+            figures: ['claim.lastRetry'],
+            advice:
+              'Set the claim expiry between the longest processing time and {claim.lastRetry}, raise the delivery limit, or write the key in the business transaction.',
+          }
+        : undefined;
+    },
+  },
+  {
+    id: 'claim.shorter-than-work',
+    level: 'failure',
+    when: 'An in-progress claim expires before processing finishes.',
+    why: 'A redelivery can claim the same message, and both attempts are applied.',
+    check: ({ value }) =>
+      (value('claim.atOnce') ?? 1) > 1
+        ? {
+            message:
+              'The in-progress claim expires after {inbox.claim.expiry}, before processing finishes. Up to {claim.atOnce} attempts can process one message concurrently.',
+            figures: ['claim.atOnce'],
+            advice:
+              'Set the claim expiry above the longest wait plus processing time, or renew the claim during processing.',
+          }
+        : undefined,
+  },
+  {
+    id: 'inbox.key-without-handler',
+    level: 'failure',
+    when: 'Several handlers share an inbox table whose unique key does not identify the handler.',
+    why: 'Once one handler records a message, the others skip it as a duplicate.',
+    check: ({ value }) =>
+      (value('inbox.lostHandlings') ?? 0) > 0
+        ? {
+            message:
+              'The {workload.handlers} handlers share one unique key ({inbox.uniqueColumns}), so {inbox.lostHandlings} are wrongly skipped as duplicates.',
+            figures: ['inbox.lostHandlings'],
+            advice: 'Add the handler or consumer group to the unique key, or use one table per handler.',
+          }
+        : undefined,
+  },
+  {
+    id: 'inbox.refuses-writes',
+    level: 'failure',
+    when: 'A store without eviction runs out of memory before keys start to expire.',
+    why: 'The store rejects new keys, so the consumer either fails or processes messages without recording them.',
+    check: ({ value }) =>
+      (value('memory.refusedShare') ?? 0) > 0
+        ? {
+            message:
+              'The memory limit of {inbox.memory} is reached after {memory.fits}, short of the dedup window of {window.requested}. Without eviction, {memory.refusedShare} of writes fail.',
+            figures: ['memory.fits', 'memory.refusedShare'],
+            advice: 'Provide more than {memory.bytes} of memory, shorten the window, or use shorter keys.',
+          }
+        : undefined,
+  },
+  {
+    id: 'window.eviction-first',
+    level: 'warning',
+    when: 'The store evicts keys before the dedup window ends.',
+    why: 'Duplicates of evicted keys are silently missed.',
+    check: ({ value }) =>
+      value('window.byEviction') === undefined
+        ? undefined
+        : {
+            message:
+              'Eviction shortens the dedup window of {window.requested}. With {inbox.memory}, keys are retained for {memory.evictsAfter} on average, and reliably for only {window.byEviction}.',
+            figures: ['window.byEviction', 'memory.evictsAfter', 'window.requested'],
+            inputs: ['inbox.eviction', 'inbox.memory'],
+            advice: 'Add memory, shorten the window, or use noeviction so that a full store fails visibly.',
+          },
+  },
+  {
+    id: 'inbox.generation-period-unknown',
+    level: 'info',
+    when: 'Filters or sets are rotated, but the rotation period is not set.',
+    why: 'Two filters retain keys for 12 to 24 h if rotated every 12 h, but for 24 to 48 h if rotated every 24 h.',
+    check: ({ profile, value }) =>
+      quantity(profile, 'inbox.generations') !== undefined &&
+      quantity(profile, 'inbox.generationPeriod') === undefined &&
+      value('window.byGenerations') !== undefined
+        ? {
+            message:
+              'The rotation period of the {inbox.generations} generations is not set. The plan assumes {memory.period}, which guarantees a dedup window of {window.byGenerations}.',
+            figures: ['memory.period', 'window.byGenerations'],
+            advice: 'Set inbox.generationPeriod to the time between rotations.',
+          }
+        : undefined,
+  },
+  {
+    id: 'bloom.more-false-positives',
+    level: 'warning',
+    when: `A filter's observed false positive rate is more than ${farMorePositives} times the expected rate.`,
+    check: ({ value }) =>
+      (value('observed.falsePositiveRatio') ?? 0) > farMorePositives
+        ? {
+            message:
+              'The filter reported {observed.falsePositives} of {observed.unique} as duplicates although they were new. That is {observed.falsePositiveRatio} times the expected false positive rate.',
+            figures: ['observed.falsePositiveRatio'],
+            advice: 'Check that the filter is within its capacity and that its hash functions are independent.',
+          }
+        : undefined,
+  },
+  {
+    id: 'broker.dedup-ceiling',
+    level: 'failure',
+    when: "Peak throughput exceeds the broker's limit with deduplication enabled.",
+    why: 'The broker throttles sends, and retries that outlast its dedup window can be stored twice.',
+    check: (context) => {
+      const { profile, value } = context;
+      if ((value('broker.load') ?? 0) <= 1 || flag(profile, 'source.groupThroughput') === true) return undefined;
+      const { producer, source } = profile.systems ?? {};
+      const without = [producer, source]
+        .flatMap((system) => system?.facts ?? [])
+        .find(({ id }) => id === 'without-dedup');
+      const ceilings = [
+        clause(context, 'broker.ceiling', '{broker.ceiling} at the current batch size'),
+        quantity(profile, 'producer.batchedCeiling') === undefined ? '' : '{producer.batchedCeiling} in full batches',
+        quantity(profile, 'producer.byteCeiling') === undefined ? '' : '{producer.byteCeiling}',
+      ].filter((text) => text !== '');
+      return {
+        message: `The peak of {traffic.peakPerSecond} exceeds the broker's limit with deduplication: ${ceilings.join(', ')}.${without === undefined ? '' : ` ${without.text}`}`,
+        figures: ['traffic.peakPerSecond', 'broker.load'],
+        advice:
+          'Send in batches (producer.sendBatch), shard across queues by business key, or deduplicate at the consumer instead.',
+      };
+    },
+  },
+  {
+    id: 'effect.block-window-too-short',
+    level: 'warning',
+    when: "An insert can be retried after the target store's insert dedup window ends.",
+    why: 'The store accepts the late retry and writes its rows twice.',
+    check: ({ profile, value }) => {
+      const remembered = value('effect.dedupWindow');
+      const required = value('window.required');
+      const isRecut = chosen(profile, 'effect.tokenOf') === 'redelivered-batch';
+      return !isRecut && remembered !== undefined && required !== undefined && required > remembered
+        ? {
+            message:
+              'The store deduplicates inserts for {effect.dedupWindow}, but a duplicate can arrive {window.required} later. Its rows would be written twice.',
+            figures: ['effect.dedupWindow', 'window.required'],
+            advice: 'Write larger batches, enlarge the insert dedup window, or deduplicate rows by key.',
+          }
+        : undefined;
+    },
+  },
+  {
+    id: 'effect.token-of-another-batch',
+    level: 'failure',
+    when: 'The insert dedup token depends on batch boundaries that change on redelivery.',
+    why: 'Redelivered messages form a different batch with a new token.',
+    check: (context) =>
+      chosen(context.profile, 'effect.tokenOf') === 'redelivered-batch'
+        ? {
+            message: `Redelivered messages form a batch with a new dedup token, so their rows are written again after a lost response${clause(context, 'effect.repeatedByLostAnswer', ' (up to {effect.repeatedByLostAnswer} if the batch contains a poison message)')}.`,
+            figures: context.value('effect.repeatedByLostAnswer') === undefined ? [] : ['effect.repeatedByLostAnswer'],
+            advice: 'Retry the identical batch until it is acknowledged, or build batches from fixed offset ranges.',
+          }
+        : undefined,
+  },
+  {
+    id: 'effect.repeats-until-later',
+    level: 'info',
+    when: 'The target store removes duplicate rows only after they have been written.',
+    why: 'Until then, duplicates use disk space and queries count them twice.',
+    check: (context) => {
+      const moment = chosen(context.profile, 'effect.repeatsGo');
+      if (moment === undefined || moment === 'at-write') return undefined;
+      const rows = context.value('observed.rowsStored') === undefined ? 'effect.rowsPerDay' : 'observed.rowsStored';
+      return context.value(rows) === undefined
+        ? undefined
+        : {
+            message: `Duplicate rows are removed ${moment === 'at-merge' ? 'by background merges, at an unspecified time and only within a partition' : 'only at query time'}. Until then the store holds {${rows}}, and queries see duplicates unless they deduplicate by key.`,
+            figures: [rows],
+            advice: 'Size the disk for all deliveries, and deduplicate by key in every query.',
+          };
+    },
+  },
+];

@@ -1,0 +1,161 @@
+import { parseQuantity, type Unit } from '../../units/index.ts';
+import { type InputValue, type Profile, type ResolvedInput, precedenceOf } from '../inputs/profile.ts';
+import { isNamedLike } from './column-names.ts';
+import { isVariable, parseSqlType, type SqlType } from './sql-types.ts';
+import { findMessageKey } from './message-key.ts';
+import {
+  columnDefaults,
+  type DeclaredTable,
+  indexKinds,
+  type TableColumn,
+  type TableIndex,
+  type ValuePattern,
+  valuePatterns,
+} from './shape.ts';
+
+export type TableRole = 'inbox' | 'outbox';
+export type Fields = Readonly<Record<string, string>>;
+
+/** The inputs that `findTable` reads. */
+export const tablePaths = [
+  'inbox.table.columns',
+  'inbox.table.indexes',
+  'inbox.table.overrides',
+  'inbox.table.key',
+  'inbox.key.length',
+  'inbox.key.order',
+] as const;
+
+const isFields = (item: unknown): item is Fields => typeof item === 'object' && item !== null && !Array.isArray(item);
+
+export const listRecords = (value: InputValue | undefined): readonly Fields[] =>
+  typeof value === 'object' ? value.flatMap((item: unknown) => (isFields(item) ? [item] : [])) : [];
+
+/** A length may be written without its unit, as in SQL. */
+export function parseField(text: string | undefined, unit: Unit): number | undefined {
+  if (text === undefined) return undefined;
+  const parsed = parseQuantity(unit === 'B' && /^[\d.]+$/.test(text) ? `${text} B` : text, unit);
+  return parsed.ok ? parsed.value : undefined;
+}
+
+/** Splits `tenant, message_id(20)`. The number is a MySQL prefix length. */
+export const parseIndexParts = (text: string | undefined): readonly { name: string; prefix: number }[] =>
+  (text?.split(',') ?? []).map((part) => ({
+    name: part.trim().replace(/\(\d+\)$/, ''),
+    prefix: Number(/\((\d+)\)$/.exec(part.trim())?.[1] ?? Infinity),
+  }));
+
+function assumeLength(name: string, type: SqlType): number {
+  if (['numeric', 'decimal', 'inet', 'cidr'].includes(type.name)) return 6;
+  if (type.base === 'jsonb' || isNamedLike('payload', { name })) return 200;
+  if (isNamedLike('category', { name })) return 12;
+  return isNamedLike('identifier', { name }) || type.modifier === 36 ? 36 : 30;
+}
+
+function assumeValues(name: string, type: SqlType): ValuePattern {
+  if (type.name.includes('serial')) return 'sequence';
+  if (['date', 'enum'].includes(type.name) || type.base === 'boolean' || type.base === 'smallint') return 'few';
+  if (type.isTime || isNamedLike('position', { name }) || isNamedLike('arrival', { name })) return 'ascending';
+  return isNamedLike('category', { name }) ? 'few' : 'random';
+}
+
+function resolveColumn({ name = '', type = '', length, nulls, values, default: given, at }: Fields): TableColumn {
+  const sqlType = parseSqlType(type);
+  if (sqlType === undefined) throw new Error(`the column type ${type} was not validated`);
+  const known = sqlType.length ?? parseField(length, 'B');
+  const varies = isVariable({ type: sqlType.base });
+  return {
+    name,
+    type: sqlType.base,
+    ...(varies && { length: known ?? Math.min(assumeLength(name, sqlType), sqlType.modifier ?? Infinity) }),
+    sqlType,
+    isLengthAssumed: varies && known === undefined,
+    nulls: parseField(nulls, 'share'),
+    values: valuePatterns.find((pattern) => pattern === values) ?? assumeValues(name, sqlType),
+    default: columnDefaults.find((kind) => kind === given),
+    at,
+  };
+}
+
+function resolveIndex(fields: Fields, columns: ReadonlyMap<string, TableColumn>): TableIndex {
+  const resolve = (text: string | undefined): TableColumn[] =>
+    parseIndexParts(text).flatMap(({ name, prefix }) => {
+      const column = columns.get(name);
+      if (column === undefined) return [];
+      return (column.length ?? 0) > prefix ? { ...column, length: prefix } : column;
+    });
+  return {
+    kind: indexKinds.find((kind) => kind === fields['kind']) ?? 'index',
+    columns: resolve(fields['columns']),
+    included: resolve(fields['include']),
+    rows: parseField(fields['rows'], 'share') ?? 1,
+    where: fields['where'],
+    equalNulls: resolve(fields['equalNulls']),
+    at: fields['at'],
+  };
+}
+
+/** Applies the defaults for everything that the column and index lists leave open. */
+export function resolveTable(
+  columnList: readonly Fields[],
+  indexList: readonly Fields[],
+  keyName?: InputValue,
+): DeclaredTable {
+  const columns = columnList.map(resolveColumn);
+  const byName = new Map(columns.map((column) => [column.name, column]));
+  const indexes = indexList.map((index) => resolveIndex(index, byName));
+  const times = columns.filter(({ sqlType }) => sqlType.isTime).toSorted((a, b) => (a.nulls ?? -1) - (b.nulls ?? -1));
+  const arrival = times.find((column) => isNamedLike('arrival', column)) ?? times[0];
+  return { columns, indexes, ...findMessageKey(columns, indexes, keyName), arrival };
+}
+
+/** A plan asks for its table hundreds of times. The last answer for a column list is valid while its sources are the same. */
+const lastTables = new WeakMap<
+  ResolvedInput,
+  { readonly sources: readonly unknown[]; readonly table: DeclaredTable }
+>();
+
+/** The table that the profile declares, with overrides and the stated key length, key order and payload applied. */
+export function findTable(profile: Profile, role: TableRole = 'inbox'): DeclaredTable | undefined {
+  const listed = profile.inputs.get(role === 'inbox' ? 'inbox.table.columns' : 'outbox.table.columns');
+  if (listed === undefined) return undefined;
+  const paths = [...tablePaths.map((path) => path.replace('inbox', role)), 'outbox.payload'];
+  const sources = paths.map((path) => profile.inputs.get(path));
+  const last = lastTables.get(listed);
+  if (last?.sources.every((source, at) => source === sources[at]) === true) return last.table;
+  const table = completeTable(profile, role, listed);
+  lastTables.set(listed, { sources, table });
+  return table;
+}
+
+export const findPayload = ({ columns }: DeclaredTable): TableColumn | undefined =>
+  columns.find((column) => isVariable(column) && isNamedLike('payload', column) && !/meta/i.test(column.name));
+
+function completeTable(profile: Profile, role: TableRole, listed: ResolvedInput): DeclaredTable {
+  const { inputs } = profile;
+  const columns = listRecords(listed.value);
+  const indexes = listRecords(inputs.get(`${role}.table.indexes`)?.value);
+  const overrides = listRecords(inputs.get(`${role}.table.overrides`)?.value);
+  const table = resolveTable(columns, indexes, inputs.get(`${role}.table.key`)?.value);
+  const stated = (path: `${TableRole}.key.${'length' | 'order'}` | 'outbox.payload'): InputValue | undefined =>
+    precedenceOf(profile, path) >= precedenceOf(profile, `${role}.table.columns`) ? inputs.get(path)?.value : undefined;
+  const [length, order, size] = [stated(`${role}.key.length`), stated(`${role}.key.order`), stated('outbox.payload')];
+  const payload = listed.path.startsWith('outbox.') ? findPayload(table) : undefined;
+  const completed = columns.map((column): Fields => {
+    const isKey = column['name'] === table.key?.name;
+    return {
+      ...(isKey && typeof length === 'number' && { length: String(length) }),
+      ...(isKey && order !== undefined && { values: order === 'random' ? 'random' : 'ascending' }),
+      ...(column['name'] === payload?.name && typeof size === 'number' && { length: String(size) }),
+      ...column,
+      ...overrides.find(({ name }) => name === column['name']),
+    };
+  });
+  return resolveTable(completed, indexes, table.key?.name);
+}
+
+/** Where an index receives new entries. Leading columns with few values only split it into a few such places. */
+export function findInsertOrder(columns: readonly TableColumn[]): 'ascending' | 'random' | 'few' {
+  const values = columns.find((column) => column.values !== 'few' && column.nulls !== 1)?.values ?? 'few';
+  return values === 'sequence' ? 'ascending' : values;
+}

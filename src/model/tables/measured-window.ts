@@ -1,0 +1,27 @@
+import { constants } from '../formula/constants.ts';
+import { chosen, type Profile, quantity } from '../inputs/profile.ts';
+import { partitionLength } from '../stores/table-layout.ts';
+
+/** The input with the window of the table that runs today. */
+export const findWindowInput = (profile: Profile): 'inbox.window' | 'inbox.shortWindow.length' =>
+  chosen(profile, 'practices.reliesOn') === 'stored-position' ? 'inbox.shortWindow.length' : 'inbox.window';
+
+/** Allows for the sampling error of database statistics. */
+const tolerance = 0.05;
+
+/** Compares the measured retention with the stated window plus one cleanup period. */
+export function judgeCleanup(profile: Profile): 'behind' | 'keeps-up' | 'shorter' | undefined {
+  const retention = quantity(profile, 'inbox.measured.retention');
+  if (retention === undefined) return undefined;
+  const path = findWindowInput(profile);
+  const stated = profile.inputs.get(path)?.isMeasured === true ? undefined : quantity(profile, path);
+  const window = quantity(profile, 'inbox.rowRetention') ?? stated;
+  if (window === undefined) return undefined;
+  const period =
+    chosen(profile, 'inbox.retention.kind') === 'drop-partitions'
+      ? partitionLength(profile)
+      : (quantity(profile, 'inbox.retention.interval') ?? 0);
+  const slack = path === 'inbox.window' ? period : window * constants.narrowPartition.value;
+  if (retention > window * (1 + tolerance) + slack) return 'behind';
+  return retention < window * (1 - tolerance) ? 'shorter' : 'keeps-up';
+}

@@ -1,0 +1,120 @@
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import { brokerRetention, logRetention, replayedBeyond, warehouseRetention } from '../delivery/broker-retention.ts';
+import { filters } from './filters.ts';
+import { claims, retentionLimits } from './retention-limits.ts';
+
+/** A partition by event time that was dropped takes no old row: what comes that late is refused, not applied. */
+const applied = 'either(0 * given(inbox.refusingPartition), 1)';
+
+function retries(horizon: string, duplicates: string, words: string): FigureDeclaration {
+  return {
+    label: `missed ${words}`,
+    unit: 'msg/day',
+    expression: `${applied} * duplicates.${duplicates} * given(horizon.${horizon}) * (horizon.${horizon} > window.effective ? 1 - window.effective / horizon.${horizon} : 0)`,
+    note: 'Duplicates that arrive after the window. Delays are assumed to be uniform up to the maximum, which overestimates exponential backoff.',
+    source: sections.missed,
+  };
+}
+
+const missed = {
+  cleared: (age: string): string =>
+    `positive(shortest(${age}, memory.longest) - memory.surest) * positive(shortest(${age}, memory.longest) - memory.surest) / (2 * (memory.longest - memory.surest)) + positive(${age} - memory.longest)`,
+  evicted: (age: string): string => `${age} - memory.evictsAfter * (1 - exp(-${age} / memory.evictsAfter))`,
+};
+
+const reached = 'memory.replayWithin';
+
+/** What comes after the window of the inbox, and what becomes of it. */
+const escapes = {
+  'escape.producerRetry': retries('producerRetry', 'producerRetry', 'producer retries'),
+  'escape.upstream': retries('upstream', 'upstreamResend', 'upstream resends'),
+  'escape.outbox': {
+    label: 'missed duplicates after a relay restart',
+    unit: 'msg/day',
+    expression: `${applied} * duplicates.outboxRelay * given(horizon.outbox) * (horizon.outbox > window.effective ? 1 : 0)`,
+    note: 'All republished events are delayed by the restart time.',
+    source: sections.missed,
+  },
+  'escape.redelivery': {
+    label: 'missed redeliveries',
+    unit: 'msg/day',
+    expression: `${applied} * given(horizon.redelivery) * total((crash.redeliveredAfter > window.effective ? 1 : 0) * duplicates.consumerCrash, (horizon.redelivery > window.effective ? 1 - window.effective / horizon.redelivery : 0) * total(duplicates.rebalance, duplicates.leaseExpiry))`,
+    note: 'Redeliveries that arrive after the window. After a crash the delay is one timeout; other delays are assumed to be uniform up to the maximum.',
+    source: sections.missed,
+  },
+  'outage.unsettled': {
+    label: 'unacknowledged when an outage begins, worst',
+    unit: 'msg',
+    expression: 'given(horizons.outage) * either(rebalance.replayWorst, consumer.unacked)',
+    note: 'Only these messages are repeated. The rest of the backlog is delivered for the first time.',
+    source: sections.missed,
+  },
+  'escape.outage': {
+    label: 'applied twice after an outage',
+    unit: 'msg',
+    expression: `${applied} * (horizon.outage > window.effective ? 1 : 0) * outage.unsettled`,
+    note: 'Processed but unacknowledged messages that are redelivered after the window.',
+    source: sections.missed,
+  },
+  'escape.replay': {
+    label: 'applied twice after a manual replay',
+    unit: 'msg',
+    expression: `${applied} * ${replayedBeyond('window.effective')}`,
+    note: 'Messages whose keys expire before the replay reaches them. Without a drain rate this is a lower bound.',
+    source: sections.missed,
+  },
+  'memory.replayWithin': {
+    label: 'part of a replay within the key TTL',
+    unit: 's',
+    expression: 'shortest(horizon.replay, inbox.window * memory.expiresKeys)',
+    note: 'Keys up to this age may still be present. Older keys have expired.',
+    source: sections.missed,
+  },
+  'escape.replayMean': {
+    label: 'applied twice after a manual replay, mean',
+    unit: 'msg',
+    expression: `${applied} * workload.throughput * ((memory.leastKept <= 0 ? ${missed.evicted(reached)} : ${missed.cleared(reached)}) + horizon.replay - ${reached})`,
+    note: 'For a store that clears or evicts keys, weighted by the probability that each key is gone.',
+    source: sections.missed,
+  },
+  'escape.deadLetter': {
+    label: 'applied twice after a dead-letter redrive, at most',
+    unit: 'msg',
+    expression: `${applied} * (lease.copies >= source.deliveries ? 1 : 0) * consumer.slowShare * workload.throughput * positive(horizon.deadLetter - window.effective)`,
+    note: 'Counts only messages that were dead-lettered because of timeouts. Messages that failed had no effect.',
+    source: sections.missed,
+  },
+  'refused.replayLeast': {
+    label: 'rejected after a replay, at least',
+    unit: 'msg',
+    expression: 'workload.throughput * positive(horizon.replay - window.effective - inbox.refusingPartition)',
+    note: 'Messages older than the oldest partition are rejected instead of being applied twice.',
+    source: sections.missed,
+  },
+  'refused.replayMost': {
+    label: 'rejected after a replay, at most',
+    unit: 'msg',
+    expression: 'given(inbox.refusingPartition) * workload.throughput * positive(horizon.replay - window.effective)',
+    note: 'The count just after a partition was dropped.',
+    source: sections.missed,
+  },
+  'window.escaping': {
+    label: 'applied twice by one replay or outage, at most',
+    unit: 'msg',
+    expression: 'longest(escape.replay, escape.outage, escape.deadLetter)',
+    note: 'The largest single burst of missed duplicates.',
+    source: sections.missed,
+  },
+} as const satisfies Record<string, FigureDeclaration>;
+
+/** Everything that remembers ids, what ends it, and what becomes of a repeat that comes later. */
+export const memories = {
+  ...retentionLimits,
+  ...filters,
+  ...escapes,
+  ...brokerRetention,
+  ...warehouseRetention,
+  ...logRetention,
+  ...claims,
+} as const satisfies Record<string, FigureDeclaration>;

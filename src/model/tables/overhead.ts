@@ -1,0 +1,45 @@
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { type DerivedInput, type Profile, text } from '../inputs/profile.ts';
+import { sections } from '../formula/sections.ts';
+import { storeNamed } from '../stores/index.ts';
+
+function runsOnPostgres(profile: Profile): boolean {
+  const named = [profile.systems?.effect?.id, text(profile, 'inbox.store')].filter((name) => name !== undefined);
+  return named.length > 0 && named.every((name) => storeNamed(name)?.id === 'postgres');
+}
+
+export const overheadInputs = {
+  'overhead.isMeasured': {
+    label: 'statement times were measured for this store',
+    unit: '1',
+    note: '1 if the effect and the dedup store are in PostgreSQL, otherwise absent.',
+    from: ['effect.system', 'inbox.store'],
+    value: (profile) => (runsOnPostgres(profile) ? 1 : Number.NaN),
+  },
+} as const satisfies Record<string, DerivedInput>;
+
+/** Budgets and saved plans name these ratios for any profile, so they fall back to a reference value. */
+const relativeThroughput = (label: string, addedTime: string, reference: string): FigureDeclaration => ({
+  label: `relative throughput with ${label}`,
+  unit: 'share',
+  expression: `either(1 / (1 + (${addedTime}) / overhead.transactionTime), ${reference})`,
+  note: 'Throughput relative to no dedup. Without overhead.transactionTime this is only a reference value for a single-row update in PostgreSQL, not an estimate for this workload.',
+  source: sections.overhead,
+});
+
+const batch = 'inbox.messagesPerTransaction';
+
+/** How much the dedup statements slow down a transaction. */
+export const overhead = {
+  'overhead.transactionTime': {
+    label: 'transaction time without dedup',
+    unit: 's',
+    expression: 'overhead.isMeasured * effect.transactionTime',
+    note: 'The basis of the throughput estimate. It requires effect.transactionTime and PostgreSQL.',
+    source: sections.overhead,
+  },
+  'overhead.inboxLow': relativeThroughput('an inbox, low', `${batch} * slowStatement + busyHostDelay`, 'inboxRateLow'),
+  'overhead.inboxHigh': relativeThroughput('an inbox, high', `${batch} * fastStatement`, 'inboxRateHigh'),
+  'overhead.offsetLow': relativeThroughput('stored offsets, low', 'slowStatement + busyHostDelay', 'positionRateLow'),
+  'overhead.offsetHigh': relativeThroughput('stored offsets, high', 'fastStatement', 'positionRateHigh'),
+} as const satisfies Record<string, FigureDeclaration>;

@@ -1,0 +1,93 @@
+import type { InputPath } from '../inputs/index.ts';
+import { choice, chosen, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
+import { rowsLeaveBy, storeOf } from '../stores/index.ts';
+import { retentionInputs, warehouseInputs } from '../delivery/broker-retention.ts';
+import { claimInputs } from './retention-limits.ts';
+
+/** How much of what fits a sampled eviction keeps for sure: 63 to 74 % were measured on Redis 7. */
+const sampledLeast = 0.6;
+
+/** What an eviction policy does to keys that are written once and read once, in the order in which they came. */
+function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random' {
+  const policy = chosen(profile, 'inbox.eviction');
+  if (policy === undefined) return 'none';
+  // A volatile policy finds nothing to evict among keys without an expiry.
+  const keepsAll = policy.startsWith('volatile') && storeOf(profile)?.id === 'redis' && rowsLeaveBy(profile) !== 'ttl';
+  if (policy === 'noeviction' || keepsAll) return 'refuses';
+  return /-(?:lru|lrm|ttl)$/.test(policy) ? 'sampled' : 'random';
+}
+
+/** Whether the set goes as a whole, by its own expiry. */
+const expiresWhole = (profile: Profile): boolean => chosen(profile, 'practices.expiry') === 'whole-set';
+
+const forgets = (profile: Profile): 'oldest' | 'half' | 'all' => choice(profile, 'inbox.forgets');
+
+const isStated = (profile: Profile, path: InputPath): boolean => {
+  const origin = profile.inputs.get(path)?.origin.kind;
+  return origin !== undefined && origin !== 'default';
+};
+
+const generations = (profile: Profile): number =>
+  quantity(profile, 'inbox.generations') ?? (expiresWhole(profile) ? 1 : Number.NaN);
+
+/** Choices about what ends a memory, as numbers. */
+const memoryInputs = {
+  'memory.generations': {
+    label: 'generations',
+    unit: '1',
+    note: 'inbox.generations, or 1 for a set that expires as a whole.',
+    from: ['inbox.generations', 'practices.expiry'],
+    value: generations,
+  },
+  'memory.windowSaid': {
+    label: 'the window is set',
+    unit: '1',
+    note: '1 if inbox.window is set, otherwise absent.',
+    from: ['inbox.window'],
+    value: (profile) => (isStated(profile, 'inbox.window') ? 1 : Number.NaN),
+  },
+  'memory.expiresKeys': {
+    label: 'keys expire individually',
+    unit: '1',
+    note: '1 if keys expire by age. Absent for rotated sets, and for sets cleared by count without a stated window.',
+    from: ['inbox.generations', 'practices.expiry', 'inbox.forgets', 'inbox.window'],
+    value: (profile) =>
+      Number.isNaN(generations(profile)) && (forgets(profile) === 'oldest' || isStated(profile, 'inbox.window'))
+        ? 1
+        : Number.NaN,
+  },
+  'memory.keptByClear': {
+    label: 'fraction of keys kept after a clear',
+    unit: 'share',
+    note: '50% or 0%, according to inbox.forgets. Absent if each new key replaces the oldest one.',
+    from: ['inbox.forgets'],
+    value: (profile) => ({ oldest: Number.NaN, half: 0.5, all: 0 })[forgets(profile)],
+  },
+  'memory.leastKept': {
+    label: 'fraction of capacity safe from eviction',
+    unit: 'share',
+    note: '60% for policies that sample old keys (63% to 74% measured on Redis 7), and 0% for random and LFU policies. Absent without eviction.',
+    from: ['inbox.eviction', 'inbox.store', 'inbox.retention.kind'],
+    value: (profile) =>
+      ({ none: Number.NaN, refuses: Number.NaN, sampled: sampledLeast, random: 0 })[evictionOf(profile)],
+  },
+  'memory.refuses': {
+    label: 'writes fail at the memory limit',
+    unit: '1',
+    note: '1 with noeviction, or with a volatile policy and keys without a TTL. Otherwise absent.',
+    from: ['inbox.eviction', 'inbox.store', 'inbox.retention.kind'],
+    value: (profile) => (evictionOf(profile) === 'refuses' ? 1 : Number.NaN),
+  },
+} as const satisfies Record<string, DerivedInput>;
+
+/** Choices and lists that the figures of memories read as numbers. */
+export const retentionLimitInputs = {
+  ...memoryInputs,
+  ...warehouseInputs,
+  ...retentionInputs,
+  ...claimInputs,
+} as const satisfies Record<string, DerivedInput>;
+
+/** What a window depends on if the store evicts keys under memory pressure, as a clause; otherwise undefined. */
+export const evictionProviso = (profile: Profile): string | undefined =>
+  (chosen(profile, 'inbox.eviction') ?? 'noeviction') === 'noeviction' ? undefined : 'nothing else fills the server';

@@ -1,0 +1,201 @@
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import { choice, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
+
+/** Names that people give to the column that tells one handler from another. */
+const handlerColumn =
+  /handler|consumer|group|subscri|listener|endpoint|destination|receiver|service|application|module|queue|worker/i;
+
+/** How long a claim has to hold: the work, and the wait of the last message of a buffer where it is claimed before. */
+function heldFor(profile: Profile): number {
+  if (quantity(profile, 'inbox.claim.expiry') === undefined) return Number.NaN;
+  const work = quantity(profile, 'consumer.workTime');
+  const longest = Math.max(work ?? 0, quantity(profile, 'consumer.slowTime') ?? 0);
+  if (longest === 0) return Number.NaN;
+  if (choice(profile, 'inbox.claim.from') === 'start') return longest;
+  const handlers = quantity(profile, 'consumer.concurrency') ?? 1;
+  const buffered = quantity(profile, 'consumer.prefetch') ?? handlers;
+  return longest + (Math.max(0, buffered - handlers) / handlers) * (work ?? longest);
+}
+
+/** The columns of the unique constraint that the profile names. */
+export function uniqueColumns(profile: Profile): readonly string[] {
+  const value = profile.inputs.get('inbox.uniqueColumns')?.value;
+  return typeof value === 'object' ? value.filter((item) => typeof item === 'string') : [];
+}
+
+function sharesOneKey(profile: Profile): boolean {
+  const columns = uniqueColumns(profile);
+  if ((quantity(profile, 'workload.handlers') ?? 1) < 2) return false;
+  return columns.length > 0 && !columns.some((column) => handlerColumn.test(column));
+}
+
+export const claimInputs = {
+  'inbox.claim.held': {
+    label: 'required claim duration',
+    unit: 's',
+    note: 'The longest processing time, plus the wait in a full buffer if the key is claimed on receipt.',
+    from: [
+      'inbox.claim.expiry',
+      'inbox.claim.from',
+      'consumer.workTime',
+      'consumer.slowTime',
+      'consumer.prefetch',
+      'consumer.concurrency',
+    ],
+    value: heldFor,
+  },
+  'inbox.sharedKeys': {
+    label: 'all handlers share one key',
+    unit: '1',
+    note: '1 if there are several handlers and no unique column identifies the handler, otherwise absent.',
+    from: ['inbox.uniqueColumns', 'workload.handlers'],
+    value: (profile) => (sharesOneKey(profile) ? 1 : Number.NaN),
+  },
+} as const satisfies Record<string, DerivedInput>;
+
+/** Keys that claim a message before its effect, and keys that several handlers share. */
+export const claims = {
+  'claim.atOnce': {
+    label: 'concurrent attempts after claim expiry',
+    unit: '1',
+    expression: 'given(inbox.claim.held) * shortest(ceil(inbox.claim.held / inbox.claim.expiry), source.deliveries)',
+    note: 'Each time a claim expires during processing, another delivery can claim the message.',
+    source: sections.limits,
+  },
+  'claim.lastRetry': {
+    label: 'time from first to last delivery',
+    unit: 's',
+    expression: 'lease.waits * given(inbox.claim.expiry)',
+    note: 'The claim of a crashed worker must expire by then. Otherwise every retry is rejected and the message is dropped.',
+    source: sections.limits,
+  },
+  'inbox.lostHandlings': {
+    label: 'handler runs lost to a shared key',
+    unit: 'msg/day',
+    expression: 'inbox.sharedKeys * (workload.handlers - 1) * traffic.perDay',
+    note: 'The first handler writes the key, and the others skip the message as a duplicate.',
+    source: sections.limits,
+  },
+} as const satisfies Record<string, FigureDeclaration>;
+
+/** The age at which a key goes by itself, where keys do. */
+const ownAge = 'inbox.window * memory.expiresKeys';
+
+/**
+ * What the consumer's side remembers, and what ends it: each end as a window of its own, the shortest of which counts.
+ * A database table, a set in Redis, a filter and the state of a stream processor are all of this shape.
+ */
+export const retentionLimits = {
+  'window.byCount': {
+    label: 'window allowed by the count limit',
+    unit: 's',
+    expression: 'either(memory.keptByClear, 1) * inbox.countLimit / traffic.peakPerSecond',
+    note: 'The guaranteed retention at the peak rate. It is zero if the whole set is cleared at the limit.',
+    source: sections.limits,
+  },
+  'memory.period': {
+    label: 'length of a generation',
+    unit: 's',
+    expression: 'either(inbox.generationPeriod, inbox.window / memory.generations) * given(memory.generations)',
+    note: 'After this time a new filter or set is started and the oldest is dropped.',
+    source: sections.limits,
+  },
+  'window.byGenerations': {
+    label: 'window allowed by rotation',
+    unit: 's',
+    expression: '(memory.generations - 1) * memory.period',
+    note: 'The last key added to a generation is retained for one period less than the full cycle.',
+    source: sections.limits,
+  },
+  'window.bySize': {
+    label: 'window allowed by the size limit',
+    unit: 's',
+    expression: 'inbox.sizeLimit / (inbox.peakInsertsPerSecond * inbox.bytesPerRow)',
+    note: 'The guaranteed retention at the peak rate.',
+    source: sections.limits,
+  },
+  'memory.fits': {
+    label: 'time to reach the memory limit',
+    unit: 's',
+    expression:
+      'either(given(memory.leastKept), memory.refuses) * either(inbox.memoryShare, 1) * inbox.memory / (inbox.insertsPerSecond * inbox.bytesPerRow)',
+    note: 'How long the mean traffic takes to fill the available memory.',
+    source: sections.limits,
+  },
+  'memory.evictsAfter': {
+    label: 'mean age of evicted keys',
+    unit: 's',
+    // 0 / 0 is NaN, which means absent.
+    expression:
+      'given(memory.leastKept) * memory.fits * (memory.fits < window.requested * workload.peakFactor ? 1 : 0 / 0)',
+    note: 'Absent if the whole window fits in memory at the peak rate.',
+    source: sections.limits,
+  },
+  'window.byEviction': {
+    label: 'window allowed by eviction',
+    unit: 's',
+    expression: 'memory.leastKept * memory.evictsAfter / workload.peakFactor',
+    note: 'Sampling policies also evict some newer keys. Random policies can evict any key.',
+    source: sections.limits,
+  },
+  'memory.refusedShare': {
+    label: 'writes rejected at the memory limit',
+    unit: 'share',
+    expression: 'memory.refuses * positive(1 - memory.fits / window.requested)',
+    note: 'Without eviction, a new key fits only after an old one expires.',
+    source: sections.limits,
+  },
+  'window.effective': {
+    label: 'effective window',
+    unit: 's',
+    expression: `shortest(${ownAge}, inbox.rowRetention, window.byCount, window.byGenerations, window.bySize, window.byEviction, producer.keyLifetime)`,
+    note: 'How long a key is guaranteed to be retained at the peak rate. It is the shortest of all store limits and the key lifetime of the sender.',
+    source: sections.limits,
+  },
+  'window.mean': {
+    label: 'mean window',
+    unit: 's',
+    expression: `shortest(${ownAge}, inbox.rowRetention, (1 + either(memory.keptByClear, 1)) / 2 * inbox.countLimit / workload.throughput, (memory.generations - 0.5) * memory.period, inbox.sizeLimit / (inbox.insertsPerSecond * inbox.bytesPerRow), memory.evictsAfter, producer.keyLifetime)`,
+    note: 'How long a key is retained on average, at the mean rate.',
+    source: sections.limits,
+  },
+  'memory.rows': {
+    label: 'maximum keys retained',
+    unit: 'row',
+    expression:
+      'shortest(inbox.insertsPerSecond * shortest(total(inbox.window, inbox.lateness) * memory.expiresKeys, inbox.rowRetention, memory.generations * memory.period, memory.fits), inbox.countLimit * rowPerMessage, inbox.sizeLimit / inbox.bytesPerRow)',
+    note: 'The key count at the mean rate, with allowed lateness and all generations full.',
+    source: sections.limits,
+  },
+  'memory.bytes': {
+    label: 'maximum dedup store size',
+    unit: 'B',
+    expression: 'either(bloom.bytes, cuckoo.bytes, memory.rows * inbox.bytesPerRow)',
+    note: 'The size of the retained keys, or of the filter, per replica.',
+    source: sections.limits,
+  },
+  'memory.surest': {
+    label: 'minimum key lifetime',
+    unit: 's',
+    expression:
+      'either(window.byGenerations, memory.keptByClear * inbox.countLimit / workload.throughput, memory.leastKept * memory.evictsAfter)',
+    note: 'The earliest age at which clearing, rotation or eviction removes a key, at the mean rate.',
+    source: sections.limits,
+  },
+  'memory.longest': {
+    label: 'maximum key lifetime',
+    unit: 's',
+    expression:
+      'either(memory.generations * memory.period, given(memory.keptByClear) * inbox.countLimit / workload.throughput, (2 - memory.leastKept) * memory.evictsAfter)',
+    note: 'The age by which clearing, rotation or eviction has removed a key.',
+    source: sections.limits,
+  },
+  'memory.missedShare': {
+    label: 'miss rate at the longest delay',
+    unit: 'share',
+    expression: `window.required > ${ownAge} ? 1 : memory.leastKept <= 0 ? 1 - exp(-window.required / memory.evictsAfter) : capped(positive(window.required - memory.surest) / (memory.longest - memory.surest))`,
+    note: 'The probability that the key is gone when a duplicate arrives after the required window.',
+    source: sections.limits,
+  },
+} as const satisfies Record<string, FigureDeclaration>;
