@@ -6,15 +6,15 @@ import { whereOf } from './provenance.ts';
 /** What one voice says, by path: the flags, a program, a file, a preset, a system, the defaults. */
 export type Layer = ReadonlyMap<string, Statement>;
 
-/** Ways to say one thing. The way that the most specific layer uses counts, and the others are as if unsaid. */
-interface Rivals {
+/** Inputs that set the same thing in different ways. Only the way that the most specific layer uses applies. */
+interface AlternativeInputs {
   readonly ways: readonly (readonly string[])[];
   readonly why: string;
   /** Several ways may be said in one breath, and then all of them count. */
   readonly together?: true;
 }
 
-const RIVALS: readonly Rivals[] = [
+const alternativeInputs: readonly AlternativeInputs[] = [
   {
     ways: [['consumer.commitInterval'], ['consumer.commitEvery'], ['consumer.commitBytes']],
     why: 'committing by count disables the timer unless both are set',
@@ -32,7 +32,7 @@ const RIVALS: readonly Rivals[] = [
 
 /** The statement that counts at each path, from layers with the most specific first. */
 export function merge(layers: readonly Layer[]): Map<string, Statement> {
-  const unsaid = new Set(RIVALS.flatMap((rivals) => beaten(rivals, layers)));
+  const unsaid = new Set(alternativeInputs.flatMap((group) => overriddenPaths(group, layers)));
   const merged = new Map<string, Statement>();
   for (const layer of layers) {
     for (const [path, statement] of layer) {
@@ -44,22 +44,24 @@ export function merge(layers: readonly Layer[]): Map<string, Statement> {
 
 /** The faults of layers that say one thing in two ways at once, where no more specific layer decides. */
 export function contradictions(layers: readonly Layer[]): Fault[] {
-  return RIVALS.filter(({ together }) => together !== true).flatMap(({ ways, why }) => {
-    const deciding = layers.find((layer) => ways.some((paths) => isSaid(paths, layer)));
-    const [first, ...others] = ways.flatMap((paths) => statementIn(deciding, paths) ?? []);
-    if (first === undefined) return [];
-    return others.map((other) => ({
-      ...whereOf(other),
-      given: other.written,
-      message: `${other.path} cannot be combined with ${first.path} (${first.place})`,
-      expected: `only one of them: ${why}`,
-      example: `${lastWord(other.path)}: ${other.written}`,
-    }));
-  });
+  return alternativeInputs
+    .filter(({ together }) => together !== true)
+    .flatMap(({ ways, why }) => {
+      const deciding = layers.find((layer) => ways.some((paths) => isSaid(paths, layer)));
+      const [first, ...others] = ways.flatMap((paths) => statementIn(deciding, paths) ?? []);
+      if (first === undefined) return [];
+      return others.map((other) => ({
+        ...whereOf(other),
+        given: other.written,
+        message: `${other.path} cannot be combined with ${first.path} (${first.place})`,
+        expected: `only one of them: ${why}`,
+        example: `${lastWord(other.path)}: ${other.written}`,
+      }));
+    });
 }
 
 /** The paths of every way but the ones that the most specific layer uses. */
-function beaten({ ways }: Rivals, layers: readonly Layer[]): readonly string[] {
+function overriddenPaths({ ways }: AlternativeInputs, layers: readonly Layer[]): readonly string[] {
   const deciding = layers.find((layer) => ways.some((paths) => isSaid(paths, layer)));
   return deciding === undefined ? [] : ways.filter((paths) => !isSaid(paths, deciding)).flat();
 }

@@ -89,7 +89,7 @@ function alternativesOf(
   }
   // A queue that nobody refers to can still be one for what failed, by its name.
   const read = all.filter(({ name }) => part !== 'source' || !isForFailures(name));
-  const telling = (read.length > 0 ? read : all).filter(({ evaluations }) =>
+  const relevant = (read.length > 0 ? read : all).filter(({ evaluations }) =>
     evaluations.some(
       ({ section, values, questions, dead }) =>
         values.length + questions.length + dead.length > 0 ||
@@ -98,7 +98,7 @@ function alternativesOf(
         links.linked(section, 'stream of') !== undefined,
     ),
   );
-  return telling.length > 0 ? telling : all.slice(0, 1);
+  return relevant.length > 0 ? relevant : all.slice(0, 1);
 }
 
 /** What has no name of its own belongs to the only thing of its kind that has one: variables to their application. */

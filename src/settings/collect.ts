@@ -72,9 +72,9 @@ export async function collect(
   }
   const parsed: TextDocument[] = [];
   const included = new Includes(contents);
-  const telling = wanted([...texts.values()]);
-  for (const [index, text] of telling.entries()) {
-    onRead?.(index, telling.length);
+  const relevant = wanted([...texts.values()]);
+  for (const [index, text] of relevant.entries()) {
+    onRead?.(index, relevant.length);
     try {
       parsed.push(...(await documentsOf(text, texts)).map((document) => included.expand(document)));
     } catch (error) {
@@ -141,16 +141,16 @@ function guarded(faults: Fault[], work: () => void): void {
 
 /** The files that hold settings, and those beside them that hold their variables. */
 function wanted(texts: readonly Text[]): readonly Text[] {
-  const telling = new Set(
+  const relevant = new Set(
     texts.filter(({ text, syntax }) => supportsIncludes(syntax) || holdsSettings(text) || mentionsBroker(text)),
   );
-  const folders = new Set([...telling].map(({ name }) => folderOf(name)));
-  const usesHcl = [...telling].some(({ syntax }) => syntax === 'hcl');
+  const folders = new Set([...relevant].map(({ name }) => folderOf(name)));
+  const usesHcl = [...relevant].some(({ syntax }) => syntax === 'hcl');
   const isBeside = ({ name, text, syntax }: Text): boolean =>
     (usesHcl && (syntax === 'hcl' || name.endsWith('.tfvars.json'))) ||
     (folders.has(folderOf(name)) &&
       (syntax === 'env' || (syntax === 'json' && /ParameterKey|"Parameters"|deploymentParameters\.json/.test(text))));
-  return texts.filter((text) => telling.has(text) || isBeside(text));
+  return texts.filter((text) => relevant.has(text) || isBeside(text));
 }
 
 async function documentsOf({ name, text, syntax }: Text, texts: ReadonlyMap<string, Text>): Promise<TextDocument[]> {

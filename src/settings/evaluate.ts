@@ -1,4 +1,4 @@
-import type { SettingQuestion, Setting, SettingInput, SettingValue, Sight } from '../systems/setting.ts';
+import type { SettingQuestion, Setting, SettingInput, SettingValue, SectionView } from '../systems/setting.ts';
 import { startsWithDays, valueOf } from './measure.ts';
 import type { Line, SettingsSection } from './section.ts';
 import { type Place, plain, textOf } from './tree.ts';
@@ -48,7 +48,7 @@ export interface Links {
 }
 
 /** What a section looks like to the entries of its table. */
-export function sightOf(section: SettingsSection, links: Links): Sight {
+export function viewOf(section: SettingsSection, links: Links): SectionView {
   return {
     value: (name) => {
       const setting = settingOf(section, name);
@@ -61,7 +61,7 @@ export function sightOf(section: SettingsSection, links: Links): Sight {
     },
     linked: (relation) => {
       const other = links.linked(section, relation);
-      return other && sightOf(other, links);
+      return other && viewOf(other, links);
     },
     refersTo: (relation) => links.target(section, relation),
     client: section.client,
@@ -72,7 +72,7 @@ export function sightOf(section: SettingsSection, links: Links): Sight {
 
 /** Values, open questions and settings without effect of one section. */
 export function evaluate(section: SettingsSection, links: Links): SectionEvaluation {
-  const sight = sightOf(section, links);
+  const view = viewOf(section, links);
   const values: ReadValue[] = [];
   const questions: OpenQuestion[] = [];
   const dead: DeadSetting[] = [];
@@ -81,40 +81,40 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
     const lines = linesOf(section, setting);
     const last = lines.at(-1);
     if (last === undefined) {
-      const value = setting.absent?.(sight);
+      const value = setting.absent?.(view);
       const line = { label: spelledLike(setting.names, section), place: section.place };
-      values.push(...byDefault(setting, value, line, sight));
-      const left = setting.asksWhenAbsent?.(sight);
+      values.push(...byDefault(setting, value, line, view));
+      const left = setting.asksWhenAbsent?.(view);
       if (left !== undefined) questions.push(openQuestion(line, left));
-      unlimited.push(...withoutLimit(setting, value, line, sight));
+      unlimited.push(...withoutLimit(setting, value, line, view));
       continue;
     }
-    const decidedBy = setting.dead?.(sight);
+    const decidedBy = setting.dead?.(view);
     if (decidedBy !== undefined) {
       const decider = settingOf(section, decidedBy);
       const because = (decider && linesOf(section, decider).at(-1)?.label) ?? decidedBy;
       const isSetting = decider !== undefined;
       dead.push(...lines.map(({ label, place }) => ({ setting: label, place, because, isSetting })));
-      const asked = setting.reads === undefined ? setting.asks?.('', sight) : undefined;
+      const asked = setting.reads === undefined ? setting.asks?.('', view) : undefined;
       if (asked !== undefined) questions.push(openQuestion(last, asked));
       continue;
     }
     dead.push(...findOverridden(section, setting, lines));
     const chosen = chosenLine(setting, lines);
-    if (chosen === undefined) questions.push(...whyOpen(setting, last, sight));
+    if (chosen === undefined) questions.push(...whyOpen(setting, last, view));
     else {
-      const read = readsOf(setting, chosen.line, chosen.value, sight);
-      values.push(...(findAliasConflict(setting, lines, sight) ?? read), ...flagDays(setting, chosen.line));
-      unlimited.push(...withoutLimit(setting, chosen.value, chosen.line, sight));
-      const input = isNone(setting, chosen.value) ? inputOf(setting, sight) : undefined;
+      const read = readsOf(setting, chosen.line, chosen.value, view);
+      values.push(...(findAliasConflict(setting, lines, view) ?? read), ...flagDays(setting, chosen.line));
+      unlimited.push(...withoutLimit(setting, chosen.value, chosen.line, view));
+      const input = isNone(setting, chosen.value) ? inputOf(setting, view) : undefined;
       if (input !== undefined) unlimited.push(openQuestion(chosen.line, { input, why: 'no limit' }));
-      const asked = input === undefined ? setting.asks?.(chosen.value, sight) : undefined;
+      const asked = input === undefined ? setting.asks?.(chosen.value, view) : undefined;
       if (asked !== undefined) questions.push(openQuestion(chosen.line, asked));
       else if (read.length === 0 && isUnknownWord(setting, chosen.value))
-        questions.push(...whyOpen(setting, last, sight));
+        questions.push(...whyOpen(setting, last, view));
     }
   }
-  const open = section.kind.asks?.(sight);
+  const open = section.kind.asks?.(view);
   if (open !== undefined) questions.push(openQuestion({ label: section.kind.name, place: section.place }, open));
   return { section, values, questions, dead, unlimited };
 }
@@ -134,13 +134,13 @@ function findOverridden({ kind }: SettingsSection, setting: Setting, lines: read
 }
 
 /** Aliases have no defined precedence, except in Spring and in RabbitMQ policies. */
-function findAliasConflict(setting: Setting, lines: readonly Line[], sight: Sight): ReadValue[] | undefined {
-  if (setting.combine === 'least' || ['spring', 'definitions'].includes(sight.client ?? '')) return undefined;
+function findAliasConflict(setting: Setting, lines: readonly Line[], view: SectionView): ReadValue[] | undefined {
+  if (setting.combine === 'least' || ['spring', 'definitions'].includes(view.client ?? '')) return undefined;
   const aliases = new Map(lines.map((line) => [plain(line.name), line]));
   if (aliases.size < 2) return undefined;
   const values = [...aliases.values()].flatMap((line) => {
     const value = meant(setting, line);
-    return value === undefined ? [] : readsOf(setting, line, value, sight).slice(0, 1);
+    return value === undefined ? [] : readsOf(setting, line, value, view).slice(0, 1);
   });
   return new Set(values.map(({ value }) => String(value))).size > 1 ? values : undefined;
 }
@@ -189,10 +189,10 @@ function meant(setting: Setting, { node }: Line): SettingValue | undefined {
 const isNone = ({ none = [] }: Setting, value: SettingValue): boolean =>
   typeof value === 'number' && (none.includes(value) || (value < 0 && none.includes(-1)));
 
-function readsOf(setting: Setting, line: Line, value: SettingValue, sight: Sight): ReadValue[] {
+function readsOf(setting: Setting, line: Line, value: SettingValue, view: SectionView): ReadValue[] {
   if (isNone(setting, value)) return [];
   return (setting.reads ?? []).flatMap(({ input, as }): ReadValue[] => {
-    const known = as === undefined ? value : as(value, sight);
+    const known = as === undefined ? value : as(value, view);
     if (known === undefined) return [];
     const from = line.node.kind === 'scalar' ? line.node.from : undefined;
     return [{ input, value: known, setting: line.label, place: line.place, ...(from && { from }) }];
@@ -206,9 +206,9 @@ function withoutLimit(
   setting: Setting,
   value: SettingValue | undefined,
   position: SourcePosition,
-  sight: Sight,
+  view: SectionView,
 ): readonly OpenQuestion[] {
-  const input = setting.unlimited?.(value, sight);
+  const input = setting.unlimited?.(value, view);
   return input === undefined ? [] : [openQuestion(position, { input, why: 'no limit' })];
 }
 
@@ -216,11 +216,11 @@ function byDefault(
   setting: Setting,
   value: SettingValue | undefined,
   { label, place }: SourcePosition,
-  sight: Sight,
+  view: SectionView,
 ): ReadValue[] {
   if (value === undefined) return [];
   return (setting.reads ?? []).flatMap(({ input, as }): ReadValue[] => {
-    const known = as === undefined ? value : as(value, sight);
+    const known = as === undefined ? value : as(value, view);
     return known === undefined ? [] : [{ input, value: known, setting: label, place, isDefault: true }];
   });
 }
@@ -242,8 +242,8 @@ function spelledLike(names: readonly string[], { lines, name: own = '' }: Settin
 }
 
 /** Why a line says nothing; a setting that fills no input is no question of the plan. */
-function whyOpen(setting: Setting, line: Line, sight: Sight): OpenQuestion[] {
-  const input = inputOf(setting, sight);
+function whyOpen(setting: Setting, line: Line, view: SectionView): OpenQuestion[] {
+  const input = inputOf(setting, view);
   if (input === undefined) return [];
   const { node } = line;
   if (node.kind === 'scalar' && (node.value === null || node.value === '')) return [];
@@ -253,10 +253,10 @@ function whyOpen(setting: Setting, line: Line, sight: Sight): OpenQuestion[] {
   return [{ setting: line.label, place: line.place, input, why }];
 }
 
-function inputOf(setting: Setting, sight: Sight): SettingInput | undefined {
+function inputOf(setting: Setting, view: SectionView): SettingInput | undefined {
   const [first, second] = setting.reads ?? [];
   // Of two readings of a number the one that holds for this section answers a number.
-  const holds = (reads: typeof first): boolean => reads?.as?.(1, sight) !== undefined || reads?.as === undefined;
+  const holds = (reads: typeof first): boolean => reads?.as?.(1, view) !== undefined || reads?.as === undefined;
   return holds(first) || second === undefined ? first?.input : holds(second) ? second.input : first?.input;
 }
 

@@ -1,4 +1,4 @@
-import { type Links, sightOf } from './evaluate.ts';
+import { type Links, viewOf } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 import type { Node } from './tree.ts';
 
@@ -78,7 +78,7 @@ const known = new WeakMap<SettingsSection, Filled>();
 
 /** What follows from the kind of a section alone. */
 export function filledBy(section: SettingsSection, links: Links): Filled {
-  const filled = known.get(section) ?? section.kind.fills?.(sightOf(section, links)) ?? {};
+  const filled = known.get(section) ?? section.kind.fills?.(viewOf(section, links)) ?? {};
   known.set(section, filled);
   return filled;
 }

@@ -5,7 +5,7 @@ import type { SettingsValue } from '../profile/index.ts';
 import type { Alternative } from './alternatives.ts';
 import type { Merged } from './merge.ts';
 import type { Misspelled } from './misspelled.ts';
-import { type Links, sightOf } from './evaluate.ts';
+import { type Links, viewOf } from './evaluate.ts';
 
 /** What the chosen parts of a configuration say of a profile, by path. */
 export type SettingsLayer = ReadonlyMap<string, SettingsValue>;
@@ -50,7 +50,7 @@ export function layerOf(
     for (const { section } of evaluations) {
       // What failed is kept by other queues: they do not say what the source is.
       if (links.linked(section, 'dead letter of') !== undefined) continue;
-      for (const [path, word] of Object.entries(section.kind.fills?.(sightOf(section, links)) ?? {})) {
+      for (const [path, word] of Object.entries(section.kind.fills?.(viewOf(section, links)) ?? {})) {
         if (layer.has(path) || word === undefined) continue;
         put(layer, path, word, { kind: 'setting', setting: section.kind.name, ...section.place });
       }

@@ -159,11 +159,11 @@ const marks = new RegExp(
     'batchSize',
     'startingPosition',
     ...new Set(
-      settingsKinds.flatMap(({ resources = [], telling = [] }) => [
+      settingsKinds.flatMap(({ resources = [], identifyingKeys = [] }) => [
         ...resources.map((resource) =>
           resource.includes('/') ? (resource.split('/')[0] ?? '').replaceAll('.', '\\.') : resource,
         ),
-        ...telling.map(anySeparator),
+        ...identifyingKeys.map(anySeparator),
       ]),
     ),
   ].join('|'),

@@ -18,7 +18,7 @@ export const postgresKind: SettingsKind = {
     'azurerm_postgresql_flexible_server_configuration',
   ],
   groups: ['Parameters'],
-  telling: [
+  identifyingKeys: [
     'max_slot_wal_keep_size',
     'checkpoint_timeout',
     'autovacuum_vacuum_scale_factor',
@@ -60,7 +60,7 @@ export const redisKind: SettingsKind = {
     'azurerm_redis_cache',
   ],
   groups: ['redis_configs', 'redis_configuration', 'Properties'],
-  telling: ['maxmemory', 'maxmemory-policy', 'appendonly', 'appendfsync'],
+  identifyingKeys: ['maxmemory', 'maxmemory-policy', 'appendonly', 'appendfsync'],
   settings: [
     { ...plainly('maxmemory', 'redis bytes', 'inbox.memory'), none: [0] },
     {

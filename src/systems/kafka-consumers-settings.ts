@@ -49,8 +49,8 @@ const isolation: Setting = {
       }),
     },
   ],
-  asksWhenAbsent: (sight) => {
-    const producer = sight.client === 'librdkafka' ? undefined : sight.linked('producer');
+  asksWhenAbsent: (view) => {
+    const producer = view.client === 'librdkafka' ? undefined : view.linked('producer');
     return producer?.has('transactional.id') === true || producer?.has('transaction-id-prefix') === true
       ? {
           input: 'practices.readers',
@@ -195,7 +195,7 @@ export const kafkaConsumerKind: SettingsKind = {
   name: 'Kafka consumer',
   system: 'kafka-consumer',
   part: 'consumer',
-  telling: [
+  identifyingKeys: [
     'enable.auto.commit',
     'auto.commit.interval.ms',
     'max.poll.records',

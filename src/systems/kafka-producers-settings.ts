@@ -38,8 +38,8 @@ export const producerSettings: readonly Setting[] = [
       { input: 'practices.acks', as: acksOf },
       {
         input: 'producer.idempotent',
-        as: (value, sight) =>
-          !sight.has('enable.idempotence') && acksOf(value, sight) !== undefined && acksOf(value, sight) !== 'all'
+        as: (value, view) =>
+          !view.has('enable.idempotence') && acksOf(value, view) !== undefined && acksOf(value, view) !== 'all'
             ? false
             : undefined,
       },
@@ -53,13 +53,11 @@ export const producerSettings: readonly Setting[] = [
       { input: 'producer.idempotent' },
       {
         input: 'practices.idempotenceDisabled',
-        as: (value, sight) => (value === false && acksOf(sight.value('acks') ?? 'all') !== 'all') || undefined,
+        as: (value, view) => (value === false && acksOf(view.value('acks') ?? 'all') !== 'all') || undefined,
       },
     ],
-    absent: (sight) =>
-      sight.client === 'librdkafka' && ['all', '-1', undefined].includes(wordOf(sight.value('acks')))
-        ? false
-        : undefined,
+    absent: (view) =>
+      view.client === 'librdkafka' && ['all', '-1', undefined].includes(wordOf(view.value('acks'))) ? false : undefined,
     defaults: [
       { ...java('true'), of: 'Java client from 3.0.1, 3.1.1 and 3.2.0', source: sources.kafkaHistory },
       librdkafka('false'),
@@ -73,8 +71,8 @@ export const producerSettings: readonly Setting[] = [
       { input: 'producer.clientRetries' },
       {
         input: 'producer.idempotent',
-        as: (value, sight) =>
-          value === 0 && !sight.has('enable.idempotence') && sight.client !== 'librdkafka' ? false : undefined,
+        as: (value, view) =>
+          value === 0 && !view.has('enable.idempotence') && view.client !== 'librdkafka' ? false : undefined,
       },
     ],
     defaults: [java('2147483647'), librdkafka('2147483647')],
@@ -95,8 +93,8 @@ export const producerSettings: readonly Setting[] = [
   {
     ...plainly('request.timeout.ms', 'ms', 'producer.requestTimeout'),
     // The Java client refuses a delivery that ends before one request.
-    absent: (sight) =>
-      sight.client !== 'librdkafka' && (number(sight.value('delivery.timeout.ms')) ?? 30) < 30 ? 30 : undefined,
+    absent: (view) =>
+      view.client !== 'librdkafka' && (number(view.value('delivery.timeout.ms')) ?? 30) < 30 ? 30 : undefined,
     defaults: [java('30000'), librdkafka('30000')],
   },
   {
@@ -133,7 +131,7 @@ export const kafkaProducerKind: SettingsKind = {
   name: 'Kafka producer',
   system: 'kafka-idempotent-producer',
   part: 'producer',
-  telling: [
+  identifyingKeys: [
     'enable.idempotence',
     'delivery.timeout.ms',
     'message.timeout.ms',

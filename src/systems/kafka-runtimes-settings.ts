@@ -1,5 +1,5 @@
 import { shared } from './kafka-consumers-settings.ts';
-import { number, plainly, type Setting, type SettingsKind, type Sight, words } from './setting.ts';
+import { number, plainly, type Setting, type SettingsKind, type SectionView, words } from './setting.ts';
 import { sources } from './sources.ts';
 
 const exactlyOnceSupport: Setting = {
@@ -9,14 +9,14 @@ const exactlyOnceSupport: Setting = {
     { input: 'outbox.connectorExactlyOnce', as: words({ required: 'required', requested: 'requested' }) },
     {
       input: 'outbox.exactlyOnce',
-      as: (value, sight) =>
-        value === 'required' && sight.linked('worker')?.value('exactly.once.source.support') === 'enabled'
+      as: (value, view) =>
+        value === 'required' && view.linked('worker')?.value('exactly.once.source.support') === 'enabled'
           ? true
           : undefined,
     },
   ],
-  asks: (value, sight) =>
-    value === 'required' && sight.linked('worker') === undefined
+  asks: (value, view) =>
+    value === 'required' && view.linked('worker') === undefined
       ? {
           input: 'outbox.workerExactlyOnce',
           why: 'must also be enabled on the worker, whose configuration was not provided',
@@ -26,15 +26,15 @@ const exactlyOnceSupport: Setting = {
 };
 
 /** Debezium Server has no separate worker, so worker settings apply to its connector. */
-const isEmbedded = (sight: Sight): boolean => sight.prefix !== undefined || sight.has('offset.storage');
+const isEmbedded = (view: SectionView): boolean => view.prefix !== undefined || view.has('offset.storage');
 
 /** Settings of a Connect worker that people write into a connector, where they do nothing. */
 const ofTheWorker: Setting = {
   names: ['offset.flush.interval.ms'],
   measure: 'ms',
-  dead: (sight) => (isEmbedded(sight) ? undefined : 'a setting of the Connect worker, not of a connector'),
-  asks: (_value, sight) =>
-    sight.prefix !== undefined || sight.linked('worker')?.has('offset.flush.interval.ms') === true
+  dead: (view) => (isEmbedded(view) ? undefined : 'a setting of the Connect worker, not of a connector'),
+  asks: (_value, view) =>
+    view.prefix !== undefined || view.linked('worker')?.has('offset.flush.interval.ms') === true
       ? undefined
       : { input: 'outbox.flushInterval', why: 'depends on the worker configuration, which was not provided' },
 };
@@ -45,7 +45,7 @@ export const connectorKind: SettingsKind = {
   system: 'debezium',
   part: 'outbox',
   resources: ['kafka.strimzi.io/KafkaConnector', 'aws_mskconnect_connector', 'confluent_connector'],
-  telling: ['connector.class'],
+  identifyingKeys: ['connector.class'],
   prefixes: ['debezium.source.', 'DEBEZIUM_SOURCE_'],
   groups: ['config', 'spec.config', 'connector_configuration', 'config_nonsensitive'],
   settings: [
@@ -72,8 +72,8 @@ export const connectorKind: SettingsKind = {
       reads: [
         {
           input: 'practices.dropsFailedRecords',
-          as: (value, sight) =>
-            (/^all$/i.test(String(value)) && !sight.has('errors.deadletterqueue.topic.name')) || undefined,
+          as: (value, view) =>
+            (/^all$/i.test(String(value)) && !view.has('errors.deadletterqueue.topic.name')) || undefined,
         },
       ],
     },
@@ -107,7 +107,7 @@ export const connectWorkerKind: SettingsKind = {
   system: 'kafka-connect',
   part: 'worker',
   resources: ['kafka.strimzi.io/KafkaConnect', 'kafka.strimzi.io/KafkaMirrorMaker2'],
-  telling: [
+  identifyingKeys: [
     'offset.storage.topic',
     'offset.storage.file.filename',
     'exactly.once.source.support',
@@ -140,7 +140,7 @@ export const kafkaStreamsKind: SettingsKind = {
   name: 'Kafka Streams application',
   system: 'kafka-streams',
   part: 'consumer',
-  telling: ['processing.guarantee', 'application.id', 'num.stream.threads', 'state.dir'],
+  identifyingKeys: ['processing.guarantee', 'application.id', 'num.stream.threads', 'state.dir'],
   prefixes: ['kafka-streams.', 'quarkus.kafka-streams.', 'kafka.streams.'],
   groups: [
     'spring.kafka.streams.properties',
@@ -174,9 +174,8 @@ export const kafkaStreamsKind: SettingsKind = {
     {
       ...plainly(['producer.transaction.timeout.ms', 'transaction.timeout.ms'], 'ms', 'producer.transactionTimeout'),
       // Ten seconds with exactly_once_v2, and a longer commit interval is refused.
-      absent: (sight) =>
-        sight.value('processing.guarantee') === 'exactly_once_v2' &&
-        (number(sight.value('commit.interval.ms')) ?? 0) > 10
+      absent: (view) =>
+        view.value('processing.guarantee') === 'exactly_once_v2' && (number(view.value('commit.interval.ms')) ?? 0) > 10
           ? 10
           : undefined,
       defaults: [{ value: '10000', of: 'exactly_once_v2', source: sources.kafka, grade: 'official' }],
@@ -194,7 +193,7 @@ export const flinkKind: SettingsKind = {
   system: 'flink-kafka-sink',
   part: 'consumer',
   resources: ['flink.apache.org/FlinkDeployment'],
-  telling: [
+  identifyingKeys: [
     'execution.checkpointing.interval',
     'execution.checkpointing.mode',
     'execution.checkpointing.externalized-checkpoint-retention',

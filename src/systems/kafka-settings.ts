@@ -23,7 +23,7 @@ export const kafkaBrokerKind: SettingsKind = {
   system: 'kafka',
   part: 'broker',
   resources: ['kafka.strimzi.io/Kafka'],
-  telling: [
+  identifyingKeys: [
     'log.retention.ms',
     'log.retention.minutes',
     'log.retention.hours',
@@ -114,7 +114,7 @@ export const kafkaTopicKind: SettingsKind = {
     'aiven_kafka_topic',
     'aiven.io/KafkaTopic',
   ],
-  telling: ['retention.ms', 'retention.bytes', 'cleanup.policy'],
+  identifyingKeys: ['retention.ms', 'retention.bytes', 'cleanup.policy'],
   groups: ['config', 'configs'],
   settings: [
     plainly(['partitions', 'partitions_count', 'partitionCount', 'numPartitions'], 'count', 'source.partitions'),
@@ -127,15 +127,15 @@ export const kafkaTopicKind: SettingsKind = {
       reads: [
         {
           input: 'source.retentionBytes',
-          as: (value, sight) => {
-            const partitions = number(sight.value('partitions'));
+          as: (value, view) => {
+            const partitions = number(view.value('partitions'));
             const bytes = number(value);
             return partitions === undefined || bytes === undefined ? undefined : bytes * partitions;
           },
         },
       ],
-      asks: (_value, sight) =>
-        number(sight.value('partitions')) === undefined
+      asks: (_value, view) =>
+        number(view.value('partitions')) === undefined
           ? { input: 'source.retentionBytes', why: 'applies per partition, and the partition count is not set' }
           : undefined,
     },

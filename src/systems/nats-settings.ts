@@ -5,7 +5,7 @@ import {
   type SettingUnit,
   plainly,
   type SettingsKind,
-  type Sight,
+  type SectionView,
   words,
 } from './setting.ts';
 import { sources } from './sources.ts';
@@ -13,7 +13,10 @@ import { sources } from './sources.ts';
 const byDefault = (value: string) => [{ value, source: sources.nats, grade: 'official' as const }];
 
 /** `time` is the unit of a bare number: the server counts in nanoseconds, tools for it in seconds. */
-const streamKind = (time: SettingUnit, about: Pick<SettingsKind, 'id' | 'resources' | 'telling'>): SettingsKind => ({
+const streamKind = (
+  time: SettingUnit,
+  about: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys'>,
+): SettingsKind => ({
   ...about,
   name: 'JetStream stream',
   system: 'jetstream',
@@ -33,7 +36,7 @@ const streamKind = (time: SettingUnit, about: Pick<SettingsKind, 'id' | 'resourc
       names: ['mirror.name'],
       ignores: /./,
       measure: 'word',
-      reads: [{ input: 'source.mirrors', as: (_value, sight) => sight.has('duplicate_window') || undefined }],
+      reads: [{ input: 'source.mirrors', as: (_value, view) => view.has('duplicate_window') || undefined }],
     },
     {
       names: ['no_ack'],
@@ -45,13 +48,13 @@ const streamKind = (time: SettingUnit, about: Pick<SettingsKind, 'id' | 'resourc
 });
 
 /** With the policy none a message counts as acknowledged once it is delivered, and never comes again. */
-const settledByDelivery = (sight: Sight): string | undefined =>
-  String(sight.value('ack_policy')).toLowerCase() === 'none' ? 'ack_policy' : undefined;
+const settledByDelivery = (view: SectionView): string | undefined =>
+  String(view.value('ack_policy')).toLowerCase() === 'none' ? 'ack_policy' : undefined;
 
 const consumerKind = (
   time: SettingUnit,
   times: SettingUnit,
-  about: Pick<SettingsKind, 'id' | 'resources' | 'telling'>,
+  about: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys'>,
 ): SettingsKind => ({
   ...about,
   name: 'JetStream consumer',
@@ -63,7 +66,7 @@ const consumerKind = (
     {
       ...plainly('ack_wait', time, 'source.lease'),
       none: [0],
-      dead: (sight) => settledByDelivery(sight) ?? deadBeside('backoff')(sight),
+      dead: (view) => settledByDelivery(view) ?? deadBeside('backoff')(view),
       defaults: byDefault('30 s'),
     },
     plainly('backoff', times, 'source.backoff'),
@@ -72,7 +75,7 @@ const consumerKind = (
       measure: 'count',
       reads: [{ input: 'source.deliveries', as: (value) => (Number(value) > 0 ? value : undefined) }, forEver],
       dead: settledByDelivery,
-      absent: (sight) => (settledByDelivery(sight) === undefined ? -1 : undefined),
+      absent: (view) => (settledByDelivery(view) === undefined ? -1 : undefined),
       unlimited: deliveriesUnlimited,
       defaults: byDefault('-1'),
     },
@@ -88,7 +91,7 @@ const consumerKind = (
       measure: 'word',
       reads: [{ input: 'practices.progress', as: words({ none: 'on-receipt' }) }],
       // Clients, and tools that manage consumers, may say explicit where nobody does; the server does not.
-      absent: () => (about.telling === undefined ? undefined : 'none'),
+      absent: () => (about.identifyingKeys === undefined ? undefined : 'none'),
       defaults: byDefault('none in raw JSON, explicit in most clients'),
     },
   ],
@@ -98,12 +101,12 @@ const consumerKind = (
 export const jetstreamStreamKind = streamKind('ns', {
   id: 'jetstream-stream',
   resources: ['jetstream.nats.io/Stream'],
-  telling: ['duplicate_window', 'max_msgs_per_subject', 'num_replicas'],
+  identifyingKeys: ['duplicate_window', 'max_msgs_per_subject', 'num_replicas'],
 });
 
 export const jetstreamConsumerKind = consumerKind('ns', 'times ns', {
   id: 'jetstream-consumer',
-  telling: ['ack_wait', 'max_ack_pending', 'ack_policy', 'deliver_policy'],
+  identifyingKeys: ['ack_wait', 'max_ack_pending', 'ack_policy', 'deliver_policy'],
 });
 
 export const jetstreamConsumerResourceKind = consumerKind('ns', 'times ns', {

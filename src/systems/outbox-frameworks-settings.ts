@@ -6,7 +6,7 @@ export const massTransitKind: SettingsKind = {
   name: 'MassTransit receive endpoint',
   system: 'masstransit',
   part: 'consumer',
-  telling: ['ConcurrentMessageLimit', 'PrefetchCount'],
+  identifyingKeys: ['ConcurrentMessageLimit', 'PrefetchCount'],
   settings: [
     plainly(['PrefetchCount'], 'count', 'consumer.prefetch'),
     plainly(['ConcurrentMessageLimit'], 'count', 'consumer.concurrency'),
@@ -18,7 +18,7 @@ export const massTransitInboxKind: SettingsKind = {
   name: 'MassTransit inbox',
   system: 'masstransit',
   part: 'store',
-  telling: ['QueryMessageLimit', 'QueryDelay', 'DuplicateDetectionWindow'],
+  identifyingKeys: ['QueryMessageLimit', 'QueryDelay', 'DuplicateDetectionWindow'],
   settings: [
     {
       ...timeSpan('DuplicateDetectionWindow', 'inbox.window'),
@@ -40,7 +40,7 @@ export const nServiceBusKind: SettingsKind = {
   name: 'NServiceBus endpoint',
   system: 'nservicebus',
   part: 'store',
-  telling: [
+  identifyingKeys: [
     'LimitMessageProcessingConcurrencyTo',
     'MessageProcessingConcurrency',
     'KeepDeduplicationDataFor',
@@ -80,7 +80,7 @@ export const celeryKind: SettingsKind = {
   name: 'Celery worker',
   system: 'redis-streams',
   part: 'consumer',
-  telling: [
+  identifyingKeys: [
     'CELERY_BROKER_URL',
     ...celery('task_acks_late', 'worker_prefetch_multiplier', 'worker_concurrency', 'broker_transport_options'),
     'CELERYD_PREFETCH_MULTIPLIER',
@@ -123,14 +123,14 @@ export const celeryKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.prefetch',
-          as: (value, sight) => {
-            const processes = number(sight.value('worker_concurrency'));
+          as: (value, view) => {
+            const processes = number(view.value('worker_concurrency'));
             return processes === undefined ? undefined : Number(value) * processes;
           },
         },
       ],
-      asks: (_value, sight) =>
-        number(sight.value('worker_concurrency')) === undefined
+      asks: (_value, view) =>
+        number(view.value('worker_concurrency')) === undefined
           ? { input: 'consumer.prefetch', why: 'multiplied by the worker concurrency, which is not set in these files' }
           : undefined,
       defaults: [{ value: '4', source: 'unverified', grade: 'memory' }],

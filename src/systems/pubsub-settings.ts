@@ -25,11 +25,11 @@ export const pubsubSubscriptionKind: SettingsKind = {
     'terraform-google-modules/pubsub/google#pull_subscriptions',
     'terraform-google-modules/pubsub/google#push_subscriptions',
   ],
-  telling: ['ackDeadlineSeconds'],
+  identifyingKeys: ['ackDeadlineSeconds'],
   settings: [
     {
       ...plainly(['ack_deadline_seconds', 'ackDeadlineSeconds'], 's', 'source.lease'),
-      absent: (sight) => (sight.value('enable_exactly_once_delivery') === true ? 60 : undefined),
+      absent: (view) => (view.value('enable_exactly_once_delivery') === true ? 60 : undefined),
       defaults: [byDefault('10'), { ...byDefault('60', 'exactly-once delivery'), source: sources.pubsubExactlyOnce }],
     },
     { ...plainly(['message_retention_duration'], 's', 'source.retention'), defaults: [byDefault('604800')] },
@@ -46,10 +46,8 @@ export const pubsubSubscriptionKind: SettingsKind = {
       names: ['dead_letter_policy.max_delivery_attempts', 'max_delivery_attempts'],
       measure: 'count',
       reads: [{ input: 'source.deliveries', as: (value) => (Number(value) > 0 ? value : undefined) }, forEver],
-      absent: (sight) =>
-        sight.has('dead_letter_policy') ||
-        sight.has('dead_letter_policy.dead_letter_topic') ||
-        isForFailures(sight.name)
+      absent: (view) =>
+        view.has('dead_letter_policy') || view.has('dead_letter_policy.dead_letter_topic') || isForFailures(view.name)
           ? undefined
           : -1,
       unlimited: deliveriesUnlimited,
@@ -62,8 +60,8 @@ export const pubsubSubscriptionKind: SettingsKind = {
     pushed('bigquery_config.table'),
     pushed('cloud_storage_config.bucket'),
   ],
-  fills: (sight) => ({
-    'source.system': sight.value('enable_exactly_once_delivery') === true ? 'pubsub-exactly-once' : 'pubsub',
+  fills: (view) => ({
+    'source.system': view.value('enable_exactly_once_delivery') === true ? 'pubsub-exactly-once' : 'pubsub',
     'source.kind': 'queue',
   }),
 };

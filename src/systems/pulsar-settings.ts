@@ -9,7 +9,7 @@ export const pulsarBrokerKind: SettingsKind = {
   name: 'Pulsar broker',
   system: 'pulsar',
   part: 'broker',
-  telling: [
+  identifyingKeys: [
     'brokerDeduplicationEnabled',
     'brokerDeduplicationProducerInactivityTimeoutMinutes',
     'managedLedgerDefaultAckQuorum',

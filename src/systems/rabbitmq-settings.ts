@@ -6,7 +6,7 @@ import {
   type Setting,
   type SettingsKind,
   type SettingValue,
-  type Sight,
+  type SectionView,
   words,
 } from './setting.ts';
 import { sources } from './sources.ts';
@@ -20,7 +20,7 @@ export const queueKind: SettingsKind = {
   system: 'rabbitmq',
   part: 'source',
   resources: ['rabbitmq.com/Queue', 'rabbitmq_queue', 'rabbitmq.com/Policy', 'rabbitmq_policy'],
-  telling: [
+  identifyingKeys: [
     'x-delivery-limit',
     'x-message-ttl',
     'x-dead-letter-exchange',
@@ -39,15 +39,15 @@ export const queueKind: SettingsKind = {
         forEver,
         {
           input: 'source.deadLetters',
-          as: (value, sight) =>
-            Number(value) >= 0 && sight.client === 'definitions' && !sight.has('x-dead-letter-exchange')
+          as: (value, view) =>
+            Number(value) >= 0 && view.client === 'definitions' && !view.has('x-dead-letter-exchange')
               ? false
               : undefined,
         },
       ],
       // Before 4.0 a quorum queue had no limit unless it was given one.
-      absent: (sight) =>
-        sight.value('x-queue-type') === 'quorum' && String(sight.value('rabbit_version')).startsWith('3.')
+      absent: (view) =>
+        view.value('x-queue-type') === 'quorum' && String(view.value('rabbit_version')).startsWith('3.')
           ? -1
           : undefined,
       unlimited: deliveriesUnlimited,
@@ -59,10 +59,8 @@ export const queueKind: SettingsKind = {
       names: ['x-queue-type', 'queue-type'],
       measure: 'word',
       // Only quorum queues count deliveries.
-      unlimited: (value, sight) =>
-        value === 'classic' || (value === undefined && sight.client === 'definitions')
-          ? 'source.deliveries'
-          : undefined,
+      unlimited: (value, view) =>
+        value === 'classic' || (value === undefined && view.client === 'definitions') ? 'source.deliveries' : undefined,
     },
     { names: ['rabbit_version', 'rabbitmq_version'], measure: 'word' },
     {
@@ -100,7 +98,7 @@ export const queueKind: SettingsKind = {
           }),
         },
       ],
-      absent: (sight) => (sight.value('x-dead-letter-strategy') === 'at-least-once' ? 'drop-head' : undefined),
+      absent: (view) => (view.value('x-dead-letter-strategy') === 'at-least-once' ? 'drop-head' : undefined),
       defaults: [{ value: 'drop-head', source: sources.rabbitmq, grade: 'memory' }],
     },
     {
@@ -130,7 +128,7 @@ export const rabbitmqServerKind: SettingsKind = {
   name: 'RabbitMQ server',
   system: 'rabbitmq',
   part: 'broker',
-  telling: ['consumer_timeout', 'vm_memory_high_watermark.relative', 'listeners.tcp.default'],
+  identifyingKeys: ['consumer_timeout', 'vm_memory_high_watermark.relative', 'listeners.tcp.default'],
   settings: [
     {
       ...plainly('consumer_timeout', 'ms', 'source.consumerTimeout'),
@@ -144,10 +142,10 @@ const progressOf = words({ auto: 'after-effect', none: 'on-receipt' });
 
 /** One container of Spring AMQP: its settings do nothing while the other type is chosen. */
 function container(type: 'simple' | 'direct', consumers: string, most: string): readonly Setting[] {
-  const dead = (sight: Sight): string | undefined =>
-    String(sight.value('type') ?? 'simple').toLowerCase() === type ? undefined : 'type';
+  const dead = (view: SectionView): string | undefined =>
+    String(view.value('type') ?? 'simple').toLowerCase() === type ? undefined : 'type';
   const at = (name: string): string => `${type}.${name}`;
-  const held = (sight: Sight): number => number(sight.value(at(most))) ?? number(sight.value(at(consumers))) ?? 1;
+  const held = (view: SectionView): number => number(view.value(at(most))) ?? number(view.value(at(consumers))) ?? 1;
   return [
     {
       names: [at('acknowledge-mode')],
@@ -171,16 +169,15 @@ function container(type: 'simple' | 'direct', consumers: string, most: string): 
       reads: [
         {
           input: 'consumer.prefetch',
-          as: (value: SettingValue, sight: Sight) => {
+          as: (value: SettingValue, view: SectionView) => {
             const prefetch = number(value);
-            return prefetch === undefined ? undefined : prefetch * held(sight);
+            return prefetch === undefined ? undefined : prefetch * held(view);
           },
         },
       ],
       // Prefetch limits unacknowledged messages, and without acknowledgements there are none.
-      dead: (sight) =>
-        dead(sight) ??
-        (/^none$/i.test(String(sight.value(at('acknowledge-mode')))) ? at('acknowledge-mode') : undefined),
+      dead: (view) =>
+        dead(view) ?? (/^none$/i.test(String(view.value(at('acknowledge-mode')))) ? at('acknowledge-mode') : undefined),
       defaults: [{ value: '250', source: sources.springBoot, grade: 'memory' }],
     },
     { names: [at('default-requeue-rejected')], measure: 'switch', dead },
@@ -190,7 +187,7 @@ function container(type: 'simple' | 'direct', consumers: string, most: string): 
       reads: [
         {
           input: 'consumer.batch',
-          as: (value, sight) => (sight.value(at('consumer-batch-enabled')) === true ? value : undefined),
+          as: (value, view) => (view.value(at('consumer-batch-enabled')) === true ? value : undefined),
         },
       ],
       dead,

@@ -46,7 +46,7 @@ export const serviceBusKind: SettingsKind = {
         { input: 'source.duplicateDetection' },
         {
           input: 'source.detectionUnused',
-          as: (value, sight) => (value === false && sight.has(windowName) ? true : undefined),
+          as: (value, view) => (value === false && view.has(windowName) ? true : undefined),
         },
       ],
       defaults: [byDefault('false')],
@@ -55,8 +55,8 @@ export const serviceBusKind: SettingsKind = {
       names: [windowName, 'duplicateDetectionHistoryTimeWindow'],
       measure: 's',
       reads: [{ input: 'producer.brokerWindow' }],
-      dead: (sight) =>
-        !sight.has('requires_duplicate_detection') || sight.value('requires_duplicate_detection') === false
+      dead: (view) =>
+        !view.has('requires_duplicate_detection') || view.value('requires_duplicate_detection') === false
           ? 'requires_duplicate_detection'
           : undefined,
       defaults: [
@@ -109,7 +109,12 @@ export const serviceBusProcessorKind: SettingsKind = {
   name: 'Service Bus processor',
   system: 'service-bus',
   part: 'consumer',
-  telling: ['maxConcurrentCalls', 'maxAutoLockRenewalDuration', 'autoCompleteMessages', 'messageHandlerOptions'],
+  identifyingKeys: [
+    'maxConcurrentCalls',
+    'maxAutoLockRenewalDuration',
+    'autoCompleteMessages',
+    'messageHandlerOptions',
+  ],
   // Before version 5 of the extension of Azure Functions.
   groups: ['messageHandlerOptions'],
   settings: [

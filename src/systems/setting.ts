@@ -28,14 +28,14 @@ export type SettingUnit =
   | 'times ns'
   | 'times s';
 
-/** What an entry may look at beside its own value. Names are as the table spells them. */
-export interface Sight {
+/** Read access to the section that contains a setting. Names are spelled as in the settings table. */
+export interface SectionView {
   /** The value of another setting of the same section, in base units; undefined where it is absent or unknown. */
   readonly value: (name: string) => SettingValue | undefined;
   /** Whether the section says it at all, resolved or not. */
   readonly has: (name: string) => boolean;
   /** The section that a setting of this one refers to: `queue`, `function`, `dead letter`, `worker`. */
-  readonly linked: (relation: string) => Sight | undefined;
+  readonly linked: (relation: string) => SectionView | undefined;
   /** What that setting names, as the file writes it, also where it is in no file: `aws_sqs_queue.orders`. */
   readonly refersTo: (relation: string) => string | undefined;
   /** What the section belongs to, as far as it shows: `java`, `librdkafka`, `spring`; or the kind's own name. */
@@ -54,7 +54,7 @@ export type SettingInput =
 export interface Reads {
   readonly input: SettingInput;
   /** Without it the value itself; undefined says nothing. */
-  readonly as?: (value: SettingValue, sight: Sight) => SettingValue | undefined;
+  readonly as?: (value: SettingValue, view: SectionView) => SettingValue | undefined;
 }
 
 /** A default that the client or broker has where nobody sets it. */
@@ -85,18 +85,18 @@ export interface Setting {
   /** Numbers that mean "no limit" or "not set". */
   readonly none?: readonly number[];
   /** Which other setting takes its effect away; undefined where none does. */
-  readonly dead?: (sight: Sight) => string | undefined;
+  readonly dead?: (view: SectionView) => string | undefined;
   /** What the names of variables say where no file gives their values: `HOSTNAME`, `random.uuid`. */
   readonly fromVariables?: (variables: readonly string[]) => SettingValue | undefined;
   /** What stays open although it is set. */
-  readonly asks?: (value: SettingValue, sight: Sight) => SettingQuestion | undefined;
+  readonly asks?: (value: SettingValue, view: SectionView) => SettingQuestion | undefined;
   readonly defaults?: readonly SettingDefault[];
   /** An input that has no number because of this value, or because it is left out: no default stands in for it. */
-  readonly unlimited?: (value: SettingValue | undefined, sight: Sight) => SettingInput | undefined;
+  readonly unlimited?: (value: SettingValue | undefined, view: SectionView) => SettingInput | undefined;
   /** What counts where the section leaves it out, and only where that decides. */
-  readonly absent?: (sight: Sight) => SettingValue | undefined;
+  readonly absent?: (view: SectionView) => SettingValue | undefined;
   /** What stays open because the section leaves it out, and another file or the code decides. */
-  readonly asksWhenAbsent?: (sight: Sight) => SettingQuestion | undefined;
+  readonly asksWhenAbsent?: (view: SectionView) => SettingQuestion | undefined;
   /** Where several places set it, which one counts: the smallest, otherwise the last. */
   readonly combine?: 'least';
   /** The relation in which the section stands to what this setting names. */
@@ -111,7 +111,7 @@ export interface SettingsKind {
   readonly id: string;
   readonly name: string;
   /** What stays open because a resource that the section refers to is declared elsewhere. */
-  readonly asks?: (sight: Sight) => SettingQuestion | undefined;
+  readonly asks?: (view: SectionView) => SettingQuestion | undefined;
   /** The entry of the catalogue that it configures. */
   readonly system: string;
   readonly part: Part;
@@ -119,8 +119,8 @@ export interface SettingsKind {
   readonly store?: string;
   /** Names of resource types, of any tool that manages such things. */
   readonly resources?: readonly string[];
-  /** Names that tell such a section where no resource type does: one of them is enough. */
-  readonly telling?: readonly string[];
+  /** Keys that identify such a section if it has no resource type. One is enough. */
+  readonly identifyingKeys?: readonly string[];
   /** What stands before its settings in a file that holds other things too: `KAFKA_`, `consumer.`. */
   readonly prefixes?: readonly string[];
   /** Keys below which frameworks name each such section: `mp.messaging.incoming`. */
@@ -133,13 +133,13 @@ export interface SettingsKind {
   /** Other settings that the program knows, so that none of them passes for a misspelling. */
   readonly others?: readonly string[];
   /** What follows from the kind alone. */
-  readonly fills?: (sight: Sight) => Readonly<Partial<Record<InputPath, string>>>;
+  readonly fills?: (view: SectionView) => Readonly<Partial<Record<InputPath, string>>>;
 }
 
 /** The words of a setting as the words of an input; any other word says nothing. */
 export const words =
   (table: Readonly<Record<string, SettingValue>>) =>
-  (value: SettingValue, _sight?: Sight): SettingValue | undefined =>
+  (value: SettingValue, _view?: SectionView): SettingValue | undefined =>
     table[String(value).toLowerCase().replaceAll(/[_\s]/g, '-')];
 
 /** A limit of deliveries below 0 is none, and a message that fails comes again for ever. */
@@ -169,14 +169,14 @@ export const idOf =
 /** Dead while a switch of the same section is off. */
 export const deadWhile =
   (name: string, value: SettingValue) =>
-  (sight: Sight): string | undefined =>
-    sight.value(name) === value ? name : undefined;
+  (view: SectionView): string | undefined =>
+    view.value(name) === value ? name : undefined;
 
 /** Dead as soon as another setting of the section is there. */
 export const deadBeside =
   (...names: readonly string[]) =>
-  (sight: Sight): string | undefined =>
-    names.find((name) => sight.has(name));
+  (view: SectionView): string | undefined =>
+    names.find((name) => view.has(name));
 
 export const number = (value: SettingValue | undefined): number | undefined =>
   typeof value === 'number' ? value : undefined;

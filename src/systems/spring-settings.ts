@@ -67,7 +67,7 @@ export const springKafkaConsumerKind: SettingsKind = {
           setting.names.includes('auto.commit.interval.ms')
             ? {
                 ...setting,
-                dead: (sight) => (sight.value('enable.auto.commit') === true ? undefined : 'enable.auto.commit'),
+                dead: (view) => (view.value('enable.auto.commit') === true ? undefined : 'enable.auto.commit'),
               }
             : setting,
         ),
@@ -81,7 +81,7 @@ export const springKafkaConsumerKind: SettingsKind = {
       names: ['ack-mode'],
       measure: 'word',
       reads: [{ input: 'consumer.commitBy', as: ackModes }],
-      dead: (sight) => (sight.value('enable.auto.commit') === true ? 'enable.auto.commit' : undefined),
+      dead: (view) => (view.value('enable.auto.commit') === true ? 'enable.auto.commit' : undefined),
       asks: (value) =>
         modeIs(['manual', 'manual_immediate'], value)
           ? {
@@ -93,11 +93,11 @@ export const springKafkaConsumerKind: SettingsKind = {
     },
     {
       ...plainly('ack-count', 'count', 'consumer.commitEvery'),
-      dead: (sight) => (modeIs(['count', 'count_time'], sight.value('ack-mode')) ? undefined : 'ack-mode'),
+      dead: (view) => (modeIs(['count', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
     },
     {
       ...plainly('ack-time', 'ms', 'consumer.commitInterval'),
-      dead: (sight) => (modeIs(['time', 'count_time'], sight.value('ack-mode')) ? undefined : 'ack-mode'),
+      dead: (view) => (modeIs(['time', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
     },
     plainly('concurrency', 'count', 'consumer.concurrency'),
   ],
@@ -170,13 +170,12 @@ export const springCloudStreamKind: SettingsKind = {
     },
     {
       names: ['prefetch'],
-      dead: (sight) => (modeIs(['none'], sight.value('acknowledgeMode')) ? 'acknowledgeMode' : undefined),
+      dead: (view) => (modeIs(['none'], view.value('acknowledgeMode')) ? 'acknowledgeMode' : undefined),
       measure: 'count',
       reads: [
         {
           input: 'consumer.prefetch',
-          as: (value, sight) =>
-            Number(value) * Number(sight.value('maxConcurrency') ?? sight.value('concurrency') ?? 1),
+          as: (value, view) => Number(value) * Number(view.value('maxConcurrency') ?? view.value('concurrency') ?? 1),
         },
       ],
     },

@@ -5,7 +5,7 @@ import {
   number,
   plainly,
   type SettingsKind,
-  type Sight,
+  type SectionView,
 } from './setting.ts';
 import { sources } from './sources.ts';
 
@@ -18,16 +18,16 @@ const byDefault = (value: string, of?: string) => ({
 
 const fourDays = 345_600;
 
-const isFifo = (sight: Sight): boolean => sight.value('fifo_queue') === true;
+const isFifo = (view: SectionView): boolean => view.value('fifo_queue') === true;
 
 const redriveNames = ['redrive_policy', 'redrive_policy.maxReceiveCount', 'redrive_policy.deadLetterTargetArn'];
 
 /** Whether anything limits the deliveries of a queue, or the queue itself is for what failed. */
-const hasRedrive = (sight: Sight): boolean =>
-  [...redriveNames, 'create_dlq', 'redrive_allow_policy'].some((name) => sight.has(name)) ||
-  sight.linked('policy queue of') !== undefined ||
-  sight.linked('dead letter of') !== undefined ||
-  isForFailures(sight.name);
+const hasRedrive = (view: SectionView): boolean =>
+  [...redriveNames, 'create_dlq', 'redrive_allow_policy'].some((name) => view.has(name)) ||
+  view.linked('policy queue of') !== undefined ||
+  view.linked('dead letter of') !== undefined ||
+  isForFailures(view.name);
 
 export const sqsQueueKind: SettingsKind = {
   id: 'sqs-queue',
@@ -39,25 +39,25 @@ export const sqsQueueKind: SettingsKind = {
     {
       ...plainly(['visibility_timeout_seconds', 'VisibilityTimeout'], 's', 'source.lease'),
       none: [0],
-      absent: (sight) => (sight.linked('queue of') === undefined ? undefined : 30),
+      absent: (view) => (view.linked('queue of') === undefined ? undefined : 30),
       defaults: [byDefault('30')],
     },
     {
       names: ['message_retention_seconds', 'MessageRetentionPeriod'],
       measure: 's',
       reads: [
-        { input: 'source.retention', as: (value, sight) => (sight.linked('dead letter of') ? undefined : value) },
+        { input: 'source.retention', as: (value, view) => (view.linked('dead letter of') ? undefined : value) },
         {
           input: 'source.deadLetterRetention',
-          as: (value, sight) => (sight.linked('dead letter of') ? value : undefined),
+          as: (value, view) => (view.linked('dead letter of') ? value : undefined),
         },
         {
           // A standard queue goes on counting from the first enqueueing; what a FIFO queue adds, the plan works out.
           input: 'horizons.deadLetter',
-          as: (value, sight) => (sight.linked('dead letter of') && !isFifo(sight) ? value : undefined),
+          as: (value, view) => (view.linked('dead letter of') && !isFifo(view) ? value : undefined),
         },
       ],
-      absent: (sight) => (sight.linked('dead letter of') === undefined ? undefined : fourDays),
+      absent: (view) => (view.linked('dead letter of') === undefined ? undefined : fourDays),
       defaults: [byDefault('345600')],
     },
     {
@@ -78,7 +78,7 @@ export const sqsQueueKind: SettingsKind = {
       measure: 'word',
       reads: [forEver],
       ignores: /./,
-      absent: (sight) => (hasRedrive(sight) ? undefined : -1),
+      absent: (view) => (hasRedrive(view) ? undefined : -1),
       unlimited: deliveriesUnlimited,
     },
     // Only a queue for what failed says who may send there.
@@ -105,8 +105,8 @@ export const sqsQueueKind: SettingsKind = {
       defaults: [{ value: 'perQueue', source: sources.sqsTerraform, grade: 'official' }],
     },
   ],
-  fills: (sight) => ({
-    'source.system': isFifo(sight) ? 'sqs-fifo' : 'sqs-standard',
+  fills: (view) => ({
+    'source.system': isFifo(view) ? 'sqs-fifo' : 'sqs-standard',
     'source.kind': 'queue',
   }),
 };
@@ -125,25 +125,25 @@ export const sqsRedriveKind: SettingsKind = {
   ],
 };
 
-const readsQueue = (sight: Sight): boolean =>
-  sight.linked('queue')?.client === 'sqs-queue' ||
-  sight.client === 'sqs' ||
-  /sqs/i.test(sight.refersTo('queue') ?? '') ||
-  hasNoStartingPosition(sight);
+const readsQueue = (view: SectionView): boolean =>
+  view.linked('queue')?.client === 'sqs-queue' ||
+  view.client === 'sqs' ||
+  /sqs/i.test(view.refersTo('queue') ?? '') ||
+  hasNoStartingPosition(view);
 
 /** Streams require a starting position and Amazon MQ a queue list, so a mapping with neither reads SQS. */
-const hasNoStartingPosition = (sight: Sight): boolean =>
-  sight.client === 'lambda-event-source' &&
-  sight.has('event_source_arn') &&
-  !['starting_position', 'queues', 'topics', 'maximum_retry_attempts'].some((name) => sight.has(name)) &&
-  !readsStream(sight) &&
-  !(sight.refersTo('queue') ?? '').startsWith('arn:');
+const hasNoStartingPosition = (view: SectionView): boolean =>
+  view.client === 'lambda-event-source' &&
+  view.has('event_source_arn') &&
+  !['starting_position', 'queues', 'topics', 'maximum_retry_attempts'].some((name) => view.has(name)) &&
+  !readsStream(view) &&
+  !(view.refersTo('queue') ?? '').startsWith('arn:');
 
 /** Streams of Kinesis and DynamoDB; for a log of Kafka the limit is another one. */
-const readsStream = (sight: Sight): boolean =>
-  sight.linked('queue')?.client === 'kinesis-stream' ||
-  sight.client === 'stream' ||
-  /kinesis|dynamodb/i.test(sight.refersTo('queue') ?? '');
+const readsStream = (view: SectionView): boolean =>
+  view.linked('queue')?.client === 'kinesis-stream' ||
+  view.client === 'stream' ||
+  /kinesis|dynamodb/i.test(view.refersTo('queue') ?? '');
 
 /** An event source mapping of AWS Lambda, as a resource of its own or below its function. */
 export const lambdaMappingKind: SettingsKind = {
@@ -159,8 +159,8 @@ export const lambdaMappingKind: SettingsKind = {
       names: ['batch_size', 'BatchSize'],
       measure: 'count',
       reads: [
-        { input: 'consumer.batch', as: (value, sight) => (readsQueue(sight) ? value : undefined) },
-        { input: 'consumer.fetch', as: (value, sight) => (readsQueue(sight) ? undefined : value) },
+        { input: 'consumer.batch', as: (value, view) => (readsQueue(view) ? value : undefined) },
+        { input: 'consumer.fetch', as: (value, view) => (readsQueue(view) ? undefined : value) },
       ],
       defaults: [byDefault('10', 'SQS'), byDefault('100', 'streams')],
     },
@@ -175,15 +175,15 @@ export const lambdaMappingKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.acknowledge',
-          as: (value, sight) => {
-            if (!readsQueue(sight)) return undefined;
+          as: (value, view) => {
+            if (!readsQueue(view)) return undefined;
             return [value].flat().some((word) => String(word).toLowerCase() === 'reportbatchitemfailures')
               ? 'each'
               : 'batch';
           },
         },
       ],
-      absent: (sight) => (readsQueue(sight) ? [] : undefined),
+      absent: (view) => (readsQueue(view) ? [] : undefined),
     },
     {
       names: ['maximum_retry_attempts', 'MaximumRetryAttempts'],
@@ -191,14 +191,14 @@ export const lambdaMappingKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.poisonBatch',
-          as: (value, sight) => {
-            if (readsQueue(sight)) return undefined;
-            const age = number(sight.value('maximum_record_age_in_seconds'));
+          as: (value, view) => {
+            if (readsQueue(view)) return undefined;
+            const age = number(view.value('maximum_record_age_in_seconds'));
             return Number(value) < 0 && (age === undefined || age < 0) ? 'until-expiry' : 'bounded';
           },
         },
       ],
-      absent: (sight) => (readsStream(sight) ? -1 : undefined),
+      absent: (view) => (readsStream(view) ? -1 : undefined),
       defaults: [byDefault('-1')],
     },
     { names: ['maximum_record_age_in_seconds', 'MaximumRecordAgeInSeconds'], measure: 'count' },
@@ -206,18 +206,18 @@ export const lambdaMappingKind: SettingsKind = {
     { names: ['queues'], measure: 'words' },
     { names: ['topics'], measure: 'words' },
   ],
-  asks: (sight) =>
-    readsQueue(sight) && sight.linked('queue')?.client !== 'sqs-queue'
+  asks: (view) =>
+    readsQueue(view) && view.linked('queue')?.client !== 'sqs-queue'
       ? { input: 'source.lease', why: 'the queue is declared elsewhere, so its visibility timeout is unknown' }
       : undefined,
-  fills: (sight) => {
+  fills: (view) => {
     // A declared queue or stream identifies its own system.
-    if (['sqs-queue', 'kinesis-stream'].includes(sight.linked('queue')?.client ?? '')) return {};
-    if (readsQueue(sight)) {
-      const system = sight.refersTo('queue')?.endsWith('.fifo') === true ? 'sqs-fifo' : 'sqs-standard';
+    if (['sqs-queue', 'kinesis-stream'].includes(view.linked('queue')?.client ?? '')) return {};
+    if (readsQueue(view)) {
+      const system = view.refersTo('queue')?.endsWith('.fifo') === true ? 'sqs-fifo' : 'sqs-standard';
       return { 'source.system': system, 'source.kind': 'queue' };
     }
-    return { 'source.kind': sight.has('queues') ? 'queue' : 'log' };
+    return { 'source.kind': view.has('queues') ? 'queue' : 'log' };
   },
 };
 
@@ -232,7 +232,7 @@ export const lambdaFunctionKind: SettingsKind = {
       names: ['timeout', 'Timeout'],
       measure: 's',
       reads: [
-        { input: 'consumer.functionTimeout', as: (value, sight) => (sight.linked('function of') ? value : undefined) },
+        { input: 'consumer.functionTimeout', as: (value, view) => (view.linked('function of') ? value : undefined) },
       ],
       defaults: [byDefault('3'), { value: '6', of: 'Serverless Framework', source: 'unverified', grade: 'memory' }],
     },
@@ -270,5 +270,5 @@ export const snsTopicKind: SettingsKind = {
       defaults: [byDefault('Topic')],
     },
   ],
-  fills: (sight) => (sight.value('fifo_topic') === true ? { 'producer.system': 'sns-fifo' } : {}),
+  fills: (view) => (view.value('fifo_topic') === true ? { 'producer.system': 'sns-fifo' } : {}),
 };

@@ -68,7 +68,7 @@ interface File {
 
 /** A setting in the files in which people write it, in each way that its kind allows. */
 function* filesWith(kind: SettingsKind, name: string, value: string): Generator<File> {
-  const { id, resources = [], telling = [], groups = [], prefixes = [] } = kind;
+  const { id, resources = [], identifyingKeys = [], groups = [], prefixes = [] } = kind;
   const terraform = resources.find((resource) => /^[a-z]+_[a-z_]+$/.test(resource));
   const kubernetes = resources.find((resource) => /^[a-z.]+\.[a-z]+\/\w+$/.test(resource));
   for (const others of companions[id] ?? [{}]) {
@@ -98,7 +98,7 @@ function* filesWith(kind: SettingsKind, name: string, value: string): Generator<
       );
       yield { name: 'application.properties', text: `${lines.join('\n')}\n` };
     }
-    const first = telling.at(-1) ?? '';
+    const first = identifyingKeys.at(-1) ?? '';
     yield {
       name: 'it.json',
       text: JSON.stringify({ ...(first !== name && { [first]: '' }), ...Object.fromEntries(all) }),

@@ -15,7 +15,7 @@ import {
   unresolved,
 } from '../tree.ts';
 import { filled } from './placeholders.ts';
-import { type Known, nameAbove, ownName, spreadSections, tellingKinds } from './spread.ts';
+import { type Known, nameAbove, ownName, spreadSections, identifiableKinds } from './spread.ts';
 
 /** What is known of a document beside its text. */
 interface About {
@@ -48,7 +48,7 @@ export function flatSections(
 export function prefixedSections(body: SettingMapping, { client, name }: About): readonly SettingsSection[] {
   const prefixes = body.entries.flatMap(({ key }) => {
     const words = key.split('.', deepest);
-    const start = words.findIndex((_word, index) => everyTelling.has(plain(words.slice(index).join(''))));
+    const start = words.findIndex((_word, index) => allIdentifyingKeys.has(plain(words.slice(index).join(''))));
     return start > 0 ? [words.slice(0, start).join('.')] : [];
   });
   return [...new Set(prefixes)].flatMap((prefix) => {
@@ -75,8 +75,8 @@ function withoutInner(sections: readonly SettingsSection[]): readonly SettingsSe
   });
 }
 
-const everyTelling = new Set(tellingKinds.flatMap(({ telling }) => [...telling]));
-const everyPrefix = [...new Set(tellingKinds.flatMap(({ kind }) => kind.prefixes ?? []))];
+const allIdentifyingKeys = new Set(identifiableKinds.flatMap(({ identifyingKeys }) => [...identifyingKeys]));
+const everyPrefix = [...new Set(identifiableKinds.flatMap(({ kind }) => kind.prefixes ?? []))];
 
 function sectionsIn(
   body: SettingMapping,
@@ -85,7 +85,7 @@ function sectionsIn(
 ): readonly SettingsSection[] {
   // Most mappings of a document are of no kind at all.
   const isAny = body.entries.some(
-    ({ key }) => everyTelling.has(plain(key)) || everyPrefix.some((prefix) => key.startsWith(prefix)),
+    ({ key }) => allIdentifyingKeys.has(plain(key)) || everyPrefix.some((prefix) => key.startsWith(prefix)),
   );
   if (!isAny) return [];
   const called = ownName(body) ?? name;
@@ -110,10 +110,10 @@ function sectionsOfKinds(
   client: string | undefined,
   called: string | undefined,
 ): readonly SettingsSection[] {
-  return tellingKinds.flatMap((known): SettingsSection[] => {
+  return identifiableKinds.flatMap((known): SettingsSection[] => {
     const { kind } = known;
     const about = { client: client ?? kind.id, name: called };
-    const own = isTold(body, known) ? ownEntries(body, kind) : undefined;
+    const own = isIdentified(body, known) ? ownEntries(body, kind) : undefined;
     const prefix = (kind.prefixes ?? []).find((each) => isPrefix(each, body, kind));
     // Images take variables with and without their prefix; files do not.
     const part = prefix === undefined || (own !== undefined && !prefix.endsWith('_')) ? undefined : below(body, prefix);
@@ -125,12 +125,12 @@ function sectionsOfKinds(
   });
 }
 
-/** One telling name can be another program's too: a setting that is read, or a second known name, has to be beside it. */
-function isTold({ entries }: SettingMapping, { kind, telling, others }: Known): boolean {
+/** Another program may use the same key, so a setting that is read or a second known key is also required. */
+function isIdentified({ entries }: SettingMapping, { kind, identifyingKeys, others }: Known): boolean {
   const said = entries.filter(({ key, value }) => value.kind !== 'mapping' || settingBelow(kind, key));
   const names = said.map(({ key }) => plain(key));
-  if (!names.some((name) => telling.has(name))) return false;
-  const known = names.filter((name) => telling.has(name) || others.has(name));
+  if (!names.some((name) => identifyingKeys.has(name))) return false;
+  const known = names.filter((name) => identifyingKeys.has(name) || others.has(name));
   return known.length > 1 || said.some(({ key }) => settingNamed(kind, key) !== undefined || settingBelow(kind, key));
 }
 

@@ -15,14 +15,20 @@ import {
 /** A kind of section that its names tell. */
 export interface Known {
   readonly kind: SettingsKind;
-  readonly telling: ReadonlySet<string>;
+  readonly identifyingKeys: ReadonlySet<string>;
   readonly others: ReadonlySet<string>;
 }
 
-export const tellingKinds: readonly Known[] = settingsKinds.flatMap((kind) =>
-  kind.telling === undefined
+export const identifiableKinds: readonly Known[] = settingsKinds.flatMap((kind) =>
+  kind.identifyingKeys === undefined
     ? []
-    : [{ kind, telling: new Set(kind.telling.map(plain)), others: new Set((kind.others ?? []).map(plain)) }],
+    : [
+        {
+          kind,
+          identifyingKeys: new Set(kind.identifyingKeys.map(plain)),
+          others: new Set((kind.others ?? []).map(plain)),
+        },
+      ],
 );
 
 /** What a section calls itself; a name that is computed is none. */
@@ -55,13 +61,13 @@ const wordsOf = (name: string): readonly string[] =>
 
 /** The names that every kind knows, in words, and the kinds that a name of three words and more tells. */
 const kindsOfName = new Map<string, SettingsKind[]>();
-for (const { kind } of tellingKinds) {
+for (const { kind } of identifiableKinds) {
   for (const name of [...kind.settings.flatMap(({ names }) => names), ...(kind.others ?? [])]) {
     kindsOfName.set(wordsOf(name).join('.'), []);
   }
 }
-for (const { kind } of tellingKinds) {
-  for (const name of kind.telling ?? [])
+for (const { kind } of identifiableKinds) {
+  for (const name of kind.identifyingKeys ?? [])
     if (wordsOf(name).length > 2) kindsOfName.get(wordsOf(name).join('.'))?.push(kind);
 }
 
@@ -108,7 +114,7 @@ function groupsOf({ words, label }: Leaf): readonly Group[] {
   const keys = label.split('.');
   const start = words.findIndex((_word, index) => kindsOfName.has(words.slice(index).join('.')));
   const told = start <= 0 ? [] : (kindsOfName.get(words.slice(start).join('.')) ?? []);
-  const framed = tellingKinds.flatMap(({ kind }): Group[] =>
+  const framed = identifiableKinds.flatMap(({ kind }): Group[] =>
     (kind.below ?? []).flatMap((place): Group[] => {
       const depth = place.split('.').length;
       const isBelow = keys.length > depth + 1 && keys.slice(0, depth).join('.') === place;
