@@ -49,6 +49,11 @@ test('a long text costs nothing against short candidates', () => {
   expect(nearest('x'.repeat(10_000_000), ['window'])).toBeUndefined();
 });
 
+test('a long text is not compared with a long candidate', () => {
+  const text = 'x'.repeat(2000);
+  expect(nearest(text, [`${text}y`])).toBeUndefined();
+});
+
 test('distance is symmetric, zero only for equal texts, and at most the longer length', () => {
   const word = fc.string({ maxLength: 12 });
   fc.assert(

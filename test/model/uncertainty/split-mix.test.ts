@@ -4,10 +4,7 @@ import { SplitMix64 } from '../../../src/model/explore/draws.ts';
 /** The first outputs as unsigned numbers of 64 bits. */
 function outputs(seed: number, count: number): bigint[] {
   const generator = new SplitMix64(seed);
-  return Array.from({ length: count }, () => {
-    const [high, low] = generator.nextHalves();
-    return (BigInt(high) << 32n) | BigInt(low);
-  });
+  return Array.from({ length: count }, () => generator.nextBits());
 }
 
 /** splitmix64.c of Vigna (prng.di.unimi.it), on BigInt, straight from its five lines. */
