@@ -1,4 +1,5 @@
-import { applies, inputAt, type Profile, type QuantityInput } from '../model/inputs.ts';
+import { evaluateProfile } from '../model/index.ts';
+import { applies, inputAt, type Profile, type QuantityInput, type ResolvedInput } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import { inputText, sentenceCase } from '../report/template.ts';
 import { parseQuantity, printExact } from '../units/index.ts';
@@ -8,6 +9,8 @@ import { element } from './element.ts';
 export interface MainInput {
   readonly path: string;
   readonly stops: readonly number[];
+  /** The value that formulas read in place of the input, if the plan can supersede it. */
+  readonly usedAs?: string;
 }
 
 const minute = 60;
@@ -45,8 +48,12 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
   {
     title: 'Window and store',
     inputs: [
-      { path: 'inbox.window', stops: [...minutes, ...hours, ...days] },
-      { path: 'inbox.rowSize', stops: [32, 48, 64, 80, 100, 120, 150, 200, 250, 300, 400, 500, 750, 1000, 2000] },
+      { path: 'inbox.window', usedAs: 'window.requested', stops: [...minutes, ...hours, ...days] },
+      {
+        path: 'inbox.rowSize',
+        usedAs: 'inbox.bytesPerRow',
+        stops: [32, 48, 64, 80, 100, 120, 150, 200, 250, 300, 400, 500, 750, 1000, 2000],
+      },
       { path: 'horizons.replay', stops: [...hours, ...days] },
       { path: 'horizons.outage', stops: [...minutes, ...hours, ...days.slice(0, 7)] },
     ],
@@ -57,8 +64,8 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'source.partitions', stops: [1, 2, 3, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256, 512, 1024] },
       { path: 'effect.transactionTime', stops: [0.001, 0.002, 0.005, ...seconds.slice(0, 7)] },
       { path: 'inbox.messagesPerTransaction', stops: whole(decades(0, 3)) },
-      { path: 'consumer.commitInterval', stops: [...seconds, ...minutes.slice(0, 4)] },
-      { path: 'consumer.commitEvery', stops: whole(decades(0, 5)) },
+      { path: 'consumer.commitInterval', usedAs: 'commit.interval', stops: [...seconds, ...minutes.slice(0, 4)] },
+      { path: 'consumer.commitEvery', usedAs: 'commit.count', stops: whole(decades(0, 5)) },
       { path: 'consumer.rebalanceRate', stops: perDay },
       { path: 'consumer.movedShare', stops: shares },
       { path: 'consumer.gracefulShare', stops: shares },
@@ -103,11 +110,26 @@ export function stopNearest(stops: readonly number[], value: number): number {
 /** Keeps the logarithm of zero finite; below every stop but zero. */
 const tiny = 1e-9;
 
+/**
+ * The input with the value that the plan uses, or undefined if it uses none. For display only: in the profile, a computed
+ * value would override its model and change the fingerprint of links.
+ */
+export function effectiveInput(profile: Profile, { path, usedAs }: MainInput): ResolvedInput | undefined {
+  const input = profile.inputs.get(path);
+  // A commit interval of 0 is in effect, although it turns the timer off.
+  if (input === undefined || usedAs === undefined || input.value === 0) return input;
+  const used = evaluateProfile(profile).read(usedAs);
+  if (used === input.value) return input;
+  if (!Number.isFinite(used)) return undefined;
+  const value = used < 100 ? Number(used.toPrecision(3)) : Math.round(used);
+  return { path, value, written: inputText({ path, value }), origin: input.origin };
+}
+
 /** One control of the form. */
 export interface InputControl {
   readonly path: string;
   readonly element: HTMLElement;
-  /** Shows what counts now: the text of a change, or else what the profile says. */
+  /** Shows what counts now: the text of a change, or else what the plan uses. */
   readonly show: (profile: Profile, change: string | undefined) => void;
   /** Says what is wrong with what was given here; nothing when nothing is. */
   readonly refuse: (faults: readonly Fault[]) => void;
@@ -116,11 +138,8 @@ export interface InputControl {
 export type OnChange = (path: string, text: string) => void;
 
 /** A number as a text field, which reads what the command line reads, and a slider. */
-export function quantityControl(
-  { path, stops: usual }: MainInput,
-  declaration: QuantityInput,
-  onChange: OnChange,
-): InputControl {
+export function quantityControl(main: MainInput, declaration: QuantityInput, onChange: OnChange): InputControl {
+  const { path, stops: usual } = main;
   const id = `input-${path}`;
   const { unit } = declaration;
   let stops = [...usual];
@@ -132,8 +151,8 @@ export function quantityControl(
   const place = (value: number | undefined): void => {
     stops = stopsWith(usual, value);
     slider.max = String(stops.length - 1);
-    if (value !== undefined) slider.value = String(stopNearest(stops, value));
-    slider.setAttribute('aria-valuetext', text.value);
+    slider.value = String(stopNearest(stops, value ?? 0));
+    slider.setAttribute('aria-valuetext', text.value || text.placeholder);
   };
   const wrapper = element('div', { class: 'field' }, label, text, slider, fault.element);
 
@@ -149,8 +168,9 @@ export function quantityControl(
     path,
     element: wrapper,
     show: (profile, change) => {
-      const input = profile.inputs.get(path);
-      wrapper.hidden = change === undefined && (input === undefined || !applies(profile, path));
+      const input = effectiveInput(profile, main);
+      text.placeholder = input === undefined ? 'not used' : '';
+      wrapper.hidden = change === undefined && (!profile.inputs.has(path) || !applies(profile, path));
       wrapper.classList.toggle('changed', change !== undefined);
       const printed = input === undefined ? '' : (rangeText(input.written, input.range) ?? inputText(input));
       text.value = change ?? printed;

@@ -76,6 +76,34 @@ describe('a changed input', () => {
     await opened.close();
   });
 
+  it('moves the row size with its model, unless the row size is set', async () => {
+    const flags = ['--source', 'rabbitmq', '--database', 'postgres', '--throughput', '300/s'];
+    const modelled = async (...more: string[]): Promise<string> => {
+      const { figures } = await commandLinePlan([...flags, ...more]);
+      return `${Math.round(figures['inbox.bytesPerRow']?.value ?? Number.NaN)} B/row`;
+    };
+    const { page, close } = await openPlan(browser, flags);
+    const rowSize = field(page, 'inbox.rowSize');
+    const initial = await modelled();
+    expect(await rowSize.inputValue()).toBe(initial);
+
+    await write(page, 'workload.handlers', '3');
+    const wider = await modelled('--set', 'workload.handlers=3');
+    expect(wider).not.toBe(initial);
+    expect(await rowSize.inputValue()).toBe(wider);
+    expect(page.url()).not.toContain('rowSize');
+
+    await page.locator('.field', { has: rowSize }).getByRole('slider').press('ArrowRight');
+    expect(Number.parseFloat(await rowSize.inputValue())).toBeGreaterThan(Number.parseFloat(wider));
+    await write(page, 'inbox.rowSize', '120 B');
+    await page.reload();
+    expect(await rowSize.inputValue()).toBe('120 B');
+
+    await page.getByRole('button', { name: 'Undo all changes' }).click();
+    expect(await rowSize.inputValue()).toBe(initial);
+    await close();
+  });
+
   it('that is wrong is told where it stands, and the plan stays as it was', async () => {
     const opened = await openPlan(browser, preset);
     await write(opened.page, 'inbox.window', '7 dayz');
