@@ -1,5 +1,8 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parseStore } from '../../src/connections/store-url.ts';
+import { loadTlsOptions } from '../../src/connections/tls.ts';
+import { folderWith } from '../cli/folder.ts';
 
 test.each([
   ['', undefined],
@@ -43,4 +46,35 @@ test('PGSSL variables apply only where the URL is silent', () => {
   expect(parseStore('postgres://db', env).tls).toEqual({ mode: 'verify-ca', caFile: 'ca.pem' });
   expect(parseStore('postgres://db?sslmode=require', { PGSSLMODE: 'disable' }).tls).toEqual({ mode: 'require' });
   expect(parseStore('mysql://db', env).tls).toBeUndefined();
+});
+
+const socketOptions = (query: Record<string, string>) =>
+  loadTlsOptions(parseStore(`postgres://db?${new URLSearchParams(query).toString()}`).tls);
+
+test.each([
+  ['disable', undefined],
+  ['prefer', { rejectUnauthorized: false }],
+  ['require', { rejectUnauthorized: false }],
+  // Node checks the host name unless checkServerIdentity is replaced.
+  ['verify-full', { rejectUnauthorized: true }],
+])('sslmode=%s has the socket options %j', (sslmode, options) => {
+  expect(socketOptions({ sslmode })).toStrictEqual(options);
+});
+
+test('sslmode=verify-ca verifies the chain and accepts any host name', () => {
+  const options = socketOptions({ sslmode: 'verify-ca' });
+  expect(options?.rejectUnauthorized).toBe(true);
+  expect(options?.checkServerIdentity).toBeTypeOf('function');
+  expect(options?.checkServerIdentity?.()).toBeUndefined();
+});
+
+test.each(['require', 'verify-ca', 'verify-full'])('sslmode=%s uses the certificate files', (sslmode) => {
+  const files = { ca: 'CA certificate', cert: 'client certificate', key: 'client key' };
+  const folder = folderWith(files);
+  const paths = { sslrootcert: join(folder, 'ca'), sslcert: join(folder, 'cert'), sslkey: join(folder, 'key') };
+  expect(socketOptions({ sslmode, ...paths, sslpassword: 'secret' })).toMatchObject({
+    ...files,
+    passphrase: 'secret',
+    rejectUnauthorized: true,
+  });
 });

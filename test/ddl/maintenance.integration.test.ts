@@ -3,7 +3,8 @@ import { renderDdl } from '../../src/ddl/index.ts';
 import { services } from '../services.ts';
 import { createSchema, day, hour, install, printTime, scriptOf } from './database.ts';
 import { logPlan, queuePlan } from './plans.ts';
-import { connectPostgres, errorCode, mysqlServers, postgres, servers } from './servers.ts';
+import { errorCode } from './error-code.ts';
+import { connectPostgres, mysqlServers, postgres, servers } from './servers.ts';
 import { Session } from './session.ts';
 
 const hourly = queuePlan({ window: '2 h', retention: { kind: 'drop-partitions', partition: '1 h' } });

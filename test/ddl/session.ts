@@ -1,5 +1,6 @@
 import { bound, type DdlScript } from '../../src/ddl/script.ts';
-import { type Connection, errorCode, type Result, type Row } from './servers.ts';
+import { errorCode } from './error-code.ts';
+import type { Connection, Result, Row } from './servers.ts';
 
 const defaults = {
   consumer_group: 'ledger',

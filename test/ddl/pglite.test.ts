@@ -1,0 +1,72 @@
+import { PGlite } from '@electric-sql/pglite';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { postgresScript } from '../../src/ddl/postgres.ts';
+import type { Plan } from '../../src/model/index.ts';
+import { logPlan, planOf } from './plans.ts';
+import type { Connection, Row } from './servers.ts';
+import { Session } from './session.ts';
+
+let database: PGlite;
+beforeAll(async () => {
+  database = await PGlite.create();
+});
+afterAll(() => database.close());
+
+const connection: Connection = {
+  query: async (sql, values = []) => {
+    const { rows, affectedRows = 0 } = await database.query<Row>(sql, [...values]);
+    return { rows, changed: affectedRows };
+  },
+  runScript: async (script) => void (await database.exec(script)),
+  crash: () => {
+    throw new Error('PGlite has no socket to close');
+  },
+};
+
+/** Tests share one database, because it takes seconds to start. */
+async function install(plan: Plan): Promise<Session> {
+  await connection.runScript('DROP SCHEMA public CASCADE; CREATE SCHEMA public');
+  const script = postgresScript(plan);
+  for (const statement of script.parts.flatMap(({ setup }) => setup)) await connection.runScript(statement);
+  return new Session(connection, script);
+}
+
+describe('a stored offset of 5', () => {
+  let session: Session;
+  beforeEach(async () => {
+    session = await install(logPlan());
+    await session.execute('start', { offset: 5 });
+  });
+
+  test.each([6, 9])('advances to %i once', async (offset) => {
+    expect(await session.advance(offset, 5)).toBe(true);
+    expect(await session.advance(offset, 5)).toBe(false);
+    expect(await session.resume()).toBe(offset);
+  });
+
+  test.each<[string, number, number, Row]>([
+    ['the same record', 5, 5, {}],
+    ['an earlier record', 4, 5, {}],
+    ['a record whose predecessor was not applied', 7, 6, {}],
+    ['a consumer with a stale offset', 6, 4, {}],
+    ['another log', 6, 5, { log_id: 'log-2' }],
+    ['another partition', 6, 5, { partition_number: 1 }],
+    ['another topic', 6, 5, { topic: 'refunds' }],
+    ['another group', 6, 5, { consumer_group: 'audit' }],
+  ])('does not move for %s', async (_name, offset, previous, partition) => {
+    expect(await session.advance(offset, previous, partition)).toBe(false);
+    expect(await session.resume()).toBe(5);
+  });
+});
+
+test('cleanup deletes expired results and keeps provider calls without a result', async () => {
+  const effect = { kind: 'external-call', harm: 'financial', transactional: false, idempotencyKeyWindow: '24 h' };
+  const session = await install(planOf({ source: { kind: 'queue' }, effect }));
+  for (const key of ['expired', 'recent', 'unanswered']) await session.execute('claim', { idempotency_key: key });
+  for (const key of ['expired', 'recent']) await session.execute('answer', { idempotency_key: key, result: '1' });
+  await session.run("UPDATE provider_call SET requested_at = '2020-01-01'");
+  await session.run("UPDATE provider_call SET answered_at = '2020-01-01' WHERE idempotency_key = 'expired'");
+  await session.execute('clean');
+  const { rows } = await connection.query('SELECT idempotency_key AS key FROM provider_call ORDER BY 1');
+  expect(rows).toEqual([{ key: 'recent' }, { key: 'unanswered' }]);
+});
