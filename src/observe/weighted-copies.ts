@@ -68,7 +68,8 @@ export function weightedCopies(
 function weighed(copies: readonly Placed[], exposure: Exposure): readonly Weighted[] {
   const least = Math.max(leastExposed * exposure.messages, 1);
   const weight = (delay: CountedCell): number => 1 / Math.max(exposure.over(delay), least);
-  return copies.map((copy) => ({ ...copy, byGap: weight(copy.gap), byAge: weight(copy.age) }));
+  // With a leading spread, these objects are slow to create and to read on Node 20.
+  return copies.map((copy) => ({ byGap: weight(copy.gap), byAge: weight(copy.age), ...copy }));
 }
 
 function withoutFalseFirsts(

@@ -34,7 +34,7 @@ function readTop(
   const word = cursor.peek();
   if (word?.text === '×') return { kinds: ['times'], tens: 0, times: 1, word: cursor.take(), bottom: undefined };
   if (word?.kind !== 'word' || isNoUnit(word, cursor.peek(1))) {
-    return { ...NOTHING, word: undefined, bottom: undefined };
+    return { word: undefined, bottom: undefined, ...NOTHING };
   }
   cursor.take();
   const seconds = RATE_WORDS.get(word.text.toLowerCase());
@@ -48,7 +48,7 @@ function readTop(
     );
   }
   const measure = measureOf(word.text) ?? unknownUnit(text, word, topWords(expectation));
-  return 'fault' in measure ? wordFault(text, word, measure, written) : { ...measure, word, bottom: undefined };
+  return 'fault' in measure ? wordFault(text, word, measure, written) : { word, bottom: undefined, ...measure };
 }
 
 function isNoUnit(word: Token, next: Token | undefined): boolean {
