@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { starter } from './built-program.ts';
 import { folderWith } from './folder.ts';
+import { runInMemory } from './program.ts';
 
 const plan = `'${process.execPath}' '${starter}' plan --preset payments-ledger`;
 const shell = (line: string, cwd = folderWith({})) => {
@@ -49,21 +50,22 @@ test('no name of a file is a command to the build that prints it', () => {
   }
 });
 
-test('an existing file is overwritten when this tool wrote it, and else only by force', () => {
+test('an existing file is overwritten when this tool wrote it, and else only by force', async () => {
   const cwd = folderWith({ 'notes.md': 'my notes', 'profile.yaml': '# for dedup-planner\nextends: payments-ledger\n' });
+  const run = (...argv: string[]) => runInMemory([...argv, '--preset', 'payments-ledger'], { cwd });
   for (const file of ['notes.md', 'profile.yaml']) {
     const old = readFileSync(join(cwd, file), 'utf8');
-    const refused = shell(`${plan} --output ${file}`, cwd);
-    expect(refused.status).toBe(2);
+    const refused = await run('plan', '--output', file);
+    expect(refused.code).toBe(2);
     expect(refused.stderr).toContain('or --force');
     expect(readFileSync(join(cwd, file), 'utf8')).toBe(old);
-    expect(shell(`${plan} --output ${file} --force`, cwd).status).toBe(0);
+    expect((await run('plan', '--output', file, '--force')).code).toBe(0);
   }
   for (const file of ['plan.md', 'plan.txt', 'plan.json', 'plan.html']) {
-    for (const round of [1, 2]) expect([round, shell(`${plan} --output ${file}`, cwd)]).toEqual([round, silent]);
+    for (const round of [1, 2]) expect([round, await run('plan', '--output', file)]).toEqual([round, silent]);
   }
-  const sweep = `'${process.execPath}' '${starter}' sweep --preset payments-ledger --vary inbox.window=1h..1d --output s.csv`;
-  for (const round of [1, 2]) expect([round, shell(sweep, cwd)]).toEqual([round, silent]);
+  const sweep = ['sweep', '--vary', 'inbox.window=1h..1d', '--output', 's.csv'];
+  for (const round of [1, 2]) expect([round, await run(...sweep)]).toEqual([round, silent]);
 });
 
-const silent = { status: 0, stdout: '', stderr: '' };
+const silent = { code: 0, stdout: '', stderr: '' };

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { folderWith } from './folder.ts';
 import { runInMemory } from './program.ts';
 
@@ -60,7 +60,11 @@ test.each([
 ])('%s is refused in seconds: %s %j', { timeout: 20_000 }, async (_what, pipe, argv) => {
   const cwd = folderWith({});
   execFileSync('mkfifo', [join(cwd, pipe)]);
+  // Adds up the pauses instead of sleeping. broken-output.built.test.ts waits in real time.
+  const wait = vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
+  onTestFinished(() => wait.mockRestore());
   const { code, stderr } = await runInMemory(argv, { cwd });
+  expect(wait.mock.calls.reduce((sum, call) => sum + (call[3] ?? Infinity), 0)).toBeLessThan(10_000);
   expect(code).toBe(2);
   expect(stderr).toMatch(/silent.* pipe/);
 });

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
+import { type Outcome, runInMemory } from '../cli/program.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -42,6 +43,18 @@ function shell(command: string) {
   return spawnSync('bash', ['-c', command], { cwd: project, env, encoding: 'utf8' });
 }
 
+/** Bash splits the arguments, so quoting works as it does for a reader. The program runs in this process. */
+async function runExample(command: string): Promise<Outcome> {
+  const [, words, target] = /^(?:npx )?dedup-planner (.+?)(?: > ([\w.-]+))?$/.exec(command) ?? [];
+  if (words === undefined) throw new Error(`not a dedup-planner command: ${command}`);
+  const argv = execFileSync('bash', ['-c', `printf '%s\\0' ${words}`], { cwd: project, encoding: 'utf8' })
+    .split('\0')
+    .slice(0, -1);
+  const outcome = await runInMemory(argv, { cwd: project, env: { COLUMNS: '80' } });
+  if (target !== undefined) writeFileSync(join(project, target), outcome.stdout);
+  return outcome;
+}
+
 /** Command lines as written, a line that ends in a backslash joined to the next. */
 const commands = blocks('sh').flatMap((block) => block.replaceAll('\\\n', '').trim().split('\n'));
 const installing = 'npm ci && ';
@@ -78,17 +91,23 @@ describe('every command of the pages works as written', () => {
   const here = commands
     .map((command) => command.replace(installing, ''))
     .filter((command) => !command.startsWith('npm '));
-  test.each([...new Set([...here, ...inSentences])])('%s', (command) => {
-    const { status, stderr } = shell(command);
+  test('the first prints the same through npx as in this process', async () => {
+    const [command = ''] = here;
+    const { status, stdout, stderr } = shell(command);
+    expect({ code: status, stdout, stderr }).toEqual(await runExample(command));
+  });
+
+  test.each([...new Set([...here, ...inSentences])])('%s', async (command) => {
+    const { code, stderr } = await runExample(command);
     // What was written into a file is said, and is no result.
     expect(stderr.replace(/^(?:Updated (?:service|orders)\.yaml:|Written: orders\.yaml\.) .+\n$/, '')).toBe('');
-    expect(status).toBe(0);
+    expect(code).toBe(0);
   });
 });
 
-test.each(blocks('console'))('the output shown for a command is what it prints, in its order', (block) => {
+test.each(blocks('console'))('the output shown for a command is what it prints, in its order', async (block) => {
   const [command = '', ...lines] = block.trimEnd().split('\n');
-  const { stdout } = shell(command.replace(/^\$ /, ''));
+  const { stdout } = await runExample(command.replace(/^\$ /, ''));
   const printed = stdout.split('\n');
   let at = 0;
   for (const line of lines.filter((text) => text !== '…')) {

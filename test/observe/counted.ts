@@ -10,25 +10,27 @@ export function countedSummary({ repeated, jobs, single, seconds }: GeneratedLog
   const late = (time: number, gap: number, age: number, kind: string): void => {
     const cells = { part: 'late', slot: Math.floor(time / 3_600_000), gap: cellOf(gap), age: cellOf(age), kind };
     const name = Object.values(cells).join();
-    const row = rows.get(name) ?? { ...cells, events: 0, messages: null };
+    const row = rows.get(name) ?? { events: 0, messages: null, ...cells };
     row.events += 1;
     rows.set(name, row);
   };
   let [first, last, events] = [Infinity, -Infinity, 0];
   const minutes = Array.from({ length: Math.ceil(seconds / 60) }, () => ({ events: 0, messages: 0 }));
-  const see = (time: number, isMessage: boolean): void => {
+  const see = (time: number, isMessage: boolean, count = 1): void => {
     first = Math.min(first, time);
     last = Math.max(last, time);
-    events += 1;
+    events += count;
     const minute = minutes[Math.floor((time - logStart) / 60_000)];
     if (minute === undefined) throw new Error('an event outside the log');
-    minute.events += 1;
-    if (isMessage) minute.messages += 1;
+    minute.events += count;
+    if (isMessage) minute.messages += count;
   };
   const inLog = (at: number): boolean => at >= 0 && at < seconds;
   const milliseconds = (at: number): number => logStart + Math.floor(at * 1000);
   for (const [minute, count] of single.entries()) {
-    for (let message = 0; message < count; message++) see(timeInMinute(minute, message, count), true);
+    // Within a minute, only the times of the first and the last message matter.
+    if (count > 0) see(timeInMinute(minute, 0, count), true);
+    if (count > 1) see(timeInMinute(minute, count - 1, count), true, count - 1);
   }
   const keys = new Map<number, number>();
   for (const copies of repeated) {
@@ -65,7 +67,15 @@ export function countedSummary({ repeated, jobs, single, seconds }: GeneratedLog
   return [
     ...rows.values(),
     ...minutes
-      .map((minute, index) => ({ ...fact('minute', logStart / 60_000 + index), ...minute }))
+      .map((minute, index) => ({
+        part: 'minute',
+        slot: logStart / 60_000 + index,
+        gap: null,
+        age: null,
+        kind: null,
+        events: minute.events,
+        messages: minute.messages,
+      }))
       .filter((minute) => minute.events > 0),
     ...[...keys].map(([copies, count]) => fact('copies', copies, null, count)),
     fact('log', first, last - first, events),

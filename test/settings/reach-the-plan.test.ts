@@ -297,16 +297,19 @@ const origin = { kind: 'setting', setting: 'it', file: 'it.conf', line: 1 } as c
 const bySetting = (input: ResolvedInput): ResolvedInput =>
   input.origin.kind === 'flag' ? { ...input, origin } : input;
 
+const profiles = services.map(profileOf);
+
 function changesAPlan(path: string): boolean {
-  return services.some((given) => {
-    const { inputs, ...rest } = profileOf(given);
+  const [first = 0, ...others] = trialsOf(path);
+  const checks = profiles.map(({ inputs, ...rest }) => {
     const known = new Map([...inputs].map(([key, input]) => [key, bySetting(input)]));
     const planned = (value: InputValue): string =>
       said({ ...rest, inputs: new Map([...known, [path, { path, value, written: 'it', origin }]]) });
-    const [first = 0, ...others] = trialsOf(path);
-    const answer = planned(first);
-    return others.some((value) => planned(value) !== answer);
+    let answer: string | undefined;
+    return (value: InputValue): boolean => planned(value) !== (answer ??= planned(first));
   });
+  // The largest value is the most likely to change a plan, so every service tries it first.
+  return others.toReversed().some((value) => checks.some((changes) => changes(value)));
 }
 
 const filled = [...new Set(filling.map(([, input]) => input))].toSorted();
