@@ -13,6 +13,7 @@ export default defineConfig({
     env: { COLUMNS: '80', TZ: 'UTC' },
     globalSetup: 'test/generate.ts',
     setupFiles: 'test/plain-environment.ts',
+    expect: { requireAssertions: true },
     // These limits catch a hang. They do not measure speed.
     testTimeout: 120_000,
     hookTimeout: 120_000,

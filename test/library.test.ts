@@ -167,8 +167,7 @@ describe('readSettings', () => {
   });
 });
 
-it('exports ids as union types', () => {
-  expectTypeOf<'inbox.bytes'>().toExtend<FigureId>();
-  expectTypeOf<'inbox.byte'>().not.toExtend<FigureId>();
-  expectTypeOf<'inbox.windw'>().not.toExtend<InputPath>();
-});
+// Ids are exported as union types. The compiler checks this; there is nothing to run.
+expectTypeOf<'inbox.bytes'>().toExtend<FigureId>();
+expectTypeOf<'inbox.byte'>().not.toExtend<FigureId>();
+expectTypeOf<'inbox.windw'>().not.toExtend<InputPath>();

@@ -95,13 +95,14 @@ test.each(['ssl-mode=REQUIRED', 'ssl={"rejectUnauthorized":false}'])(
 );
 
 describe.concurrent('servers without TLS', () => {
-  test.each(['sslmode=require', 'ssl-mode=REQUIRED', 'tls=true', 'useSSL=true', 'ssl={}'])(
+  test.for(['sslmode=require', 'ssl-mode=REQUIRED', 'tls=true', 'useSSL=true', 'ssl={}'])(
     'are rejected with %s',
-    async (query) => {
+    async (query, context) => {
       await expect(readVersion(`${services.postgres}?${query}`)).rejects.toThrow('does not support TLS');
       await expect(readVersion(`${services.mariadb}?${query}`)).rejects.toThrow('does not support TLS');
       const limits = { ...defaultLimits, connectMilliseconds: 1000 };
-      await expect(readVersion(`${services.redis}?${query}`, limits)).rejects.toThrow('TLS');
+      // Concurrent tests reset the assertion count of the global expect while this one waits.
+      await context.expect(readVersion(`${services.redis}?${query}`, limits)).rejects.toThrow('TLS');
     },
   );
 

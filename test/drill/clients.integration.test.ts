@@ -139,7 +139,7 @@ test('without a client, drill names the maintained one', async () => {
 
 test.concurrent.for(['rabbitmq', 'redis'] as const)(
   'a TLS parameter encrypts and verifies the connection to %s',
-  async (service, { onTestFinished }) => {
+  async (service, context) => {
     const { host, hostname, port } = new URL(services[service]);
     const terminator = await listen((socket) => {
       const client = new TLSSocket(socket, {
@@ -153,11 +153,12 @@ test.concurrent.for(['rabbitmq', 'redis'] as const)(
         .pipe(server)
         .pipe(client);
     });
-    onTestFinished(terminator.close);
+    context.onTestFinished(terminator.close);
     const encrypted = services[service].replace(host, terminator.host);
 
     await (await openBroker(parseBroker(`${encrypted}?tls=true&${ca}`))).close();
     await expect(openBroker(parseBroker(`${encrypted}?tls=true`))).rejects.toThrow('certificate verification');
-    await expect(openBroker(parseBroker(`${services[service]}?tls=true`))).rejects.toThrow(host);
+    // Concurrent tests reset the assertion count of the global expect while this one waits.
+    await context.expect(openBroker(parseBroker(`${services[service]}?tls=true`))).rejects.toThrow(host);
   },
 );

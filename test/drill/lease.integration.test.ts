@@ -80,12 +80,12 @@ describe.concurrent('acknowledgement deadlines', { timeout: 300_000 }, () => {
     expect(outcome).toMatchObject({ redelivered: 0, missing: 10, isUnfinished: true });
   });
 
-  test.each([
+  test.for<[number, number]>([
     [60, 10],
     [0.5, 20],
   ])(
     'with a duplicate window of %d s, JetStream stores %i messages when 10 are retried after 3 s',
-    async (window, stored) => {
+    async ([window, stored], context) => {
       const broker = await openBroker(parseBroker(services.nats));
       const queue = `${newSpaceName()}_0`;
       const messages = Array.from({ length: 10 }, (_, message) => ({ message, partition: 0, isResend: false }));
@@ -95,7 +95,8 @@ describe.concurrent('acknowledgement deadlines', { timeout: 300_000 }, () => {
         await sleep(3000);
         await broker.publish(queue, messages);
         await sleep(500);
-        expect(await broker.backlog(queue)).toBe(stored);
+        // Concurrent tests reset the assertion count of the global expect while this one waits.
+        context.expect(await broker.backlog(queue)).toBe(stored);
       } finally {
         await broker.remove([queue]);
         await broker.close();

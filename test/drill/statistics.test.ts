@@ -25,8 +25,9 @@ test.each([
 
 test('no interval agrees with both a prediction and twice its value', () => {
   const tenths = fc.integer({ min: 1, max: 200 }).map((value) => value / 10);
-  const property = fc.property(tenths, tenths, tenths, (low, width, predicted) =>
-    [predicted, 2 * predicted].some((value) => judgePrediction(between(low, low + width), value) !== 'within'),
-  );
+  const property = fc.property(tenths, tenths, tenths, (low, width, predicted) => {
+    const verdicts = [predicted, 2 * predicted].map((value) => judgePrediction(between(low, low + width), value));
+    expect(verdicts).not.toEqual(['within', 'within']);
+  });
   fc.assert(property, { seed: 1, numRuns: 2000 });
 });

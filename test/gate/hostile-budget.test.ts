@@ -80,12 +80,22 @@ describe('an expression that is not meant well', () => {
       '7 d',
       '0',
     );
+    // Random pieces almost never form a valid budget.
+    const size = fc.constantFrom(
+      'inbox.bytes',
+      '50 GB',
+      'inbox.bytes / 0',
+      '0 * inbox.bytes / 0',
+      'inbox.bytes - 50 GB',
+    );
+    const comparison = fc.tuple(size, fc.constantFrom('<', '<=', '=='), size).map((parts) => parts.join(' '));
     const text = fc.oneof(
+      comparison,
       fc.string({ unit: 'binary' }),
       fc.array(piece, { maxLength: 12 }).map((parts) => parts.join(' ')),
     );
     fc.assert(
-      fc.property(text, fc.option(text, { nil: undefined }), (expression, baseline) => {
+      fc.property(text, fc.option(text, { nil: undefined, freq: 2 }), (expression, baseline) => {
         const reading = readBudget({ expression, origin, ...(baseline === undefined ? {} : { baseline }) });
         if (!reading.ok) return;
         const { budgets } = judgeBudgets(reading.budgets, figures(), noBaseline);

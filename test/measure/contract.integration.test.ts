@@ -83,7 +83,7 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
   test(
     'is cleaned of what has both the name and the marker of a run, and of nothing else',
     { concurrent: false },
-    async () => {
+    async (context) => {
       const others = await lookAlikes();
       try {
         const name = newSpaceName();
@@ -97,7 +97,8 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
         expect(inUse).toEqual([]);
         expect(Math.abs((removed[0]?.created.getTime() ?? 0) - Date.now())).toBeLessThan(60_000);
         expect(await spaces()).toEqual([]);
-        expect(await others.present()).toBe(true);
+        // Concurrent tests reset the assertion count of the global expect while this one waits.
+        context.expect(await others.present()).toBe(true);
       } finally {
         await others.remove();
       }

@@ -28,12 +28,16 @@ const seconds = (profile: Profile): readonly number[] => {
   return ['horizon.redelivery', 'horizon.deadLetter', 'horizon.replay'].map(read);
 };
 
-describe.each(starts)('the horizons of %s', (_name, start) => {
+const cases = starts.map(([name, start]) => {
   const before = loadProfile(start, presetSources);
   const given = ingredients.flatMap((path) => {
     const input = before.inputs.get(path);
     return typeof input?.value === 'number' ? [{ path, value: input.value, written: input.written }] : [];
   });
+  return { name, start, before, given };
+});
+
+describe.each(cases.filter(({ given }) => given.length > 0))('the horizons of $name', ({ start, before, given }) => {
   const stating = (path: string, text: string): readonly number[] =>
     seconds(loadProfile({ ...start, flags: [{ flag: '--set', path, text }] }, presetSources));
 
@@ -41,20 +45,24 @@ describe.each(starts)('the horizons of %s', (_name, start) => {
     for (const { path, written } of given) expect(stating(path, written), path).toEqual(seconds(before));
   });
 
-  test('never become shorter when a lease, a limit of deliveries or a retention becomes longer', () => {
-    for (const { path, value } of given) {
-      const unit = path === 'source.deliveries' ? '' : ' s';
-      for (const factor of [2, 10]) {
-        for (const [index, after] of stating(path, `${value * factor}${unit}`).entries()) {
-          const earlier = seconds(before)[index] ?? Number.NaN;
-          if (!Number.isNaN(earlier)) expect(after, `${path} × ${factor}`).toBeGreaterThanOrEqual(earlier);
+  if (!seconds(before).every(Number.isNaN))
+    test('never become shorter when a lease, a limit of deliveries or a retention becomes longer', () => {
+      for (const { path, value } of given) {
+        const unit = path === 'source.deliveries' ? '' : ' s';
+        for (const factor of [2, 10]) {
+          for (const [index, after] of stating(path, `${value * factor}${unit}`).entries()) {
+            const earlier = seconds(before)[index] ?? Number.NaN;
+            if (!Number.isNaN(earlier)) expect(after, `${path} × ${factor}`).toBeGreaterThanOrEqual(earlier);
+          }
         }
       }
-    }
-  });
+    });
+});
 
+const queues = cases.filter(({ before }) => before.inputs.get('source.kind')?.value === 'queue');
+
+describe.each(queues)('the horizons of $name', ({ start }) => {
   test('follow a lease and a limit of deliveries that are stated, whatever the catalogue or the preset says', () => {
-    if (before.inputs.get('source.kind')?.value !== 'queue') return;
     const flags = [
       { flag: '--set', path: 'source.lease', text: '7 min' },
       { flag: '--set', path: 'source.deliveries', text: '9' },

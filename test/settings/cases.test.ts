@@ -49,8 +49,9 @@ describe.each(caseNames)('%s', (name) => {
     expect(findings).toHaveLength(expected.findings.length);
   });
 
-  test('never repeats a secret', async () => {
-    const text = printable(await read());
-    for (const secret of expected.secrets) expect(text).not.toContain(secret);
-  });
+  if (expected.secrets.length > 0)
+    test('never repeats a secret', async () => {
+      const text = printable(await read());
+      for (const secret of expected.secrets) expect(text).not.toContain(secret);
+    });
 });

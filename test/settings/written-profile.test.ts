@@ -48,9 +48,9 @@ const all: readonly (readonly [name: string, files: readonly SettingsFile[]])[] 
 describe('a written profile gives the same plan as the files that it was made of', () => {
   test.each(all)('%s', async (_name, files) => {
     const reading = await readSettings(files);
-    // Without a throughput this is all that there would be to plan with.
-    if (!/^\w/m.test(writtenProfile(reading))) return;
-    const written = planned({ profile: { name: 'service.yaml', text: writtenProfile(reading) } });
+    const text = writtenProfile(reading);
+    // A profile of only comments cannot be loaded. Its settings must then leave the plan unchanged.
+    const written = planned(/^\w/m.test(text) ? { profile: { name: 'service.yaml', text } } : {});
     expect(written).toEqual(planned({ settings: reading.layer }));
   });
 });

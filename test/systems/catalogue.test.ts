@@ -20,6 +20,9 @@ const designs = [
 describe.each(all)('%s', (key, system) => {
   const factIds = system.facts.map((fact) => fact.id);
   const defaults = Object.values(system.defaults).flat();
+  const { window, unsettled = [] } = system;
+  const scope = defaults.find((entry) => entry.path === 'producer.brokerWindowScope');
+  const effectKind = system.defaults.effect?.find((entry) => entry.path === 'effect.kind')?.value;
 
   test('is registered under its own id, in kebab-case', () => {
     expect(system.id).toBe(key);
@@ -44,67 +47,67 @@ describe.each(all)('%s', (key, system) => {
   });
 
   test('rests every default, limit and cost on a fact that it states', () => {
-    for (const entry of [...defaults, ...(system.unsettled ?? []), ...system.limits, ...system.costs]) {
+    for (const entry of [...defaults, ...unsettled, ...system.limits, ...system.costs]) {
       expect(factIds).toContain(entry.fact);
     }
   });
 
   test('fills in known profile keys only, and each at most once', () => {
-    for (const entry of [...defaults, ...(system.unsettled ?? [])]) expect(defaultPaths).toContain(entry.path);
+    for (const entry of [...defaults, ...unsettled]) expect(defaultPaths).toContain(entry.path);
     const paths = defaults.map((entry) => entry.path);
     expect(new Set(paths).size).toBe(paths.length);
   });
 
-  test('fills in values of a profile: words, truth values, or a quantity with its unit', () => {
-    for (const { value } of defaults)
-      expect(value).toMatch(/^(true|false|[a-z][a-z -]*|[0-9.]+( (ms|s|min|h|d|B|msg|msg\/s|MB\/s))?)$/);
-  });
+  if (defaults.length > 0)
+    test('fills in values of a profile: words, truth values, or a quantity with its unit', () => {
+      for (const { value } of defaults)
+        expect(value).toMatch(/^(true|false|[a-z][a-z -]*|[0-9.]+( (ms|s|min|h|d|B|msg|msg\/s|MB\/s))?)$/);
+    });
 
-  test('does not fill in what it calls unsettled', () => {
-    for (const open of system.unsettled ?? []) {
-      expect(defaults.map((entry) => entry.path)).not.toContain(open.path);
-      expect(open.values.length).toBeGreaterThan(1);
-    }
-  });
+  if (unsettled.length > 0)
+    test('does not fill in what it calls unsettled', () => {
+      for (const open of unsettled) {
+        expect(defaults.map((entry) => entry.path)).not.toContain(open.path);
+        expect(open.values.length).toBeGreaterThan(1);
+      }
+    });
 
-  test('keeps its window within the bounds it names, and its filled-in window equal to it', () => {
-    const { window } = system;
-    if (window?.seconds === undefined) return;
-    expect(window.seconds).toBeGreaterThanOrEqual(window.minimumSeconds ?? 0);
-    expect(window.seconds).toBeLessThanOrEqual(window.maximumSeconds ?? Infinity);
-    const filledIn = defaults.filter((entry) =>
-      ['producer.brokerWindow', 'effect.idempotencyKeyWindow', 'inbox.window'].includes(entry.path),
-    );
-    for (const entry of filledIn) expect(seconds(entry.value)).toBe(window.seconds);
-  });
+  if (window?.seconds !== undefined)
+    test('keeps its window within the bounds it names, and its filled-in window equal to it', () => {
+      expect(window.seconds).toBeGreaterThanOrEqual(window.minimumSeconds ?? 0);
+      expect(window.seconds).toBeLessThanOrEqual(window.maximumSeconds ?? Infinity);
+      const filledIn = defaults.filter((entry) =>
+        ['producer.brokerWindow', 'effect.idempotencyKeyWindow', 'inbox.window'].includes(entry.path),
+      );
+      for (const entry of filledIn) expect(seconds(entry.value)).toBe(window.seconds);
+    });
 
-  test('names the same scope in its window and in its defaults', () => {
-    const scope = defaults.find((entry) => entry.path === 'producer.brokerWindowScope');
-    if (scope) expect(system.window?.scope).toBe(scope.value);
-  });
+  if (scope !== undefined)
+    test('names the same scope in its window and in its defaults', () => {
+      expect(system.window?.scope).toBe(scope.value);
+    });
 
   test('says what a count limit counts', () => {
     expect(system.window?.countOf !== undefined).toBe(system.window?.countLimit !== undefined);
   });
 
-  test('claims a window where it says that duplicates are removed within one', () => {
-    if (!Object.values(system.hops).includes('removed-within-window')) return;
-    expect(system.window).toBeDefined();
-    expect(system.window?.kind).not.toBe('none');
-  });
+  if (Object.values(system.hops).includes('removed-within-window'))
+    test('claims a window where it says that duplicates are removed within one', () => {
+      expect(system.window).toBeDefined();
+      expect(system.window?.kind).not.toBe('none');
+    });
 
   test('leads to designs of the planner', () => {
     expect(system.designs.length).toBeGreaterThan(0);
     for (const design of system.designs) expect(designs).toContain(design);
   });
 
-  test('has the place of the effect say whether it is transactional, where it can', () => {
-    const kind = system.defaults.effect?.find((entry) => entry.path === 'effect.kind')?.value;
-    if (kind === 'external-call' || kind === 'broker-write')
+  if (effectKind === 'external-call' || effectKind === 'broker-write')
+    test('has the place of the effect say whether it is transactional, where it can', () => {
       expect(system.defaults.effect).toContainEqual(
         expect.objectContaining({ path: 'effect.transactional', value: 'false' }),
       );
-  });
+    });
 
   test('mentions no path of the machine it was written on', () => {
     expect(JSON.stringify(system)).not.toMatch(/shared\/|\/work|\/home/);

@@ -13,15 +13,17 @@ const everyRole = systemIds.flatMap((id): [string, Role, System][] => {
 describe.each(everyRole)('%s as %s', (id, role, system) => {
   const profile = withoutKind({ [`${role}.system`]: id });
   const planned = plan(profile);
+  const defaults = system.defaults[role] ?? [];
 
-  test('fills in what it knows, with its own name as the origin', () => {
-    for (const { path, value, fact } of system.defaults[role] ?? []) {
-      const input = profile.inputs.get(path);
-      expect(inputAt(path), path).toBeDefined();
-      expect(input?.written, path).toBe(value);
-      expect(input?.origin, path).toMatchObject({ kind: 'system', system: id, fact });
-    }
-  });
+  if (defaults.length > 0)
+    test('fills in what it knows, with its own name as the origin', () => {
+      for (const { path, value, fact } of defaults) {
+        const input = profile.inputs.get(path);
+        expect(inputAt(path), path).toBeDefined();
+        expect(input?.written, path).toBe(value);
+        expect(input?.origin, path).toMatchObject({ kind: 'system', system: id, fact });
+      }
+    });
 
   test('is in the plan, with its hops and its boundary', () => {
     expect(planned.systems).toEqual([
@@ -35,16 +37,17 @@ describe.each(everyRole)('%s as %s', (id, role, system) => {
     for (const { path } of (system.unsettled ?? []).slice(0, 1)) expect(finding?.advice).toContain(path);
   });
 
-  test('has its assumptions told from what was checked', () => {
-    const finding = planned.findings.find(({ rule }) => rule === 'inputs.assumed');
-    for (const { path, fact } of system.defaults[role] ?? []) {
-      const grade = system.facts.find((candidate) => candidate.id === fact)?.grade;
-      const applies =
-        planned.profile.inputs.has(path) && countsIn(path, planned.profile.inputs.get('source.kind')?.value);
-      const isAssumed = (grade === 'memory' || grade === 'derived') && applies;
-      expect(finding?.message.includes(`${path} `) ?? false, path).toBe(isAssumed);
-    }
-  });
+  if (defaults.length > 0)
+    test('has its assumptions told from what was checked', () => {
+      const finding = planned.findings.find(({ rule }) => rule === 'inputs.assumed');
+      for (const { path, fact } of defaults) {
+        const grade = system.facts.find((candidate) => candidate.id === fact)?.grade;
+        const applies =
+          planned.profile.inputs.has(path) && countsIn(path, planned.profile.inputs.get('source.kind')?.value);
+        const isAssumed = (grade === 'memory' || grade === 'derived') && applies;
+        expect(finding?.message.includes(`${path} `) ?? false, path).toBe(isAssumed);
+      }
+    });
 
   test('shows its published costs at the designs that pay them, with source and grade', () => {
     const shown = planned.designs.flatMap(({ costs }) => costs);

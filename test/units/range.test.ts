@@ -54,8 +54,8 @@ describe('a range', () => {
   it('never throws, whatever the text', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (a, b) => {
-        parseRange(`${a}..${b}`, 's');
-        meantAsRange(`${a}-${b}`, 's');
+        expect(() => parseRange(`${a}..${b}`, 's')).not.toThrow();
+        expect(() => meantAsRange(`${a}-${b}`, 's')).not.toThrow();
       }),
     );
   });

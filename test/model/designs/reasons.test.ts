@@ -125,32 +125,34 @@ const homeOf = (name: string): Given | undefined =>
     return verdict !== undefined && broken(verdict).length === 0;
   });
 
-describe('where one condition alone does not hold, the reason is that condition, with the value that breaks it', () => {
-  const reasoned = new Set<string>();
+const conditions = Object.values(designs).flatMap(({ name }) => {
+  const home = homeOf(name);
+  return ((home && verdictOn(home, name)?.conditions) ?? []).map(({ id }) => ({ name, home, id }));
+});
 
-  test.each(Object.values(designs).map(({ name }) => name))('%s', (name) => {
-    const home = homeOf(name);
-    const conditions = home && verdictOn(home, name)?.conditions;
-    for (const { id } of conditions ?? []) {
-      const [change, names] = breaks[id] ?? [];
-      if (change === undefined || names === undefined) {
-        expect(neverBroken, id).toContain(id);
-        continue;
-      }
-      const given = { ...home, ...change };
-      const after = verdictOn(given, name);
-      // A combination is not judged where one of its parts is not to be had, and a design may be chosen all the same.
-      if (after?.rejected === undefined) continue;
-      expect(broken(after), id).toContain(id);
-      const reason = fillTemplate(after.rejected, planned(given));
-      expect(reason, id).toContain(names);
-      expect(reason.match(/It requires/g), id).toHaveLength(1);
-      expect(reason.match(/(?:It requires|,|, and) that /g), id).toHaveLength(broken(after).length);
-      reasoned.add(id);
-    }
+const rejections = conditions.flatMap(({ name, home, id }) => {
+  const [change, names] = breaks[id] ?? [];
+  if (change === undefined || names === undefined) return [];
+  const given = { ...home, ...change };
+  const verdict = verdictOn(given, name);
+  // A combination is not judged if one of its parts is unavailable, and a design may be chosen despite a condition.
+  if (verdict?.rejected === undefined) return [];
+  return [{ name, id, names, failed: broken(verdict), reason: fillTemplate(verdict.rejected, planned(given)) }];
+});
+
+describe('where one condition alone does not hold, the reason is that condition, with the value that breaks it', () => {
+  test.each(rejections)('$name: $id', ({ id, names, failed, reason }) => {
+    expect(failed).toContain(id);
+    expect(reason).toContain(names);
+    expect(reason.match(/It requires/g)).toHaveLength(1);
+    expect(reason.match(/(?:It requires|,|, and) that /g)).toHaveLength(failed.length);
   });
 
-  test('every condition that a profile can break was the reason somewhere', () => {
-    expect([...reasoned].toSorted()).toEqual(Object.keys(breaks).toSorted());
+  test('every condition has a case, unless no profile can break it', () => {
+    expect(conditions.map(({ id }) => id).filter((id) => !(id in breaks) && !neverBroken.includes(id))).toEqual([]);
+  });
+
+  test('every condition that a profile can break is the reason somewhere', () => {
+    expect(new Set(rejections.map(({ id }) => id))).toEqual(new Set(Object.keys(breaks)));
   });
 });

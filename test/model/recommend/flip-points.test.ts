@@ -116,11 +116,12 @@ describe.each(every)('%s: %s', (_about, _name, given, crossing) => {
     }
   });
 
-  test('lies on the other side of today', () => {
-    const today = evaluateProfile(profileOf(given)).read(crossing.input);
-    if (Number.isNaN(today)) return;
-    expect(crossing.side === 'above' ? today <= crossing.value : today >= crossing.value).toBe(true);
-  });
+  const today = evaluateProfile(profileOf(given)).read(crossing.input);
+  // An input that is not set lies on neither side.
+  if (!Number.isNaN(today))
+    test('lies on the other side of today', () => {
+      expect(crossing.side === 'above' ? today <= crossing.value : today >= crossing.value).toBe(true);
+    });
 });
 
 test('the questions of a reviewer have an answer in each kind of design', () => {
