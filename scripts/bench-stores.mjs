@@ -27,6 +27,12 @@ const relational = ['pglite', 'postgres', ...innodb, 'sqlite'];
 const postgres = ['pglite', 'postgres'];
 const text = ['--key-type', 'text', '--key-length', '30'];
 const churned = ['--churn', '3', '--delete-batch', '1 in 24'];
+/** @param {string[]} values */
+const set = (...values) => values.flatMap((value) => ['--set', value]);
+const declared = set(
+  'inbox.table.columns=[{name: id, type: bigserial}, {name: message_id, type: uuid}, {name: status, type: text}, {name: created_at, type: timestamp}]',
+  'inbox.table.indexes=[{columns: id, kind: primary}, {columns: message_id, kind: unique}, {columns: "status, created_at"}]',
+);
 
 /** @type {readonly (readonly [shape: string, flags: readonly string[], stores: readonly string[]])[]} */
 const shapes = [
@@ -59,11 +65,24 @@ const shapes = [
     ],
     ['postgres'],
   ],
+  ['text 30, random, index on a uuid', ['--set', 'inbox.indexes=[{type: uuid}]'], [...relational, ...redis]],
   [
-    'text 30, ascending, index on received_at',
-    [...text, '--order', 'ascending', '--set', 'inbox.indexes=[{type: timestamp}]'],
+    'text 30, ascending, 3 handlers',
+    ['--order', 'ascending', ...set('design=inbox-table', 'workload.handlers=3')],
     relational,
   ],
+  ['time-partitioned inbox', set('design=time-partitioned-inbox', 'inbox.window=7d'), [...postgres, ...innodb]],
+  [
+    'short-window dedup table',
+    set('source.kind=log', 'source.partitions=12', 'design=stored-offsets', 'producer.upstreamHorizon=1h'),
+    [...relational, ...redis],
+  ],
+  [
+    'provider_call',
+    set('effect.system=stripe', 'inbox.store=postgres', 'inbox.window=7d', 'horizons.replay=3d'),
+    [...relational, ...redis],
+  ],
+  ['declared table', declared, relational],
   [
     'text 30, ascending, response of 200 B',
     [...text, '--order', 'ascending', '--set', 'inbox.columns=[{type: bytes, length: 200}]'],
@@ -134,7 +153,7 @@ for (const [shape, flags, on] of shapes) {
       rows.toLocaleString('en'),
       cell((part) => part === 'heap' || part === 'clustered row'),
       cell((part) => part === 'unique index'),
-      cell((part) => part.startsWith('index')),
+      cell((part) => part.startsWith('index') || part === 'cleanup index'),
       pair(total),
       percent(total.error),
     ];

@@ -5,7 +5,6 @@ import { globSync } from 'tinyglobby';
 import { runTypeScript } from './run-typescript.mjs';
 
 const stamp = 'src/generated/.checksum';
-const formulas = 'src/generated/formulas.ts';
 
 /** Covers the generator's inputs and its output, so that an edited or deleted module is generated again. */
 function checksum() {
@@ -17,9 +16,10 @@ function checksum() {
 
 if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== checksum()) {
   mkdirSync('src/generated', { recursive: true });
-  // The generator imports the model for its declarations, and the model imports this module.
-  // A copy from an older checkout may no longer load.
-  writeFileSync(formulas, 'export const slotNames = [], formulas = {};\n');
+  // The model imports the two modules that are generated from it. A copy from an older checkout may no longer load.
+  writeFileSync('src/generated/formulas.ts', 'export const formulas = {};\n');
+  writeFileSync('src/generated/design-choices.ts', 'export const designChoices = [];\n');
+  await runTypeScript('scripts/generate/model.ts');
   await runTypeScript('scripts/generate/main.ts');
   writeFileSync(stamp, checksum());
 }

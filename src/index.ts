@@ -16,8 +16,36 @@ import type { Settings } from './library/settings.ts';
 import { refuseConflicts, selectVariant } from './settings/select-variant.ts';
 import { version } from './version.ts';
 
-export { type Figure, type Finding, type Level, plan } from './model/index.ts';
-export type * from './model/results/plan.ts';
+export {
+  type Assessment,
+  type Change,
+  type CheckOutcome,
+  type DelayCheck,
+  type DesignCost,
+  type DesignReview,
+  type DesignVerdict,
+  type Feasibility,
+  type Figure,
+  type Finding,
+  type FlipChange,
+  type FlipPoint,
+  type Guarantee,
+  type HorizonVerdict,
+  type Level,
+  type MissingInput,
+  type NamedDesign,
+  plan,
+  type Plan,
+  type PlannedTable,
+  type QueueAlternative,
+  type Recommendation,
+  type Rejection,
+  type SelectedDesign,
+  type ShortWindow,
+  type SystemVerdict,
+  type UnknownCause,
+  type WindowLimit,
+} from './model/index.ts';
 export { type Sampling, sensitivityOf, withUncertainty } from './model/explore.ts';
 export type { InputPath, InputValue, Origin, Profile, QuantityPath, ResolvedInput } from './model/inputs.ts';
 export { type Fault, InputError, type ProfileText, type ProfileValue, type ProfileValues } from './profile/index.ts';

@@ -9,25 +9,14 @@ import { folderWith } from './cli/folder.ts';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const linter = join(createRequire(import.meta.url).resolve('oxlint/package.json'), '../bin/oxlint');
 
-/** What the lint rules of this repository say about one file. */
-function complaints(file: string, text: string): string {
-  const folder = folderWith({ [file]: text });
-  copyFileSync(join(root, '.oxlintrc.json'), join(folder, '.oxlintrc.json'));
-  const { stdout } = spawnSync(process.execPath, [linter, '--format', 'unix', 'src'], {
-    cwd: folder,
-    encoding: 'utf8',
-  });
-  return stdout;
-}
-
 const value = (from: string) => `import { thing } from '${from}';\nexport const copy = thing;\n`;
 const type = (from: string) => `import type { Thing } from '${from}';\nexport type Copy = Thing;\n`;
 
-test.each([
-  ['src/units/a.ts', value('../model/plan.ts')],
+const forbidden = [
+  ['src/units/a.ts', value('../model/index.ts')],
   ['src/model/a.ts', value('../profile/index.ts')],
   ['src/model/designs/a.ts', value('../../systems/index.ts')],
-  ['src/systems/a.ts', value('../model/plan.ts')],
+  ['src/systems/a.ts', value('../model/index.ts')],
   ['src/systems/a.ts', value('../profile/index.ts')],
   ['src/profile/a.ts', value('../report/text.ts')],
   ['src/model/a.ts', type('../documents/plan.ts')],
@@ -45,11 +34,16 @@ test.each([
   ['src/cli/a.ts', value('@duckdb/node-api')],
   ['src/measure/a.ts', value('@duckdb/node-api')],
   ['src/model/a.ts', value('mysql2/promise')],
-])('%s may not import what stands above it: %s', (file, text) => {
-  expect(complaints(file, text)).toContain('no-restricted-imports');
-});
+  ['src/model/tables/a.ts', value('../designs/index.ts')],
+  ['src/model/formula/a.ts', type('../inputs/profile.ts')],
+  ['src/model/cost/a.ts', value('../recommend/decide.ts')],
+  ['src/model/rules/a.ts', value('../index.ts')],
+  ['src/model/stores/a.ts', value('pg')],
+  ['src/report/a.ts', value('../model/plan/plan.ts')],
+  ['src/cli/a.ts', type('../model/results/plan.ts')],
+];
 
-test.each([
+const impure = [
   [
     'src/model/a.ts',
     "import { readFileSync } from 'node:fs';\nexport const read = readFileSync;\n",
@@ -60,21 +54,35 @@ test.each([
   ['src/model/a.ts', 'export const now = () => Date.now();\n', 'no-restricted-properties'],
   ['src/units/a.ts', 'export const dice = () => Math.random();\n', 'no-restricted-properties'],
   ['src/units/a.ts', 'export const loose = (thing: any): any => thing;\n', 'no-explicit-any'],
-])('%s stays pure: %s', (file, text, rule) => {
-  expect(complaints(file, text)).toContain(rule);
-});
+];
 
-test.each([
+const allowed = [
   ['src/model/a.ts', value('../units/index.ts')],
-  ['src/model/designs/a.ts', value('../profile.ts')],
-  ['src/systems/a.ts', type('../model/profile.ts')],
+  ['src/model/designs/a.ts', value('../tables/table.ts')],
+  ['src/systems/a.ts', type('../model/inputs.ts')],
   ['src/systems/a.ts', value('../units/index.ts')],
   ['src/gate/a.ts', value('../documents/plan.ts')],
-  ['src/report/a.ts', value('../model/plan.ts')],
+  ['src/report/a.ts', value('../model/index.ts')],
   ['src/measure/postgres/a.ts', value('pg')],
   ['src/observe/a.ts', value('../measure/store-error.ts')],
   ['src/observe/a.ts', value('@duckdb/node-api')],
   ['src/cli/a.ts', value('../measure/measure.ts')],
-])('%s may import what stands below it: %s', (file, text) => {
-  expect(complaints(file, text)).toBe('');
+];
+
+const cases = [...forbidden.map((entry) => [...entry, 'no-restricted-imports']), ...impure, ...allowed].map(
+  ([file = '', text = '', rule], index) => ({ file: file.replace('a.ts', `a${index}.ts`), text, rule }),
+);
+
+test('the linter enforces the import order and purity', () => {
+  const folder = folderWith(Object.fromEntries(cases.map(({ file, text }) => [file, text])));
+  copyFileSync(join(root, '.oxlintrc.json'), join(folder, '.oxlintrc.json'));
+  const { stdout } = spawnSync(process.execPath, [linter, '--format', 'unix', 'src'], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  const wrong = cases.filter(({ file, rule }) => {
+    const complaints = stdout.split('\n').filter((line) => line.startsWith(`${file}:`));
+    return rule === undefined ? complaints.length > 0 : !complaints.some((line) => line.includes(rule));
+  });
+  expect(wrong).toEqual([]);
 });

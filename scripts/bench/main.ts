@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadProfile, plan } from '../../src/index.ts';
 import { inputNumber } from '../../src/model/evaluation/input-values.ts';
-import { sheet } from '../../src/model/evaluation/sheet.ts';
 import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
+import { sheetFor } from '../../src/model/evaluation/sheet.ts';
 
 const starter = 'bin/dedup-planner.js';
 const preset = 'payments-ledger';
@@ -104,8 +104,8 @@ function processorSeconds() {
 }
 
 function evaluations() {
-  const { inputs, figures, evaluate: evaluateAll, narrowed } = sheet();
   const profile = loadProfile({ preset });
+  const { inputs, figures, evaluate: evaluateAll, narrowed } = sheetFor(profile);
   const values = Float64Array.from(inputs, (path) => inputNumber(profile, path));
   const results = new Float64Array(figures.length);
   evaluateAll(values, results);

@@ -1,11 +1,11 @@
 import { derivedInputs } from '../../src/model/evaluation/derived.ts';
 import { inputPaths } from '../../src/model/inputs/index.ts';
-import { allDeclarations } from '../../src/model/evaluation/sheet.ts';
+import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
 
 /** Union types of the ids. They cannot be inferred, because designs and stores compute the ids of their figures. */
 export function generateIds(): string {
   return `/** The id of a figure, such as \`inbox.bytes\`. */
-export type FigureId =${union(allDeclarations().map(([id]) => id))};
+export type FigureId =${union([...listKnownFigures().keys()])};
 
 /** A figure id, an input path or a derived input: anything a formula or finding can refer to. */
 export type ValueId = FigureId${union([...inputPaths, ...Object.keys(derivedInputs)])};`;

@@ -1,5 +1,5 @@
-import { type Budget, BudgetBook, fileStatements, type Figures, judgeBudgets, noBaseline } from '../gate/index.ts';
-import type { Gate } from '../model/index.ts';
+import { type Budget, BudgetBook, fileStatements, judgePlan, noBaseline } from '../gate/index.ts';
+import type { Gate, Plan } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
 import { profileSources, readProfile } from '../files/profile-files.ts';
 import type { Io } from './io.ts';
@@ -36,12 +36,12 @@ export async function planGate(
   args: BudgetArguments & { readonly PROFILE?: string | undefined },
   io: Io,
   profile: Profile,
-): Promise<(figures: Figures) => Gate> {
+): Promise<(plan: Plan) => Gate> {
   const { PROFILE: file, baseline: operand } = args;
   const text = file === undefined || file === '-' ? undefined : readProfile(file, io.cwd, io.filesRead);
   const book = new BudgetBook();
   const budgets = [...readBudgetArguments(book, args, io), ...book.ofProfileByLine(profile, text)];
   const find = await baselineFinder(operand, io, profileSources(io.cwd, io.filesRead));
   const baseline = needsBaseline(budgets) ? find(text?.name) : noBaseline;
-  return (figures) => judgeBudgets(budgets, figures, baseline);
+  return (plan) => judgePlan(budgets, plan, baseline);
 }

@@ -1,5 +1,5 @@
 import { InputError } from '../errors/input-error.ts';
-import { findCapabilities } from '../model/index.ts';
+import { findStore, storeNames } from '../model/index.ts';
 import type { FlagValue } from '../profile/index.ts';
 import { findSystem } from '../systems/index.ts';
 
@@ -14,7 +14,8 @@ export function resolveSystemFlag(given: FlagValue): FlagValue {
   }
   if (findSystem(text) !== undefined) return given;
   if (flag === '--database') {
-    return { ...given, text: findCapabilities(text)?.ids.find((id) => findSystem(id) !== undefined) ?? text };
+    const store = findStore(text);
+    return { ...given, text: (store && storeNames(store).find((id) => findSystem(id) !== undefined)) ?? text };
   }
   if (text === 'log' || text === 'queue') return { ...given, path: 'source.kind' };
   return text === 'sqs' ? { ...given, text: 'sqs-standard' } : given;

@@ -1,5 +1,6 @@
-import type { DeletedBy, InboxDesign, NamedColumn, PartitionedBy } from './inbox-design.ts';
-import type { ApplicationStatement, WrittenStatement } from './script.ts';
+import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
+import type { LayoutColumn, Store, TableContext } from '../model/index.ts';
+import type { ApplicationStatement, DdlPart, WrittenStatement } from './script.ts';
 
 /** A procedure that deletes expired rows in batches. */
 export interface Cleanup {
@@ -33,13 +34,10 @@ export interface RoutineSql {
 
 /** What differs between databases in an outbox that a relay polls. */
 export interface RelaySql {
-  /** Further items of CREATE TABLE. */
-  readonly inlineIndexes: readonly string[];
-  readonly indexes: (marksRows: boolean) => readonly string[];
   readonly indexHint: (marksRows: boolean) => string;
   /** True if this session now holds the lock on the outbox. */
   readonly tryLock: string;
-  /** Numbers the rows of the previous layout by creation time, and drops the indexes that `indexes` replaces. */
+  /** Numbers the rows of the previous layout by creation time, and drops the indexes that the new ones replace. */
   readonly addSequence: (keys: string, marksRows: boolean) => readonly string[];
 }
 
@@ -50,7 +48,7 @@ export interface PartitionSql {
   /** The value of the partition column for `:event_time`. */
   readonly slot: (by: PartitionedBy) => string;
   /** Creates the ensure, make and drop routines, starting with the one that creates a partition. */
-  readonly routines: (inbox: InboxDesign, by: PartitionedBy) => readonly string[];
+  readonly routines: (inbox: KeyTable, by: PartitionedBy) => readonly string[];
   /** The watermark before any partition is dropped. */
   readonly initialWatermark: string;
   readonly missingError: string;
@@ -61,6 +59,7 @@ export interface PartitionSql {
 /** Everything that differs between databases. */
 export interface Dialect {
   readonly name: string;
+  readonly store: Store;
   /** Prefixes a table or routine with the requested schema, if any. */
   readonly qualify: (name: string) => string;
   /** Replaces `:names` with the driver's placeholders. */
@@ -79,8 +78,8 @@ export interface Dialect {
   readonly schemaName: string;
   readonly dropPrimaryKey: (table: string) => string;
   readonly types: {
-    readonly key: (column: NamedColumn, key: readonly NamedColumn[]) => string;
-    readonly value: (column: NamedColumn) => string;
+    readonly key: (column: LayoutColumn, key: readonly LayoutColumn[]) => string;
+    readonly value: (column: LayoutColumn) => string;
     readonly name: (bytes: number) => string;
     /** Text that a driver or connector reads as a string. */
     readonly label: string;
@@ -96,11 +95,10 @@ export interface Dialect {
   /** The time of the insert, as a column default. */
   readonly insertedAt: string;
   readonly endOfTable: string;
-  /** Table settings for a high delete rate. */
-  readonly tuneForDeletes: (table: string) => readonly string[];
+  /** The vacuum settings that the planned size of a table with deletes assumes. */
+  readonly vacuum: (table: string, context: TableContext) => Pick<DdlPart, 'setup' | 'notes'>;
   readonly cleanup: (cleanup: Cleanup) => string;
   readonly partitions: PartitionSql;
-  readonly primaryKey: (inbox: InboxDesign) => readonly string[];
   /** Makes an INSERT skip an existing key; empty where the database raises an error instead. */
   readonly skipDuplicate: (columns: readonly string[]) => string;
   /** What the consumer sees when the key exists. */

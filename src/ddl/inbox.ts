@@ -1,41 +1,30 @@
 import { printQuantity } from '../units/index.ts';
 import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
-import type { DeletedBy, InboxDesign, PartitionedBy } from './inbox-design.ts';
+import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
 import type { DdlPart } from './script.ts';
+import { expiringTable, plainTable } from '../model/index.ts';
+import { createTable, describeSizing, findTimeColumn } from './table.ts';
 
 /** A table of dedup keys and its maintenance. */
-export function buildInbox(sql: Dialect, inbox: InboxDesign): readonly DdlPart[] {
-  const by = inbox.rowsLeaveBy;
+export function buildInbox(sql: Dialect, inbox: KeyTable): readonly DdlPart[] {
+  const by = inbox.cleanup;
   return by.kind === 'partitions'
     ? [buildPartitionedTable(sql, inbox, by), buildPartitionMaintenance(sql, inbox, by), buildRecovery(sql, inbox)]
     : [buildPlainTable(sql, inbox), buildCleanup(sql, inbox, by)];
 }
 
-function createTable(sql: Dialect, inbox: InboxDesign): string {
-  const { types } = sql;
-  const { keyColumns, furtherColumns, rowsLeaveBy: by } = inbox;
-  const columns = [
-    ...(by.kind === 'partitions' ? [`${by.column} ${by.column === 'event_date' ? 'date' : types.slot} NOT NULL`] : []),
-    ...keyColumns.map((column) => `${column.name} ${types.key(column, keyColumns)} NOT NULL`),
-    `received_at ${types.time} NOT NULL DEFAULT ${sql.insertedAt}`,
-    ...furtherColumns.map((column) => `${column.name} ${types.value(column)}`),
-    `PRIMARY KEY (${sql.primaryKey(inbox).join(', ')})`,
-  ];
-  return `CREATE TABLE ${sql.qualify(inbox.table)} (\n  ${columns.join(',\n  ')}\n${sql.endOfTable}`;
-}
-
-function nameTable({ table, followsOffsets, rowsLeaveBy }: InboxDesign): string {
+function nameTable({ table, spec }: KeyTable): string {
   if (table === 'retried_inbox') return 'Short-window dedup table for messages that upstream cannot resend';
-  if (followsOffsets) return 'Short-window dedup table';
-  return rowsLeaveBy.kind === 'partitions' ? 'Time-partitioned inbox' : 'Inbox table';
+  const { label } = spec === expiringTable ? plainTable : spec;
+  return label.charAt(0).toUpperCase() + label.slice(1);
 }
 
-const describeWindow = ({ windowSeconds, insertsPerSecond, missingInput }: InboxDesign): string =>
+const describeWindow = ({ windowSeconds, insertsPerSecond, missingInput }: KeyTable): string =>
   `Dedup window: ${printQuantity(windowSeconds, 's')} at ${printQuantity(insertsPerSecond, 'row/s')}.` +
   (missingInput === undefined ? '' : ` This window is an assumption: set ${missingInput} and print the script again.`);
 
-const describeSchedule = ({ rowsLeaveBy }: InboxDesign): string =>
-  `Run every ${printQuantity(rowsLeaveBy.intervalSeconds, 's')}, outside a transaction.`;
+const describeSchedule = ({ cleanup }: KeyTable): string =>
+  `Run every ${printQuantity(cleanup.intervalSeconds, 's')}, outside a transaction.`;
 
 const timeoutNote = `A call fails after waiting ${lockTimeoutSeconds} s for a lock. The next call catches up.`;
 
@@ -45,29 +34,25 @@ const progressNote =
 const passProgressNote =
   'Pass the publish time of the oldest message that any handler has yet to acknowledge. Pass the current time only if no message is waiting, or the keys of a backlog would expire. If you do not know, pass NULL: nothing expires.';
 
-function buildPlainTable(sql: Dialect, inbox: InboxDesign): DdlPart {
-  const { table } = inbox;
+function buildPlainTable(sql: Dialect, inbox: KeyTable): DdlPart {
   return {
     title: nameTable(inbox),
     notes: [
       describeWindow(inbox),
       'Use a business key that is identical in every resend. The timestamp and offset of a resend may differ.',
       ...sql.notes.keys,
+      ...describeSizing(sql, inbox),
     ],
-    setup: [
-      createTable(sql, inbox),
-      `CREATE INDEX ${table}_received_at ON ${sql.qualify(table)} (received_at)`,
-      ...sql.tuneForDeletes(table),
-    ],
+    setup: createTable(sql, inbox),
     application: [],
   };
 }
 
-function buildCleanup(sql: Dialect, inbox: InboxDesign, by: DeletedBy): DdlPart {
+function buildCleanup(sql: Dialect, inbox: KeyTable, by: DeletedBy): DdlPart {
   const { table, windowSeconds, followsOffsets } = inbox;
   const procedure = sql.cleanup({
     table,
-    timeColumn: 'received_at',
+    timeColumn: findTimeColumn(inbox),
     retentionSeconds: windowSeconds,
     by,
     followsOffsets,
@@ -99,7 +84,7 @@ function buildCleanup(sql: Dialect, inbox: InboxDesign, by: DeletedBy): DdlPart 
   };
 }
 
-function buildPartitionedTable(sql: Dialect, inbox: InboxDesign, by: PartitionedBy): DdlPart {
+function buildPartitionedTable(sql: Dialect, inbox: KeyTable, by: PartitionedBy): DdlPart {
   const watermark = sql.qualify(`${inbox.table}_watermark`);
   return {
     title: nameTable(inbox),
@@ -109,9 +94,10 @@ function buildPartitionedTable(sql: Dialect, inbox: InboxDesign, by: Partitioned
       'The watermark records how far partitions have been dropped. No partition is created below it. Never lower it.',
       ...sql.partitions.tableNotes,
       ...sql.notes.keys,
+      ...describeSizing(sql, inbox),
     ],
     setup: [
-      `${createTable(sql, inbox)} ${sql.partitions.clause(by.column)}`,
+      ...createTable(sql, inbox),
       `CREATE TABLE ${watermark} (
   id ${sql.types.integer} PRIMARY KEY CHECK (id = 1),
   dropped_before ${sql.types.time} NOT NULL
@@ -122,7 +108,7 @@ ${sql.endOfTable}`,
   };
 }
 
-function buildPartitionMaintenance(sql: Dialect, inbox: InboxDesign, by: PartitionedBy): DdlPart {
+function buildPartitionMaintenance(sql: Dialect, inbox: KeyTable, by: PartitionedBy): DdlPart {
   const { partitions, bind, call, now } = sql;
   const routines = partitions.routines(inbox, by);
   const { table, followsOffsets } = inbox;
@@ -146,7 +132,7 @@ function buildPartitionMaintenance(sql: Dialect, inbox: InboxDesign, by: Partiti
   };
 }
 
-function buildRecovery({ partitions, bind, call, timeParameter }: Dialect, { table }: InboxDesign): DdlPart {
+function buildRecovery({ partitions, bind, call, timeParameter }: Dialect, { table }: KeyTable): DdlPart {
   return {
     title: `Missing partition of ${table}`,
     notes: [

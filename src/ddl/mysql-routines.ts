@@ -8,7 +8,7 @@ import {
   type Routine,
   selectProgress,
 } from './dialect.ts';
-import { dayInSeconds, type InboxDesign, type PartitionedBy } from './inbox-design.ts';
+import { dayInSeconds, type KeyTable, type PartitionedBy } from './schedule.ts';
 
 type Qualify = Dialect['qualify'];
 
@@ -102,7 +102,7 @@ const execute = 'PREPARE dedup_ddl FROM @dedup_ddl; EXECUTE dedup_ddl; DEALLOCAT
 const fromPartitions = (table: string): string =>
   `FROM information_schema.partitions\n    WHERE table_schema = database() AND table_name = '${table}'`;
 
-export function printAdd({ table }: InboxDesign, by: PartitionedBy, qualify: Qualify): string {
+export function printAdd({ table }: KeyTable, by: PartitionedBy, qualify: Qualify): string {
   const values =
     by.column === 'event_date'
       ? Array.from(
@@ -130,7 +130,7 @@ export function printAdd({ table }: InboxDesign, by: PartitionedBy, qualify: Qua
   });
 }
 
-export function printEnsure({ table }: InboxDesign, qualify: Qualify): string {
+export function printEnsure({ table }: KeyTable, qualify: Qualify): string {
   return `CREATE PROCEDURE ${qualify(`ensure_${table}_partition`)}(IN event_time datetime(6))
 BEGIN
   DECLARE state varchar(7);
@@ -139,7 +139,7 @@ BEGIN
 END`;
 }
 
-export function printMake({ table }: InboxDesign, by: PartitionedBy, qualify: Qualify): string {
+export function printMake({ table }: KeyTable, by: PartitionedBy, qualify: Qualify): string {
   return `CREATE PROCEDURE ${qualify(`make_${table}_partitions`)}(IN moment datetime(6))
 BEGIN
   DECLARE state varchar(7);
@@ -152,7 +152,7 @@ END`;
 }
 
 export function printDrop(
-  { table, windowSeconds, followsOffsets }: InboxDesign,
+  { table, windowSeconds, followsOffsets }: KeyTable,
   by: PartitionedBy,
   qualify: Qualify,
 ): string {

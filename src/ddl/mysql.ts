@@ -1,13 +1,13 @@
-import { contentLength, type Plan, sumOf } from '../model/index.ts';
-import { isVariable } from '../model/inputs.ts';
+import { contentLength, isVariable, sumOf } from '../model/inputs.ts';
+import { type LayoutColumn, mysql, type Plan } from '../model/index.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, RelaySql } from './dialect.ts';
-import { dayInSeconds, type NamedColumn } from './inbox-design.ts';
+import { dayInSeconds } from './schedule.ts';
 import { printAdd, printCleanup, printDrop, printEnsure, printMake, printRoutine } from './mysql-routines.ts';
 import { type DdlOptions, quoteSchema } from './schema.ts';
 import { type DdlScript, positional } from './script.ts';
 
-const columnTypes: Readonly<Record<NamedColumn['type'], string>> = {
+const columnTypes: Readonly<Record<LayoutColumn['type'], string>> = {
   text: 'mediumblob',
   bytes: 'mediumblob',
   uuid: 'binary(16)',
@@ -23,10 +23,11 @@ const columnTypes: Readonly<Record<NamedColumn['type'], string>> = {
 const keyBytes = 3072 - 8;
 
 /** A length in a profile is an average for sizing, so the column gets headroom as far as the index limit allows. */
-function chooseKeyType(column: NamedColumn, key: readonly NamedColumn[]): string {
+function chooseKeyType(column: LayoutColumn, key: readonly LayoutColumn[]): string {
   if (!isVariable(column)) return columnTypes[column.type];
-  const length = Math.ceil(contentLength(column));
-  const spare = keyBytes - sumOf(key, (each) => (isVariable(each) ? Math.ceil(contentLength(each)) : 16));
+  const length = Math.ceil(column.maxLength ?? contentLength(column));
+  const spare =
+    keyBytes - sumOf(key, (each) => (isVariable(each) ? Math.ceil(each.maxLength ?? contentLength(each)) : 16));
   const headroom = Math.max(0, Math.floor(spare / key.filter(isVariable).length));
   return `varbinary(${Math.min(Math.max(255, 2 * length), length + headroom)})`;
 }
@@ -38,10 +39,6 @@ const sequence = 'bigint NOT NULL AUTO_INCREMENT';
 const sequenceIndex = 'KEY outbox_sequence (sequence_number)';
 
 const createRelaySql = (table: string, schemaName: string): RelaySql => ({
-  inlineIndexes: [sequenceIndex],
-  // Unpublished rows have no published_at, so they are adjacent in this index, oldest first.
-  indexes: (marksRows) =>
-    marksRows ? [`CREATE INDEX outbox_published_at ON ${table} (published_at, sequence_number)`] : [],
   indexHint: (marksRows) => ` FORCE INDEX (outbox_${marksRows ? 'published_at' : 'sequence'})`,
   tryLock: `get_lock(sha2(concat(${schemaName}, '.outbox'), 256), 0)`,
   addSequence: (keys, marksRows) => [
@@ -53,11 +50,12 @@ SET sequence_number = numbered.place`,
   ],
 });
 
-function createDialect(schema: string | undefined): Dialect {
+export function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
   const schemaName = schema?.replaceAll('`', "'") ?? 'database()';
   return {
     name: 'MySQL and MariaDB',
+    store: mysql,
     qualify,
     bind: positional,
     begin: (idleSeconds) => [
@@ -92,7 +90,7 @@ function createDialect(schema: string | undefined): Dialect {
     now: 'utc_timestamp(6)',
     insertedAt: '(utc_timestamp(6))',
     endOfTable: ') ENGINE = InnoDB',
-    tuneForDeletes: () => [],
+    vacuum: () => ({ setup: [], notes: [] }),
     cleanup: (cleanup) => printCleanup(cleanup, qualify),
     partitions: {
       clause: (column) => `PARTITION BY LIST COLUMNS (${column}) (PARTITION p_none VALUES IN (NULL))`,
@@ -113,10 +111,6 @@ function createDialect(schema: string | undefined): Dialect {
       ],
       maintenanceNotes: ['Creating or dropping a partition briefly locks the whole table.'],
     },
-    primaryKey: ({ keyColumns, rowsLeaveBy }) => [
-      ...keyColumns.map(({ name }) => name),
-      ...(rowsLeaveBy.kind === 'partitions' ? [rowsLeaveBy.column] : []),
-    ],
     skipDuplicate: () => '',
     duplicateResult: 'Error 1062',
     keepsRow: 'ON DUPLICATE KEY UPDATE topic = topic',

@@ -1,11 +1,12 @@
 import { callRoutine, type Dialect, type Routine } from './dialect.ts';
-import type { InboxDesign } from './inbox-design.ts';
-import { declarePartition, listLogTypes, type Log, wherePartition } from './log.ts';
+import type { KeyTable } from './schedule.ts';
+import { listLogTypes, type Log, wherePartition } from './log.ts';
 import type { DdlPart } from './script.ts';
 import { claimSource, listSourceColumns } from './sources.ts';
 import { addRequiredColumn } from './upgrade.ts';
+import { createTable } from './table.ts';
 
-function defineStart(sql: Dialect, log: Log, keys: InboxDesign | undefined): Routine {
+function defineStart(sql: Dialect, log: Log, keys: KeyTable | undefined): Routine {
   const { partition, logId, offset } = listLogTypes(sql, log);
   return {
     name: 'add_partition',
@@ -51,9 +52,12 @@ function defineResume(sql: Dialect, log: Log): Routine {
 }
 
 /** The offset rows, and the routines that check them against the log before a consumer trusts them. */
-export function buildOffsetsTable(sql: Dialect, log: Log, keys: InboxDesign | undefined): DdlPart {
+export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undefined): DdlPart {
   const table = sql.qualify('consumer_position');
-  const { logId, offset } = listLogTypes(sql, log);
+  const { logId } = listLogTypes(sql, log);
+  const { layout } = log.offsets;
+  // Progress serves only the cleanup of keys.
+  const columns = layout.columns.filter(({ use }) => keys !== undefined || use !== 'progress');
   const [start, resume] = [defineStart(sql, log, keys), defineResume(sql, log)];
   const routines = [start, resume].map(sql.routine);
   const early =
@@ -67,15 +71,7 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: InboxDesign | un
       log.notes.identity,
       ...sql.notes.offsets,
     ],
-    setup: [
-      `CREATE TABLE ${table} (
-${declarePartition(sql, log)}
-  applied_offset ${offset} NOT NULL,
-  updated_at ${sql.types.time} NOT NULL DEFAULT ${sql.insertedAt},${keys ? `\n  consumed_until ${sql.types.time},` : ''}
-  PRIMARY KEY (consumer_group, topic, ${log.partition})
-${sql.endOfTable}`,
-      ...routines,
-    ],
+    setup: [...createTable(sql, { ...log.offsets, layout: { ...layout, columns } }), ...routines],
     upgrade: [...addRequiredColumn(table, 'log_id', logId), ...routines],
     application: sql.bind([
       {

@@ -1,6 +1,6 @@
 import { printQuantity } from '../units/index.ts';
 import type { Dialect } from './dialect.ts';
-import type { InboxDesign, PauseLimit } from './inbox-design.ts';
+import type { KeyTable, PauseLimit } from './schedule.ts';
 import { buildInbox } from './inbox.ts';
 import { compareOffset, declarePartition, listLogTypes, type Log, wherePartition } from './log.ts';
 import { buildOffsetsTable } from './offsets-table.ts';
@@ -12,7 +12,7 @@ import { addRequiredColumn } from './upgrade.ts';
 export interface OffsetsDesign {
   readonly log: Log;
   /** The short-window dedup tables, if the design has any. */
-  readonly tables: readonly InboxDesign[];
+  readonly tables: readonly KeyTable[];
   readonly pause: PauseLimit;
 }
 
@@ -40,7 +40,7 @@ const advance = ({ qualify, now }: Dialect, log: Log): WrittenStatement => ({
 
 const withoutNotes = (statement: WrittenStatement): WrittenStatement => ({ ...statement, notes: [] });
 
-function insertShortWindowKey(sql: Dialect, inbox: InboxDesign): WrittenStatement {
+function insertShortWindowKey(sql: Dialect, inbox: KeyTable): WrittenStatement {
   const insert = insertKey(sql, inbox, 'Skip your writes and COMMIT.');
   if (inbox.resendableOnly === true) {
     return {
@@ -48,7 +48,7 @@ function insertShortWindowKey(sql: Dialect, inbox: InboxDesign): WrittenStatemen
       notes: ['Skip this for a message that upstream cannot resend, unless you use retry topics.', ...insert.notes],
     };
   }
-  if (inbox.table === 'inbox') return insert;
+  if (inbox.table === inbox.spec.name) return insert;
   const when = 'Use this instead of the previous INSERT for a message that upstream cannot resend.';
   return { ...insert, name: 'remember other', notes: [when, ...insert.notes] };
 }
@@ -79,7 +79,7 @@ function buildTransaction(sql: Dialect, { log, tables, pause }: OffsetsDesign): 
 
 /** Record timestamps cannot serve as progress: an idle partition has none, and a producer can set any. */
 function buildProgress({ bind, qualify, now }: Dialect, { log, tables }: OffsetsDesign): DdlPart {
-  const interval = Math.min(...tables.map(({ rowsLeaveBy }) => rowsLeaveBy.intervalSeconds));
+  const interval = Math.min(...tables.map(({ cleanup }) => cleanup.intervalSeconds));
   return {
     title: 'Consumer progress',
     notes: [

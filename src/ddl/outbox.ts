@@ -1,56 +1,43 @@
-import type { RelayColumn } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import type { Dialect } from './dialect.ts';
-import type { OutboxDesign } from './outbox-design.ts';
 import { buildRelay } from './relay.ts';
 import type { DdlPart } from './script.ts';
 import { addRequiredColumn } from './upgrade.ts';
+import { cleanupOf, markedBy, type Plan } from '../model/index.ts';
+import { dayInSeconds, deletes, readMetric, type SqlTable } from './schedule.ts';
+import { createIndexes, createTable, describeSizing, listNames, printColumn } from './table.ts';
 
 /** The producer's outbox table, its relay and its cleanup. */
-export const buildOutbox = (sql: Dialect, outbox: OutboxDesign): readonly DdlPart[] => [
-  buildTable(sql, outbox),
-  ...(outbox.mark === undefined ? [] : [buildRelay(sql, outbox)]),
-  ...(outbox.mark === 'delete' ? [] : [buildCleanup(sql, outbox)]),
-];
-
-function buildTable(sql: Dialect, outbox: OutboxDesign): DdlPart {
-  const { types, relay } = sql;
-  const { keyColumns, furtherColumns, relayColumns, mark } = outbox;
-  const table = sql.qualify('outbox');
-  const keys = keyColumns.map(({ name }) => name);
-  const definitions: Readonly<Record<RelayColumn['name'], string>> = {
-    sequence_number: types.sequence,
-    claimed_until: types.time,
-    published_at: types.time,
-    topic: `${types.label} NOT NULL`,
-    record_key: types.label,
-    payload: `${types.payload} NOT NULL`,
-  };
-  const items = [
-    ...keyColumns.map((column) => `${column.name} ${types.key(column, keyColumns)} NOT NULL`),
-    `created_at ${types.time} NOT NULL DEFAULT ${sql.insertedAt}`,
-    ...furtherColumns.map((column) => `${column.name} ${types.value(column)}`),
-    ...relayColumns.map(({ name }) => `${name} ${definitions[name]}`),
-    `PRIMARY KEY (${keys.join(', ')})`,
-    ...(mark === undefined ? [] : relay.inlineIndexes),
+export function buildOutbox(sql: Dialect, plan: Plan, outbox: SqlTable): readonly DdlPart[] {
+  const mark = markedBy(plan.profile);
+  return [
+    buildTable(sql, outbox),
+    ...(mark === undefined ? [] : [buildRelay(sql, outbox)]),
+    ...(mark === 'delete' ? [] : [buildCleanup(sql, plan, outbox)]),
   ];
-  const indexes =
-    mark === undefined ? [`CREATE INDEX outbox_created_at ON ${table} (created_at)`] : relay.indexes(mark === 'update');
+}
+
+function buildTable(sql: Dialect, outbox: SqlTable): DdlPart {
+  const { layout, context } = outbox;
+  const mark = markedBy(context.profile);
+  const table = sql.qualify(outbox.table);
+  const keys = listNames(layout.primaryKey);
   const written = [...keys, 'topic', 'record_key', 'payload'];
   return {
     title: 'Outbox table',
-    notes: describeTable(outbox),
-    setup: [
-      `CREATE TABLE ${table} (\n  ${items.join(',\n  ')}\n${sql.endOfTable}`,
-      ...indexes,
-      ...sql.tuneForDeletes('outbox'),
-    ],
+    notes: [...describeTable(outbox), ...describeSizing(sql, outbox)],
+    setup: createTable(sql, outbox),
     upgrade: [
-      ...addRequiredColumn(table, 'topic', types.label),
-      ...relayColumns
+      ...addRequiredColumn(table, 'topic', sql.types.label),
+      ...layout.columns
         .filter(({ name }) => name === 'record_key' || name === 'claimed_until')
-        .map(({ name }) => `ALTER TABLE ${table} ADD ${name} ${definitions[name]}`),
-      ...(mark === undefined ? [] : [...relay.addSequence(keys.join(', '), mark === 'update'), ...indexes]),
+        .map((column) => `ALTER TABLE ${table} ADD ${printColumn(sql, layout, column)}`),
+      ...(mark === undefined
+        ? []
+        : [
+            ...sql.relay.addSequence(keys.join(', '), mark === 'update'),
+            ...createIndexes(sql, withoutStatedIndexes(outbox)),
+          ]),
     ],
     application: sql.bind([
       {
@@ -64,13 +51,20 @@ function buildTable(sql: Dialect, outbox: OutboxDesign): DdlPart {
   };
 }
 
-function describeTable({ mark, asksForPartitions, keyColumns }: OutboxDesign): readonly string[] {
+/** An upgrade replaces only the indexes of the relay. */
+function withoutStatedIndexes(outbox: SqlTable): SqlTable {
+  const indexes = outbox.layout.indexes.filter(({ columns }) => columns.every(({ use }) => use === 'value'));
+  return { ...outbox, layout: { ...outbox.layout, indexes } };
+}
+
+function describeTable({ spec, layout, context: { profile } }: SqlTable): readonly string[] {
+  const mark = markedBy(profile);
   const notes = [
     "Create this in the producer's database. An event's id must never change: consumers use it to detect duplicates.",
   ];
-  if (asksForPartitions) {
+  if (cleanupOf(profile, spec) === 'drop-partitions') {
     notes.push(
-      'The profile requests partitions, but this table uses deletes: an old partition could still hold an unpublished event.',
+      'The profile requests partitions, but this table uses deletes: an old partition could still hold an unpublished event. Set outbox.retention.kind to delete to size this table.',
     );
   }
   if (mark === 'update') {
@@ -80,18 +74,24 @@ function describeTable({ mark, asksForPartitions, keyColumns }: OutboxDesign): r
   }
   if (mark === undefined) {
     notes.push(
-      `For Debezium's outbox event router, set table.field.event.id=${keyColumns.at(-1)?.name}, table.field.event.key=record_key, route.by.field=topic and route.topic.replacement=\${routedByValue}. Use io.debezium.converters.BinaryDataConverter for the value.`,
+      `For Debezium's outbox event router, set table.field.event.id=${layout.primaryKey.at(-1)?.name}, table.field.event.key=record_key, route.by.field=topic and route.topic.replacement=\${routedByValue}. Use io.debezium.converters.BinaryDataConverter for the value.`,
     );
   }
   return notes;
 }
 
-function buildCleanup(sql: Dialect, { mark, retentionSeconds, rowsLeaveBy: by }: OutboxDesign): DdlPart {
-  const timeColumn = mark === 'update' ? 'published_at' : 'created_at';
+function buildCleanup(sql: Dialect, plan: Plan, { spec, context }: SqlTable): DdlPart {
+  const stated = readMetric(plan, spec, 'window');
+  const retentionSeconds = stated ?? dayInSeconds;
+  const by = deletes(context, readMetric(plan, spec, 'insertsPerSecond') ?? 0);
+  const timeColumn = context.steps.includes('mark-event') ? 'published_at' : 'created_at';
   return {
     title: 'Cleanup of outbox',
     notes: [
       `Published events are retained for ${printQuantity(retentionSeconds, 's')}. A backlog that is published at once also expires at once.`,
+      ...(stated === undefined
+        ? ['This retention is an assumption, and the plan does not count those rows: set outbox.rowRetention.']
+        : []),
     ],
     setup: [sql.cleanup({ table: 'outbox', timeColumn, retentionSeconds, by, followsOffsets: false })],
     application: sql.bind([

@@ -7,7 +7,7 @@ import {
   type Routine,
   selectProgress,
 } from './dialect.ts';
-import type { InboxDesign, PartitionedBy } from './inbox-design.ts';
+import type { KeyTable, PartitionedBy } from './schedule.ts';
 
 /** Each dropped partition holds several entries of the shared lock table until the function returns. */
 const dropsPerCall = 100;
@@ -64,7 +64,7 @@ export const roundToPartition = (time: string, { lengthSeconds }: PartitionedBy)
 
 const settings = `SET timezone = 'UTC' SET datestyle = 'ISO' SET lock_timeout = '${lockTimeoutSeconds}s'`;
 
-export function printEnsure({ table }: InboxDesign, by: PartitionedBy): string {
+export function printEnsure({ table }: KeyTable, by: PartitionedBy): string {
   const [cast, format] = by.column === 'event_date' ? ['::date', 'YYYYMMDD'] : ['', 'YYYYMMDD_HH24MISS'];
   return `CREATE FUNCTION @schema@.ensure_${table}_partition(event_time timestamptz) RETURNS text
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp
@@ -89,7 +89,7 @@ BEGIN
 END $$`;
 }
 
-export function printMake({ table }: InboxDesign, { lengthSeconds, behind, ahead }: PartitionedBy): string {
+export function printMake({ table }: KeyTable, { lengthSeconds, behind, ahead }: PartitionedBy): string {
   return `CREATE FUNCTION @schema@.make_${table}_partitions(moment timestamptz DEFAULT now()) RETURNS void
 LANGUAGE plpgsql AS $$
 BEGIN
@@ -99,7 +99,7 @@ BEGIN
 END $$`;
 }
 
-export function printDrop({ table, windowSeconds, followsOffsets }: InboxDesign): string {
+export function printDrop({ table, windowSeconds, followsOffsets }: KeyTable): string {
   return `CREATE FUNCTION @schema@.drop_${table}_partitions(${followsOffsets ? '' : 'progress timestamptz'}) RETURNS integer
 LANGUAGE plpgsql ${settings} AS $$
 DECLARE${followsOffsets ? `\n  progress timestamptz := ${storedProgress};` : ''}

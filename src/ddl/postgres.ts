@@ -1,7 +1,6 @@
-import type { Plan } from '../model/index.ts';
+import { type LayoutColumn, type Plan, postgres, type TableContext } from '../model/index.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, RelaySql } from './dialect.ts';
-import type { NamedColumn } from './inbox-design.ts';
 import {
   bindToSchema,
   printCleanup,
@@ -13,8 +12,9 @@ import {
 } from './postgres-routines.ts';
 import { type DdlOptions, quoteSchema } from './schema.ts';
 import { type DdlScript, numbered } from './script.ts';
+import { quantity } from '../model/inputs.ts';
 
-const columnTypes: Readonly<Record<NamedColumn['type'], string>> = {
+const columnTypes: Readonly<Record<LayoutColumn['type'], string>> = {
   text: 'text COLLATE "C"',
   bytes: 'bytea',
   uuid: 'uuid',
@@ -27,14 +27,6 @@ const columnTypes: Readonly<Record<NamedColumn['type'], string>> = {
 };
 
 const createRelaySql = (qualify: Dialect['qualify'], table = qualify('outbox')): RelaySql => ({
-  inlineIndexes: [],
-  indexes: (marksRows) =>
-    marksRows
-      ? [
-          `CREATE INDEX outbox_waiting ON ${table} (sequence_number) WHERE published_at IS NULL`,
-          `CREATE INDEX outbox_published_at ON ${table} (published_at) WHERE published_at IS NOT NULL`,
-        ]
-      : [`CREATE INDEX outbox_sequence ON ${table} (sequence_number)`],
   indexHint: () => '',
   tryLock: `pg_try_advisory_lock('${table}'::regclass::oid::bigint)`,
   addSequence: (keys, marksRows) => [
@@ -49,10 +41,27 @@ WHERE outbox.ctid = numbered.row_id`,
   ],
 });
 
-function createDialect(schema: string | undefined): Dialect {
+function configureVacuum(table: string, { profile, section }: TableContext): ReturnType<Dialect['vacuum']> {
+  const path = `${section}.retention.vacuumScaleFactor` as const;
+  const [factor, threshold] = [quantity(profile, path), quantity(profile, `${section}.retention.vacuumThreshold`)];
+  if (factor === undefined || threshold === undefined) {
+    return { setup: [], notes: [`Run VACUUM ${table} after each cleanup. The planned size assumes it.`] };
+  }
+  return {
+    setup: [
+      `ALTER TABLE ${table} SET (autovacuum_vacuum_scale_factor = ${Number(factor.toPrecision(6))}, autovacuum_vacuum_threshold = ${threshold},\n  autovacuum_vacuum_cost_delay = 0)`,
+    ],
+    notes: [
+      `The plan assumes these autovacuum settings. A lower ${path} gives a smaller table and more frequent vacuums.`,
+    ],
+  };
+}
+
+export function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
   return {
     name: 'PostgreSQL',
+    store: postgres,
     qualify,
     bind: numbered,
     begin: (idleSeconds) => [
@@ -85,9 +94,7 @@ function createDialect(schema: string | undefined): Dialect {
     now: 'now()',
     insertedAt: 'clock_timestamp()',
     endOfTable: ')',
-    tuneForDeletes: (table) => [
-      `ALTER TABLE ${qualify(table)} SET (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_cost_delay = 0)`,
-    ],
+    vacuum: (table, context) => configureVacuum(qualify(table), context),
     cleanup: (cleanup) => bindToSchema(printCleanup(cleanup), schema),
     partitions: {
       clause: (column) => `PARTITION BY RANGE (${column})`,
@@ -109,10 +116,6 @@ function createDialect(schema: string | undefined): Dialect {
       ],
       maintenanceNotes: ['Dropping a partition briefly locks the whole table. Creating one does not block consumers.'],
     },
-    primaryKey: ({ keyColumns, rowsLeaveBy }) => [
-      ...(rowsLeaveBy.kind === 'partitions' ? [rowsLeaveBy.column] : []),
-      ...keyColumns.map(({ name }) => name),
-    ],
     skipDuplicate: (columns) => `ON CONFLICT (${columns.join(', ')}) DO NOTHING`,
     duplicateResult: '0 rows',
     keepsRow: 'ON CONFLICT DO NOTHING',

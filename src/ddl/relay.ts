@@ -1,12 +1,16 @@
 import type { Dialect } from './dialect.ts';
-import type { OutboxDesign } from './outbox-design.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
+import type { SqlTable } from './schedule.ts';
+import { chooseClaim, markedBy, skipsClaimedRows } from '../model/index.ts';
+import { quantity } from '../model/inputs.ts';
+import { listNames } from './table.ts';
 
-function selectBatch({ qualify, relay, now }: Dialect, outbox: OutboxDesign): WrittenStatement {
-  const { keyColumns, mark, claim, isParallel, batch } = outbox;
+function selectBatch({ qualify, relay, now }: Dialect, { layout, context: { profile } }: SqlTable): WrittenStatement {
+  const [mark, claim, isParallel] = [markedBy(profile), chooseClaim(profile), skipsClaimedRows(profile)];
+  const batch = Math.max(1, Math.round(quantity(profile, 'outbox.batch') ?? 100));
   // Passing over the lease of a crashed relay would publish later events first.
   const awaitsLease = claim === 'lease' && !isParallel;
-  const columns = [...keyColumns.map(({ name }) => name), 'topic', 'record_key', 'payload'];
+  const columns = [...listNames(layout.primaryKey), 'topic', 'record_key', 'payload'];
   if (awaitsLease) columns.push(`claimed_until > ${now} AS is_claimed`);
   const conditions = [
     ...(mark === 'update' ? ['published_at IS NULL'] : []),
@@ -29,10 +33,14 @@ function selectBatch({ qualify, relay, now }: Dialect, outbox: OutboxDesign): Wr
 }
 
 /** The statements of a polling relay, with the claim that the profile states. */
-export function buildRelay(sql: Dialect, outbox: OutboxDesign): DdlPart {
-  const { keyColumns, mark, claim, isParallel, leaseSeconds } = outbox;
+export function buildRelay(sql: Dialect, outbox: SqlTable): DdlPart {
+  const { profile, steps } = outbox.context;
+  const leaseSeconds = Math.max(
+    1,
+    Math.ceil(quantity(profile, 'outbox.claimLease') ?? quantity(profile, 'outbox.restartTime') ?? 60),
+  );
   const table = sql.qualify('outbox');
-  const event = `WHERE ${keyColumns.map(({ name }) => `${name} = :${name}`).join(' AND ')}`;
+  const event = `WHERE ${outbox.layout.primaryKey.map(({ name }) => `${name} = :${name}`).join(' AND ')}`;
   const lock: WrittenStatement = {
     name: 'lock outbox',
     sql: `SELECT ${sql.relay.tryLock} AS is_active`,
@@ -49,7 +57,7 @@ export function buildRelay(sql: Dialect, outbox: OutboxDesign): DdlPart {
     title: 'Outbox relay',
     notes: [
       'Publish before you mark. Marking first would lose events in a crash; this order republishes at most one batch.',
-      isParallel
+      skipsClaimedRows(profile)
         ? 'Concurrent relays get different events and can reorder them. If order matters, set outbox.claim to single or session-lock.'
         : 'A second relay waits for the first, so events keep their order. Publish in the order of the rows, and stop at the first error.',
       'The query selects unpublished rows instead of tracking the last id, so it also finds transactions that commit late.',
@@ -57,15 +65,14 @@ export function buildRelay(sql: Dialect, outbox: OutboxDesign): DdlPart {
     ],
     setup: [],
     application: sql.bind([
-      ...(claim === 'session-lock' ? [lock] : []),
+      ...(chooseClaim(profile) === 'session-lock' ? [lock] : []),
       selectBatch(sql, outbox),
-      ...(claim === 'lease' ? [lease] : []),
+      ...(steps.includes('lease-event') ? [lease] : []),
       {
         name: 'mark event',
-        sql:
-          mark === 'update'
-            ? `UPDATE ${table} SET published_at = ${sql.now} ${event}`
-            : `DELETE FROM ${table} ${event}`,
+        sql: steps.includes('mark-event')
+          ? `UPDATE ${table} SET published_at = ${sql.now} ${event}`
+          : `DELETE FROM ${table} ${event}`,
         notes: ['Run for each event that the broker has acknowledged, then COMMIT.'],
       },
     ]),

@@ -1,33 +1,27 @@
-import type { Plan } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import type { Dialect } from './dialect.ts';
-import { deletes, inboxDesign } from './inbox-design.ts';
+import { deletes, type KeyTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
+import { createTable, describeSizing } from './table.ts';
 
 /** The results of calls to a provider, by idempotency key. */
-export function callResults(sql: Dialect, plan: Plan): DdlPart {
-  const { windowSeconds, insertsPerSecond } = inboxDesign(plan);
-  const by = deletes(plan.profile, insertsPerSecond);
-  const { types, now } = sql;
-  const table = sql.qualify('provider_call');
+export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
+  const { windowSeconds, insertsPerSecond, context } = calls;
+  const by = deletes(context, insertsPerSecond);
+  const { now } = sql;
+  const table = sql.qualify(calls.table);
   return {
     title: 'Provider calls',
     notes: [
       'Derive the key from the business operation before the first attempt. Send it to the provider as the idempotency key.',
       'Keys share one scope. Include the name of the operation, so that two different calls for one order have different keys.',
       'A call with no stored result may have succeeded. Retry with the same key before the provider expires it.',
+      ...describeSizing(sql, calls),
     ],
     setup: [
-      `CREATE TABLE ${table} (
-  idempotency_key ${types.name(255)} PRIMARY KEY,
-  requested_at ${types.time} NOT NULL DEFAULT ${sql.insertedAt},
-  answered_at ${types.time},
-  result ${types.json}
-${sql.endOfTable}`,
-      `CREATE INDEX provider_call_answered_at ON ${table} (answered_at)`,
-      ...sql.tuneForDeletes('provider_call'),
+      ...createTable(sql, calls),
       sql.cleanup({
-        table: 'provider_call',
+        table: calls.table,
         timeColumn: 'answered_at',
         retentionSeconds: windowSeconds,
         by,
@@ -54,7 +48,7 @@ ${sql.endOfTable}`,
       },
       {
         name: 'clean',
-        sql: `CALL ${sql.qualify('clean_provider_call')}(${now})`,
+        sql: `CALL ${sql.qualify(`clean_${calls.table}`)}(${now})`,
         notes: [
           `Run every ${printQuantity(by.intervalSeconds, 's')}, outside a transaction. Deletes results older than ${printQuantity(windowSeconds, 's')}. Calls without a result are kept for reconciliation.`,
         ],

@@ -1,4 +1,5 @@
 import type { DesignId } from '../model/inputs.ts';
+import type { SqlTable } from './schedule.ts';
 
 /** A statement that the application runs, as it is written here: its parameters are `:names`. */
 export interface WrittenStatement {
@@ -85,6 +86,7 @@ export interface DdlScript {
   readonly design: DesignId;
   readonly title: string;
   readonly notes: readonly string[];
+  readonly tables: readonly SqlTable[];
   readonly parts: readonly DdlPart[];
 }
 

@@ -1,11 +1,11 @@
 import { callRoutine, type Dialect, type Routine, type RoutineSql } from './dialect.ts';
-import type { InboxDesign } from './inbox-design.ts';
+import type { KeyTable } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
 
-const hasHandlers = (keys: InboxDesign | undefined): boolean => keys?.keyColumns[0]?.name === 'handler';
+const hasHandlers = (keys: KeyTable | undefined): boolean => keys?.keyColumns[0]?.name === 'handler';
 
 /** The types of the columns that identify a source. Without keys, groups share nothing, so only the topic counts. */
-export const listSourceColumns = ({ types }: Dialect, keys: InboxDesign | undefined): Routine['parameters'] => ({
+export const listSourceColumns = ({ types }: Dialect, keys: KeyTable | undefined): Routine['parameters'] => ({
   ...(hasHandlers(keys) && { handler: types.name(255) }),
   ...(keys && { consumer_group: types.name(200) }),
   topic: types.name(249),
@@ -14,7 +14,7 @@ export const listSourceColumns = ({ types }: Dialect, keys: InboxDesign | undefi
 /** Routine statements that accept the first source of a scope and every declared one, and reject any other. */
 export function claimSource(
   sql: Dialect,
-  keys: InboxDesign | undefined,
+  keys: KeyTable | undefined,
   { qualify, failIf }: RoutineSql,
 ): readonly string[] {
   const names = Object.keys(listSourceColumns(sql, keys));
@@ -31,7 +31,7 @@ export function claimSource(
   ];
 }
 
-function describeScope(keys: InboxDesign | undefined): readonly string[] {
+function describeScope(keys: KeyTable | undefined): readonly string[] {
   if (keys === undefined) {
     return [
       'This design has no dedup table, so it cannot cover retry topics: a crash after a record is forwarded forwards it again. A second topic is therefore rejected until you declare it.',
@@ -47,7 +47,7 @@ function describeScope(keys: InboxDesign | undefined): readonly string[] {
 }
 
 /** The scope of the dedup keys. It is checked when a consumer starts, so it adds nothing to a key or a transaction. */
-export function buildSources(sql: Dialect, keys: InboxDesign | undefined): DdlPart {
+export function buildSources(sql: Dialect, keys: KeyTable | undefined): DdlPart {
   const columns = listSourceColumns(sql, keys);
   const names = Object.keys(columns);
   const table = sql.qualify('consumer_source');

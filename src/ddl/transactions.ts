@@ -1,6 +1,10 @@
 import type { Dialect } from './dialect.ts';
-import type { InboxDesign, PauseLimit } from './inbox-design.ts';
+import type { KeyTable, PauseLimit } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
+import { findTimeColumn, listNames } from './table.ts';
+import type { Step } from '../model/index.ts';
+import { quantity } from '../model/inputs.ts';
+import { printQuantity } from '../units/index.ts';
 
 export const commit: WrittenStatement = {
   name: 'commit',
@@ -14,13 +18,20 @@ export const applyEffect = ({ qualify }: Dialect): WrittenStatement => ({
   notes: ['Replace this with your own writes. Calls to other systems are not covered by the transaction.'],
 });
 
-/** @param onDuplicate what the consumer does when the key exists */
-export function insertKey(sql: Dialect, inbox: InboxDesign, onDuplicate: string): WrittenStatement {
-  const { table, rowsLeaveBy: by } = inbox;
-  const columns = sql.primaryKey(inbox);
-  const values = columns.map((column) =>
-    by.kind === 'partitions' && column === by.column ? sql.partitions.slot(by) : `:${column}`,
+const listKeyValues = (sql: Dialect, { layout, cleanup }: KeyTable): readonly string[] =>
+  layout.primaryKey.map(({ name, use }) =>
+    cleanup.kind === 'partitions' && use === 'partition' ? sql.partitions.slot(cleanup) : `:${name}`,
   );
+
+function whereKey(sql: Dialect, inbox: KeyTable): string {
+  const values = listKeyValues(sql, inbox);
+  return `WHERE ${inbox.layout.primaryKey.map(({ name }, at) => `${name} = ${values[at]}`).join(' AND ')}`;
+}
+
+/** @param onDuplicate what the consumer does when the key exists */
+export function insertKey(sql: Dialect, inbox: KeyTable, onDuplicate: string): WrittenStatement {
+  const { table, cleanup: by } = inbox;
+  const [columns, values] = [listNames(inbox.layout.primaryKey), listKeyValues(sql, inbox)];
   return {
     name: 'remember',
     sql: `INSERT INTO ${sql.qualify(table)} (${columns.join(', ')})\nVALUES (${values.join(', ')})\n${sql.skipDuplicate(columns)}`.trimEnd(),
@@ -34,22 +45,66 @@ export function insertKey(sql: Dialect, inbox: InboxDesign, onDuplicate: string)
   };
 }
 
-/** The key and the effect in one transaction. */
-export function buildInboxTransaction(sql: Dialect, inbox: InboxDesign, pause: PauseLimit): DdlPart {
-  return {
+const withStep = (tables: readonly KeyTable[], step: Step): readonly KeyTable[] =>
+  tables.filter(({ context }) => context.steps.includes(step));
+
+const completeClaim = (sql: Dialect, inbox: KeyTable): WrittenStatement => ({
+  name: 'remember',
+  sql: `UPDATE ${sql.qualify(inbox.table)} SET completed_at = ${sql.now}\n${whereKey(sql, inbox)} AND completed_at IS NULL`,
+  notes: ['0 rows: another attempt completed the message, or cleanup removed the claim. ROLLBACK and start again.'],
+});
+
+/** The steps of these tables and the effect. A claim commits on its own, and everything else together. */
+export function buildInboxTransaction(
+  sql: Dialect,
+  tables: readonly KeyTable[],
+  pause: PauseLimit,
+): readonly DdlPart[] {
+  const claimed = withStep(tables, 'claim-key');
+  const transaction: DdlPart = {
     title: 'Consumer transaction',
     notes: [
-      'Insert the key first. A second consumer with the same key then waits for this transaction and sees a duplicate.',
-      ...(inbox.keyColumns.some(({ name }) => name === 'handler')
+      claimed.length > 0
+        ? 'Commit the claim, do any slow work, and then complete the claim in the transaction of the effect.'
+        : 'Insert the key first. A second consumer with the same key then waits for this transaction and sees a duplicate.',
+      ...(tables.some(({ keyColumns }) => keyColumns.some(({ use }) => use === 'handler'))
         ? ['Run one transaction per handler. If handlers share a delivery, acknowledge it after all have finished.']
         : []),
     ],
     setup: [],
     application: sql.bind([
+      ...claimed.map((inbox) => ({ ...insertKey(sql, inbox, 'See "Existing claim".'), name: 'claim' })),
       ...sql.begin(pause.seconds),
-      insertKey(sql, inbox, 'ROLLBACK and acknowledge the message.'),
+      ...withStep(tables, 'insert-key').map((inbox) => insertKey(sql, inbox, 'ROLLBACK and acknowledge the message.')),
+      ...withStep(tables, 'complete-claim').map((inbox) => completeClaim(sql, inbox)),
       applyEffect(sql),
       commit,
+    ]),
+  };
+  return [transaction, ...claimed.map((inbox) => buildTakeOver(sql, inbox))];
+}
+
+function buildTakeOver(sql: Dialect, inbox: KeyTable): DdlPart {
+  const table = sql.qualify(inbox.table);
+  const time = findTimeColumn(inbox);
+  const expiry = Math.ceil(quantity(inbox.context.profile, 'inbox.claim.expiry') ?? 0);
+  return {
+    title: 'Existing claim',
+    notes: [`A claim that is not completed expires after ${printQuantity(expiry, 's')}.`],
+    setup: [],
+    // The previous release inserted a key only together with its effect.
+    upgrade: [`ALTER TABLE ${table} ADD completed_at ${sql.types.time}`, `UPDATE ${table} SET completed_at = ${time}`],
+    application: sql.bind([
+      {
+        name: 'take over',
+        sql: `UPDATE ${table} SET ${time} = ${sql.now}\n${whereKey(sql, inbox)}\n  AND completed_at IS NULL AND ${time} < ${sql.now} - INTERVAL '${expiry}' SECOND`,
+        notes: ['1 row: the claim is now yours. Process the message.'],
+      },
+      {
+        name: 'lookup',
+        sql: `SELECT 1 FROM ${table}\n${whereKey(sql, inbox)} AND completed_at IS NOT NULL`,
+        notes: ['Otherwise, acknowledge the message only if this returns a row. If not, let the broker redeliver it.'],
+      },
     ]),
   };
 }

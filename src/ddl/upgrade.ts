@@ -1,6 +1,7 @@
 import { callRoutine, type Dialect, type Routine } from './dialect.ts';
-import type { InboxDesign } from './inbox-design.ts';
+import type { KeyTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
+import { listNames } from './table.ts';
 
 /** Existing rows get an empty string. New rows must state a value. */
 export const addRequiredColumn = (table: string, column: string, type: string): readonly string[] => [
@@ -24,20 +25,20 @@ const markers = [
 
 const printList = (words: readonly string[]): string => `(${words.map((word) => `'${word}'`).join(', ')})`;
 
-function listExpectedColumns(sql: Dialect, keys: readonly InboxDesign[], hasOffsets: boolean): readonly string[] {
+function listExpectedColumns(keys: readonly KeyTable[], hasOffsets: boolean): readonly string[] {
   return [
     ...keys.flatMap((inbox) =>
-      sql.primaryKey(inbox).flatMap((name) => (markers.includes(name) ? `${inbox.table}.${name}` : [])),
+      listNames(inbox.layout.primaryKey).flatMap((name) => (markers.includes(name) ? `${inbox.table}.${name}` : [])),
     ),
-    ...(keys[0]?.rowsLeaveBy.kind === 'partitions' ? ['inbox_watermark.dropped_before'] : []),
+    ...(keys[0]?.cleanup.kind === 'partitions' ? ['inbox_watermark.dropped_before'] : []),
     ...(hasOffsets ? ['consumer_position.applied_offset'] : []),
     ...(hasOffsets && keys.length > 0 ? ['consumer_position.consumed_until'] : []),
   ];
 }
 
 /** Stops an upgrade before its first change if the installed tables were printed for another design. */
-export function buildLayoutCheck(sql: Dialect, keys: readonly InboxDesign[], hasOffsets: boolean): DdlPart {
-  const expected = listExpectedColumns(sql, keys, hasOffsets);
+export function buildLayoutCheck(sql: Dialect, keys: readonly KeyTable[], hasOffsets: boolean): DdlPart {
+  const expected = listExpectedColumns(keys, hasOffsets);
   const check: Routine = {
     name: 'check_dedup_layout',
     parameters: {},
@@ -53,7 +54,7 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
         "'The tables have another layout, or are already upgraded. See Upgrade in docs/ddl.md.'",
       ),
       // With another length, a resend would get another partition column and pass as new.
-      ...keys.flatMap(({ table, rowsLeaveBy: by }) =>
+      ...keys.flatMap(({ table, cleanup: by }) =>
         by.kind === 'partitions'
           ? failIf(
               `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}

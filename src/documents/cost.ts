@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { count, described, flag, number, text, texts } from './document.ts';
+import { count, described, designKey, flag, number, text, texts } from './document.ts';
 
 const money = described(v.nullable(number), 'USD per month; null if unknown.');
 const isLowerBound = described(flag, 'The retention of the short-window dedup table is not set.');
@@ -26,7 +26,9 @@ const growth = v.object({
 export const provisioning = described(
   v.object({
     headroom: number,
-    designs: v.array(v.object({ name: text, selected: flag, weaker, ...resources, growth: v.exactOptional(growth) })),
+    designs: v.array(
+      v.object({ key: designKey, name: text, selected: flag, weaker, ...resources, growth: v.exactOptional(growth) }),
+    ),
   }),
   'The resources of each design that keeps data in the dedup store.',
 );

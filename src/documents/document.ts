@@ -61,8 +61,10 @@ export const level = v.picklist(levels);
 /** A later version may have units that this one does not know. */
 export const unit = described(text, 'Such as msg/day, s, B, row/s, share or 1.');
 
+export const designKey = v.exactOptional(described(text, 'Identifies the design. Its metrics are design.KEY.*.'));
+
 /** A design and what stands beside it; a later version may have designs that this one does not know. */
-export const namedDesign = { design: text, parts: texts, name: text };
+export const namedDesign = { key: designKey, design: text, parts: texts, name: text };
 
 /** Where a value came from. */
 export const origin = v.variant('kind', [
@@ -119,6 +121,9 @@ export const budget = v.object({
   text: described(text, 'The result as one sentence.'),
   message: v.exactOptional(described(text, 'The message configured for the budget.')),
   reason: v.exactOptional(described(text, 'Why the outcome is unknown or new.')),
+  note: v.exactOptional(
+    described(text, 'Present if the budget limits a table that the selected design does not have.'),
+  ),
   figures: texts,
   measured: v.exactOptional(measured),
   limit: v.exactOptional(measured),

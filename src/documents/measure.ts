@@ -9,6 +9,13 @@ const part = v.object({
   fill: v.exactOptional(described(number, 'Fraction of page space in use.')),
 });
 
+const table = v.object({
+  name: described(text, 'Its name in the output of ddl, or inbox.table for a declared table.'),
+  label: text,
+  columns: v.array(v.object({ name: text, type: text })),
+  indexes: v.array(v.object({ kind: text, columns: texts })),
+});
+
 /** What rows take in a real store, beside the model of it. */
 export const measureSchema = documentSchema(
   'measurement/v1',
@@ -19,9 +26,10 @@ export const measureSchema = documentSchema(
     server: text,
     allocator: v.exactOptional(text),
     rows: count,
+    table: v.exactOptional(described(table, 'The table that was loaded.')),
     key: v.object({ columns: v.array(column), order: text, streams: number, jitter: number }),
     columns: v.array(column),
-    indexes: v.array(column),
+    indexes: described(v.array(column), 'The first column of each secondary index, except the cleanup index.'),
     churn: v.exactOptional(v.object({ windows: number, batchShare: number, vacuum: text })),
     parts: v.array(part),
     total: part,

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import {
   budget,
   described,
+  designKey,
   type DocumentOf,
   documentSchema,
   flag,
@@ -106,6 +107,17 @@ const review = described(
   'The verdict on the design that the profile names.',
 );
 
+const assessment = described(
+  v.object({
+    ...namedDesign,
+    tables: v.array(
+      v.object({ name: text, label: text, figures: described(v.record(text, text), 'The ids of its known metrics.') }),
+    ),
+    checks: v.array(v.object({ rule: text, needed: number, available: number, exceeded: flag })),
+  }),
+  "The selected design, which provisioning, cost and findings describe: the user's own if stated, otherwise the recommended one.",
+);
+
 const window = described(
   v.object({ ...namedDesign, role, covered: v.exactOptional(flag), proviso: v.exactOptional(text) }),
   'The design that the window metrics concern, and whether its window covers every known delay.',
@@ -136,6 +148,7 @@ const onQueue = described(
 
 const design = v.object({
   rank: described(v.pipe(v.number(), v.integer(), v.minValue(1)), '1 is the recommended one.'),
+  key: designKey,
   id: text,
   parts: texts,
   name: text,
@@ -247,6 +260,7 @@ export const planSchema = documentSchema(
     designs: v.array(design),
     recommendation,
     review: v.exactOptional(review),
+    assessment: v.exactOptional(assessment),
     window: v.exactOptional(window),
     shortWindow: v.exactOptional(shortWindow),
     onQueue: v.exactOptional(onQueue),

@@ -1,4 +1,3 @@
-import { inboxDesign, narrowCheckDesign } from '../ddl/inbox-design.ts';
 import { describeLog } from '../ddl/log.ts';
 import { mysqlScript } from '../ddl/mysql.ts';
 import { postgresScript } from '../ddl/postgres.ts';
@@ -17,7 +16,7 @@ export interface DesignSql {
 
 /** Takes the statements of the plan's selected design, with every name qualified by the schema. */
 export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): DesignSql {
-  const { parts } = (dialect === 'postgres' ? postgresScript : mysqlScript)(plan, { schema });
+  const { parts, tables } = (dialect === 'postgres' ? postgresScript : mysqlScript)(plan, { schema });
   const findPart = (statement: string): readonly ApplicationStatement[] =>
     parts.find(({ application }) => application.some(({ name }) => name === statement))?.application ?? [];
   const find = (wanted: string): ApplicationStatement | undefined =>
@@ -25,17 +24,18 @@ export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): 
   // Each lane is a topic of its own. No two lanes have a key in common, so they can share one scope.
   const start = ['declare source', 'start'].flatMap((name) => find(name) ?? []);
   const [resume, ensure] = [find('resume'), find('ensure')];
-  const { keyColumns } = plan.selected.design === 'keyed-inbox' ? inboxDesign(plan) : narrowCheckDesign(plan);
+  const offsets = tables.find(({ spec }) => spec.role === 'offsets');
+  const keyColumns = tables
+    .filter(({ context }) => context.section === 'inbox')
+    .flatMap(({ layout }) => layout.primaryKey);
   return {
     setup: parts.flatMap(({ setup }) => setup),
     application: {
       // The alternative insert is for messages that are never resent, and any message of a drill can be.
       transaction: findPart('effect').filter(({ name }) => name !== 'remember other'),
-      ...(resume !== undefined && { offsets: { start, resume, isNumeric: describeLog(plan.profile).isNumeric } }),
+      ...(resume && offsets && { offsets: { start, resume, isNumeric: describeLog(offsets).isNumeric } }),
       ...(ensure !== undefined && { ensure }),
-      key: Object.fromEntries(
-        keyColumns.filter(({ name }) => name !== 'handler').map((column) => [column.name, column]),
-      ),
+      key: Object.fromEntries(keyColumns.filter(({ use }) => use === 'key').map((column) => [column.name, column])),
       deviations: listDeviations(plan.profile),
     },
   };

@@ -1,7 +1,7 @@
 import { isDatabaseUrl } from '../connections/database-url.ts';
 import { parseStore } from '../connections/store-url.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
-import type { TableRole } from '../model/index.ts';
+import type { TableSection } from '../model/inputs.ts';
 import { addTable, listNotes } from '../settings/table/add-table.ts';
 import { qualifyName, type TableReading } from '../settings/table/definition.ts';
 import { sanitizeName } from '../settings/table/table-inputs.ts';
@@ -14,7 +14,7 @@ interface SourceContext extends ReadContext {
 }
 
 interface FoundTables {
-  readonly readings: ReadonlyMap<TableRole, TableReading>;
+  readonly readings: ReadonlyMap<TableSection, TableReading>;
   readonly skipped: readonly Fault[];
 }
 

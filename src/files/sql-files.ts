@@ -1,9 +1,9 @@
 import { type Fault, InputError } from '../errors/input-error.ts';
-import type { TableRole } from '../model/index.ts';
+import type { TableSection } from '../model/inputs.ts';
 import type { SettingsFile } from '../settings/index.ts';
 import type { TableReading } from '../settings/table/definition.ts';
 import { readMigrations } from '../settings/table/migrations.ts';
-import { guessRole, selectTables } from '../settings/table/select-tables.ts';
+import { guessRole, isNextToOffsets, selectTables } from '../settings/table/select-tables.ts';
 import { mostBytes } from '../settings/tree.ts';
 import { unicodeText } from '../settings/unicode.ts';
 
@@ -16,7 +16,7 @@ export async function readSqlFiles(
   files: readonly SettingsFile[],
   requests: readonly string[],
   isRequired: boolean,
-): Promise<{ readings: ReadonlyMap<TableRole, TableReading>; skipped: readonly Fault[] }> {
+): Promise<{ readings: ReadonlyMap<TableSection, TableReading>; skipped: readonly Fault[] }> {
   const oversized = files
     .filter(({ bytes }) => bytes.length > mostBytes)
     .map(({ name }): Fault => ({
@@ -48,5 +48,10 @@ export async function readSqlFiles(
   }
   const relevant = unread.filter(({ words }) => selected.some(([, { name }]) => words.has(name.toLowerCase())));
   if (relevant.length > 0) throw new InputError(relevant.flatMap(({ faults }) => faults));
-  return { readings: new Map(selected.map(([role, table]) => [role, { table }])), skipped };
+  return {
+    readings: new Map(
+      selected.map(([role, table]) => [role, { table, followsOffsets: isNextToOffsets(table, tables) }]),
+    ),
+    skipped,
+  };
 }

@@ -29,7 +29,7 @@ export type CheckResult = FleetRow;
  */
 export async function check(plan: Plan, { budgets = [], baseline, failOn }: CheckOptions = {}): Promise<CheckResult> {
   if (failOn !== undefined) requireOneOf('failOn', failOn, failOnLevels);
-  const { BudgetBook, fleetRow, judgeBudgets, noBaseline } = await import('../gate/index.ts');
+  const { BudgetBook, fleetRow, judgePlan, noBaseline } = await import('../gate/index.ts');
   const book = new BudgetBook();
   const given = book.ofStatements(
     budgets.map((budget, index) => ({
@@ -38,9 +38,9 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
       place: `budgets[${index}]`,
     })),
   );
-  const gate = judgeBudgets(
+  const gate = judgePlan(
     [...given, ...book.ofProfile(plan.profile, undefined)],
-    plan.figures,
+    plan,
     baseline === undefined ? noBaseline : { kind: 'plan', figures: readPlanSource('baseline', baseline).figures },
   );
   return fleetRow(plan.profile.name ?? 'profile', plan, gate, {

@@ -1,62 +1,19 @@
-import type { Column } from '../model/inputs.ts';
-import { plan, type Plan } from '../model/index.ts';
-import { loadProfile } from '../profile/index.ts';
+import { sumOf } from '../model/inputs.ts';
+import { estimateLoad } from './estimate.ts';
 import type { Measurement } from './measure.ts';
 import type { PartSize } from './store.ts';
+import type { MeasuredTable } from './table.ts';
 
-/** Figures by the part of a row: fresh, and in the steady state. */
-const figures: Readonly<Record<PartSize['role'], readonly [fresh: string, steady: string]>> = {
-  heap: ['inbox.freshHeapBytesPerRow', 'inbox.heapBytesPerRow'],
-  'unique index': ['inbox.freshUniqueIndexBytesPerRow', 'inbox.uniqueIndexBytesPerRow'],
-  'secondary indexes': ['inbox.freshSecondaryIndexBytesPerRow', 'inbox.secondaryIndexBytesPerRow'],
-  all: ['inbox.freshBytesPerRow', 'inbox.steadyBytesPerRow'],
+/** The metrics of a table that add up to each part. */
+const metrics: Readonly<Record<PartSize['role'], readonly string[]>> = {
+  heap: ['heapBytesPerRow'],
+  'unique index': ['uniqueIndexBytesPerRow'],
+  keys: ['heapBytesPerRow', 'uniqueIndexBytesPerRow'],
+  'cleanup index': ['cleanupIndexBytesPerRow'],
+  'secondary indexes': ['secondaryIndexBytesPerRow'],
+  indexes: ['cleanupIndexBytesPerRow', 'secondaryIndexBytesPerRow'],
+  all: ['bytesPerRow'],
 };
-
-/** Bytes a row by the model of the store, for each part and for `all`; undefined where it has no such part. */
-function modelledBytesPerRow(request: Measurement): (role: PartSize['role']) => number | undefined {
-  const planned = planOf(request);
-  const index = request.churn === undefined ? 0 : 1;
-  return (role) => planned.figures.get(figures[role][index])?.value;
-}
-
-/** The plan of a window of one day that holds as many rows as were loaded. */
-function planOf({ kind, shape, rows, churn, allocator, model, memoryLimit }: Measurement): Plan {
-  const [first] = shape.keyColumns;
-  const key =
-    shape.keyColumns.length > 1 ? { columns: shape.keyColumns.map(columnValue) } : first && columnValue(first);
-  const { order, streams, jitter, columns, indexes } = shape;
-  const profile = loadProfile(
-    {
-      values: {
-        workload: { throughput: rows / secondsPerDay },
-        source: { kind: 'queue' },
-        inbox: {
-          store: kind,
-          ...model,
-          ...memoryLimit,
-          window: secondsPerDay,
-          ...(allocator && { allocator }),
-          key: { ...key, order, streams, jitter },
-          ...(columns.length > 0 && { columns: columns.map(columnValue) }),
-          ...(indexes.length > 0 && { indexes: indexes.map(columnValue) }),
-          ...(churn && {
-            retention: { kind: 'delete', interval: churn.batchShare * secondsPerDay, vacuum: churn.vacuum },
-          }),
-        },
-      },
-    },
-    { preset: () => undefined, presetNames: () => [], file: noFile },
-  );
-  return plan(profile);
-}
-
-const secondsPerDay = 86_400;
-
-const columnValue = ({ type, length }: Column) => (length === undefined ? { type } : { type, length });
-
-function noFile(path: string): never {
-  throw new Error(`the profile of a measurement names the file ${path}`);
-}
 
 /** Bytes a row of one part, as the model has them and as they are. */
 export interface ComparedPart {
@@ -76,12 +33,13 @@ export interface Comparison {
   readonly total: ComparedPart;
 }
 
-/** Compares what was measured with `plan` for the same store and rows. */
-export function compare(measurement: Measurement): Comparison {
-  const modelled = modelledBytesPerRow(measurement);
+/** Compares what was measured with the model of the same table, store and rows. */
+export function compare(table: MeasuredTable, measurement: Measurement): Comparison {
+  const read = estimateLoad(table, measurement);
   const compared = (part: string, role: PartSize['role'], sizes: readonly PartSize[]): ComparedPart => {
     const measured = sizes.reduce((sum, { bytes }) => sum + bytes, 0) / measurement.rows;
-    const model = modelled(role);
+    const known = metrics[role].filter((name) => Number.isFinite(read(name)));
+    const model = known.length === 0 ? undefined : sumOf(known, read);
     const [only] = sizes;
     return {
       part,
@@ -93,10 +51,10 @@ export function compare(measurement: Measurement): Comparison {
   };
   const parts = roles.flatMap((role) => {
     const sizes = measurement.parts.filter((size) => size.role === role);
-    const name = sizes.map(({ part }) => part).join(', ');
+    const name = sizes.length > 2 ? `indexes (${sizes.length})` : sizes.map(({ part }) => part).join(', ');
     return sizes.length === 0 ? [] : [compared(name, role, sizes)];
   });
   return { measurement, parts, total: compared('all', 'all', measurement.parts) };
 }
 
-const roles = ['heap', 'unique index', 'secondary indexes'] as const;
+const roles = ['heap', 'unique index', 'keys', 'secondary indexes', 'cleanup index', 'indexes'] as const;

@@ -1,6 +1,6 @@
-import type { Column } from '../model/inputs.ts';
+import { type Column, isVariable } from '../model/inputs.ts';
 import { StoreError } from '../connections/driver.ts';
-import { type MeasuredColumn, namedColumns, type RowShape } from './row-shape.ts';
+import type { MeasuredColumn, RowShape } from './row-shape.ts';
 
 /**
  * A number that looks random for each index, the same in every run, and never the same for two indexes: each step is a
@@ -165,7 +165,7 @@ function uuid(first: string, version: string, seed: number): string {
 
 function fitting(column: Column, value: number, capacity: number): void {
   if (value < capacity) return;
-  const words = column.type === 'int' ? 'int' : `${column.type} of ${lengthOf(column)} B`;
+  const words = isVariable(column) ? `${column.type} of ${lengthOf(column)} B` : column.type;
   throw new StoreError(
     'shape',
     `a key of type ${words} has too few distinct values for this many rows`,
@@ -176,55 +176,93 @@ function fitting(column: Column, value: number, capacity: number): void {
 /** The rows of a run by their order of arrival; the same in every run of the same shape. */
 export interface RowSource {
   readonly shape: RowShape;
-  readonly columns: readonly MeasuredColumn[];
   /** How many rows there are. */
   readonly count: number;
   /** The values of a row as text, in the order of the columns; bytes in hexadecimal. */
-  readonly row: (arrival: number) => readonly string[];
-  /** When a row came, in the text of a timestamp column. */
-  readonly receivedAt: (arrival: number) => string;
+  readonly row: (arrival: number) => readonly Value[];
+  /** The values of one column in rows `from` (inclusive) to `to` (exclusive). */
+  readonly values: (column: MeasuredColumn, from: number, to: number) => readonly Value[];
 }
+
+export type Value = string | null;
 
 /** Makes the rows of a shape, `count` at most. */
 export function rowSource(shape: RowShape, count: number): RowSource {
-  const positionOf = arrivalOrder(count, shape.order === 'random' ? 0 : shape.jitter);
-  const last = shape.keyColumns.length - 1;
+  const { columns, handlers, order, jitter } = shape;
+  const positionOf = arrivalOrder(Math.ceil(count / handlers), order === 'random' ? 0 : jitter / handlers);
+  const valueOf = (column: MeasuredColumn, at: number, arrival: number): Value => {
+    const seed = arrival * columns.length + at;
+    const { nulls = 0, uniquePrefix } = column;
+    if (nulls > 0 && noise(~seed)() < nulls * 2 ** 32) return null;
+    const row = { arrival, message: positionOf(Math.floor(arrival / handlers)), seed, count };
+    if (uniquePrefix === undefined) return generateValue(shape, column, row);
+    const head = generateValue(shape, { ...column, length: uniquePrefix }, row);
+    return head.padEnd(column.type === 'bytes' ? hexDigits(column) : lengthOf(column), '0');
+  };
   return {
     shape,
-    columns: namedColumns(shape),
     count,
-    row: (arrival) => {
-      const place = positionOf(arrival);
-      return [
-        ...shape.keyColumns.map((column, index) =>
-          index === last ? keyValue(shape, column, place) : leadingValue(shape, column, index, place),
-        ),
-        timestamp(arrival),
-        ...shape.columns.map((column, index) => furtherValue(column, arrival * shape.columns.length + index)),
-      ];
+    row: (arrival) => columns.map((column, at) => valueOf(column, at, arrival)),
+    values: (column, from, to) => {
+      const at = columns.findIndex(({ name }) => name === column.name);
+      return Array.from({ length: to - from }, (_, index) => valueOf(column, at, from + index));
     },
-    receivedAt: timestamp,
   };
 }
 
-/** The leading key column that identifies the stream, or -1 if the last column must. */
-const findStreamColumn = ({ keyColumns }: RowShape): number =>
-  keyColumns.slice(0, -1).findIndex(({ type }) => type !== 'timestamp');
-
-/** The last column of the key tells messages apart. */
-function keyValue(shape: RowShape, column: Column, place: number): string {
-  if (shape.order === 'random') return randomKey(column, place);
-  const streams = findStreamColumn(shape) === -1 ? shape.streams : 1;
-  const position = Math.floor(place / shape.streams);
-  if (shape.order === 'time-ordered' && shape.streams === 1) return timeOrderedKey(column, position);
-  return ascendingKey(column, position, place % streams, streams);
+interface RowPlace {
+  readonly arrival: number;
+  /** The position of its message in key order. The rows of all handlers share it. */
+  readonly message: number;
+  /** Differs for every row and column. */
+  readonly seed: number;
+  readonly count: number;
 }
 
-/** The columns before it name the stream (a consumer, a partition), or the day. */
-function leadingValue(shape: RowShape, column: Column, index: number, place: number): string {
-  if (column.type === 'timestamp') return `${timestamp(place).slice(0, 10)} 00:00:00.000`;
-  const stream = index === findStreamColumn(shape) ? place % shape.streams : 0;
-  return ascendingKey(column, stream, 0, 1);
+/** The distinct values of a column such as a status or an event type. */
+const fewValues = 4;
+
+function generateValue(shape: RowShape, declared: MeasuredColumn, { arrival, message, seed, count }: RowPlace): string {
+  // Each store wraps this text in a JSON string.
+  const column: Column = declared.type === 'jsonb' ? { ...declared, type: 'text' } : declared;
+  const nth = (position: number): string => ascendingKey(column, position, 0, 1);
+  const isDistinct = declared.isDistinct === true;
+  if (isDistinct) fitting(column, arrival, countValues(column));
+  switch (declared.values) {
+    case 'key':
+      return keyValue(shape, column, message, isDistinct);
+    case 'partition':
+      return timestamp(0).slice(0, 10);
+    case 'constant':
+      return nth(0);
+    case 'handler':
+      return nth(arrival % shape.handlers);
+    case 'stream':
+      return nth(message % shape.streams);
+    case 'few':
+      return nth(arrival % fewValues);
+    case 'random':
+      return isDistinct ? randomKey(column, arrival) : furtherValue(column, seed);
+    default:
+      // A narrow column repeats each value, so that it still ascends.
+      return nth(isDistinct ? arrival : Math.floor(arrival * Math.min(1, countValues(column) / count)));
+  }
+}
+
+function countValues(column: Column): number {
+  if (isVariable(column)) return (column.type === 'bytes' ? 256 : 36) ** lengthOf(column);
+  if (column.type === 'boolean') return 2;
+  return column.type === 'smallint' ? 2 ** 15 : Infinity;
+}
+
+/** The key names its stream itself unless another column does. */
+function keyValue({ order, streams, columns }: RowShape, column: Column, message: number, isDistinct: boolean): string {
+  if (order === 'random') return randomKey(column, message);
+  if (order === 'time-ordered' && streams === 1) return timeOrderedKey(column, message);
+  const position = Math.floor(message / streams);
+  return columns.some(({ values }) => values === 'stream')
+    ? ascendingKey(column, isDistinct ? message : position, 0, 1)
+    : ascendingKey(column, position, message % streams, streams);
 }
 
 function furtherValue(column: Column, seed: number): string {

@@ -1,4 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
+import { joinNames, type MeasuredIndex } from './row-shape.ts';
 import type { RowSource } from './row-source.ts';
 
 /**
@@ -53,13 +54,21 @@ function checkOf(second: string, random: string): string {
 
 /** One part of what the rows take: the table itself, or an index. */
 export interface PartSize {
-  /** What the part is to a plan: `all` where a store cannot tell its parts apart. */
-  readonly role: 'heap' | 'unique index' | 'secondary indexes' | 'all';
+  /** What the part is to a plan: `indexes` or `all` where a store cannot tell its parts apart. */
+  readonly role: 'heap' | 'unique index' | 'keys' | 'cleanup index' | 'secondary indexes' | 'indexes' | 'all';
   /** `heap` or `clustered row`, `unique index`, `index on received_at`, `keys`. */
   readonly part: string;
   readonly bytes: number;
   /** Share of the pages that holds rows or entries, where it can be told. */
   readonly fill?: number;
+}
+
+/** Names an index that is stored apart from the rows. */
+export function describeIndex({ use, columns }: MeasuredIndex): Pick<PartSize, 'role' | 'part'> {
+  if (use === 'key') return { role: 'unique index', part: 'unique index' };
+  if (use === 'cleanup') return { role: 'cleanup index', part: 'cleanup index' };
+  const names = joinNames(columns);
+  return { role: 'secondary indexes', part: `index on ${columns.length > 1 ? `(${names})` : names}` };
 }
 
 /** What a store says its rows take. */

@@ -1,92 +1,57 @@
 // The planner, for the other folders.
+export { declareDemand } from './capacity/demand-figures.ts';
+export { declareBill } from './cost/billing-figures.ts';
 export { findInstance } from './cost/instances.ts';
 export { findServiceFor } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';
-export {
-  chooseClaim,
-  isRelayOutageUnknown,
-  listRelayColumns,
-  markedBy,
-  outboxAsInbox,
-  type RelayColumn,
-  relayColumnNames,
-  skipsClaimedRows,
-  usesOutbox,
-} from './delivery/relay.ts';
-export { shortWindowCleanup } from './delivery/resends.ts';
-export { designFamilies } from './designs/choices.ts';
+export { chooseClaim, isRelayOutageUnknown, markedBy, skipsClaimedRows, usesOutbox } from './delivery/relay.ts';
+export { listDesignsNamed } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
-export type { Design } from './designs/design.ts';
-export { designs, findDesign } from './designs/index.ts';
-export { storeName } from './designs/key-table.ts';
+export { designMetrics, listTerms } from './designs/design-figures.ts';
+export { findKeyTable, hasTable, listTables } from './designs/design.ts';
+export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
 export { readsKafka } from './designs/log-conditions.ts';
 export { headlineFigures } from './evaluation/causes.ts';
 export { derivedInputs } from './evaluation/derived.ts';
 export { contextOf, evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
 export { windowCurve, type WindowPoint } from './evaluation/horizons.ts';
 export { inputNumber } from './evaluation/input-values.ts';
-export { declarations, sheetFor } from './evaluation/sheet.ts';
-export type { SheetFigure } from './formula/compile.ts';
-export type { Bound, Figure, FigureDeclaration } from './formula/figure.ts';
+export { commonFigures, sheetFor } from './evaluation/sheet.ts';
+export { compileSheet, type SheetFigure } from './formula/compile.ts';
+export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/figure.ts';
 export type { Constant } from './formula/store-constants.ts';
+export { findUnselectedTable } from './plan/assessment.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
 export { listKnownFigures } from './plan/known-figures.ts';
 export { plan } from './plan/plan.ts';
 export { chooseDesigns } from './recommend/choice.ts';
-export type {
-  BudgetLevel,
-  BudgetOutcome,
-  BudgetVerdict,
-  FilePlace,
-  Fleet,
-  FleetBudget,
-  FleetFault,
-  FleetFigure,
-  FleetFinding,
-  FleetRecommendation,
-  FleetRow,
-  FleetStatus,
-  FleetTotals,
-  Gate,
-  Measured,
-} from './results/check.ts';
-export type { CostEstimate, CostLine, DesignResources, Growth, Resources } from './results/cost.ts';
-export type { Condition, DesignPart } from './results/design.ts';
-export type {
-  FigureChange,
-  InputChange,
-  PlanDiff,
-  PlanSnapshot,
-  RecommendationCause,
-  SnapshotFigure,
-  SnapshotFinding,
-  SnapshotRecommendation,
-} from './results/diff.ts';
-export type { Finding, Level } from './results/finding.ts';
-export type {
-  DelayCheck,
-  DesignReview,
-  DesignVerdict,
-  Feasibility,
-  FlipPoint,
-  HorizonVerdict,
-  Plan,
-  QueueAlternative,
-  Recommendation,
-  Rejection,
-  ShortWindow,
-  WindowLimit,
-} from './results/plan.ts';
-export type { FigureRange, Uncertainty } from './results/uncertainty.ts';
+export type * from './results/check.ts';
+export type * from './results/cost.ts';
+export type * from './results/design.ts';
+export type * from './results/diff.ts';
+export type * from './results/finding.ts';
+export type * from './results/plan.ts';
+export type * from './results/uncertainty.ts';
 export { rules, settingsRules } from './rules/index.ts';
 export type { Found, Rule } from './rules/rule.ts';
 export { schemaRules } from './rules/table-schema.ts';
-export type { Fields, TableRole } from './schema/declared-table.ts';
+export type { Fields } from './schema/declared-table.ts';
+export type { Layout, LayoutColumn, LayoutIndex } from './schema/layout.ts';
 export type { DeclaredTable, TableColumn, TableIndex, ValuePattern } from './schema/shape.ts';
 export type { SqlType } from './schema/sql-types.ts';
-export { capabilitiesOf, findCapabilities } from './stores/capabilities.ts';
-export { storeNamed, storeNames, storeOf, stores } from './stores/index.ts';
-export { contentLength, furtherColumns, keyColumns, listFurtherColumns, sumOf } from './stores/store-model.ts';
-export { partitionLength, primaryKeyColumns } from './stores/table-layout.ts';
+export { findStore, modelledStores, storeName, storeNames, storeOf } from './stores/index.ts';
+export { findClusteredIndex } from './stores/mysql-layout.ts';
+export { mysql } from './stores/mysql.ts';
+export { findUniqueIndex, laidOut } from './stores/postgres-layout.ts';
+export { postgres } from './stores/postgres.ts';
+export { media, type Store, type TableRole } from './stores/store.ts';
+export { expiringTable, findStatedLayout, partitionedTable, plainTable, statedInbox } from './tables/inbox.ts';
 export { findWindowInput } from './tables/measured-window.ts';
+export { metricOf } from './tables/metric-ids.ts';
+export { offsetsTable, sequenceDigits } from './tables/offsets.ts';
+export { declareThroughput } from './tables/overhead.ts';
 export { rowSizeBasis } from './tables/row-size-basis.ts';
+export { declareTable, listTableFormulas, resolveName } from './tables/scope.ts';
+export { shortTable } from './tables/short-window.ts';
+export { comparisonFigures, statedSizeFigures, tableFigures } from './tables/table-figures.ts';
+export { cleanupOf, placeTable, type Step, type TableContext, type TableSpec } from './tables/table.ts';

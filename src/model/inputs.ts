@@ -42,6 +42,8 @@ export {
   type Profile,
   quantity,
   type ResolvedInput,
+  type TableSection,
+  withValues,
 } from './inputs/profile.ts';
 export {
   type ClientCommit,
@@ -62,13 +64,15 @@ export {
 export { fleetFigures, fleetStatuses, summedFigures } from './results/check.ts';
 export { levels } from './results/finding.ts';
 export { isNamedLike, toSnakeCase } from './schema/column-names.ts';
+export { listRecords, parseField, parseIndexParts, resolveTable } from './schema/declared-table.ts';
 export {
-  findPayload,
-  findTable,
-  listRecords,
-  parseField,
-  parseIndexParts,
-  resolveTable,
-} from './schema/declared-table.ts';
-export { columnDefaults, indexKinds, valuePatterns } from './schema/shape.ts';
+  contentLength,
+  countCharacters,
+  findCleanupIndex,
+  listKeyColumns,
+  listSecondaryIndexes,
+  listValueColumns,
+  sumOf,
+} from './schema/layout.ts';
+export { columnDefaults, indexKinds, isUnique, valuePatterns } from './schema/shape.ts';
 export { isVariable, parseSqlType, sqlTypeNames } from './schema/sql-types.ts';

@@ -76,16 +76,16 @@ export class LateCurve {
 
   /**
    * Duplicates a message among the copies that a question counts, and how many bursts this rests on.
-   * @param precedenceOf duplicates a message that one such copy stands for
+   * @param weightOf duplicates a message that one such copy stands for
    * @param delay the least delay of these copies in seconds: only messages with so much log ahead could show one
    */
-  band(precedenceOf: (copy: Weighted) => number, delay = 0): Band & { readonly bursts: number } {
+  band(weightOf: (copy: Weighted) => number, delay = 0): Band & { readonly bursts: number } {
     const hours = this.#traffic.map(() => 0);
     const returns = this.#traffic.map(() => 0);
     let likely = 0;
     let independent = 0;
     for (const copy of this.#copies) {
-      const weight = precedenceOf(copy);
+      const weight = weightOf(copy);
       if (weight === 0) continue;
       likely += copy.events * weight;
       independent += copy.events * weight ** 2;

@@ -1,4 +1,4 @@
-import { evaluateProfile } from '../model/index.ts';
+import { chooseDesigns, contextOf, evaluateProfile, findKeyTable, resolveName, statedInbox } from '../model/index.ts';
 import { applies, inputAt, type Profile, type QuantityInput, type ResolvedInput } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import { inputText, sentenceCase } from '../report/template.ts';
@@ -9,7 +9,7 @@ import { element } from './element.ts';
 export interface MainInput {
   readonly path: string;
   readonly stops: readonly number[];
-  /** The value that formulas read in place of the input, if the plan can supersede it. */
+  /** The value that formulas read in place of the input, if the plan can supersede it. `table` is the selected design's. */
   readonly usedAs?: string;
 }
 
@@ -51,7 +51,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'inbox.window', usedAs: 'window.requested', stops: [...minutes, ...hours, ...days] },
       {
         path: 'inbox.rowSize',
-        usedAs: 'inbox.bytesPerRow',
+        usedAs: 'table.bytesPerRow',
         stops: [32, 48, 64, 80, 100, 120, 150, 200, 250, 300, 400, 500, 750, 1000, 2000],
       },
       { path: 'horizons.replay', stops: [...hours, ...days] },
@@ -118,7 +118,9 @@ export function effectiveInput(profile: Profile, { path, usedAs }: MainInput): R
   const input = profile.inputs.get(path);
   // A commit interval of 0 is in effect, although it turns the timer off.
   if (input === undefined || usedAs === undefined || input.value === 0) return input;
-  const used = evaluateProfile(profile).read(usedAs);
+  const { read } = evaluateProfile(profile);
+  const table = findKeyTable(chooseDesigns(contextOf(profile, read)).selected) ?? statedInbox;
+  const used = read(resolveName(table, usedAs));
   if (used === input.value) return input;
   if (!Number.isFinite(used)) return undefined;
   const value = used < 100 ? Number(used.toPrecision(3)) : Math.round(used);

@@ -1,5 +1,5 @@
 import type { Fault } from '../errors/input-error.ts';
-import { designFamilies, findCapabilities } from '../model/index.ts';
+import { findStore, listDesignsNamed } from '../model/index.ts';
 import { findSystem } from '../systems/index.ts';
 import type { Layer } from './merge.ts';
 import type { Statement } from './statements.ts';
@@ -10,19 +10,19 @@ const firstOf = (layers: readonly Layer[], path: string): Statement | undefined 
 
 /** The dedup store defaults to the effect's store. */
 export function defaultStore(layers: readonly Layer[]): Layer {
-  const id = findCapabilities(firstOf(layers, 'effect.system')?.written)?.ids[0];
+  const id = findStore(firstOf(layers, 'effect.system')?.written)?.id;
   if (id === undefined) return new Map();
   const path = 'inbox.store';
   const origin = byDefault.origin(undefined);
   return new Map([[path, { path, value: id, written: id, origin, ...byDefault.where(undefined, path) }]]);
 }
 
-const families: ReadonlyMap<unknown, string> = new Map(Object.entries(designFamilies));
+const familyOf = (name: unknown): string | undefined => listDesignsNamed(String(name))[0]?.id;
 
 /** The inputs that also say which design is used, each with a test for disagreement with `design`. */
 const disagreements: Readonly<Record<string, (design: unknown, other: unknown) => boolean>> = {
   'practices.reliesOn': (design, other) =>
-    families.get(design) !== families.get(other) &&
+    familyOf(design) !== familyOf(other) &&
     !(other === 'nothing' && (design === 'at-most-once' || design === 'natural-idempotence')),
   'inbox.retention.kind': (design, other) =>
     design === (other === 'drop-partitions' ? 'inbox-table' : 'time-partitioned-inbox'),
@@ -41,8 +41,8 @@ function replacedPaths(layers: readonly Layer[]): readonly string[] {
     if (named === undefined || named.origin.kind === 'preset' || earlier.some(({ value }) => value === named.value))
       return [];
     const filled: readonly string[] = (findSystem(named.written)?.defaults[role] ?? []).map(({ path }) => path);
-    const store = findCapabilities(firstOf(layers, 'inbox.store')?.written);
-    const followsEffect = store !== undefined && store === findCapabilities(earlier[0]?.written);
+    const store = findStore(firstOf(layers, 'inbox.store')?.written);
+    const followsEffect = store !== undefined && store === findStore(earlier[0]?.written);
     return [...structural.filter((path) => filled.includes(path)), ...(followsEffect ? ['inbox.store'] : [])];
   });
 }

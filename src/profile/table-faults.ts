@@ -1,5 +1,5 @@
 import type { Fault } from '../errors/input-error.ts';
-import type { Fields, TableRole } from '../model/index.ts';
+import type { Fields } from '../model/index.ts';
 import {
   columnDefaults,
   indexKinds,
@@ -7,6 +7,7 @@ import {
   parseField,
   parseIndexParts,
   parseSqlType,
+  type TableSection,
   valuePatterns,
 } from '../model/inputs.ts';
 import type { Layer } from './merge.ts';
@@ -17,7 +18,7 @@ type FieldCheck = readonly [isValid: (text: string) => boolean, expected: string
 const oneOf = (words: readonly string[]): FieldCheck => [(text) => words.includes(text), `one of ${words.join(', ')}`];
 const fraction: FieldCheck = [(text) => (parseField(text, 'share') ?? Infinity) <= 1, 'a percentage up to 100%'];
 
-function checkTable(merged: Layer, role: TableRole): Fault[] {
+function checkTable(merged: Layer, role: TableSection): Fault[] {
   const names = listRecords(merged.get(`${role}.table.columns`)?.value).map(({ name = '' }) => name);
   // Overrides may wait in a profile for the columns that --from supplies.
   const hasColumns = names.length > 0;

@@ -1,5 +1,5 @@
 import { inputAt, type InputDeclaration, parseSqlType } from '../model/inputs.ts';
-import { storeNames, stores } from '../model/index.ts';
+import { modelledStores, storeNames } from '../model/index.ts';
 import { findSystem, systemIds } from '../systems/index.ts';
 import { parseQuantity, type Unit } from '../units/index.ts';
 import {
@@ -110,7 +110,7 @@ export function knownWords(path: string): readonly string[] {
   if (declaration?.kind === 'choice') return declaration.choices;
   if (declaration?.kind === 'switch') return ['true', 'false'];
   const [section, key] = path.split('.');
-  if (key === 'store') return Object.values(stores).flatMap(storeNames);
+  if (key === 'store') return modelledStores.flatMap(storeNames);
   return key === 'system' ? systemIds.filter((id) => findSystem(id)?.roles.some((role) => role === section)) : [];
 }
 

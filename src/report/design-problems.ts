@@ -5,7 +5,7 @@ import { fillRounded } from './template.ts';
 export function listDesignProblems(plan: Plan): readonly string[] {
   const { findings, selected } = plan;
   const problems = findings
-    .filter(({ concerns }) => concerns === undefined || concerns.name === selected.name)
+    .filter(({ concerns }) => concerns === undefined || concerns.key === selected.key)
     // A default window that is too short fails no gate, but the SQL would use it.
     .filter(({ level, rule }) => level !== 'info' || rule === 'window.not-covered')
     .map(

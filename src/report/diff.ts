@@ -1,13 +1,11 @@
-import {
-  type Design,
-  designs,
-  type FigureChange,
-  type InputChange,
-  type PlanDiff,
-  type PlanSnapshot,
-  type RecommendationCause,
-  type SnapshotFinding,
-  type SnapshotRecommendation,
+import type {
+  FigureChange,
+  InputChange,
+  PlanDiff,
+  PlanSnapshot,
+  RecommendationCause,
+  SnapshotFinding,
+  SnapshotRecommendation,
 } from '../model/index.ts';
 import type { ResolvedInput } from '../model/inputs.ts';
 import { printEstimate } from '../units/index.ts';
@@ -39,8 +37,8 @@ export function recommendationText(diff: PlanDiff): string[] {
 
 /** A design with what stands beside it, such as an outbox. */
 function designName({ name, parts }: SnapshotRecommendation): string {
-  const named = Object.values<Design>(designs).find((design) => design.name === name)?.parts ?? parts;
-  const beside = parts.filter((part) => !named.includes(part)).map((part) => part.replaceAll('-', ' '));
+  // Saved plans have no design key. These two parts come from the profile, so a name may lack them.
+  const beside = parts.filter((part) => (part === 'outbox' || part === 'versions') && !name.includes(part));
   return [name, ...beside].join(' + ');
 }
 

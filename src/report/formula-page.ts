@@ -1,5 +1,25 @@
-import { declarations, designs, type FigureDeclaration, stores } from '../model/index.ts';
-import { constants } from '../model/inputs.ts';
+import {
+  allDesigns,
+  allTables,
+  commonFigures,
+  comparisonFigures,
+  type Declarations,
+  declareBill,
+  declareDemand,
+  declareThroughput,
+  designMetrics,
+  type FigureDeclaration,
+  listKnownFigures,
+  listTableFormulas,
+  media,
+  metricOf,
+  modelledStores,
+  plainTable,
+  statedSizeFigures,
+  tableFigures,
+  type TableSpec,
+} from '../model/index.ts';
+import { billingModels, constants } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 import { codeSpan, markdownText } from './markdown.ts';
 
@@ -18,35 +38,85 @@ A metric is absent if a value that it uses is absent, unless one of these functi
 
 \`positive\` raises a negative value to 0, and \`capped\` limits a value to 1.`;
 
-/** The formula page in Markdown, made from the declarations that are evaluated: sections, designs, stores, constants. */
+const tablesIntroduction = `These formulas serve every table. In one table, \`table.NAME\` is the metric \`PREFIX.NAME\`, or the input of that name
+under \`inbox\` or \`outbox\`. [Metrics by table](#metrics-by-table) lists the ids.`;
+
+type Entry = readonly [string, FigureDeclaration];
+
+/** The formula reference in Markdown, from the declarations that are evaluated. */
 export function renderFormulaPage(): string {
-  const sections = new Map<string, [string, FigureDeclaration][]>();
-  for (const entry of declarations) {
-    const name = entry[0].split('.')[0] ?? '';
-    sections.set(name, [...(sections.get(name) ?? []), entry]);
-  }
-  const parts = [introduction];
-  for (const [name, figures] of sections) {
-    if (name !== 'design') parts.push(`## ${name}`, table(figures));
-  }
-  parts.push('## Missed duplicates and overhead by design');
-  for (const design of Object.values(designs)) {
-    const prefix = `design.${design.key}.`;
-    const figures = [...declarations].filter(([id]) => id.startsWith(prefix));
-    parts.push(`### ${markdownText(design.name)}`, markdownText(design.summary), table(figures));
-  }
-  parts.push(
+  const shown = new Set<string>();
+  // A formula that several stores or services share is given where it first appears.
+  const section = (heading: string, ...sets: readonly Declarations[]): readonly string[] => {
+    const entries = sets
+      .flatMap((figures) => Object.entries(figures))
+      .filter(([id, { expression }]) => !shown.has(id + expression) && shown.add(id + expression));
+    return entries.length === 0 ? [] : [heading, table(entries)];
+  };
+  const groups = new Set(Object.keys(commonFigures).map((id) => id.split('.')[0]));
+  const groupOf = (name: string | undefined): Declarations =>
+    Object.fromEntries(Object.entries(commonFigures).filter(([id]) => id.startsWith(`${name}.`)));
+  const anyTable = { ...plainTable, key: 'table', bindings: {} };
+  const parts = [
+    introduction,
+    ...[...groups].flatMap((name) => section(`## ${name}`, groupOf(name))),
+    '## Tables',
+    tablesIntroduction,
+    ...section('### Any store', tableFigures, declareThroughput(false), declareThroughput(true)),
+    ...section('### Stated row size', statedSizeFigures),
+    ...section('### A table that the profile rules out', comparisonFigures),
+    ...allTables.flatMap(({ label, figures = {} }) => section(`### Formulas of the ${label}`, figures)),
     '## Stores',
-    'When the row size is computed for a store, these formulas replace the general ones with the same ids.',
-  );
-  for (const store of Object.values(stores)) {
-    parts.push(`### ${markdownText(store.name)}`, table(Object.entries({ ...store.figures, ...store.replaces })));
-  }
-  parts.push('## Constants', constantTable());
+    'The size model of a store replaces table formulas of the same name. A formula that several stores share is given once.',
+    ...modelledStores.flatMap(({ name, model }) => [
+      ...section(`### ${markdownText(name)}`, model?.figures ?? {}),
+      ...Object.entries(model?.roles ?? {}).flatMap(([role, figures]) =>
+        section(`### ${markdownText(name)}: ${role}`, figures),
+      ),
+    ]),
+    '## Metrics by table',
+    ...allTables.map(listMetrics),
+    '## Designs',
+    'A design has the metrics `design.KEY.NAME`. Sizes and writes are sums over its tables. `explain` shows each expression.',
+    ...designTables(),
+    '## Provisioning',
+    'These metrics describe the selected design. `table.NAME` is summed over its tables in the dedup store.',
+    ...media.flatMap((medium) => section(`### Stores provisioned by ${medium}`, declareDemand([anyTable], medium))),
+    '## Cost',
+    '`price.*` and `billing.*` come from the price files. A formula that several billing models share is given once.',
+    ...billingModels.flatMap((model) => section(`### Billing model ${model}`, declareBill(model))),
+    '## Constants',
+    constantTable(),
+  ];
   return `${parts.join('\n\n')}\n`;
 }
 
-function table(figures: readonly (readonly [string, FigureDeclaration])[]): string {
+function listMetrics(spec: TableSpec): string {
+  const formulas = modelledStores.flatMap((store) => Object.keys(listTableFormulas(spec, store, 'model')));
+  const names = new Set([...Object.keys(spec.bindings), ...formulas.map((name) => name.slice('table.'.length))]);
+  const ids = [...names].flatMap((name) => {
+    const id = metricOf(spec, name);
+    if (!listKnownFigures().has(id) && !(name in spec.bindings)) return [];
+    return `.${id}`.endsWith(`.${name}`) ? codeSpan(id) : `${codeSpan(id)} (${codeSpan(name)})`;
+  });
+  return `**${markdownText(spec.label)}**: ${ids.join(', ')}`;
+}
+
+function designTables(): readonly string[] {
+  const metrics = Object.entries(designMetrics).map(
+    ([name, { unit, note }]) => `| ${codeSpan(name)} | ${unit} | ${markdownText(note)} |`,
+  );
+  const rows = allDesigns.map(
+    ({ key, name, tables }) =>
+      `| ${codeSpan(key)} | ${markdownText(name)} | ${tables.map(({ label }) => label).join(', ') || 'none'} |`,
+  );
+  return [
+    ['| name | unit | meaning |', '| --- | --- | --- |', ...metrics].join('\n'),
+    ['| key | design | tables |', '| --- | --- | --- |', ...rows].join('\n'),
+  ];
+}
+
+function table(figures: readonly Entry[]): string {
   const rows = figures.map(
     ([id, { unit, expression, note, source }]) =>
       `| ${codeSpan(id)} | ${unit} | ${codeSpan(expression)} | ${markdownText(note)} (${markdownText(source)}) |`,

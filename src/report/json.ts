@@ -48,6 +48,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     designs: plan.designs.map((design) => designDocument(plan, design)),
     recommendation: recommendationDocument(plan, plan.recommendation),
     ...(plan.review && { review: reviewDocument(plan, plan.review) }),
+    assessment: plan.assessment,
     window: windowDocument(plan),
     ...(plan.shortWindow && { shortWindow: plan.shortWindow }),
     ...(plan.onQueue && { onQueue: plan.onQueue }),
@@ -78,6 +79,7 @@ export function budgetDocument(verdict: BudgetVerdict): BudgetDocument {
     text: budgetSentence(verdict),
     ...(message === undefined ? {} : { message }),
     ...(reason === undefined ? {} : { reason }),
+    ...(verdict.note !== undefined && { note: verdict.note }),
     figures,
     ...(measured === undefined ? {} : { measured }),
     ...(limit === undefined ? {} : { limit }),
@@ -142,6 +144,7 @@ function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
   const [low, high] = [number('throughputLow'), number('throughputHigh')];
   return {
     rank,
+    key: design.key,
     id,
     parts,
     name,
@@ -220,6 +223,7 @@ function recommendationDocument(plan: Plan, recommendation: Recommendation): Rec
     recommendation;
   const fill = (text: string): string => fillTemplate(text, plan);
   return {
+    key: recommendation.key,
     design,
     parts,
     name,

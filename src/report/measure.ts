@@ -4,7 +4,8 @@ import { markdownBlock, markdownText } from './markdown.ts';
 import { renderBlocks } from './text/blocks.ts';
 import type { Layout } from './text/wrap.ts';
 import type { ComparedPart, Comparison } from '../measure/comparison.ts';
-import { shapeWords } from '../measure/row-shape.ts';
+import { listSecondary, shapeWords } from '../measure/row-shape.ts';
+import type { Column } from '../model/inputs.ts';
 
 /** What a form of a measurement may ask for. */
 export interface MeasurementPage extends Layout {
@@ -19,7 +20,7 @@ function comparisonDocument(
   { version, day }: Pick<MeasurementPage, 'version' | 'day'>,
 ): MeasureDocument {
   const { store, server, allocator, rows, churn, shape, notes } = measurement;
-  const { keyColumns, ...key } = shape;
+  const { keyColumns, order, streams, jitter } = shape;
   return {
     schema: 'dedup-planner/measurement/v1',
     version,
@@ -28,15 +29,23 @@ function comparisonDocument(
     server,
     ...(allocator && { allocator }),
     rows,
-    key: { columns: keyColumns, order: key.order, streams: key.streams, jitter: key.jitter },
-    columns: key.columns,
-    indexes: key.indexes,
+    table: {
+      name: shape.name,
+      label: shape.label,
+      columns: shape.columns.map(({ name, sqlType }) => ({ name, type: sqlType })),
+      indexes: shape.indexes.map(({ kind, columns }) => ({ kind, columns: columns.map(({ name }) => name) })),
+    },
+    key: { columns: keyColumns.map(columnDocument), order, streams, jitter },
+    columns: shape.valueColumns.map(columnDocument),
+    indexes: listSecondary(shape).flatMap(({ columns }) => columns.slice(0, 1).map(columnDocument)),
     ...(churn && { churn }),
     parts: parts.map(partDocument),
     total: partDocument(total),
     notes,
   };
 }
+
+const columnDocument = ({ type, length }: Column): Column => (length === undefined ? { type } : { type, length });
 
 const partDocument = ({ part, modelled, measured, error, fill }: ComparedPart): MeasureDocument['total'] => ({
   part,
@@ -48,7 +57,7 @@ const partDocument = ({ part, modelled, measured, error, fill }: ComparedPart): 
 
 /** What was measured, in one line. */
 function measurementTitle({ measurement }: Comparison): string {
-  return `${measurement.server}: ${measurement.rows.toLocaleString('en')} rows, key ${shapeWords(measurement.shape)}`;
+  return `${measurement.server}: ${measurement.rows.toLocaleString('en')} rows, ${shapeWords(measurement.shape)}`;
 }
 
 /** Model beside measured, and what makes the numbers less certain. */

@@ -1,4 +1,4 @@
-import { chooseDesigns, contextOf, type Found, type Level, rules, settingsRules, storeNamed } from '../model/index.ts';
+import { chooseDesigns, contextOf, type Found, type Level, rules, settingsRules, findStore } from '../model/index.ts';
 import { inputAt, type InputValue, type Origin, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 import type { SettingsValue } from '../profile/index.ts';
@@ -27,7 +27,7 @@ export function layerOf(
       origin,
       store === undefined
         ? {}
-        : { onlyWhen: { path: 'inbox.store', is: [store, ...(storeNamed(store)?.aliases ?? [])] } },
+        : { onlyWhen: { path: 'inbox.store', is: [store, ...(findStore(store)?.aliases ?? [])] } },
     );
   }
   const [wrong] = misspelled;

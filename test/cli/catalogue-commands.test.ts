@@ -109,8 +109,9 @@ test('completion knows the systems, the rules, the numbers and the figures', asy
   expect(await complete(['solve', 'inbox.win'])).toEqual(['inbox.window']);
   expect(await complete(['solve', 'effect.ki'])).toEqual([]);
   expect(await complete(['solve', 'inbox.window', '--such-that', 'inbox.by'])).toEqual([
-    'inbox.bytesPerRow',
-    'inbox.bytes',
     'inbox.bytesToday',
+    'inbox.bytes',
+    'inbox.bytesPerRow',
+    'inbox.bytesBeforeCleanup',
   ]);
 });

@@ -1,7 +1,7 @@
 import { PGlite } from '@electric-sql/pglite';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { postgresScript } from '../../src/ddl/postgres.ts';
-import type { Plan } from '../../src/model/index.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import { logPlan, planOf } from './plans.ts';
 import type { Connection, Row } from './servers.ts';
 import { Session } from './session.ts';
@@ -69,4 +69,26 @@ test('cleanup deletes expired results and keeps provider calls without a result'
   await session.execute('clean');
   const { rows } = await connection.query('SELECT idempotency_key AS key FROM provider_call ORDER BY 1');
   expect(rows).toEqual([{ key: 'recent' }, { key: 'unanswered' }]);
+});
+
+test('a claim is taken over only after it expires, and is completed once', async () => {
+  const session = await install(
+    planOf({
+      workload: { throughput: '10/s' },
+      source: { kind: 'queue' },
+      design: 'inbox-table',
+      inbox: { claim: { expiry: '5 min' } },
+    }),
+  );
+  const run = (name: string) => session.execute(name, { message_key: 'order-1' });
+  const count = async (name: string) => (await run(name)).changed;
+  const age = () => connection.runScript("UPDATE inbox SET received_at = received_at - interval '301 s'");
+  expect([await count('claim'), await count('claim'), await count('take over')]).toEqual([1, 0, 0]);
+  expect((await run('lookup')).rows).toHaveLength(0);
+  await age();
+  expect([await count('take over'), await count('take over')]).toEqual([1, 0]);
+  expect([await count('remember'), await count('remember')]).toEqual([1, 0]);
+  await age();
+  expect(await count('take over')).toBe(0);
+  expect((await run('lookup')).rows).toHaveLength(1);
 });

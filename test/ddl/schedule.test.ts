@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
-import { narrowCheckDesign } from '../../src/ddl/inbox-design.ts';
+import { layOutTable } from '../../src/ddl/table.ts';
+import { scheduleShortWindow } from '../../src/ddl/schedule.ts';
 import { logPlan, unnumberedPlan } from './plans.ts';
+import { shortTable } from '../../src/model/tables/short-window.ts';
+import { postgres } from '../../src/model/stores/postgres.ts';
 
 const producer = { upstreamHorizon: '10 min', upstreamShare: '10%' };
 
@@ -12,14 +15,12 @@ test.each([
   ['an outbox', logPlan({ producer, outbox: { restartRate: '1/day', outage: '5 min' } }), 200 * 1188 + 1800 * 396],
   ['producer retries', unnumberedPlan({ producer, horizons: { producerRetry: '100 s' } }), 200 * 924 + 1800 * 176],
 ])('the printed cleanup schedule gives the planned peak for %s', (_, plan, rows) => {
-  const design = narrowCheckDesign(plan);
+  const tables = scheduleShortWindow(plan, layOutTable(plan.profile, shortTable, postgres));
   // At worst a key waits one interval for the progress report and another for the cleanup.
-  const peak = [design, design.others]
-    .filter((table) => table !== undefined)
-    .reduce(
-      (sum, table) => sum + table.insertsPerSecond * (table.windowSeconds + 2 * table.rowsLeaveBy.intervalSeconds),
-      0,
-    );
+  const peak = tables.reduce(
+    (sum, table) => sum + table.insertsPerSecond * (table.windowSeconds + 2 * table.cleanup.intervalSeconds),
+    0,
+  );
   expect(peak).toBeCloseTo(rows);
   expect(plan.figures.get('narrowCheck.peakRows')?.value).toBeCloseTo(rows);
 });

@@ -31,6 +31,25 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
     return { schema, session, upgrade };
   }
 
+  test.each(['inbox-table', 'time-partitioned-inbox'] as const)(
+    'with claims, the keys of %s count as completed',
+    async (design) => {
+      const { session: old, upgrade } = await installReleased(design);
+      await old.execute('remember', { message_key: 'old', event_time: now });
+      const claiming = planPreset('payments-ledger-queue', { design, inbox: { claim: { expiry: '5 min' } } });
+      await upgrade(claiming);
+      const session = new Session(old.connection, scriptOf[server.dialect](claiming));
+      const count = async (name: string, key: string) =>
+        (await session.execute(name, { message_key: key, event_time: now })).changed;
+      expect([await count('claim', 'new'), await count('take over', 'new')]).toEqual([1, 0]);
+      await session.run("UPDATE inbox SET received_at = received_at - INTERVAL '301' SECOND");
+      expect([await count('take over', 'old'), await count('remember', 'old')]).toEqual([0, 0]);
+      expect([await count('take over', 'new'), await count('remember', 'new'), await count('remember', 'new')]).toEqual(
+        [1, 1, 0],
+      );
+    },
+  );
+
   /** Columns, indexes and routines, without the partitions that depend on the date. */
   async function readCatalog({ connection }: Session, schema: string): Promise<readonly string[]> {
     const queries = [

@@ -1,8 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { declarations } from '../../src/model/evaluation/sheet.ts';
 import { runInMemory } from '../cli/program.ts';
+import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
+import { commonFigures } from '../../src/model/evaluation/sheet.ts';
+import { allTables } from '../../src/model/designs/index.ts';
+import { modelledStores } from '../../src/model/stores/index.ts';
+import { listTableFormulas } from '../../src/model/tables/scope.ts';
 
 const page = fileURLToPath(new URL('../../docs/formulas.md', import.meta.url));
 
@@ -13,10 +17,20 @@ test('docs/formulas.md is the sheet that is evaluated (UPDATE_GOLDEN=1 rewrites 
   expect(stdout).toBe(readFileSync(page, 'utf8'));
 });
 
-test('the formula page names every figure with its expression', () => {
+test('the formula page names every metric, and gives each table formula once', () => {
   const text = readFileSync(page, 'utf8');
-  for (const [id, { expression }] of declarations) {
-    expect(text).toContain(`\`${id}\``);
-    expect(text).toContain(`\`${expression}\``);
-  }
+  const names = [...listKnownFigures().keys()].flatMap((id) =>
+    id.startsWith('design.') ? id.split('.').slice(1) : id,
+  );
+  expect(names.filter((name) => !text.includes(`\`${name}\``))).toEqual([]);
+  const formulas = [
+    commonFigures,
+    ...allTables.flatMap((table) => modelledStores.map((store) => listTableFormulas(table, store, 'model'))),
+  ];
+  const rows = new Set(
+    formulas
+      .flatMap((figures) => Object.entries(figures))
+      .map(([id, { unit, expression }]) => `| \`${id}\` | ${unit} | \`${expression}\` |`),
+  );
+  expect([...rows].filter((row) => text.split(row).length !== 2)).toEqual([]);
 });

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Baseline, type Figures, holds, judgeBudgets, noBaseline } from '../../src/gate/index.ts';
 import type { BudgetVerdict } from '../../src/model/results/check.ts';
-import { declarations } from '../../src/model/evaluation/sheet.ts';
 import { printExact } from '../../src/units/index.ts';
 import { figures } from './figures.ts';
 import { budgetsOf } from './reading.ts';
+import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
 
 function verdictOf(text: string, given = figures(), baseline: Baseline = noBaseline, limit?: string): BudgetVerdict {
   const budgets = budgetsOf(text, limit === undefined ? {} : { baseline: limit });
@@ -88,7 +88,7 @@ describe('a budget held against a plan', () => {
   });
 
   it('of every figure accepts the value itself as it prints, and is broken just above', () => {
-    const figure = fc.constantFrom(...[...declarations].map(([id, { unit }]) => ({ id, unit })));
+    const figure = fc.constantFrom(...[...listKnownFigures()].map(([id, { unit }]) => ({ id, unit })));
     const share = fc.double({ min: 1e-6, max: 0.9, noNaN: true });
     fc.assert(
       fc.property(figure, share, ({ id, unit }, part) => {

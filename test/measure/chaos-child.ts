@@ -1,18 +1,10 @@
 import { defaultLimits } from '../../src/connections/driver.ts';
 import { measure } from '../../src/measure/measure.ts';
 import { parseStore } from '../../src/connections/store-url.ts';
+import { shapeInbox } from './tables.ts';
 
 // Measures several stores at once, without end, until it is killed. Says so when rows are in each of them; measurements
 // on one Redis wait for one another.
-const shape = {
-  keyColumns: [{ type: 'text', length: 30 }],
-  order: 'ascending',
-  streams: 1,
-  jitter: 0,
-  columns: [],
-  indexes: [],
-} as const;
-
 const begun = new Set<string>();
 const addresses = process.argv.slice(2);
 const servers = new Set(addresses).size;
@@ -20,7 +12,7 @@ await Promise.all(
   addresses.map((address) =>
     measure({
       address: parseStore(address),
-      shape,
+      shape: shapeInbox(parseStore(address).kind),
       rows: 5_000_000,
       limits: defaultLimits,
       signal: new AbortController().signal,

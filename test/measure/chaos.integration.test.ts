@@ -8,6 +8,7 @@ import { defaultLimits, StoreError } from '../../src/connections/driver.ts';
 import { measure } from '../../src/measure/measure.ts';
 import { parseStore } from '../../src/connections/store-url.ts';
 import { measuredStores, prepareStores } from './measured-stores.ts';
+import { shapeInbox } from './tables.ts';
 
 // 200 connections that end badly, and a store that looks as before.
 
@@ -33,15 +34,6 @@ afterAll(async () => {
   await release();
 });
 
-const shape = {
-  keyColumns: [{ type: 'text', length: 30 }],
-  order: 'ascending',
-  streams: 1,
-  jitter: 0,
-  columns: [],
-  indexes: [],
-} as const;
-
 /** Kills a process with kill -9, when it loads rows into every store or, in odd rounds, while it may still connect. */
 async function killed(child: ChildProcess, round: number): Promise<void> {
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
@@ -55,7 +47,13 @@ const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => 
 
 async function failing(address: string, statementMilliseconds: number): Promise<StoreError> {
   const limits = { ...defaultLimits, statementMilliseconds };
-  const request = { address: parseStore(address), shape, rows: 100_000, limits, onProgress: () => {} };
+  const request = {
+    address: parseStore(address),
+    shape: shapeInbox(parseStore(address).kind),
+    rows: 100_000,
+    limits,
+    onProgress: () => {},
+  };
   try {
     await measure({ ...request, signal: new AbortController().signal });
   } catch (error) {

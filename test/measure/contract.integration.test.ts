@@ -3,11 +3,11 @@ import { clean } from '../../src/measure/clean.ts';
 import { openStore } from '../../src/measure/open-store.ts';
 import { Cancelled, defaultLimits, StoreError } from '../../src/connections/driver.ts';
 import { measure, type MeasureRequest } from '../../src/measure/measure.ts';
-import type { RowShape } from '../../src/measure/row-shape.ts';
 import { rowSource } from '../../src/measure/row-source.ts';
 import { newSpaceName } from '../../src/measure/store.ts';
 import { parseStore } from '../../src/connections/store-url.ts';
 import { measuredStores, prepareStores } from './measured-stores.ts';
+import { shapeInbox } from './tables.ts';
 
 // What every store adapter promises: it reads sizes, and leaves nothing behind.
 
@@ -17,18 +17,9 @@ beforeAll(async () => {
 }, 900_000);
 afterAll(() => release());
 
-const shape: RowShape = {
-  keyColumns: [{ type: 'text', length: 30 }],
-  order: 'ascending',
-  streams: 1,
-  jitter: 0,
-  columns: [],
-  indexes: [],
-};
-
 const requestFor = (address: string, more: Partial<MeasureRequest> = {}): MeasureRequest => ({
   address: parseStore(address),
-  shape,
+  shape: shapeInbox(parseStore(address).kind),
   rows: 20_000,
   limits: defaultLimits,
   signal: new AbortController().signal,
@@ -88,7 +79,7 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
       try {
         const name = newSpaceName();
         const dying = await openStore(parseStore(address), defaultLimits);
-        const space = await dying.create(name, rowSource(shape, 1000));
+        const space = await dying.create(name, rowSource(shapeInbox(parseStore(address).kind), 1000));
         await space.insert(0, 1000);
         // SQLite tells by the process whether a run is alive, and this one is.
         await dying.close();
@@ -109,7 +100,7 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
     const name = newSpaceName();
     const running = await openStore(parseStore(address), defaultLimits);
     try {
-      await running.create(name, rowSource(shape, 1000));
+      await running.create(name, rowSource(shapeInbox(parseStore(address).kind), 1000));
       const takeBack = giveAway?.(name);
       const { removed, inUse } = await clean(parseStore(address), defaultLimits);
       takeBack?.();

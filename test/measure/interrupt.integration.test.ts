@@ -96,8 +96,8 @@ test('PGlite is measured with nothing installed, silently in a pipe', async () =
     schema: 'dedup-planner/measurement/v1',
     server: expect.stringMatching(/^PGlite \(PostgreSQL 18/),
     rows: 20_000,
-    parts: [{ part: 'heap' }, { part: 'unique index' }],
-    total: { modelledBytesPerRow: expect.closeTo(117.8, 0), measuredBytesPerRow: expect.closeTo(119, 0) },
+    parts: [{ part: 'heap' }, { part: 'unique index' }, { part: 'cleanup index' }],
+    total: { modelledBytesPerRow: expect.closeTo(117.8 + 22.4, 0), measuredBytesPerRow: expect.closeTo(119 + 23.3, 0) },
   });
 }, 60_000);
 

@@ -15,15 +15,17 @@ test('prints model beside measured', async () => {
   expect(code).toBe(0);
   expect(
     stdout
-      .replaceAll(/-?\d+\.\d+%/g, 'N%')
+      .replaceAll(/[-+]?\d+\.\d+%/g, 'N%')
       .replaceAll(/\d+\.\d+/g, 'N')
       .replaceAll(/ {2,}/g, ' '),
   ).toMatchInlineSnapshot(`
-    "SQLite N.4: 20,000 rows, key text 30, ascending
+    "SQLite N.4: 20,000 rows, inbox table, key text 30, ascending
      Measured after the initial load, with no deletes.
 
      part estimated B/row measured B/row error page fill
      clustered row N N N% N%
+     cleanup index N N N% N%
+     all N N N%
     "
   `);
 });
@@ -31,7 +33,7 @@ test('prints model beside measured', async () => {
 test('prints Markdown', async () => {
   const { stdout } = await runInMemory([...sqlite, '--format', 'markdown'], { cwd: folder });
   expect(stdout).toMatch(
-    /^## SQLite [\d.]+: 20,000 rows, key text 30, ascending\n\nMeasured after the initial load, with no deletes\.\n\n\| part \| /,
+    /^## SQLite [\d.]+: 20,000 rows, inbox table, key text 30, ascending\n\nMeasured after the initial load, with no deletes\.\n\n\| part \| /,
   );
 });
 
@@ -52,13 +54,15 @@ inbox:
   const flags = ['measure', 'service.yaml', '--store', 'sqlite:app.db', '--rows', '20k', '--churn', '1'];
   const { code, stderr } = await runInMemory([...flags, '--write', 'service.yaml'], { cwd: folder });
   expect(code).toBe(0);
-  expect(stderr).toBe('Updated inbox.rowSize in service.yaml.\n');
+  expect(stderr).toMatch(
+    /^Updated inbox\.rowSize in service\.yaml to [\d.]+ B: planned [\d.]+ B × [\d.]+ \(measured ÷ estimated\)\.\n$/,
+  );
   const after = readFileSync(join(folder, 'service.yaml'), 'utf8');
   const changed = after.split('\n').filter((line) => !before.split('\n').includes(line));
   expect(changed).toEqual([
     '  # a guess',
     expect.stringMatching(
-      /^ {2}rowSize: \d+\.\d B # measured \d{4}-\d\d-\d\d on SQLite [\d.]+: 20,000 rows, key uuid, time-ordered, after 1 window of churn$/,
+      /^ {2}rowSize: \d+\.\d B # measured \d{4}-\d\d-\d\d on SQLite [\d.]+: 20,000 rows, inbox table, key uuid, time-ordered, after 1 window of churn; planned [\d.]+ B × [\d.]+ \(measured ÷ estimated\)$/,
     ),
   ]);
   const planned = await runInMemory(['plan', 'service.yaml', '--format', 'json'], { cwd: folder });
@@ -73,8 +77,8 @@ test.each([
   [['--vacuum', 'never'], '--vacuum: unknown value "never"\n  expected one of after-batch, autovacuum\n'],
   [['--key-type', 'float'], '--key-type: '],
   [
-    ['--set', 'inbox.indexes=[{type: int}]', '--store', 'sqlite:app.db'],
-    'inbox.indexes has an index on a column of type int',
+    ['--set', 'inbox.table.columns=[{name: done, type: boolean}]'],
+    'the declared table has no column that identifies every row',
   ],
 ])('says what is wrong with %j', async (flags, message) => {
   const { code, stdout, stderr } = await runInMemory(['measure', ...flags], { cwd: folder });
@@ -84,8 +88,12 @@ test.each([
 });
 
 test('loads the partition column of a time-partitioned inbox, with unique keys in every stream', async () => {
-  const flags = '--streams 4 --set inbox.retention.kind=drop-partitions --set inbox.window=6h'.split(' ');
-  const { stdout, stderr } = await runInMemory([...sqlite, ...flags], { cwd: folder });
+  const flags =
+    '--rows 5k --churn 1 --order ascending --streams 4 --set inbox.retention.kind=drop-partitions --set inbox.window=6h'.split(
+      ' ',
+    );
+  const { stdout, stderr } = await runInMemory(['measure', ...flags], { cwd: folder });
   expect(stderr).toBe('');
-  expect(stdout).toContain('key (timestamp, text 30)');
-});
+  expect(stdout).toContain('time-partitioned inbox, key (timestamp, text 30)');
+  expect(stdout).toContain('with no deletes');
+}, 60_000);

@@ -39,6 +39,14 @@ describe.concurrent('measure on Redis', () => {
     expect(await command('KEYS', '*')).toEqual(['session:1']);
   });
 
+  test('measures a secondary index as a sorted set, and removes it', async () => {
+    const { url, command } = await startRedis();
+    const { parts } = await measureJson(url, '--rows 60k --churn 1 --set inbox.indexes=[{"type":"timestamp"}]');
+    expect(parts.map(({ part }) => part)).toEqual(['keys', 'indexes (sorted sets)']);
+    for (const { error } of parts) expect(Math.abs(Number(error))).toBeLessThan(0.03);
+    expect(await command('DBSIZE')).toBe(0);
+  });
+
   test('rejects a server without enough free memory', async () => {
     const { url } = await startRedis('--maxmemory', '10mb');
     const { code, stderr } = await runInMemory(['measure', '--store', url]);

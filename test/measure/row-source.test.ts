@@ -1,21 +1,27 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Column } from '../../src/model/inputs/input.ts';
-import { type RowShape } from '../../src/measure/row-shape.ts';
+import type { KeyOrder, RowShape } from '../../src/measure/row-shape.ts';
 import { rowSource } from '../../src/measure/row-source.ts';
 import { StoreError } from '../../src/connections/driver.ts';
+import { shapeInbox } from './tables.ts';
 
-const base: RowShape = {
-  keyColumns: [{ type: 'text', length: 30 }],
-  order: 'random',
-  streams: 1,
-  jitter: 0,
-  columns: [],
-  indexes: [],
-};
+interface Inbox extends KeyOrder {
+  readonly keyColumns: readonly Column[];
+  readonly columns: readonly Column[];
+}
 
-function keys(shape: Partial<RowShape>, count: number): readonly string[] {
-  const source = rowSource({ ...base, ...shape }, count);
+const toShape = ({
+  keyColumns = [{ type: 'text', length: 30 }],
+  columns = [],
+  ...order
+}: Partial<Inbox>): RowShape => ({
+  ...shapeInbox('pglite', { key: { columns: keyColumns }, ...(columns.length > 0 && { columns }) }),
+  ...order,
+});
+
+function keys(shape: Partial<Inbox>, count: number): readonly string[] {
+  const source = rowSource(toShape(shape), count);
   const columns = source.shape.keyColumns.length;
   return Array.from({ length: count }, (_, arrival) => source.row(arrival).slice(0, columns).join(' '));
 }
@@ -25,13 +31,12 @@ const column: fc.Arbitrary<Column> = fc.oneof(
   fc.record({ type: fc.constantFrom('uuid' as const, 'bigint' as const, 'int' as const) }),
 );
 
-const shape: fc.Arbitrary<RowShape> = fc.record({
+const shape: fc.Arbitrary<Inbox> = fc.record({
   keyColumns: fc.array(column, { minLength: 1, maxLength: 3 }),
   order: fc.constantFrom('ascending', 'time-ordered', 'random'),
   streams: fc.integer({ min: 1, max: 24 }),
   jitter: fc.integer({ min: 0, max: 500 }),
   columns: fc.array(column, { maxLength: 2 }),
-  indexes: fc.constant([]),
 });
 
 test('keys are unique, and the same in every run', () => {
@@ -48,9 +53,9 @@ test('keys are unique, and the same in every run', () => {
 test('text and bytes have exactly the length that the shape says', () => {
   fc.assert(
     fc.property(shape, (any) => {
-      const source = rowSource(any, 100);
+      const source = rowSource(toShape(any), 100);
       for (const arrival of [0, 1, 99]) {
-        for (const [index, { type, length }] of source.columns.entries()) {
+        for (const [index, { type, length }] of source.shape.columns.entries()) {
           const value = source.row(arrival)[index] ?? '';
           if (type === 'text') expect(value).toHaveLength(length ?? Number.NaN);
           if (type === 'bytes') expect(value).toHaveLength(2 * (length ?? Number.NaN));

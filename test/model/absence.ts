@@ -31,3 +31,5 @@ export const atLeastZero = (value: number): number => Math.max(0, value);
 /** Quotients take a relative tolerance of 1e-9, so 0.3 / 0.1 is 3. */
 export const roundedUp = (value: number): number =>
   Math.abs(value - Math.round(value)) <= 1e-9 * value ? Math.round(value) : Math.ceil(value);
+
+export const onlyWith = (condition: number, value: number): number => (Number.isNaN(condition) ? condition : value);

@@ -1,15 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sheet } from '../../src/model/evaluation/sheet.ts';
 import { scopeAt, withUnits } from './dimensions.ts';
-import { agree, completeInputs, evaluated } from './random-inputs.ts';
+import { agree, completeInputs, evaluated, statedSheet } from './random-inputs.ts';
 
 const samples = fc.sample(completeInputs(), { seed: 1, numRuns: 20 });
 const scopes = samples.map((inputs) => ({ scope: scopeAt(inputs), plain: evaluated(inputs) }));
 const first = scopes[0]?.scope ?? new Map<string, number>();
 
 describe('with units of measure', () => {
-  test.each(sheet().figures)('the expression of $id comes out in $unit, as the same number', (figure) => {
+  test.each(statedSheet.figures)('the expression of $id comes out in $unit, as the same number', (figure) => {
     const evaluate = withUnits(figure.expression, figure.unit);
     for (const { scope, plain } of scopes) {
       const value = plain[figure.id] ?? Number.NaN;

@@ -2,9 +2,8 @@ import * as mathjs from 'mathjs';
 import type { Unit as Amount } from 'mathjs';
 import { constants } from '../../src/model/formula/constants.ts';
 import { pathOf } from '../../scripts/generate/translate.ts';
-import { sheet } from '../../src/model/evaluation/sheet.ts';
 import type { Unit } from '../../src/units/index.ts';
-import { evaluated, type Inputs, unitOfInput } from './random-inputs.ts';
+import { evaluated, type Inputs, unitOfInput, statedSheet } from './random-inputs.ts';
 
 /** An amount of a unit, or a plain number where the unit is a share or nothing. */
 type Quantity = number | Amount;
@@ -85,7 +84,7 @@ math.import(functions, { override: true });
 
 /** The inputs, the constants, and the figures of the sheet at these inputs, each in its declared unit. */
 export function scopeAt(inputs: Inputs): Scope {
-  const { inputs: names, figures } = sheet();
+  const { inputs: names, figures } = statedSheet;
   const values = evaluated(inputs);
   return new Map([
     ...Object.entries(constants).map(([name, { value, unit }]) => [name, quantity(value, unit)] as const),

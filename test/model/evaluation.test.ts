@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadProfile } from '../../src/index.ts';
-import { evaluateProfile, withQuantity } from '../../src/model/evaluation/evaluation.ts';
+import { evaluateProfile } from '../../src/model/evaluation/evaluation.ts';
 import { inputAt, inputPaths } from '../../src/model/inputs/index.ts';
+import { withValues } from '../../src/model/inputs/profile.ts';
 
 const quantities = inputPaths.filter((path) => inputAt(path)?.kind === 'quantity');
 
@@ -12,7 +13,7 @@ describe.each(['payments-ledger', 'rabbitmq-to-postgres'])('varying an input of 
   // For some inputs 0 means "none", which formulas read as absent.
   it.each([0, 3])('to %d gives the results of a profile with that value', (value) => {
     const differences = quantities.flatMap((path) => {
-      const expected = evaluateProfile(withQuantity(profile, path, value));
+      const expected = evaluateProfile(withValues(profile, { [path]: value }));
       const ids = [path, ...expected.figures.map(({ id }) => id)];
       return [vary([path])(value), vary([path], ids)(value)].flatMap((read) =>
         ids.filter((id) => !Object.is(read(id), expected.read(id))).map((id) => `${path}: ${id}`),

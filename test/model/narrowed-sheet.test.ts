@@ -1,9 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sheet } from '../../src/model/evaluation/sheet.ts';
-import { partialInputs } from './random-inputs.ts';
+import { partialInputs, statedSheet } from './random-inputs.ts';
 
-const { inputs: names, figures, evaluate, narrowed } = sheet();
+const { inputs: names, figures, evaluate, narrowed } = statedSheet;
 const ids = new Set(figures.map(({ id }) => id));
 
 test('a sheet without what reads absent inputs gives the same figures, whatever the other inputs are', () => {
@@ -25,6 +24,9 @@ test('a sheet leaves figures out that need an absent input, and reads no input f
   const [whole, part] = [new Float64Array(figures.length), new Float64Array(figures.length)];
   const nothing = names.map(() => Number.NaN);
   evaluate(nothing, whole);
+  // Skipped figures are read from the results, so the absent ones must be NaN there. The others get a marker.
+  const before = whole.map((value) => (Number.isNaN(value) ? value : -1));
+  part.set(before);
   narrowed(
     ids,
     ids,
@@ -34,7 +36,7 @@ test('a sheet leaves figures out that need an absent input, and reads no input f
     part,
   );
   // A figure that is left out keeps what stands there: of a profile without inputs only constants are worked out.
-  const workedOut = figures.filter((_, index) => part[index] !== 0).map(({ id }) => id);
-  const constant = figures.filter((_, index) => whole[index] !== 0 && !Number.isNaN(whole[index])).map(({ id }) => id);
+  const workedOut = figures.filter((_, index) => !Object.is(part[index], before[index])).map(({ id }) => id);
+  const constant = figures.filter((_, index) => !Number.isNaN(whole[index])).map(({ id }) => id);
   expect(workedOut).toEqual(constant);
 });

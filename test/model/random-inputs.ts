@@ -1,17 +1,22 @@
 import { crc32 } from 'node:zlib';
 import * as fc from 'fast-check';
 import { derivedInputs } from '../../src/model/evaluation/derived.ts';
+import type { Sheet } from '../../src/model/formula/compile.ts';
 import { inputAt } from '../../src/model/inputs/index.ts';
-import { sheet } from '../../src/model/evaluation/sheet.ts';
+import { sheetWith } from '../../src/model/evaluation/sheet.ts';
+import { unnamedStore } from '../../src/model/stores/index.ts';
 import type { Unit } from '../../src/units/index.ts';
 
 export type Inputs = Readonly<Record<string, number>>;
 
-const derived: ReadonlyMap<string, { readonly unit: Unit }> = new Map(Object.entries(derivedInputs));
+/** The formulas without a store model. */
+export const statedSheet = sheetWith(() => [unnamedStore, 'stated']);
+
+const declared: ReadonlyMap<string, { readonly unit: Unit }> = new Map(Object.entries(derivedInputs));
 
 /** The unit of an input of the sheet; a switch is a plain 1 or 0. */
 export function unitOfInput(name: string): Unit {
-  const declaration = derived.get(name) ?? inputAt(name);
+  const declaration = declared.get(name) ?? inputAt(name);
   return declaration !== undefined && 'unit' in declaration ? declaration.unit : '1';
 }
 
@@ -30,6 +35,7 @@ const sensible: Readonly<Partial<Record<Unit, fc.Arbitrary<number>>>> = {
   msg: scale(1, 1e7),
   'msg/day': scale(0.01, 1e9),
   'msg/partition': scale(1, 1e5),
+  'row/s': scale(0.01, 1e6),
   row: scale(1, 1e10),
   partition: fc.integer({ min: 1, max: 1000 }),
   '1/day': scale(0.01, 1e4),
@@ -61,26 +67,23 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['lease.lastWait', [60, 3600]],
   ['deadLetter.before', [0, 86_400]],
 ]);
-const yesOrNo = [
-  'inbox.deletesRows',
-  'producer.removesRetries',
-  'outbox.deletesRows',
-  'outbox.marksRows',
-  'outbox.unclaimed',
-  'inbox.usesClaims',
-  'inbox.separateStore',
-  'narrowCheck.deletesRows',
-  'narrowCheck.checksRetries',
+const yesOrNo = ['producer.removesRetries', 'outbox.unclaimed', 'inbox.separateStore', 'narrowCheck.checksRetries'];
+
+/** Inputs that each table has for itself. */
+const ofTables: readonly (readonly [RegExp, fc.Arbitrary<number>])[] = [
+  [/\.(?:deletesRows|expires|rowSizeIncludesExpired)$/, fc.constantFrom(0, 1)],
+  [/\.updatesPerRow$/, fc.constantFrom(0, 1, 2)],
+  [/\.spaceFactor$/, fc.constantFrom(1, 1.28, 2)],
 ];
 
 /** A sensible value of an input of the sheet, 0 now and then where 0 makes sense. */
-function valueOf(name: string): fc.Arbitrary<number> {
+export function valueOf(name: string, unit = unitOfInput(name)): fc.Arbitrary<number> {
   const declaration = inputAt(name);
   if (declaration?.kind === 'switch' || yesOrNo.includes(name)) return fc.constantFrom(0, 1);
   if (['outbox.present', 'outbox.slotted', 'narrowCheck.checksAll'].includes(name)) return fc.constant(1);
   const chosen = ofChoices.get(name);
   if (chosen !== undefined) return fc.constantFrom(...chosen);
-  const values = sensible[unitOfInput(name)];
+  const values = ofTables.find(([names]) => names.test(name))?.[1] ?? sensible[unit];
   if (values === undefined) throw new Error(`no sensible values for ${name}`);
   if (declaration?.kind !== 'quantity' || declaration.positive === true) return values;
   return fc.oneof({ weight: 6, arbitrary: values }, { weight: 1, arbitrary: fc.constant(0) });
@@ -94,26 +97,48 @@ function mix(value: number): number {
 }
 
 const poolSize = 200;
-const pools = sheet().inputs.map((name) => {
-  const seed = crc32(name);
-  return { name, seed, values: fc.sample(fc.noBias(valueOf(name)), { seed, numRuns: poolSize }) };
-});
 
-/**
- * Each input draws from a pool seeded by its name, so adding an input leaves the values of all others unchanged.
- * @param absentOneIn one in this many inputs is absent
- */
-const record = (absentOneIn = Infinity, durations?: readonly number[]): fc.Arbitrary<Inputs> =>
-  fc.noBias(fc.noShrink(fc.integer())).map((run) => {
-    const inputs: Record<string, number> = {};
-    for (const { name, seed, values } of pools) {
-      const draw = mix(run ^ seed);
-      const value = mix(draw) % absentOneIn === 0 ? Number.NaN : (values[draw % poolSize] ?? Number.NaN);
-      const isReplaced = durations !== undefined && value > 0 && unitOfInput(name) === 's';
-      inputs[name] = isReplaced ? (durations[draw % durations.length] ?? value) : value;
-    }
-    return inputs;
-  });
+/** Each input draws from a pool seeded by its name, so adding an input leaves the values of all others unchanged. */
+function createPool(name: string, arbitrary: fc.Arbitrary<number>) {
+  const seed = crc32(name);
+  const values = fc.sample(fc.noBias(arbitrary), { seed, numRuns: poolSize });
+  return { name, seed, values, isDuration: unitOfInput(name) === 's' };
+}
+
+type Pool = ReturnType<typeof createPool>;
+
+/** @param absentOneIn one in this many inputs is absent */
+function drawInputs(
+  pools: readonly Pool[],
+  run: number,
+  absentOneIn = Infinity,
+  durations?: readonly number[],
+): Inputs {
+  const inputs: Record<string, number> = {};
+  for (const { name, seed, values, isDuration } of pools) {
+    const draw = mix(run ^ seed);
+    const value = mix(draw) % absentOneIn === 0 ? Number.NaN : (values[draw % poolSize] ?? Number.NaN);
+    const isReplaced = durations !== undefined && value > 0 && isDuration;
+    inputs[name] = isReplaced ? (durations[draw % durations.length] ?? value) : value;
+  }
+  return inputs;
+}
+
+/** Seeded values for the inputs of any sheet. The samples range from complete to half absent. */
+export function sampleInputs(
+  names: readonly string[],
+  count: number,
+  valuesOf: (name: string) => fc.Arbitrary<number>,
+): readonly Inputs[] {
+  const pools = names.map((name) => createPool(name, valuesOf(name)));
+  const absences = [Infinity, 30, 12, 6, 2];
+  return Array.from({ length: count }, (_, run) => drawInputs(pools, mix(run + 1), absences[run % absences.length]));
+}
+
+const statedPools = statedSheet.inputs.map((name) => createPool(name, valueOf(name)));
+
+const record = (absentOneIn?: number, durations?: readonly number[]): fc.Arbitrary<Inputs> =>
+  fc.noBias(fc.noShrink(fc.integer())).map((run) => drawInputs(statedPools, run, absentOneIn, durations));
 
 /** Every input of the sheet with a sensible value. */
 export const completeInputs = (): fc.Arbitrary<Inputs> => record();
@@ -139,10 +164,13 @@ const ends = [
   'producer.keyLifetime',
 ];
 
-const without = (inputs: Inputs, names: readonly string[]): Inputs => ({
-  ...inputs,
-  ...Object.fromEntries(names.map((name) => [name, Number.NaN])),
-});
+function without(inputs: Inputs, names: readonly string[]): Inputs {
+  // A loop copies hundreds of keys faster than a spread.
+  const copy: Record<string, number> = {};
+  for (const name of Object.keys(inputs)) copy[name] = inputs[name] ?? Number.NaN;
+  for (const name of names) copy[name] = Number.NaN;
+  return copy;
+}
 
 /** Complete inputs without some of the horizons and memories, each combination of them as often as asked for. */
 export function everyAbsence(seed: number, times: number): readonly Inputs[] {
@@ -244,8 +272,9 @@ export const partialInputs = (): fc.Arbitrary<Inputs> =>
   );
 
 /** Every figure of the sheet at these inputs. */
-export function evaluated(inputs: Inputs): Record<string, number> {
-  const { inputs: names, figures, evaluate } = sheet();
+export const evaluated = (inputs: Inputs): Inputs => evaluatedBy(statedSheet, inputs);
+
+function evaluatedBy({ inputs: names, figures, evaluate }: Sheet, inputs: Inputs): Inputs {
   const values = new Float64Array(figures.length);
   evaluate(
     names.map((name) => inputs[name] ?? Number.NaN),
@@ -260,3 +289,9 @@ export function agree(one: number, other: number, tolerance = 1e-9): boolean {
   if (!Number.isFinite(one) || !Number.isFinite(other)) return Number.isNaN(one) && Number.isNaN(other);
   return Math.abs(one - other) <= tolerance * Math.max(Math.abs(one), Math.abs(other));
 }
+
+/** The figures of a sheet that a derivation lacks or disagrees with. */
+export const listDifferences = (sheet: Sheet, inputs: Inputs, derived: Inputs): readonly string[] =>
+  Object.entries(evaluatedBy(sheet, inputs))
+    .filter(([id, value]) => derived[id] === undefined || !agree(value, derived[id]))
+    .map(([id, value]) => `${id} is ${value}, derived ${derived[id]}`);

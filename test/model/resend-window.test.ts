@@ -46,9 +46,9 @@ describe('the short dedup window', () => {
   });
 
   test('is provisioned for an outage and its drain', () => {
-    // 2 h down, 1 h to drain at three times the rate, and the usual 792 s.
-    const bytes = 2000 * (3 * 3600 + 792) * 120;
-    expect(ledger().provisioning.designs[0]?.dataBytes).toBeCloseTo(bytes + 24 * 120);
+    // 2 h down, 1 h to drain at three times the rate, and the usual 792 s, next to 24 offset rows.
+    const bytes = (2000 * (3 * 3600 + 792) + 24) * 120;
+    expect(ledger().provisioning.designs[0]?.dataBytes).toBeCloseTo(bytes);
     const withDisk = (freeDisk: number) => ledger({ design: 'stored-offsets', inbox: { freeDisk } });
     expect(levelOf(withDisk(bytes - 1), 'inbox.disk-fills-first')).toBe('failure');
     expect(levelOf(withDisk(bytes + 1), 'inbox.disk-fills-first')).toBeUndefined();

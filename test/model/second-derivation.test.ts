@@ -1,10 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sheet } from '../../src/model/evaluation/sheet.ts';
-import { agree, completeInputs, evaluated, type Inputs, partialInputs } from './random-inputs.ts';
+import { agree, completeInputs, evaluated, type Inputs, partialInputs, statedSheet } from './random-inputs.ts';
 import { derive } from './second-derivation.ts';
 
-const ids = sheet().figures.map(({ id }) => id);
+const ids = statedSheet.figures.map(({ id }) => id);
 
 const at = (figures: Inputs, id: string): number => figures[id] ?? Number.NaN;
 
@@ -15,7 +14,11 @@ const differing = (inputs: Inputs): readonly string[] => {
 
 describe('the sheet and the second derivation', () => {
   test('have the same figures', () => {
-    expect(Object.keys(derive({})).toSorted()).toEqual(ids.toSorted());
+    // The sheet omits table metrics that nothing reads, and loads that need a store model. The lists below pin those it has.
+    const optional =
+      /^\w+Table\.|^outbox\.(?:itemSize|shortfallBytes|throughput)|^design\..*\.(?:walPerSecond|pagesPerInsert)$/;
+    const derived = Object.keys(derive({})).filter((id) => ids.includes(id) || !optional.test(id));
+    expect(derived.toSorted()).toEqual(ids.toSorted());
   });
 
   test('agree at any inputs, and on what is absent', { timeout: 30_000 }, () => {
@@ -39,14 +42,15 @@ describe('the sheet and the second derivation', () => {
       'producer.upstreamHorizon': 600,
       'producer.upstreamShare': 0.2,
       'outbox.restartTime': 0,
-      'narrowCheck.deletesRows': 0,
+      'shortTable.deletesRows': 0,
+      'shortTable.updatesPerRow': 0,
     };
     expect(evaluated(inputs)['narrowCheck.writesPerSecond']).toBe(derive(inputs)['narrowCheck.writesPerSecond']);
   });
 
   test('have nothing at all without inputs but the zeros of designs and what was measured of them', () => {
     const present = Object.entries(evaluated({})).filter(([, value]) => !Number.isNaN(value));
-    const measured = /^(?:design\.\w+\.throughput|overhead\.\w+)(?:Low|High)$/;
+    const measured = /^(?:(?:design\.\w+|inbox|\w+Table)\.throughput|overhead\.\w+)(?:Low|High)$/;
     expect(present.filter(([id, value]) => !measured.test(id) && (value !== 0 || !id.startsWith('design.')))).toEqual(
       [],
     );
@@ -76,8 +80,13 @@ const example: Inputs = {
   'inbox.rowSize': 120,
   'inbox.window': 604_800,
   'memory.expiresKeys': 1,
-  'inbox.partitionLength': 86_400,
-  'inbox.usesClaims': 0,
+  'plainTable.updatesPerRow': 0,
+  'plainTable.deletesRows': 1,
+  'partitionedTable.droppedPartition': 86_400,
+  'partitionedTable.updatesPerRow': 0,
+  'partitionedTable.deletesRows': 0,
+  'inbox.spaceFactor': 1,
+  'inbox.updatesPerRow': 0,
   'inbox.deletesRows': 1,
 };
 const dayWindow: Inputs = { ...example, 'inbox.window': 86_400 };
@@ -148,6 +157,10 @@ function words(text: string): readonly string[] {
 
 /** Twice the throughput, twice the number: while causes that do not follow the throughput are absent. */
 const linear = words(`
+  {plain,partitioned,expiring,calls}Table.{maxBytes,updatesPerSecond,deletesPerSecond,writesPerSecond,growthPerSecond}
+  {inbox,plainTable,partitionedTable,expiringTable}.shortfallBytes {partitioned,expiring,calls}Table.bytes
+  {plain,calls}Table.{peakRows,peakBytes} {inbox,outbox}.{bytesBeforeCleanup,writesPerSecond}
+  outbox.{peakRows,backlogRows,growthPerSecond} offsetsTable.writesPerSecond shortTable.{sizedRows,updatesPerSecond}
   traffic.{perSecond,peakPerSecond,perDay} rebalance.{replayMean,replayWorst}
   duplicates.{producerRetry,producerRetryWorst,upstreamResend,upstreamResendWorst,rebalance,rebalanceWorst}
   duplicates.{leaseExpiry,leaseExpiryWorst,hop1,hop2,total,worst} loss.atMostOnce
@@ -182,6 +195,10 @@ const linear = words(`
 
 /** Twice the throughput, the same number. */
 const unmoved = words(`
+  {plain,partitioned,expiring,calls,short}Table.{bytesPerRow,itemSize} outbox.statedBytesPerRow
+  {plain,partitioned,expiring,offsets,short}Table.throughput{Low,High} inbox.throughput{Low,High}
+  offsetsTable.{bytesPerRow,peakBytes,maxBytes,insertsPerSecond,deletesPerSecond,dueShare,pagesPerInsert}
+  shortTable.{dueShare,droppedPartition} design.{storedPosition,storedPositionIdempotentProducer}.pagesPerInsert
   lease.{copies,atOnce,overlap,slack,roundsInTime,safePrefetch,repeatsIfVaried} consumer.{meanWorkTime,busyTime}
   crash.redeliveredAfter duplicates.{shareOfUnique,shareOfDeliveries} inbox.{bytesPerRow,bytesToday,impliedThroughput}
   measured.{bytesPerRow,indexBytesPerRow,rowSizeRatio} position.{rows,bytes,batchedUpdatesPerSecond,batchedBusyShare,ceiling}
@@ -217,7 +234,7 @@ const unmoved = words(`
 
 /** Neither: a difference, a sum of both kinds, an inverse, a least number, or absent without the inputs taken away. */
 const neither = words(`
-  position.batchedCeiling outbox.backlogPerHour
+  position.batchedCeiling outbox.{backlogPerHour,timeToFull} {plain,partitioned,expiring,calls}Table.timeToFull
   cleanup.{backlog,drainTime,outageDrainTime,cycleTime} inbox.timeToFull
   design.{storedPositionNarrow,outboxStoredPosition}.{rows,bytes}
   design.{storedPositionUnnumbered,outboxStoredPositionUnnumbered}.{rows,bytes}

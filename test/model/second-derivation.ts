@@ -1,6 +1,18 @@
-import { atLeastZero, DAY, firstGiven, type Inputs, longestOf, read, roundedUp, shortestOf, sumOf } from './absence.ts';
+import {
+  atLeastZero,
+  DAY,
+  firstGiven,
+  type Inputs,
+  longestOf,
+  onlyWith,
+  read,
+  roundedUp,
+  shortestOf,
+  sumOf,
+} from './absence.ts';
 import { busyOf, commitsOf, crashesOf, leasesOf } from './consumers/second-derivation.ts';
 import { memoriesOf, retentionOf } from './memories/derivation.ts';
+import { addTables, type SizingOf } from './tables/derived-tables.ts';
 
 /**
  * The arithmetic of the planner once more, in plain statements, written from the model's description and the notes of
@@ -8,7 +20,10 @@ import { memoriesOf, retentionOf } from './memories/derivation.ts';
  * how the words were read where they leave a choice.
  * NaN stands for absent, in the inputs and in the result.
  */
-export function derive(inputs: Inputs): Record<string, number> {
+export const derive = (inputs: Inputs): Inputs => deriveWith(inputs, () => ({ basis: 'stated' }));
+
+/** The same for any store and basis of the row size. */
+export function deriveWith(inputs: Inputs, sizingOf: SizingOf): Inputs {
   const traffic = trafficOf(inputs);
   const relay = relayOf(inputs, traffic);
   const busy = busyOf(inputs);
@@ -17,45 +32,29 @@ export function derive(inputs: Inputs): Record<string, number> {
   const crashes = crashesOf(inputs, busy);
   const commits = commitsOf(inputs, busy);
   const duplicates = duplicatesOf(inputs, traffic, { ...leases, ...crashes, ...commits }, relay);
-  const memories = memoriesOf(inputs, {
-    ...traffic,
-    ...busy,
-    ...leases,
-    ...crashes,
-    ...commits,
-    ...duplicates,
-    ...horizons,
-  });
   const inbox = inboxOf(inputs, traffic, horizons['window.requested']);
-  const outbox = outboxOf(inputs, traffic);
-  const positions = positionOf(inputs, traffic, inbox, commits, horizons);
-  const cleanup = cleanupOf(inputs, traffic, inbox);
-  const sections: readonly Inputs[] = [
-    traffic,
-    relay,
-    busy,
-    leases,
-    crashes,
-    commits,
-    duplicates,
-    horizons,
-    memories,
-    repeatsOf(inputs, memories),
-    outbox,
-    inbox,
-    straddlingOf(inputs, duplicates, horizons),
-    measuredOf(inputs),
-    positions,
-    overheadOf(inputs),
-    cleanup,
-    runsOf(inputs, inbox, cleanup),
-    observedOf(inputs, traffic),
-    coveringOf(inbox, horizons['window.requested'], horizons['window.required']),
-    atRiskOf(inputs),
-    designsOf(inputs, duplicates, horizons, { memories, inbox, outbox, position: positions }),
-  ];
   const figures: Record<string, number> = {};
-  for (const section of sections) Object.assign(figures, section);
+  const add = (...sections: readonly Inputs[]): void => {
+    for (const section of sections) for (const id of Object.keys(section)) figures[id] = read(section, id);
+  };
+  add(traffic, relay, busy, leases, crashes, commits, duplicates, horizons, inbox, overheadOf(inputs));
+  add(outboxOf(inputs, traffic), positionOf(inputs, traffic, inbox, commits, horizons));
+  add({ 'measured.indexBytesPerRow': read(inputs, 'inbox.measured.indexBytes') / read(inputs, 'inbox.measured.rows') });
+  addTables(figures, inputs, sizingOf);
+  add(memoriesOf(inputs, figures));
+  add(
+    repeatsOf(inputs, figures),
+    sizesOf(inputs, figures),
+    slotOf(inputs, figures),
+    straddlingOf(inputs, duplicates, horizons),
+    measuredOf(inputs, figures),
+    cleanupOf(inputs, inbox, figures),
+    runsOf(inputs, inbox, figures),
+    observedOf(inputs, traffic),
+    coveringOf(figures, horizons['window.requested'], horizons['window.required']),
+    atRiskOf(inputs),
+    designsOf(inputs, duplicates, horizons, figures),
+  );
   return figures;
 }
 
@@ -230,46 +229,30 @@ function repeatsOf(inputs: Inputs, memories: Inputs) {
   };
 }
 
-/**
- * A row is kept for its retention after it waited for the relay. What is marked or deleted while
- * a transaction is open cannot be reclaimed; a mark that leaves the indexes alone leaves no entry in them.
- */
+/** A row is kept for its retention after it waited for the relay. */
 function outboxOf(inputs: Inputs, traffic: Traffic) {
   const rate = traffic['traffic.perSecond'];
   const oldest = read(inputs, 'outbox.oldestUnpublished');
   const restart = read(inputs, 'outbox.restartTime');
   const inserts = rate * read(inputs, 'outbox.present');
-  const updates = inserts * read(inputs, 'outbox.marksRows');
-  const deletes = inserts * read(inputs, 'outbox.deletesRows');
   const rows = rate * sumOf(read(inputs, 'outbox.keptFor'), longestOf(oldest, restart, read(inputs, 'outbox.outage')));
   const bytesPerRow =
     read(inputs, 'outbox.present') * sumOf(read(inputs, 'outbox.rowSize'), read(inputs, 'outbox.payload'));
-  const open = firstGiven(read(inputs, 'outbox.longestTransaction'), read(inputs, 'effect.longestTransaction'));
-  const deadRows = (updates + deletes) * open;
-  const interval = read(inputs, 'outbox.retention.interval');
-  const stay = firstGiven(read(inputs, 'outbox.droppedPartition'), interval);
-  const log = read(inputs, 'outbox.slotted') * read(inputs, 'outbox.databaseWal');
-  const { ceiling, ...cleaning } = batchesOf(inputs, 'outbox');
   return {
     'outbox.insertsPerSecond': inserts,
-    'outbox.updatesPerSecond': updates,
-    'outbox.deletesPerSecond': deletes,
     'outbox.backlog': rate * oldest,
     'outbox.restartBacklog': rate * restart,
     'outbox.rows': rows,
-    'outbox.bytesPerRow': bytesPerRow,
-    'outbox.bytes': rows * bytesPerRow,
-    'outbox.deadRows': deadRows,
-    'outbox.deadEntries': (deletes + updates * (1 - read(inputs, 'outbox.heapOnlyUpdates'))) * open,
-    'outbox.peakBytes': sumOf(rows, inserts * stay, deadRows) * bytesPerRow,
-    'outbox.cleanup.rowsPerRun': inserts * interval,
-    'outbox.cleanup.rowsAfterRestart': inserts * sumOf(interval, restart),
-    'outbox.cleanup.batchesPerRun': cleaning.batches,
-    'outbox.cleanup.fullRunTime': cleaning.fullRunTime,
-    'outbox.cleanup.ceilingBackToBack': cleaning.backToBack,
-    'outbox.cleanup.ceiling': ceiling,
-    'outbox.cleanup.utilisation': inserts / ceiling,
-    'outbox.slot.walPerSecond': log,
+    'outbox.statedBytesPerRow': bytesPerRow,
+    'outbox.cleanup.rowsAfterRestart': inserts * sumOf(read(inputs, 'outbox.retention.interval'), restart),
+  };
+}
+
+/** A replication slot retains the WAL while its connector or the broker is down. */
+function slotOf(inputs: Inputs, known: Inputs) {
+  const log = read(known, 'outbox.slot.walPerSecond');
+  const restart = read(inputs, 'outbox.restartTime');
+  return {
     'outbox.slot.held': log * longestOf(restart, read(inputs, 'outbox.outage'), read(inputs, 'horizons.outage')),
     'outbox.slot.timeToFull': shortestOf(read(inputs, 'outbox.slotCap'), read(inputs, 'outbox.freeDisk')) / log,
   };
@@ -304,57 +287,34 @@ function relayOf(inputs: Inputs, traffic: Traffic) {
   };
 }
 
-/** The clean-up of either table: what its batches can do. */
-function batchesOf(inputs: Inputs, table: 'inbox' | 'outbox') {
-  const of = (key: string): number => read(inputs, `${table}.retention.${key}`);
-  const batches = shortestOf(of('batchesPerRun'), Math.max(1, of('timeBudget') / of('batchTime')));
-  const backToBack = (of('workers') * of('batch')) / of('batchTime');
+/** One row per message and handler is retained for the requested window, in any layout. */
+function inboxOf(inputs: Inputs, traffic: Traffic, window: number) {
+  const handlers = read(inputs, 'workload.handlers');
+  const inserts = traffic['traffic.perSecond'] * handlers;
+  const counted = firstGiven(read(inputs, 'inbox.measured.rows'), read(inputs, 'inbox.rowsToday'));
   return {
-    batches,
-    backToBack,
-    fullRunTime: batches * of('batchTime'),
-    ceiling: shortestOf((of('workers') * of('batch') * batches) / of('interval'), backToBack),
+    'inbox.rows': inserts * window,
+    'inbox.dayRows': inserts * DAY,
+    'inbox.insertsPerSecond': inserts,
+    'inbox.peakInsertsPerSecond': traffic['traffic.peakPerSecond'] * handlers,
+    'inbox.impliedThroughput': counted / (window * handlers),
   };
 }
 
-/**
- * Rows stand for the window asked for (λ · W · h). There is a peak for dropped partitions and one for
- * periodic deletes; a store that does neither has no such figure.
- */
-function inboxOf(inputs: Inputs, traffic: Traffic, window: number) {
-  const handlers = read(inputs, 'workload.handlers');
-  const bytesPerRow = read(inputs, 'inbox.rowSize');
-  const inserts = traffic['traffic.perSecond'] * handlers;
-  const deletes = inserts * read(inputs, 'inbox.deletesRows');
-  const stay = firstGiven(read(inputs, 'inbox.droppedPartition'), read(inputs, 'inbox.retention.interval'));
-  const peakRows = inserts * (window + stay);
-  const partitionedRows = inserts * (window + read(inputs, 'inbox.partitionLength'));
-  const expiringRows = inserts * (window + read(inputs, 'inbox.ttlLag'));
-  const growth = inserts * bytesPerRow;
-  const counted = firstGiven(read(inputs, 'inbox.measured.rows'), read(inputs, 'inbox.rowsToday'));
+/** Other row counts at the row size of their table. */
+function sizesOf(inputs: Inputs, known: Inputs) {
+  const inboxRow = read(known, 'inbox.bytesPerRow');
+  const shortRow = onlyWith(read(inputs, 'source.partitions'), read(known, 'shortTable.bytesPerRow'));
+  const offsetRow = firstGiven(read(known, 'offsetsTable.bytesPerRow'), inboxRow);
+  const growth = read(known, 'inbox.insertsPerSecond') * inboxRow;
   return {
-    'inbox.bytesPerRow': bytesPerRow,
-    'inbox.itemSize': bytesPerRow,
-    'inbox.updatesPerSecond': inserts * read(inputs, 'inbox.usesClaims'),
-    'inbox.plainBytes': inserts * window * bytesPerRow,
-    'inbox.expiringPeakRows': expiringRows,
-    'inbox.expiringPeakBytes': expiringRows * bytesPerRow,
-    'inbox.rows': inserts * window,
-    'inbox.bytes': inserts * window * bytesPerRow,
-    'inbox.dayRows': inserts * DAY,
-    'inbox.dayBytes': inserts * DAY * bytesPerRow,
-    'inbox.insertsPerSecond': inserts,
-    'inbox.peakInsertsPerSecond': traffic['traffic.peakPerSecond'] * handlers,
-    'inbox.deletesPerSecond': deletes,
-    'inbox.peakRows': peakRows,
-    'inbox.peakBytes': peakRows * bytesPerRow,
-    'inbox.partitionedPeakRows': partitionedRows,
-    'inbox.partitionedPeakBytes': partitionedRows * bytesPerRow,
-    'inbox.growthPerSecond': growth,
-    'inbox.timeToFull': read(inputs, 'inbox.freeDisk') / growth,
-    'inbox.deadRows': deletes * read(inputs, 'effect.longestTransaction'),
-    'inbox.bytesToday': read(inputs, 'inbox.rowsToday') * bytesPerRow,
-    'inbox.impliedThroughput': counted / (window * handlers),
+    'inbox.dayBytes': growth * DAY,
+    'inbox.bytesToday': read(inputs, 'inbox.rowsToday') * inboxRow,
+    'outage.inboxGrowth': growth * read(inputs, 'horizons.outage'),
+    'position.bytesPerPartition': read(inputs, 'workload.handlers') * offsetRow,
+    'narrowCheck.bytesPerRow': shortRow,
+    'narrowCheck.bytesPerMinute': 60 * read(known, 'narrowCheck.insertsPerSecond') * shortRow,
+    'comparison.bytesRatio': read(known, 'inbox.bytes') / read(known, 'position.bytes'),
   };
 }
 
@@ -381,21 +341,18 @@ function straddlingOf(inputs: Inputs, duplicates: Duplicates, horizons: Horizons
 }
 
 /** `inbox.measured`: bytes are divided by the rows of the same measurement. */
-function measuredOf(inputs: Inputs) {
+function measuredOf(inputs: Inputs, known: Inputs) {
   const rows = read(inputs, 'inbox.measured.rows');
   const bytesPerRow = read(inputs, 'inbox.measured.bytes') / rows;
   return {
     'measured.bytesPerRow': bytesPerRow,
-    'measured.indexBytesPerRow': read(inputs, 'inbox.measured.indexBytes') / rows,
-    'measured.rowSizeRatio': bytesPerRow / read(inputs, 'inbox.rowSize'),
+    'measured.rowSizeRatio': bytesPerRow / read(known, 'inbox.bytesPerRow'),
   };
 }
 
 /** The oldest event that is repeated was first published one flush before the relay went down. */
-function republishedAfter(inputs: Inputs): number {
-  const down = longestOf(
-    ...['outbox.restartTime', 'outbox.claimEnds', 'outbox.outage'].map((name) => read(inputs, name)),
-  );
+function republishedAfter(inputs: Inputs, outage = read(inputs, 'outbox.outage')): number {
+  const down = longestOf(read(inputs, 'outbox.restartTime'), read(inputs, 'outbox.claimEnds'), outage);
   return Number.isNaN(down) ? down : sumOf(down, read(inputs, 'outbox.flushInterval'));
 }
 
@@ -404,11 +361,11 @@ function shortWindowsOf(inputs: Inputs, retry: number) {
   const has = (name: string): boolean => !Number.isNaN(read(inputs, name));
   const onLog = (seconds: number): number => (has('source.partitions') ? seconds : Number.NaN);
   const outage = firstGiven(read(inputs, 'horizons.outage'), 0);
-  const assumed = { 'outbox.outage': firstGiven(read(inputs, 'outbox.outage'), Math.max(3600, outage)) };
-  const relay = has('outbox.present') ? republishedAfter({ ...inputs, ...assumed }) : Number.NaN;
+  const assumed = firstGiven(read(inputs, 'outbox.outage'), Math.max(3600, outage));
+  const relay = has('outbox.present') ? republishedAfter(inputs, assumed) : Number.NaN;
   let transit = firstGiven(relay, 0);
   if (read(inputs, 'narrowCheck.checksRetries') === 1) transit += retry;
-  if (has('narrowCheck.ttlLag')) transit += outage;
+  if (has('shortTable.ttlLag')) transit += outage;
   const longest = read(inputs, 'narrowCheck.upstreamDelay') + transit;
   const padded = (seconds: number): number => (seconds < 300 ? seconds + 60 : seconds * 1.2);
   const retained = (seconds: number): number =>
@@ -433,7 +390,6 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
   const peak = traffic['traffic.peakPerSecond'];
   const handlers = read(inputs, 'workload.handlers');
   const partitions = read(inputs, 'source.partitions');
-  const bytesPerRow = inbox['inbox.bytesPerRow'];
   const rows = partitions * handlers;
   const updates = Number.isNaN(partitions) ? Number.NaN : rate * handlers;
   const share = read(inputs, 'producer.upstreamShare');
@@ -447,44 +403,33 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
       : 1;
   const [outage, drain] = [read(inputs, 'horizons.outage'), read(horizons, 'outage.drainTime')];
   const backlog = updates * checkedShare * (Number.isFinite(drain) ? outage + drain : outage);
-  const deletes = read(inputs, 'narrowCheck.deletesRows');
-  const expired = updates * checkedShare * read(inputs, 'narrowCheck.ttlLag');
+  const expired = updates * checkedShare * read(inputs, 'shortTable.ttlLag');
   const peakRows = Number.isNaN(expired) ? (narrowRows * 11) / 10 : narrowRows + expired;
-  const together = firstGiven(read(inputs, 'inbox.messagesPerTransaction'), 1);
-  const moves = updates / together;
+  const perCommit = firstGiven(read(inputs, 'inbox.messagesPerTransaction'), 1);
+  const moves = updates / perCommit;
   // "whichever comes first": the shorter of the two times between commits, so the higher rate.
   const batch = read(commits, 'commit.every');
   const timer = read(inputs, 'commit.interval');
   const transaction = read(inputs, 'effect.transactionTime');
   return {
     'position.rows': rows,
-    'position.bytes': rows * bytesPerRow,
     'position.updatesPerSecond': moves,
     'position.deadRows': moves * read(inputs, 'effect.longestTransaction'),
     'position.batchedUpdatesPerSecond': longestOf(updates / batch, rows / timer),
-    'position.ceiling': (partitions * together) / transaction,
-    'position.busyShare': (peak * transaction) / together / partitions,
+    'position.ceiling': (partitions * perCommit) / transaction,
+    'position.busyShare': (peak * transaction) / perCommit / partitions,
     'position.batchedCeiling': (partitions * batch) / transaction,
     'position.batchedBusyShare': longestOf((peak * transaction) / (partitions * batch), transaction / timer),
     'position.rowsPerPartition': handlers,
-    'position.bytesPerPartition': handlers * bytesPerRow,
     ...windows,
     'narrowCheck.backlogRows': backlog,
-    'narrowCheck.outageBytes': (Number.isNaN(backlog) ? peakRows : peakRows + backlog) * bytesPerRow,
-    'outage.inboxGrowth': rate * handlers * outage * bytesPerRow,
-    'narrowCheck.bytesPerRow': Number.isNaN(partitions) ? Number.NaN : bytesPerRow,
     'narrowCheck.rowsPerMinute': 60 * updates * checkedShare,
-    'narrowCheck.bytesPerMinute': 60 * updates * checkedShare * bytesPerRow,
     'narrowCheck.rows': narrowRows,
-    'narrowCheck.bytes': narrowRows * bytesPerRow,
+    'shortTable.sizedRows': narrowRows || inbox['inbox.rows'],
     'narrowCheck.peakRows': peakRows,
-    'narrowCheck.peakBytes': peakRows * bytesPerRow,
     'narrowCheck.share': checkedShare,
     'narrowCheck.insertsPerSecond': updates * checkedShare,
-    'narrowCheck.deletesPerSecond': updates * checkedShare * deletes,
-    'narrowCheck.writesPerSecond': updates * checkedShare * (1 + deletes),
     'comparison.rowsRatio': inbox['inbox.rows'] / rows,
-    'comparison.bytesRatio': inbox['inbox.bytes'] / (rows * bytesPerRow),
   };
 }
 
@@ -503,32 +448,22 @@ function overheadOf(inputs: Inputs) {
   };
 }
 
-type Position = ReturnType<typeof positionOf>;
-
 /**
- * The clean-up. Batches are not rounded. A run with all its batches may last longer than the interval; then
- * the next one starts when it ends, so the ceiling is never above batch after batch. The cycle time has no formula in
- * the section: a run takes the batches that are due, at least one and at most those it may run, side by side on all
- * workers. The backlog is counted from the rows that stand there today, not from an older measurement.
+ * A cleanup run takes the batches that are due, at least one and at most its limit, on all workers in parallel.
+ * The backlog is counted from the current rows, not from an older measurement.
  */
-function cleanupOf(inputs: Inputs, traffic: Traffic, inbox: Inbox) {
-  const inserts = traffic['traffic.perSecond'] * read(inputs, 'workload.handlers');
+function cleanupOf(inputs: Inputs, inbox: Inbox, known: Inputs) {
+  const inserts = inbox['inbox.insertsPerSecond'];
   const interval = read(inputs, 'inbox.retention.interval');
   const batch = read(inputs, 'inbox.retention.batch');
   const batchTime = read(inputs, 'inbox.retention.batchTime');
   const workers = read(inputs, 'inbox.retention.workers');
   const limit = read(inputs, 'inbox.retention.batchesPerRun');
   const budget = read(inputs, 'inbox.retention.timeBudget');
-  const { batches, backToBack, fullRunTime, ceiling } = batchesOf(inputs, 'inbox');
+  const [batches, ceiling] = [read(known, 'cleanup.batchesPerRun'), read(known, 'cleanup.ceiling')];
   const due = inserts * interval;
   const backlog = atLeastZero(read(inputs, 'inbox.rowsToday') - inbox['inbox.rows']);
   return {
-    'cleanup.rowsPerRun': due,
-    'cleanup.batchesPerRun': batches,
-    'cleanup.fullRunTime': fullRunTime,
-    'cleanup.ceilingBackToBack': backToBack,
-    'cleanup.ceiling': ceiling,
-    'cleanup.utilisation': inserts / ceiling,
     'cleanup.cycleTime': batchTime * shortestOf(batches, Math.max(1, due / (workers * batch))),
     'cleanup.backlog': backlog,
     'cleanup.drainTime': timeToDrain(backlog, ceiling - inserts),
@@ -540,7 +475,7 @@ function cleanupOf(inputs: Inputs, traffic: Traffic, inbox: Inbox) {
  * What the runs of a clean-up did, and what piles up while it stands still, by the notes of the figures. Runs that fall
  * by the same factor r delete r + r² + … = r / (1 − r) of the last run from now on; without end when they do not fall.
  */
-function runsOf(inputs: Inputs, inbox: Inbox, cleanup: ReturnType<typeof cleanupOf>) {
+function runsOf(inputs: Inputs, inbox: Inbox, known: Inputs) {
   const due = read(inputs, 'inbox.retention.due');
   const last = read(inputs, 'inbox.retention.deletedLast');
   const ratio = last / read(inputs, 'inbox.retention.deletedBefore');
@@ -554,8 +489,8 @@ function runsOf(inputs: Inputs, inbox: Inbox, cleanup: ReturnType<typeof cleanup
     'cleanup.lastRate': (last / read(inputs, 'inbox.retention.interval')) * DAY,
     'cleanup.insertsPerDay': inbox['inbox.insertsPerSecond'] * DAY,
     'cleanup.outageRows': piled,
-    'cleanup.outageBytes': piled * inbox['inbox.bytesPerRow'],
-    'cleanup.outageDrainTime': timeToDrain(piled, cleanup['cleanup.ceiling'] - inbox['inbox.insertsPerSecond']),
+    'cleanup.outageBytes': piled * read(known, 'inbox.bytesPerRow'),
+    'cleanup.outageDrainTime': timeToDrain(piled, read(known, 'cleanup.ceiling') - inbox['inbox.insertsPerSecond']),
   };
 }
 
@@ -628,8 +563,7 @@ const harmless = always('retry', 'resend', 'relay', 'delivery');
  * keyed inbox are compared as such, whatever the profile's own retention is. A stored result answers what is published
  * again; a redelivery may come of a crash before the result was stored, when only the provider remembers.
  */
-function designsOf(inputs: Inputs, duplicates: Duplicates, horizons: Horizons, sections: States) {
-  const { memories, inbox, outbox, position: stored } = sections;
+function designsOf(inputs: Inputs, duplicates: Duplicates, horizons: Horizons, known: Inputs) {
   const publishing: readonly Cause[] = [
     { name: 'retry', count: duplicates['duplicates.producerRetry'], horizon: horizons['horizon.producerRetry'] },
     { name: 'resend', count: duplicates['duplicates.upstreamResend'], horizon: horizons['horizon.upstream'] },
@@ -654,138 +588,103 @@ function designsOf(inputs: Inputs, duplicates: Duplicates, horizons: Horizons, s
     lost: 0,
   });
 
-  const keyed = memory(read(memories, 'window.effective'));
-  const brokerIds = publishHopOnly(memory(read(memories, 'broker.window')));
-  const providerKey = memory(read(memories, 'keys.window'));
+  const keyed = memory(read(known, 'window.effective'));
+  const brokerIds = publishHopOnly(memory(read(known, 'broker.window')));
+  const providerKey = memory(read(known, 'keys.window'));
   const results = publishHopOnly(keyed);
-  const inserts = inbox['inbox.insertsPerSecond'];
-  const overhead = overheadOf(inputs);
-  const undisturbed: Left = { low: 1, high: 1 };
-  const withInsert: Left = { low: overhead['overhead.inboxLow'], high: overhead['overhead.inboxHigh'] };
-  const withUpdate: Left = { low: overhead['overhead.offsetLow'], high: overhead['overhead.offsetHigh'] };
-  const perMessage = stored['narrowCheck.share'];
-  /** With an insert in a share of the transactions, the time of a message grows by that share of what the insert takes. */
-  const withSome = (end: number): number => 1 / (1 - perMessage + perMessage / end);
-  const withSomeInserts: Left = { low: withSome(withInsert.low), high: withSome(withInsert.high) };
-  const leaves = (...parts: readonly Left[]) => ({
-    throughputLow: parts.reduce((product, { low }) => product * low, 1),
-    throughputHigh: parts.reduce((product, { high }) => product * high, 1),
-  });
-
-  const keyWrites = inserts + inbox['inbox.updatesPerSecond'];
-  const deleted = { rows: inbox['inbox.rows'], bytes: inbox['inbox.plainBytes'], writesPerSecond: keyWrites + inserts };
-  const expiring = {
-    rows: inbox['inbox.expiringPeakRows'],
-    bytes: inbox['inbox.expiringPeakBytes'],
-    writesPerSecond: keyWrites,
-  };
-  const storedResults = { rows: inbox['inbox.rows'], bytes: inbox['inbox.bytes'], writesPerSecond: inserts };
   const leftByInbox = (...parts: readonly Part[]) => ({
     ...left(keyed, ...parts),
     lost: read(inputs, 'inbox.separateStore') > 0 ? atRiskOf(inputs)['inbox.atRiskPerDay'] : 0,
   });
-  const dropped = {
-    rows: inbox['inbox.partitionedPeakRows'],
-    bytes: inbox['inbox.partitionedPeakBytes'],
-    writesPerSecond: keyWrites,
-  };
-  const positions = {
-    rows: stored['position.rows'],
-    bytes: stored['position.bytes'],
-    writesPerSecond: stored['position.updatesPerSecond'],
-  };
-  const narrow = {
-    rows: stored['narrowCheck.peakRows'],
-    bytes: stored['narrowCheck.peakBytes'],
-    writesPerSecond: stored['narrowCheck.writesPerSecond'],
-  };
+
+  const stateOf = (rows: string, bytes: string, table: string): Inputs => ({
+    rows: read(known, rows),
+    bytes: read(known, bytes),
+    writesPerSecond: read(known, `${table}.writesPerSecond`),
+  });
+  const loadOf = (table: string, wal = table): Inputs => ({
+    walPerSecond: read(known, `${wal}.walPerSecond`),
+    pagesPerInsert: read(known, `${table}.pagesPerInsert`),
+  });
+  const leaves = (...tables: readonly string[]) => ({
+    throughputLow: tables.reduce((product, table) => product * read(known, `${table}.throughputLow`), 1),
+    throughputHigh: tables.reduce((product, table) => product * read(known, `${table}.throughputHigh`), 1),
+  });
+  const keysIn = (table: string, rows: string, bytes: string): Inputs =>
+    together(stateOf(rows, bytes, table), loadOf(table));
+  const deleted = keysIn('plainTable', 'inbox.rows', 'inbox.plainBytes');
+  const dropped = keysIn('partitionedTable', 'inbox.partitionedPeakRows', 'inbox.partitionedPeakBytes');
+  const expiring = keysIn('expiringTable', 'inbox.expiringPeakRows', 'inbox.expiringPeakBytes');
+  const storedResults = keysIn('callsTable', 'inbox.rows', 'callsTable.bytes');
+  const positions = together(
+    stateOf('position.rows', 'position.bytes', 'offsetsTable'),
+    loadOf('offsetsTable', 'position'),
+  );
+  const narrow = together(
+    stateOf('narrowCheck.peakRows', 'narrowCheck.peakBytes', 'narrowCheck'),
+    loadOf('shortTable'),
+  );
   /** The same in the state of a stream processor, which drops no partitions. */
-  const narrowState = { ...narrow, rows: stored['narrowCheck.rows'], bytes: stored['narrowCheck.bytes'] };
-  /** An event is written to the outbox, marked in it, and deleted from it. */
-  const relayed = {
-    rows: outbox['outbox.rows'],
-    bytes: outbox['outbox.bytes'],
-    writesPerSecond:
-      outbox['outbox.insertsPerSecond'] + outbox['outbox.updatesPerSecond'] + outbox['outbox.deletesPerSecond'],
-  };
+  const narrowState = stateOf('narrowCheck.rows', 'narrowCheck.bytes', 'narrowCheck');
+  /** The WAL and page reads of the outbox are in another database. */
+  const relayed = stateOf('outbox.rows', 'outbox.bytes', 'outbox');
   const remembered = {
-    rows: read(memories, 'broker.ids'),
-    bytes: read(memories, 'broker.bytes') * firstGiven(read(inputs, 'source.replicas'), 1),
+    rows: read(known, 'broker.ids'),
+    bytes: read(known, 'broker.bytes') * firstGiven(read(inputs, 'source.replicas'), 1),
   };
-  const together = (...states: readonly (typeof narrow)[]): typeof narrow => ({
-    rows: sumOf(...states.map(({ rows }) => rows)),
-    bytes: sumOf(...states.map(({ bytes }) => bytes)),
-    writesPerSecond: sumOf(...states.map(({ writesPerSecond }) => writesPerSecond)),
-  });
-  const besideBroker = (state: typeof narrow): typeof narrow => ({
-    ...state,
-    rows: sumOf(state.rows, remembered.rows),
-    bytes: sumOf(state.bytes, remembered.bytes),
-  });
-  const moved = Number.isNaN(stored['position.rows'])
-    ? leaves({ low: Number.NaN, high: Number.NaN })
-    : leaves(withUpdate);
-  const movedAndChecked = Number.isNaN(stored['position.rows']) ? moved : leaves(withUpdate, withSomeInserts);
+  const besideBroker = (state: Inputs): Inputs => together(state, remembered);
+  const partitioned = leaves('partitionedTable');
+  const moved = leaves('offsetsTable');
+  const movedAndChecked = leaves('offsetsTable', 'shortTable');
 
   return dotted({
     // What is removed of the delivery hop is lost.
-    atMostOnce: { hop2Left: 0, lost: duplicates['loss.atMostOnce'], ...leaves(undisturbed) },
-    atLeastOnce: { ...left(), ...leaves(undisturbed) },
-    brokerDedup: { ...left(brokerIds), ...remembered },
-    idempotentProducer: left(session),
-    brokerTransactions: left(session, position),
-    brokerTransactionsNarrow: { ...left(session, position, narrowCheck), ...narrowState },
-    keyedInbox: { ...leftByInbox(), ...deleted, ...leaves(withInsert) },
-    keyedInboxPartitioned: { ...leftByInbox(), ...dropped, ...leaves(withInsert) },
-    keyedInboxExpiring: { ...leftByInbox(), ...expiring },
-    keyedInboxBrokerDedup: { ...leftByInbox(brokerIds), ...besideBroker(dropped), ...leaves(withInsert) },
-    keyedInboxIdempotentProducer: { ...leftByInbox(session), ...dropped, ...leaves(withInsert) },
-    keyedInboxExpiringBrokerDedup: { ...leftByInbox(brokerIds), ...besideBroker(expiring) },
-    keyedInboxExpiringIdempotentProducer: { ...leftByInbox(session), ...expiring },
-    outboxKeyedInbox: { ...leftByInbox(), ...together(dropped, relayed), ...leaves(withInsert) },
-    storedPosition: { ...left(position), ...positions, ...moved },
-    storedPositionIdempotentProducer: { ...left(session, position), ...positions, ...moved },
-    storedPositionNarrow: {
-      ...left(session, position, narrowCheck),
-      ...together(positions, narrow),
-      ...movedAndChecked,
-    },
-    outboxStoredPosition: {
-      ...left(session, position, narrowCheck),
-      ...together(positions, narrow, relayed),
-      ...movedAndChecked,
-    },
-    storedPositionUnnumbered: { ...left(position, retryCheck), ...together(positions, narrow), ...movedAndChecked },
-    outboxStoredPositionUnnumbered: {
-      ...left(position, retryCheck),
-      ...together(positions, narrow, relayed),
-      ...movedAndChecked,
-    },
-    sinkPosition: left(position),
-    externalIdempotencyKey: left(providerKey),
-    externalKeyStoredResults: { ...left(providerKey, results), ...storedResults },
-    naturalIdempotence: { ...left(harmless), ...leaves(undisturbed) },
-    idempotentUpsert: left(harmless),
-    reconcile: left(),
-    reconcileIdempotentProducer: left(session),
-    reconcileBrokerDedup: { ...left(brokerIds), ...remembered },
-    reconcileProviderKey: { ...left(providerKey, results), ...storedResults },
-    providerKeyIdempotentProducer: { ...left(providerKey, results, session), ...storedResults },
-    providerKeyBrokerDedup: { ...left(providerKey, results, brokerIds), ...besideBroker(storedResults) },
+    atMostOnce: [{ hop2Left: 0, lost: duplicates['loss.atMostOnce'] }, leaves()],
+    atLeastOnce: [left(), leaves()],
+    brokerDedup: [left(brokerIds), remembered],
+    idempotentProducer: [left(session)],
+    brokerTransactions: [left(session, position)],
+    brokerTransactionsNarrow: [left(session, position, narrowCheck), narrowState],
+    keyedInbox: [leftByInbox(), deleted, leaves('plainTable')],
+    keyedInboxPartitioned: [leftByInbox(), dropped, partitioned],
+    keyedInboxExpiring: [leftByInbox(), expiring],
+    keyedInboxBrokerDedup: [leftByInbox(brokerIds), besideBroker(dropped), partitioned],
+    keyedInboxIdempotentProducer: [leftByInbox(session), dropped, partitioned],
+    keyedInboxExpiringBrokerDedup: [leftByInbox(brokerIds), besideBroker(expiring)],
+    keyedInboxExpiringIdempotentProducer: [leftByInbox(session), expiring],
+    outboxKeyedInbox: [leftByInbox(), together(dropped, relayed), partitioned],
+    storedPosition: [left(position), positions, moved],
+    storedPositionIdempotentProducer: [left(session, position), positions, moved],
+    storedPositionNarrow: [left(session, position, narrowCheck), together(positions, narrow), movedAndChecked],
+    outboxStoredPosition: [left(session, position, narrowCheck), together(positions, narrow, relayed), movedAndChecked],
+    storedPositionUnnumbered: [left(position, retryCheck), together(positions, narrow), movedAndChecked],
+    outboxStoredPositionUnnumbered: [left(position, retryCheck), together(positions, narrow, relayed), movedAndChecked],
+    sinkPosition: [left(position)],
+    externalIdempotencyKey: [left(providerKey)],
+    externalKeyStoredResults: [left(providerKey, results), storedResults],
+    naturalIdempotence: [left(harmless), leaves()],
+    idempotentUpsert: [left(harmless)],
+    reconcile: [left()],
+    reconcileIdempotentProducer: [left(session)],
+    reconcileBrokerDedup: [left(brokerIds), remembered],
+    reconcileProviderKey: [left(providerKey, results), storedResults],
+    providerKeyIdempotentProducer: [left(providerKey, results, session), storedResults],
+    providerKeyBrokerDedup: [left(providerKey, results, brokerIds), besideBroker(storedResults)],
   });
 }
 
-/** The share of throughput left, at the low and the high end of what was measured. */
-interface Left {
-  readonly low: number;
-  readonly high: number;
+function together(...states: readonly Inputs[]): Inputs {
+  const sums: Record<string, number> = {};
+  for (const state of states)
+    for (const part of Object.keys(state)) sums[part] = sumOf(read(sums, part), read(state, part));
+  return sums;
 }
 
-function coveringOf(inbox: Inbox, configured: number, required: number) {
+function coveringOf(known: Inputs, configured: number, required: number) {
   const window = longestOf(configured, required);
   return {
-    'inbox.coveringRows': inbox['inbox.insertsPerSecond'] * window,
-    'inbox.coveringBytes': (inbox['inbox.plainBytes'] / configured) * window,
+    'inbox.coveringRows': read(known, 'inbox.insertsPerSecond') * window,
+    'inbox.coveringBytes': (read(known, 'inbox.plainBytes') / configured) * window,
   };
 }
 
@@ -801,17 +700,16 @@ function atRiskOf(inputs: Inputs) {
   return { 'inbox.atRiskPerCrash': perCrash, 'inbox.atRiskPerDay': perCrash * crashes };
 }
 
-interface States {
-  readonly memories: Inputs;
-  readonly inbox: Inbox;
-  readonly outbox: ReturnType<typeof outboxOf>;
-  readonly position: Position;
-}
+/** Built once, because the mutation tests derive thousands of samples. */
+const designIds: Record<string, Record<string, string>> = {};
 
 /** `design.<name>.<part>` for each part of each design. */
-const dotted = (designs: Readonly<Record<string, Inputs>>): Inputs =>
-  Object.fromEntries(
-    Object.entries(designs).flatMap(([name, parts]) =>
-      Object.entries(parts).map(([part, value]) => [`design.${name}.${part}`, value]),
-    ),
-  );
+function dotted(designs: Readonly<Record<string, readonly Inputs[]>>): Inputs {
+  const figures: Record<string, number> = {};
+  for (const [name, groups] of Object.entries(designs)) {
+    const ids = (designIds[name] ??= {});
+    for (const parts of groups)
+      for (const part of Object.keys(parts)) figures[(ids[part] ??= `design.${name}.${part}`)] = read(parts, part);
+  }
+  return figures;
+}

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { withQuantity } from '../../src/model/evaluation/evaluation.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import { type SweepAxis, sweepProfile, sweepSteps, usualScale } from '../../src/model/explore/sweep.ts';
 import { ranged } from './uncertainty/ranged-profile.ts';
+import { withValues } from '../../src/model/inputs/profile.ts';
 
 const day = 86_400;
 const windows: SweepAxis = {
@@ -64,9 +64,7 @@ describe('a sweep', () => {
     expect(cells).toHaveLength(8);
     for (const { at, numbers, verdict } of cells) {
       const [window = 0, throughput = 0] = at;
-      const planned = plan(
-        withQuantity(withQuantity(profile, 'inbox.window', window), 'workload.throughput', throughput),
-      );
+      const planned = plan(withValues(profile, { 'inbox.window': window, 'workload.throughput': throughput }));
       expect(numbers).toEqual(figures.map(({ id }) => planned.figures.get(id)?.value));
       expect(verdicts[verdict]?.answer.name).toBe(planned.recommendation.name);
       const grave = planned.findings.filter(({ level }) => level !== 'info').map(({ rule }) => rule);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { totalBackoff } from '../../src/model/evaluation/derived.ts';
+import { totalBackoff } from '../../src/model/delivery/retries.ts';
 import { type Given, planOf } from './given.ts';
 
 const figure = (given: Given, id: string): number | undefined => planOf(given).figures.get(id)?.value;

@@ -38,7 +38,8 @@ function startOf(path: string, given: Given) {
 
 it.each(['postgres', 'mysql', 'redis'])('the row size starts at the modelled size in %s', (store) => {
   const given = { 'inbox.store': store };
-  const modelled = planOf(given).figures.get('inbox.bytesPerRow')?.value ?? Number.NaN;
+  const { figures, assessment } = planOf(given);
+  const modelled = figures.get(assessment.tables[0]?.figures['bytesPerRow'] ?? '')?.value ?? Number.NaN;
   expect(startOf('inbox.rowSize', given)?.value).toBeCloseTo(modelled, 0);
 });
 

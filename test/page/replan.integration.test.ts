@@ -79,8 +79,8 @@ describe('a changed input', () => {
   it('moves the row size with its model, unless the row size is set', async () => {
     const flags = ['--source', 'rabbitmq', '--database', 'postgres', '--throughput', '300/s'];
     const modelled = async (...more: string[]): Promise<string> => {
-      const { figures } = await commandLinePlan([...flags, ...more]);
-      return `${Math.round(figures['inbox.bytesPerRow']?.value ?? Number.NaN)} B/row`;
+      const { figures, assessment } = await commandLinePlan([...flags, ...more]);
+      return `${Math.round(figures[assessment.tables[0]?.figures['bytesPerRow'] ?? '']?.value ?? Number.NaN)} B/row`;
     };
     const { page, close } = await openPlan(browser, flags);
     const rowSize = field(page, 'inbox.rowSize');

@@ -45,6 +45,7 @@ describe('the JSON document', () => {
       'systems',
       'designs',
       'recommendation',
+      'assessment',
       'window',
       'provisioning',
       'findings',

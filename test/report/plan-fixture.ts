@@ -30,6 +30,7 @@ const state = {
 
 const keyedInbox: DesignVerdict = {
   ...state,
+  key: 'keyedInbox',
   id: 'keyed-inbox',
   parts: [],
   name: 'keyed inbox',
@@ -46,6 +47,7 @@ const storedPosition: DesignVerdict = {
   costs: [
     { what: 'added latency', low: '1 ms', high: '3 ms', system: 'PostgreSQL', source: 'its manual', grade: 'official' },
   ],
+  key: 'storedPositionNarrow',
   id: 'stored-position',
   parts: ['narrow-key-check'],
   name: 'stored position + narrow key check',
@@ -60,6 +62,7 @@ const recommendation: Recommendation = {
   feasible: null,
   limits: [],
   changes: [],
+  key: 'storedPositionNarrow',
   design: 'stored-position',
   parts: ['narrow-key-check', 'versions'],
   name: 'stored position + narrow key check',
@@ -70,7 +73,16 @@ const recommendation: Recommendation = {
     { id: 'log', text: 'The source is a log.', holds: true },
     { id: 'fence', text: 'The update is conditional.', holds: undefined },
   ],
-  rejected: [{ design: 'keyed-inbox', parts: [], name: 'keyed inbox', step: 'cost', reason: 'Stores {inbox.rows}.' }],
+  rejected: [
+    {
+      key: 'keyedInbox',
+      design: 'keyed-inbox',
+      parts: [],
+      name: 'keyed inbox',
+      step: 'cost',
+      reason: 'Stores {inbox.rows}.',
+    },
+  ],
   flipPoints: [
     {
       input: 'inbox.window',
@@ -174,7 +186,15 @@ const withoutWindow: Plan = {
   ],
   designs: [keyedInbox, storedPosition],
   recommendation,
-  windowDesign: { design: 'keyed-inbox', parts: [], name: 'inbox table', role: 'alternative' },
+  windowDesign: { key: 'keyedInbox', design: 'keyed-inbox', parts: [], name: 'inbox table', role: 'alternative' },
+  assessment: {
+    key: 'storedPositionNarrow',
+    design: 'stored-position',
+    parts: [],
+    name: recommendation.name,
+    tables: [],
+    checks: [],
+  },
   selected: { ...recommendation, chosenBy: 'planner', possible: true },
   provisioning: { headroom: 0.2, designs: [] },
   findings: [

@@ -6,7 +6,7 @@ import {
   fleetOf,
   fleetRow,
   type FleetRowOptions,
-  judgeBudgets,
+  judgePlan,
   noBaseline,
 } from '../../gate/index.ts';
 import { type Fleet, type FleetFinding, type FleetRow, type Gate, plan } from '../../model/index.ts';
@@ -45,7 +45,7 @@ export const check = command({
   flags: { ...setFlag, ...fromFlag, ...costFlags, ...budgetFlags, ...reportsFlags('check'), ...failOnFlag },
   examples: [
     ['check services/', 'Check every profile in a directory'],
-    ["check services/ --budget 'inbox.bytes <= 50 GB'", 'Fail if any inbox exceeds 50 GB'],
+    ["check services/ --budget 'provision.diskBytes <= 50 GB'", 'Fail if any service needs more than 50 GB'],
     [
       'check services/ --budgets budgets.yaml --baseline ../main',
       'Read budgets from a file and compare with the main branch',
@@ -169,11 +169,7 @@ async function checkSubject(subject: Subject, checker: Checker, io: Io): Promise
     const planned = plan(profile, { comparison: false });
     const judged = (own: readonly Budget[]): Gate => {
       const budgets = [...checker.budgets, ...own];
-      return judgeBudgets(
-        budgets,
-        planned.figures,
-        needsBaseline(budgets) ? checker.baseline(member?.name ?? name) : noBaseline,
-      );
+      return judgePlan(budgets, planned, needsBaseline(budgets) ? checker.baseline(member?.name ?? name) : noBaseline);
     };
     const gate = judged(checker.book.ofProfile(profile, text));
     // Only a broken budget is worth the search for its line.

@@ -1,4 +1,4 @@
-import { plan, type Plan, storeNamed, storeOf } from '../../model/index.ts';
+import { plan, type Plan, findStore } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { type DdlDialect, ddlDialects, isDialect } from '../../ddl/index.ts';
@@ -76,7 +76,7 @@ function requirePossible(planned: Plan): Plan {
 /** The dedup store, or else the database of the effect, in whose transaction the dedup state is written. */
 function dialectOf(profile: Profile): DdlDialect {
   const named = profile.inputs.get('inbox.store')?.value ?? profile.inputs.get('effect.system')?.value;
-  const store = storeOf(profile) ?? storeNamed(named);
+  const store = findStore(named);
   if (store !== undefined && isDialect(store.id)) return store.id;
   const name = store?.name ?? named;
   const message =

@@ -1,10 +1,13 @@
 import { measure as measureStore, type Measurement, type MeasureRequest } from '../../measure/measure.ts';
 import { type Churn, rowsNeeded } from '../../measure/churn.ts';
 import { clean } from '../../measure/clean.ts';
-import { writeRowSize } from '../../measure/write-row-size.ts';
+import { calibrateRowSize, type Calibration, writeRowSize } from '../../measure/write-row-size.ts';
 import { compare } from '../../measure/comparison.ts';
 import { defaultLimits, type Limits } from '../../connections/driver.ts';
-import { shapeOf, shapeWords } from '../../measure/row-shape.ts';
+import { withoutRowSize } from '../../measure/estimate.ts';
+import { prepareTable, selectTable } from '../../measure/table.ts';
+import { findStatedLayout } from '../../model/index.ts';
+import type { Profile } from '../../model/inputs.ts';
 import { parseStore } from '../../connections/store-url.ts';
 import { command } from '../command.ts';
 import { readProfile } from '../../files/profile-files.ts';
@@ -27,10 +30,16 @@ const mostWindows = 100;
 /** Sizes depend on none of what a profile must say. */
 const smallestProfile = { workload: { throughput: '1 msg/s' }, source: { kind: 'queue' } };
 
+/** Flags that describe only the inbox give no workload for which to select a design. */
+const describesOnlyInbox = ({ inputs }: Profile): boolean =>
+  [...inputs.values()].every(({ path, origin: { kind } }) =>
+    kind === 'flag' ? path.startsWith('inbox.') : ['program', 'system', 'default'].includes(kind),
+  );
+
 /** `dedup-planner measure`: real bytes beside those of the model. */
 export const measure = command({
   positionals: {
-    PROFILE: { ...profilePositional.PROFILE, describe: 'Profile that defines the key, columns and indexes' },
+    PROFILE: { ...profilePositional.PROFILE, describe: 'Profile whose dedup table is measured' },
   },
   flags: {
     store: {
@@ -86,7 +95,7 @@ export const measure = command({
     write: {
       type: 'string',
       group: 'Output',
-      describe: 'Save the result as inbox.rowSize in this profile, with the date and server version.',
+      describe: 'Set inbox.rowSize in this profile to the planned row size, scaled by measured ÷ estimated.',
       example: 'service.yaml',
     },
     ...reportFlags('measure'),
@@ -110,20 +119,27 @@ export const measure = command({
       {
         document: 'measure',
         read: async () => {
+          const store = address();
+          const stated = await profileOf(args, io, { values: smallestProfile });
+          const profile = args.write === undefined ? stated : withoutRowSize(stated);
+          const spec = describesOnlyInbox(stated) ? findStatedLayout(profile) : selectTable(profile);
+          const table = prepareTable(profile, spec, store.kind);
+          const load = loadOf(args);
           const request = {
-            address: address(),
-            shape: shapeOf(await profileOf(args, io, { values: smallestProfile }), address().kind),
-            ...loadOf(args),
+            address: store,
+            shape: table.shape,
+            ...(table.isPartition ? { rows: load.rows } : load),
             limits: limitsOf(args.timeout),
           };
-          return { request, write: args.write === undefined ? undefined : writerOf(args.write, io) };
+          return { table, request, write: args.write === undefined ? undefined : writerOf(args.write, io) };
         },
-        compute: async ({ request }) => {
-          const measurement = await watched(request, io);
-          return { measurement, comparison: compare(measurement), day: new Date().toISOString().slice(0, 10) };
+        compute: async ({ table, request }) => {
+          const loaded = await watched(request, io);
+          const measurement = { ...loaded, notes: [...table.notes, ...loaded.notes] };
+          return { measurement, comparison: compare(table, measurement), day: new Date().toISOString().slice(0, 10) };
         },
-        verdict: ({ measurement, comparison, day }, { write }) =>
-          write?.(comparison.total.measured, provenanceOf(measurement, day)) ?? { code: exitCodes.fine },
+        verdict: ({ comparison, day }, { table, write }) =>
+          write?.(calibrateRowSize(table, comparison, day)) ?? { code: exitCodes.fine },
       },
       args,
       io,
@@ -146,20 +162,15 @@ async function watched(request: Request, io: Io): Promise<Measurement> {
 }
 
 /** Writes a row size into a profile, once there is one; what cannot be written is told before the load. */
-function writerOf(file: string, io: Io): (bytesPerRow: number, provenance: string) => Verdict {
+function writerOf(file: string, io: Io): (calibration: Calibration) => Verdict {
   const target = openOutput(file, io, { edits: true, flag: '--write' });
   const profile = readProfile(file, io.cwd);
-  return (bytesPerRow, provenance) => {
-    target.write(writeRowSize(profile.name, profile.text, { bytesPerRow, provenance }));
-    return { code: exitCodes.fine, says: [`Updated inbox.rowSize in ${profile.name}.`] };
+  return (calibration) => {
+    const { bytesPerRow, derivation, warnings } = calibration;
+    target.write(writeRowSize(profile.name, profile.text, calibration));
+    const updated = `Updated inbox.rowSize in ${profile.name} to ${bytesPerRow.toFixed(1)} B: ${derivation}.`;
+    return { code: exitCodes.fine, says: [updated, ...warnings] };
   };
-}
-
-/** Everything that makes the number mean something later. */
-function provenanceOf({ server, shape, rows, churn }: Measurement, day: string): string {
-  const state =
-    churn === undefined ? 'fresh' : `after ${churn.windows} ${churn.windows === 1 ? 'window' : 'windows'} of churn`;
-  return `measured ${day} on ${server}: ${rows.toLocaleString('en')} rows, key ${shapeWords(shape)}, ${state}`;
 }
 
 interface LoadArguments {

@@ -1,55 +1,44 @@
-import { lengthOf, type RowSource } from '../row-source.ts';
-import { indexedNames, keyNames, type MeasuredColumn } from '../row-shape.ts';
-import type { PartSize, Space, SpaceName } from '../store.ts';
+import type { RowSource, Value } from '../row-source.ts';
+import { type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
+import { describeIndex, type PartSize, type Space, type SpaceName } from '../store.ts';
 import { StoreError, waitFor } from '../../connections/driver.ts';
 import type { QueryResult, Row, SqlConnection } from '../../connections/sql-connection.ts';
 
-/** Lengths are bytes of content: an ascii column has one a character, and its length byte does not double. */
-function typeOf(column: MeasuredColumn): string {
-  switch (column.type) {
-    case 'text':
-      return `varchar(${lengthOf(column)}) CHARACTER SET ascii COLLATE ascii_bin`;
-    case 'bytes':
-      return `varbinary(${lengthOf(column)})`;
-    case 'uuid':
-      return 'binary(16)';
-    case 'timestamp':
-      return 'datetime(6)';
-    default:
-      return column.type;
-  }
+function printIndex({ name, kind, use, columns }: MeasuredIndex): string {
+  const parts = columns.map((part) => (part.prefix === undefined ? part.name : `${part.name}(${part.prefix})`));
+  const secondary = `${kind === 'unique' ? 'UNIQUE ' : ''}KEY ${name}`;
+  return `${use === 'key' ? 'PRIMARY KEY' : secondary} (${parts.join(', ')})`;
 }
 
 /** The statement that creates the table of a run. */
-export function createTable(database: SpaceName, { columns, shape }: RowSource): string {
-  const lines = [
-    ...columns.map((column) => `${column.name} ${typeOf(column)} NOT NULL`),
-    `PRIMARY KEY (${keyNames(shape).join(', ')})`,
-    ...indexedNames(shape).map((column, index) => `KEY index_${index + 1} (${column})`),
-  ];
+export function createTable(database: SpaceName, { shape }: RowSource): string {
+  const lines = [...shape.columns.map(printColumn), ...shape.indexes.map(printIndex)];
   return `CREATE TABLE ${database}.inbox (${lines.join(', ')}) ENGINE = InnoDB ROW_FORMAT = DYNAMIC`;
 }
 
-/** The values of a row as the driver wants them. */
-function driverValues(columns: readonly MeasuredColumn[], row: readonly string[]): readonly (string | Buffer)[] {
-  return columns.map(({ type }, index) => {
-    const text = row[index] ?? '';
-    if (type === 'uuid') return Buffer.from(text.replaceAll('-', ''), 'hex');
-    return type === 'bytes' ? Buffer.from(text, 'hex') : text;
-  });
+function toDriverValue({ type, values }: MeasuredColumn, text: Value): Value | Buffer | bigint {
+  if (text === null || values === 'partition') return text;
+  if (type === 'uuid' || type === 'bytes') return Buffer.from(text.replaceAll('-', ''), 'hex');
+  // A quoted number may be compared as a double, which cannot tell large integers apart.
+  if (type === 'bigint') return BigInt(text);
+  // The length of a JSON column is its stored size, which includes the quotes or a header.
+  return type === 'jsonb' ? `"${text.slice(0, -2)}"` : text;
 }
 
 /** The table of a run in its database. */
 export function mysqlSpace(client: SqlConnection, database: SpaceName, source: RowSource): Space {
+  const { columns, locator } = source.shape;
   return {
     insert: async (from, to) => {
-      const rows = Array.from({ length: to - from }, (_, index) =>
-        driverValues(source.columns, source.row(from + index)),
-      );
+      const rows = Array.from({ length: to - from }, (_, index) => {
+        const row = source.row(from + index);
+        return columns.map((column, at) => toDriverValue(column, row[at] ?? null));
+      });
       await client.query(`INSERT INTO ${database}.inbox VALUES ?`, [rows]);
     },
-    remove: async (_from, to) => {
-      await client.query(`DELETE FROM ${database}.inbox WHERE received_at < ?`, [source.receivedAt(to)]);
+    remove: async (from, to) => {
+      const values = source.values(locator, from, to).map((value) => toDriverValue(locator, value));
+      await client.query(`DELETE FROM ${database}.inbox WHERE ${locator.name} IN (?)`, [values]);
     },
     vacuum: () => purge(client),
     sizes: async () => {
@@ -86,15 +75,14 @@ async function byIndex(
       [database],
     ),
   );
-  const names = ['PRIMARY', ...source.shape.indexes.map((_, index) => `index_${index + 1}`)];
-  const parts = names.map((name, index): PartSize => {
-    const part = index === 0 ? 'clustered row' : `index on ${indexedNames(source.shape)[index - 1] ?? ''}`;
-    return {
-      role: index === 0 ? 'heap' : 'secondary indexes',
-      part,
-      bytes: Number(rows.find((row) => row['name'] === name)?.['bytes']),
-    };
-  });
+  const sizeOf = (...names: readonly unknown[]): number =>
+    Number(rows.find((row) => names.includes(row['name']))?.['bytes']);
+  const parts: readonly PartSize[] = [
+    { role: 'heap', part: 'clustered row', bytes: sizeOf('PRIMARY', 'GEN_CLUST_INDEX') },
+    ...source.shape.indexes
+      .filter(({ use }) => use !== 'key')
+      .map((index) => ({ ...describeIndex(index), bytes: sizeOf(index.name) })),
+  ];
   return parts.every(({ bytes }) => Number.isFinite(bytes)) ? parts : undefined;
 }
 
@@ -110,7 +98,7 @@ async function byTable(client: SqlConnection, database: SpaceName): Promise<read
   const indexes = Number(row?.['indexes'] ?? 0);
   return [
     { role: 'heap', part: 'clustered row', bytes: Number(row?.['data'] ?? Number.NaN) },
-    ...(indexes > 0 ? [{ role: 'secondary indexes' as const, part: 'indexes', bytes: indexes }] : []),
+    ...(indexes > 0 ? [{ role: 'indexes' as const, part: 'indexes', bytes: indexes }] : []),
   ];
 }
 

@@ -1,7 +1,7 @@
-import { indexedNames, keyNames, type MeasuredColumn } from '../row-shape.ts';
-import { lengthOf, type RowSource } from '../row-source.ts';
-import type { PartSize, Space, SpaceName } from '../store.ts';
-import { replyText } from '../../connections/driver.ts';
+import { laidOut } from '../../model/index.ts';
+import { joinNames, type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
+import type { RowSource } from '../row-source.ts';
+import { describeIndex, type PartSize, type Space, type SpaceName } from '../store.ts';
 import type { Query, SqlConnection } from '../../connections/sql-connection.ts';
 
 /** Runs a transaction in which no name can resolve to a user's table, function, type or operator. */
@@ -14,54 +14,60 @@ export const runIsolated = <Result>(
     return action(query);
   });
 
-const types: Readonly<Record<MeasuredColumn['type'], string>> = {
-  text: 'text COLLATE "C"',
-  bytes: 'bytea',
-  uuid: 'uuid',
-  bigint: 'bigint',
-  smallint: 'smallint',
-  boolean: 'boolean',
-  jsonb: 'jsonb',
-  int: 'integer',
-  timestamp: 'timestamptz',
-};
-
 /** An unlogged table has the same pages and is never replicated. Autovacuum is off so that its timing changes no size. */
-export function createTable(schema: SpaceName, { columns, shape }: RowSource): readonly string[] {
-  const lines = columns.map(({ name, type }) => `${name} ${types[type]} NOT NULL`);
+export function createTable(schema: SpaceName, { shape }: RowSource): readonly string[] {
+  const table = `${schema}.inbox`;
   return [
-    `CREATE UNLOGGED TABLE ${schema}.inbox (${lines.join(', ')}, CONSTRAINT unique_key PRIMARY KEY (${keyNames(shape).join(', ')}))
-     WITH (autovacuum_enabled = off)`,
-    `ALTER TABLE ${schema}.inbox SET (toast.autovacuum_enabled = off)`,
-    ...indexedNames(shape).map((column, index) => `CREATE INDEX index_${index + 1} ON ${schema}.inbox (${column})`),
+    `CREATE UNLOGGED TABLE ${table} (${shape.columns.map(printColumn).join(', ')}) WITH (autovacuum_enabled = off)`,
+    `ALTER TABLE ${table} SET (toast.autovacuum_enabled = off)`,
+    ...shape.indexes.map((index) => createIndex(table, index, shape.locator)),
   ];
 }
 
-/** A bulk insert that takes one text array per column. */
-function insertRows(schema: SpaceName, { columns }: RowSource): string {
+function createIndex(table: string, index: MeasuredIndex, locator: MeasuredColumn): string {
+  const { kind, columns, included, rows } = index;
+  const parts = columns.map(({ name, prefix }) => (prefix === undefined ? name : `substr(${name}, 1, ${prefix})`));
+  const key = `(${parts.join(', ')})${included.length > 0 ? ` INCLUDE (${joinNames(included)})` : ''}`;
+  if (kind === 'primary' && columns.every(({ prefix }) => prefix === undefined)) {
+    return `ALTER TABLE ${table} ADD CONSTRAINT ${index.name} PRIMARY KEY ${key}`;
+  }
+  const unique = kind === 'primary' || kind === 'unique' ? 'UNIQUE ' : '';
+  const where = rows < 1 ? ` WHERE ${selectFraction(locator, rows)}` : '';
+  return `CREATE ${unique}INDEX ${index.name} ON ${table} USING ${kind === 'brin' ? 'brin' : 'btree'} ${key}${where}`;
+}
+
+/** An index predicate must be immutable, which the text of a timestamp is not. */
+function selectFraction({ name, type }: MeasuredColumn, fraction: number): string {
+  const value = type === 'timestamp' ? `extract(epoch FROM ${name} AT TIME ZONE 'UTC')` : name;
+  return `hashtext(${value}::text) & 65535 < ${Math.round(fraction * 65_536)}`;
+}
+
+/** Reads rows from one text array per column. */
+function selectRows(columns: readonly MeasuredColumn[]): string {
   const arrays = columns.map((_, index) => `$${index + 1}::text[]`).join(', ');
-  const aliases = columns.map(({ name }) => name).join(', ');
-  const values = columns.map(({ name, type }) => {
-    if (type === 'text') return name;
-    return type === 'bytes' ? `decode(${name}, 'hex')` : `${name}::${types[type]}`;
+  const values = columns.map(({ name, type, sqlType }) => {
+    // The length of a jsonb column is its stored size, which includes 8 bytes of headers.
+    if (type === 'jsonb') return `to_jsonb(left(${name}, -8))`;
+    return type === 'bytes' ? `decode(${name}, 'hex')` : `${name}::${sqlType}`;
   });
-  return `INSERT INTO ${schema}.inbox (${aliases}) SELECT ${values.join(', ')} FROM unnest(${arrays}) AS given (${aliases})`;
+  return `SELECT ${values.join(', ')} FROM unnest(${arrays}) AS given (${joinNames(columns)})`;
 }
 
 /** The table of a run in its schema. */
 export function postgresSpace(connection: SqlConnection, schema: SpaceName, source: RowSource): Space {
   const run: Query = (sql, values) => runIsolated(connection, (query) => query(sql, values));
-  const insert = insertRows(schema, source);
+  const { columns, indexes, locator } = source.shape;
   return {
     insert: async (from, to) => {
-      const rows = Array.from({ length: to - from }, (_, index) => source.row(from + index));
       await run(
-        insert,
-        source.columns.map((_, column) => rows.map((row) => row[column] ?? '')),
+        `INSERT INTO ${schema}.inbox ${selectRows(columns)}`,
+        columns.map((column) => source.values(column, from, to)),
       );
     },
-    remove: async (_from, to) => {
-      await run(`DELETE FROM ${schema}.inbox WHERE received_at < $1::timestamptz`, [source.receivedAt(to)]);
+    remove: async (from, to) => {
+      await run(`DELETE FROM ${schema}.inbox WHERE ${locator.name} IN (${selectRows([locator])})`, [
+        source.values(locator, from, to),
+      ]);
     },
     vacuum: async () => {
       // VACUUM cannot run in a transaction, so only the client's timeout applies.
@@ -75,14 +81,16 @@ export function postgresSpace(connection: SqlConnection, schema: SpaceName, sour
          WHERE c.oid = '${schema}.inbox'::regclass
             OR c.oid IN (SELECT indexrelid FROM pg_index WHERE indrelid = '${schema}.inbox'::regclass)
             OR c.oid = (SELECT reltoastrelid FROM pg_class WHERE oid = '${schema}.inbox'::regclass)
-         ORDER BY c.relkind DESC, c.relname DESC`,
+         ORDER BY c.relkind DESC, length(c.relname), c.relname`,
       );
       const parts = relations.map((relation): PartSize => {
         const bytes = Number(relation['bytes']);
-        const part = partName(replyText(relation['name']), replyText(relation['kind']), source);
-        const width = part === 'unique index' ? entryWidth(source) : undefined;
-        const role = roleOf(part);
-        if (width === undefined || bytes === 0) return { role, part, bytes };
+        const index = indexes.find(({ name }) => name === relation['name']);
+        if (index === undefined)
+          return { role: 'heap', part: relation['kind'] === 't' ? 'out-of-line values' : 'heap', bytes };
+        const { role, part } = describeIndex(index);
+        if (index.use !== 'key' || bytes === 0) return { role, part, bytes };
+        const width = index.rows * entryWidth(index);
         const page = Number(relation['page']);
         // 24 bytes of page header and 16 that a B-tree keeps at the end of a page.
         return { role, part, bytes, fill: (Number(relation['rows']) * width) / ((bytes / page) * (page - 40)) };
@@ -92,37 +100,8 @@ export function postgresSpace(connection: SqlConnection, schema: SpaceName, sour
   };
 }
 
-function partName(relation: string, kind: string, { shape }: RowSource): string {
-  if (relation === 'unique_key') return 'unique index';
-  if (kind === 't') return 'out-of-line values';
-  const index = /^index_(\d+)$/.exec(relation)?.[1];
-  return index === undefined ? 'heap' : `index on ${indexedNames(shape)[Number(index) - 1] ?? ''}`;
+/** Bytes of one index entry: header, key, and the line pointer to it. */
+function entryWidth({ columns, included }: MeasuredIndex): number {
+  const key = columns.map((column) => (column.prefix === undefined ? column : { ...column, length: column.prefix }));
+  return Math.ceil((8 + laidOut([...key, ...included])) / 8) * 8 + 4;
 }
-
-function roleOf(part: string): PartSize['role'] {
-  if (part === 'unique index') return part;
-  return part.startsWith('index on ') ? 'secondary indexes' : 'heap';
-}
-
-const fixed: Readonly<Partial<Record<MeasuredColumn['type'], readonly [width: number, alignment: number]>>> = {
-  uuid: [16, 1],
-  bigint: [8, 8],
-  int: [4, 4],
-  smallint: [2, 2],
-  boolean: [1, 1],
-  timestamp: [8, 8],
-};
-
-/** Bytes of one entry of the unique index: header, key, and the line pointer to it. */
-function entryWidth({ shape }: RowSource): number {
-  let key = 0;
-  for (const column of shape.keyColumns) {
-    const length = lengthOf(column);
-    const varlena: readonly [number, number] = length <= 126 ? [1 + length, 1] : [4 + length, 4];
-    const [width, alignment] = fixed[column.type] ?? varlena;
-    key = aligned(key, alignment) + width;
-  }
-  return aligned(8 + key, 8) + 4;
-}
-
-const aligned = (offset: number, alignment: number): number => Math.ceil(offset / alignment) * alignment;

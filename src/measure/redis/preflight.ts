@@ -1,5 +1,6 @@
 import { replyText, StoreError } from '../../connections/driver.ts';
 import { readRedisInfo, type RedisConnection } from '../../connections/redis.ts';
+import type { Entries } from './entries.ts';
 
 const useEmptyServer = 'Start an empty server of the same version (redis-server --port 6380) and measure there.';
 
@@ -18,7 +19,11 @@ const overheadBytes = 200;
 const printMegabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;
 
 /** Rejects a server on which the load could evict existing keys or reach `maxmemory`. */
-export async function checkCapacity(client: RedisConnection, keys: number, entryBytes: number): Promise<void> {
+export async function checkCapacity(
+  client: RedisConnection,
+  keys: number,
+  { key, value, sets }: Entries,
+): Promise<void> {
   const info = await readRedisInfo(client);
   const limit = Number(info.get('maxmemory') ?? 0);
   // Without a limit Redis evicts nothing, whatever its policy.
@@ -29,7 +34,7 @@ export async function checkCapacity(client: RedisConnection, keys: number, entry
     throw new StoreError('full', message, useEmptyServer);
   }
   const free = Math.max(0, limit - Number(info.get('used_memory')));
-  const needed = keys * (entryBytes + overheadBytes);
+  const needed = keys * ((1 + sets.length) * (key(0).length + overheadBytes) + value(0).length);
   if (needed > free) {
     throw new StoreError(
       'full',

@@ -12,7 +12,7 @@ const expirySeconds = '86400';
 const sampledKeys = 100;
 
 /** The keys of a run: `SET key value EX`, as a dedup store writes them. */
-export async function redisSpace(client: RedisConnection, { prefix, key, value }: Entries): Promise<Space> {
+export async function redisSpace(client: RedisConnection, { prefix, key, value, sets }: Entries): Promise<Space> {
   // Tables that have just been emptied shrink in the background.
   const before = await settledMemory(client);
   const others = Number(await client.command('DBSIZE'));
@@ -22,21 +22,30 @@ export async function redisSpace(client: RedisConnection, { prefix, key, value }
       await client.pipeline(
         range(from, to).map((arrival) => ['SET', key(arrival), value(arrival), 'EX', expirySeconds]),
       );
+      for (const set of sets) {
+        const members = range(from, to).filter((arrival) => arrival % 1000 < set.rows * 1000);
+        if (members.length === 0) continue;
+        await client.pipeline([
+          ['ZADD', set.key, ...members.flatMap((arrival) => [String(arrival), key(arrival)])],
+          ['EXPIRE', set.key, expirySeconds],
+        ]);
+      }
     },
     remove: async (from, to) => {
       await unlinkKeys(client, range(from, to).map(key));
+      for (const set of sets) await client.command('ZREM', set.key, ...range(from, to).map(key));
       oldest = to;
     },
     vacuum: async () => {},
     sizes: async (): Promise<Sizes> => {
-      const after = await settledMemory(client);
+      const parts = await measureParts(client, sets, before);
       const allocator = await allocatorOf(client, prefix);
       const present = Number(await client.command('DBSIZE')) - others;
       const info = await readRedisInfo(client);
       const memory = Number(info.get('maxmemory'));
       const eviction = info.get('maxmemory_policy');
       return {
-        parts: [{ role: 'all', part: 'keys', bytes: after - before }],
+        parts,
         allocator,
         ...(memory > 0 && eviction !== undefined && { memoryLimit: { memory, eviction } }),
         notes: [
@@ -49,6 +58,21 @@ export async function redisSpace(client: RedisConnection, { prefix, key, value }
       };
     },
   };
+}
+
+/** Redis reports only its total memory, so the sorted sets are measured by removing them. */
+async function measureParts(client: RedisConnection, sets: Entries['sets'], before: number): Promise<Sizes['parts']> {
+  const loaded = await settledMemory(client);
+  if (sets.length === 0) return [{ role: 'all', part: 'keys', bytes: loaded - before }];
+  await unlinkKeys(
+    client,
+    sets.map(({ key }) => key),
+  );
+  const withoutSets = await settledMemory(client);
+  return [
+    { role: 'keys', part: 'keys', bytes: withoutSets - before },
+    { role: 'secondary indexes', part: 'indexes (sorted sets)', bytes: loaded - withoutSets },
+  ];
 }
 
 const range = (from: number, to: number): readonly number[] =>

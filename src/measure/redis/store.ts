@@ -46,7 +46,7 @@ async function create(
     throw new StoreError('timeout', 'another measurement is still running on this server', 'Run one at a time.');
   }
   // Before the first write: even the marker could evict a key.
-  await checkCapacity(client, source.count, entries.key(0).length + entries.value(0).length);
+  await checkCapacity(client, source.count, entries);
   await client.command('SET', name, markerText(name), 'NX', 'EX', String(markerSeconds));
   return redisSpace(client, entries);
 }

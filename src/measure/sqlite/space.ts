@@ -1,11 +1,10 @@
 import type { Database } from 'node-sqlite3-wasm';
-import { replyText } from '../../connections/driver.ts';
-import { indexedNames, keyNames, type MeasuredColumn } from '../row-shape.ts';
-import { moment, type RowSource } from '../row-source.ts';
-import type { Space } from '../store.ts';
+import { joinNames, type MeasuredColumn, printColumn } from '../row-shape.ts';
+import { moment, type RowSource, type Value } from '../row-source.ts';
+import { describeIndex, type Space } from '../store.ts';
 import type { translating } from './errors.ts';
 
-const types: Readonly<Record<MeasuredColumn['type'], string>> = {
+export const sqliteTypes: Readonly<Record<MeasuredColumn['type'], string>> = {
   text: 'TEXT',
   bytes: 'BLOB',
   uuid: 'BLOB',
@@ -18,20 +17,24 @@ const types: Readonly<Record<MeasuredColumn['type'], string>> = {
 };
 
 /** The statements that create the table of a run: WITHOUT ROWID, so that the row is stored in its key once. */
-export function createTable({ columns, shape }: RowSource): readonly string[] {
-  const lines = columns.map(({ name, type }) => `${name} ${types[type]} NOT NULL`);
-  return [
-    `CREATE TABLE inbox (${lines.join(', ')}, PRIMARY KEY (${keyNames(shape).join(', ')})) WITHOUT ROWID`,
-    ...indexedNames(shape).map((column, index) => `CREATE INDEX index_${index + 1} ON inbox (${column})`),
-  ];
+export function createTable({ shape: { columns, indexes, locator } }: RowSource): readonly string[] {
+  return indexes.map(({ name, use, rows, columns: parts }) => {
+    const key = joinNames(parts);
+    if (use === 'key')
+      return `CREATE TABLE inbox (${columns.map(printColumn).join(', ')}, PRIMARY KEY (${key})) WITHOUT ROWID`;
+    const where = rows < 1 ? ` WHERE ${locator.name} % 1000 < ${Math.round(rows * 1000)}` : '';
+    return `CREATE INDEX ${name} ON inbox (${key})${where}`;
+  });
 }
 
 /** The values of a row as SQLite wants them; a moment is a number of milliseconds. */
-function driverValues(columns: readonly MeasuredColumn[], row: readonly string[]): (string | bigint | Uint8Array)[] {
+function driverValues(columns: readonly MeasuredColumn[], row: readonly Value[]): (Value | bigint | Uint8Array)[] {
   return columns.map(({ type }, index) => {
-    const text = row[index] ?? '';
+    const text = row[index] ?? null;
+    if (text === null) return null;
     switch (type) {
       case 'text':
+      case 'jsonb':
         return text;
       case 'bytes':
         return Buffer.from(text, 'hex');
@@ -50,7 +53,8 @@ function driverValues(columns: readonly MeasuredColumn[], row: readonly string[]
 
 /** The table of a run in its database file. */
 export function sqliteSpace(database: Database, source: RowSource, translate: ReturnType<typeof translating>): Space {
-  const marks = source.columns.map(() => '?').join(', ');
+  const { columns, indexes, locator } = source.shape;
+  const marks = columns.map(() => '?').join(', ');
   return {
     insert: (from, to) =>
       translate(() => {
@@ -58,7 +62,7 @@ export function sqliteSpace(database: Database, source: RowSource, translate: Re
         try {
           database.exec('BEGIN');
           for (let arrival = from; arrival < to; arrival += 1) {
-            insert.run(driverValues(source.columns, source.row(arrival)));
+            insert.run(driverValues(columns, source.row(arrival)));
           }
           database.exec('COMMIT');
         } finally {
@@ -67,7 +71,10 @@ export function sqliteSpace(database: Database, source: RowSource, translate: Re
       }),
     remove: (_from, to) =>
       translate(() => {
-        database.run('DELETE FROM inbox WHERE received_at < ?', [BigInt(moment(source.receivedAt(to)))]);
+        database.run(
+          `DELETE FROM inbox WHERE ${locator.name} < ?`,
+          driverValues([locator], source.values(locator, to, to + 1)),
+        );
       }),
     // Freed pages go to the free list at once and are used again; the file does not shrink.
     vacuum: () => Promise.resolve(),
@@ -84,10 +91,9 @@ export function sqliteSpace(database: Database, source: RowSource, translate: Re
         return {
           parts: relations.map((relation) => {
             const bytes = Number(relation['bytes']);
-            const part = partName(replyText(relation['name']), source);
+            const index = indexes.find(({ name }) => name === relation['name']);
             return {
-              role: part === 'clustered row' ? ('heap' as const) : ('secondary indexes' as const),
-              part,
+              ...(index === undefined ? { role: 'heap' as const, part: 'clustered row' } : describeIndex(index)),
               bytes,
               fill: Number(relation['payload']) / bytes,
             };
@@ -96,9 +102,4 @@ export function sqliteSpace(database: Database, source: RowSource, translate: Re
         };
       }),
   };
-}
-
-function partName(relation: string, { shape }: RowSource): string {
-  const index = /^index_(\d+)$/.exec(relation)?.[1];
-  return index === undefined ? 'clustered row' : `index on ${indexedNames(shape)[Number(index) - 1] ?? ''}`;
 }

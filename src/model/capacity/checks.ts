@@ -1,153 +1,195 @@
-import { capabilitiesOf } from '../stores/capabilities.ts';
+import type { ValueId } from '../../generated/ids.ts';
+import { printQuantity } from '../../units/index.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { keyTableBytes, keyTableOf } from '../designs/key-table.ts';
-import type { QuantityPath } from '../inputs/index.ts';
-import { flag, quantity } from '../inputs/profile.ts';
+import { flag, type Profile, quantity } from '../inputs/profile.ts';
+import { storeOf } from '../stores/index.ts';
+import type { Store } from '../stores/store.ts';
+import { metricOf } from '../tables/metric-ids.ts';
+import { outboxTable } from '../tables/outbox.ts';
+import { sectionOf, type TableSpec } from '../tables/table.ts';
+import { type Check, makesInfeasible } from './check.ts';
+import { listStoredTables } from './demand.ts';
 
-/** A capacity that a design can exceed. */
-export interface Limit {
-  /** The rule that reports it. */
-  readonly rule: string;
-  /** The figure with what the workload needs. */
-  readonly demand: string;
-  /** What is available, in the same unit; undefined if the profile does not say. */
-  readonly capacity: (context: DesignContext) => number | undefined;
-  /** Running exactly at capacity fails too, because a backlog never drains. */
-  readonly needsHeadroom?: true;
-  /** A template: a clause that states the problem. */
-  readonly problem: string;
-  /** The inputs that raise the capacity. */
-  readonly raisedBy: readonly QuantityPath[];
+const byThroughput = (subject: string, verb = 'keep'): NonNullable<Check['threshold']> => ({
+  inputs: ['workload.throughput'],
+  appears: `${subject} no longer ${verb} up.`,
+  clears: `${subject} ${verb} up.`,
+});
+
+const bySize = (table: TableSpec, subject: string, space: string): NonNullable<Check['threshold']> => ({
+  inputs: ['workload.throughput', table.role === 'outbox' ? 'outbox.rowRetention' : 'inbox.window'],
+  appears: `The ${subject} no longer fits in ${space}.`,
+  clears: `The ${subject} fits in ${space}.`,
+});
+
+/** The inbox and the outbox each have a delete job. */
+function checkCleanup(rule: string, table: TableSpec, available: ValueId): Check {
+  const [deletes, isOutbox] = [metricOf(table, 'deletesPerSecond'), table.role === 'outbox'];
+  return {
+    rule,
+    table,
+    needed: [deletes],
+    available,
+    problem: () => `${isOutbox ? 'outbox ' : ''}cleanup deletes at most {${available}} while {${deletes}} are inserted`,
+    raisedBy: [`${sectionOf(table)}.retention.workers`],
+    threshold: byThroughput(`${isOutbox ? 'Outbox cleanup' : 'Cleanup'} ({${available}})`, 'keeps'),
+  };
 }
 
-const transactionRate: Limit = {
-  rule: 'position.partition-ceiling',
-  demand: 'traffic.peakPerSecond',
-  capacity: ({ value }) => value('position.ceiling'),
-  problem: 'the peak is {traffic.peakPerSecond}, but {source.partitions} can commit only {position.ceiling}',
-  raisedBy: ['source.partitions', 'inbox.messagesPerTransaction'],
-};
-
-const consumerLoad: Limit = {
-  rule: 'consumer.below-load',
-  demand: 'consumer.utilisation',
-  capacity: () => 1,
-  needsHeadroom: true,
-  problem: 'the consumers are loaded to {consumer.utilisation} of their capacity',
-  raisedBy: ['consumer.instances', 'consumer.concurrency', 'source.partitions'],
-};
-
-/** Limits of the pipeline itself, which no choice of design avoids. */
-const workloadLimits: readonly Limit[] = [
-  transactionRate,
-  consumerLoad,
+/** The checks that tell whether the consumers keep up. */
+export const throughputChecks: readonly Check[] = [
   {
-    rule: 'consumer.drain-too-slow',
-    demand: 'traffic.perSecond',
-    capacity: ({ profile }) => quantity(profile, 'consumer.drainRate'),
+    rule: 'position.partition-ceiling',
+    needed: ['traffic.peakPerSecond'],
+    available: 'position.ceiling',
+    problem: () => 'the peak is {traffic.peakPerSecond}, but {source.partitions} can commit only {position.ceiling}',
+    raisedBy: ['source.partitions', 'inbox.messagesPerTransaction'],
+    threshold: {
+      inputs: ['workload.throughput', 'effect.transactionTime'],
+      appears: 'The partitions cannot keep up: add partitions, or batch messages per transaction.',
+      clears: 'The partitions keep up with the peak.',
+    },
+  },
+  {
+    rule: 'consumer.below-load',
+    needed: ['consumer.utilisation'],
+    available: 1,
     needsHeadroom: true,
-    problem: 'the consumers process at most {consumer.drainRate} while {traffic.perSecond} arrive',
-    raisedBy: ['consumer.drainRate'],
-  },
-  {
-    rule: 'broker.dedup-ceiling',
-    demand: 'broker.load',
-    capacity: ({ profile }) => (flag(profile, 'source.groupThroughput') === true ? undefined : 1),
-    problem: "the peak of {traffic.peakPerSecond} exceeds the broker's quota for deduplicated sends",
-    raisedBy: ['producer.sendBatch'],
-  },
-  {
-    rule: 'outbox.relay-too-slow',
-    demand: 'traffic.perSecond',
-    capacity: ({ value }) => value('outbox.relayCapacity'),
-    problem: 'the outbox relay publishes at most {outbox.relayCapacity} of {traffic.perSecond}',
-    raisedBy: ['outbox.relays'],
-  },
-  {
-    rule: 'outbox.cleanup-cannot-keep-up',
-    demand: 'outbox.deletesPerSecond',
-    capacity: ({ value }) => value('outbox.cleanup.ceiling'),
-    problem: 'outbox cleanup deletes at most {outbox.cleanup.ceiling} of {outbox.deletesPerSecond}',
-    raisedBy: ['outbox.retention.workers'],
+    problem: () => 'the consumers are loaded to {consumer.utilisation} of their capacity',
+    raisedBy: ['consumer.instances', 'consumer.concurrency', 'source.partitions'],
+    threshold: byThroughput('The consumers'),
   },
 ];
 
-const cleanupRate: Limit = {
-  rule: 'cleanup.cannot-keep-up',
-  demand: 'inbox.insertsPerSecond',
-  capacity: ({ value }) => value('cleanup.ceiling'),
-  problem: 'cleanup deletes at most {cleanup.ceiling} while {inbox.insertsPerSecond} are inserted',
-  raisedBy: ['inbox.retention.workers'],
+const brokerQuota: Check = {
+  rule: 'broker.dedup-ceiling',
+  needed: ['broker.load'],
+  available: 1,
+  problem: () => "the peak of {traffic.peakPerSecond} exceeds the broker's quota for deduplicated sends",
+  raisedBy: ['producer.sendBatch'],
+  threshold: byThroughput('The broker', 'keeps'),
 };
 
-const itemSize: Limit = {
-  rule: 'inbox.item-too-large',
-  demand: 'inbox.itemSize',
-  capacity: ({ profile }) => capabilitiesOf(profile).itemSizeLimit,
-  problem: "an item of {inbox.itemSize} exceeds the store's size limit",
-  raisedBy: [],
+const drainRate: Check = {
+  rule: 'consumer.drain-too-slow',
+  needed: ['traffic.perSecond'],
+  available: 'consumer.drainRate',
+  needsHeadroom: true,
+  problem: () => 'the consumers process at most {consumer.drainRate} while {traffic.perSecond} arrive',
+  raisedBy: ['consumer.drainRate'],
+  threshold: byThroughput('The consumers'),
 };
 
-const coveringBytes = 'inbox.coveringBytes';
+const drainAfterOutage: Check = { ...drainRate, rule: 'drain.never-ends' };
 
-const occasions: Readonly<Record<string, string>> = {
-  [coveringBytes]: ' to cover {window.required}',
-  'narrowCheck.outageBytes': ' at its largest',
-};
-
-const sizeIn = (bytes: string): string => `{${bytes}}${occasions[bytes] ?? ''}`;
-
-/** The disk that a table of the size in this figure needs. */
-export const diskLimit = (bytes: string): Limit => ({
-  rule: 'inbox.disk-fills-first',
-  demand: bytes,
-  capacity: ({ profile }) => {
-    const free = quantity(profile, 'inbox.freeDisk');
-    // A running table already occupies its measured size.
-    return free === undefined ? undefined : free + (quantity(profile, 'inbox.measured.bytes') ?? 0);
+const outboxChecks: readonly Check[] = [
+  {
+    rule: 'outbox.relay-too-slow',
+    needed: ['traffic.perSecond'],
+    available: 'outbox.relayCapacity',
+    problem: () => 'the outbox relay publishes at most {outbox.relayCapacity} of {traffic.perSecond}',
+    raisedBy: ['outbox.relays'],
+    threshold: byThroughput('The outbox relay', 'keeps'),
   },
-  problem: `the table needs ${sizeIn(bytes)}, but only {inbox.freeDisk} of disk is free`,
-  raisedBy: ['inbox.freeDisk'],
-});
-
-const memoryLimit = (bytes: string): Limit => ({
-  rule: 'store.exceeds-memory',
-  demand: bytes,
-  capacity: ({ profile }) => {
-    const memory = quantity(profile, 'inbox.memory');
-    if (memory === undefined || capabilitiesOf(profile).inMemory !== true) return undefined;
-    return memory * (quantity(profile, 'inbox.memoryShare') ?? 1);
+  checkCleanup('outbox.cleanup-cannot-keep-up', outboxTable, 'outbox.cleanup.ceiling'),
+  {
+    rule: 'outbox.disk-fills-first',
+    table: outboxTable,
+    needed: ['outbox.peakBytes'],
+    available: 'outbox.freeDisk',
+    problem: () => 'the outbox needs {outbox.peakBytes}, but only {outbox.freeDisk} of disk is free',
+    raisedBy: ['outbox.freeDisk'],
+    threshold: bySize(outboxTable, 'outbox', '{outbox.freeDisk} of disk'),
   },
-  problem: `the keys need ${sizeIn(bytes)}, more than is available to them in {inbox.memory} of memory`,
-  raisedBy: ['inbox.memory'],
-});
+];
 
-/** The limits on a design's own table. */
-export function storeLimits({ value }: DesignContext, design: Design): readonly Limit[] {
-  const table = keyTableOf(design);
-  if (table === undefined) return [];
-  // An inbox whose window is too short has to fit at the window that it needs.
-  const isTooShort = design.id === 'keyed-inbox' && (value('window.required') ?? 0) > (value('window.requested') ?? 0);
-  const grows = isTooShort && (value(coveringBytes) ?? 0) > (value(keyTableBytes[table]) ?? 0);
-  const bytes = grows ? coveringBytes : keyTableBytes[table];
-  return [diskLimit(bytes), memoryLimit(bytes), itemSize, ...(table === 'plain' ? [cleanupRate] : [])];
+/** The checks of the pipeline itself, which no choice of design avoids. */
+export const listWorkloadChecks = (profile: Profile): readonly Check[] => [
+  ...throughputChecks,
+  (quantity(profile, 'horizons.outage') ?? 0) > 0 ? drainAfterOutage : drainRate,
+  ...(flag(profile, 'source.groupThroughput') === true ? [] : [brokerQuota]),
+  ...outboxChecks,
+];
+
+/** Disk and memory are checked for all tables together. Messages name `table`, which holds the keys if any does. */
+function checkSpace(table: TableSpec, others: readonly TableSpec[], { medium }: Store): readonly Check[] {
+  const withOthers = (name: string): Check['needed'] => [
+    metricOf(table, name),
+    ...others.map((other) => metricOf(other, name)),
+  ];
+  const shortfall = metricOf(table, 'shortfallBytes');
+  const needed: Check['needed'] = [...withOthers('maxBytes'), shortfall];
+  const describeSize = ({ value }: DesignContext): string =>
+    `{${needed[0]}}${(value(shortfall) ?? 0) > 0 ? ` and a further {${shortfall}} to cover {window.required}` : ''}`;
+  const memory: Check = {
+    rule: table.role === 'short-window' ? 'design.table-exceeds-memory' : 'store.exceeds-memory',
+    table,
+    needed,
+    available: 'inbox.availableMemory',
+    problem: (context) =>
+      `the keys need ${describeSize(context)}, more than is available to them in {inbox.memory} of memory`,
+    raisedBy: ['inbox.memory'],
+    threshold: bySize(table, 'data', '{inbox.memory} of memory'),
+  };
+  const disk: Check = {
+    rule: 'inbox.disk-fills-first',
+    table,
+    needed,
+    available: 'inbox.availableDisk',
+    problem: (context) => `the table needs ${describeSize(context)}, but only {inbox.freeDisk} of disk is free`,
+    raisedBy: ['inbox.freeDisk'],
+    threshold: bySize(table, 'table', '{inbox.freeDisk} of disk'),
+  };
+  const cache: Check = {
+    rule: 'store.index-exceeds-memory',
+    table,
+    needed: withOthers('hotBytes'),
+    available: 'inbox.memory',
+    isAdvisory: true,
+    problem: () => `inserts touch {${metricOf(table, 'hotBytes')}} of the unique index, but memory is {inbox.memory}`,
+    raisedBy: ['inbox.memory'],
+    threshold: bySize(table, 'hot index', '{inbox.memory} of memory'),
+  };
+  return medium === 'memory' ? [memory] : [disk, cache];
 }
 
-/** Demand divided by capacity; undefined if either is unknown. */
-export function loadOf(context: DesignContext, { demand, capacity }: Limit): number | undefined {
-  const [needed, available] = [context.value(demand), capacity(context)];
-  return needed === undefined || available === undefined ? undefined : needed / available;
+function checkRows(table: TableSpec, { name, itemSizeLimit = Number.NaN }: Store): readonly Check[] {
+  const size = metricOf(table, 'itemSize');
+  const itemSize: Check = {
+    rule: 'inbox.item-too-large',
+    table,
+    needed: [size],
+    available: itemSizeLimit,
+    problem: () => `an item of {${size}} exceeds the ${name} limit of ${printQuantity(itemSizeLimit, 'B')}`,
+    raisedBy: [],
+  };
+  // The short-window table has its own schedule.
+  const usesDeleteJob = table.role === 'keys' || table.role === 'call-results';
+  return usesDeleteJob ? [itemSize, checkCleanup('cleanup.cannot-keep-up', table, 'cleanup.ceiling')] : [itemSize];
 }
 
-export function isExceeded(context: DesignContext, limit: Limit): boolean {
-  const load = loadOf(context, limit) ?? 0;
-  return limit.needsHeadroom === true ? load >= 1 : load > 1;
+const storeChecks = new WeakMap<Profile, Map<Design, readonly Check[]>>();
+
+function declareStoreChecks(tables: readonly TableSpec[], store: Store): readonly Check[] {
+  const [main, ...others] = tables.toSorted((a, b) => Number(a.role === 'offsets') - Number(b.role === 'offsets'));
+  return main === undefined
+    ? []
+    : [...checkSpace(main, others, store), ...tables.flatMap((table) => checkRows(table, store))];
 }
 
-/** Every limit that the workload exceeds with this design. */
-export const exceededLimits = (context: DesignContext, design: Design): readonly Limit[] =>
-  [...workloadLimits, ...storeLimits(context, design)].filter((limit) => isExceeded(context, limit));
+/** The checks of a design's tables in the dedup store. They do not depend on quantities, so a sweep declares them once. */
+export function listStoreChecks(profile: Profile, design: Design): readonly Check[] {
+  const known = storeChecks.get(profile) ?? new Map<Design, readonly Check[]>();
+  const checks = known.get(design) ?? declareStoreChecks(listStoredTables(profile, design), storeOf(profile));
+  if (!known.has(design)) storeChecks.set(profile, known.set(design, checks));
+  return checks;
+}
 
-/** Whether the profile says how long a message takes, so that "keeps up" is a result and not a guess. */
-export const isThroughputChecked = (context: DesignContext): boolean =>
-  [transactionRate, consumerLoad].some((limit) => loadOf(context, limit) !== undefined);
+export const listChecks = (profile: Profile, design: Design): readonly Check[] => [
+  ...listWorkloadChecks(profile),
+  ...listStoreChecks(profile, design),
+];
+
+/** The checks that make a design infeasible for this workload. */
+export const listFailedChecks = (context: DesignContext, design: Design): readonly Check[] =>
+  listChecks(context.profile, design).filter((check) => makesInfeasible(context, check));

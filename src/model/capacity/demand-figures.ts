@@ -1,79 +1,12 @@
 import type { Unit } from '../../units/index.ts';
-import type { KeyTable } from '../designs/key-table.ts';
-import type { FigureDeclaration } from '../formula/figure.ts';
-
-/** What a design keeps in the dedup store, and how the store holds it. Equal footprints have the same formulas. */
-export interface Footprint {
-  readonly table: KeyTable | undefined;
-  readonly hasOffsets: boolean;
-  readonly medium: (typeof media)[number];
-}
-
-const media = ['disk', 'memory', 'items'] as const;
+import type { Design } from '../designs/design.ts';
+import { allDesigns } from '../designs/index.ts';
+import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
+import { media, type Store } from '../stores/store.ts';
+import { metricOf } from '../tables/metric-ids.ts';
+import { sectionOf, type TableSpec } from '../tables/table.ts';
 
 export const defaultHeadroom = 0.2;
-
-export type Declarations = Readonly<Record<string, FigureDeclaration>>;
-
-interface TableExpressions {
-  readonly bytes: string;
-  /** The size of the index that receives the inserts. */
-  readonly index: string;
-  readonly inserts: string;
-  readonly updates?: string;
-  readonly deletes?: string;
-  readonly duplicates: string;
-}
-
-const inbox = {
-  index: 'inbox.rows * inbox.treeBytesPerRow',
-  inserts: 'inbox.insertsPerSecond',
-  updates: 'inbox.updatesPerSecond',
-  duplicates: 'duplicates.total',
-};
-
-const tables: ReadonlyMap<KeyTable | undefined, TableExpressions> = new Map<KeyTable, TableExpressions>([
-  [
-    'plain',
-    {
-      ...inbox,
-      bytes: 'longest(inbox.plainBytes, inbox.deletesRows * inbox.peakRows * inbox.bytesPerRow)',
-      index: 'inbox.rows * either(plainTable.treeBytesPerRow, inbox.treeBytesPerRow)',
-      deletes: 'inbox.insertsPerSecond',
-    },
-  ],
-  [
-    'partitioned',
-    {
-      ...inbox,
-      bytes: 'inbox.partitionedPeakBytes',
-      index:
-        'inbox.insertsPerSecond * shortest(window.requested, inbox.partitionLength) * either(partitionedTable.treeBytesPerRow, inbox.treeBytesPerRow)',
-    },
-  ],
-  ['expiring', { ...inbox, bytes: 'inbox.expiringPeakBytes' }],
-  [
-    'call-results',
-    { ...inbox, bytes: 'longest(inbox.bytes, inbox.peakRows * inbox.bytesPerRow)', deletes: 'inbox.deletesPerSecond' },
-  ],
-  [
-    'short-window',
-    {
-      // Without a resend delay the size is unknown. The plan marks the results as lower bounds.
-      bytes: 'either(narrowCheck.outageBytes, 0 * narrowCheck.bytesPerMinute)',
-      index: 'either(narrowCheck.rows, 0 * oneRow) * either(shortTable.treeBytesPerRow, inbox.treeBytesPerRow)',
-      inserts: 'narrowCheck.insertsPerSecond',
-      deletes: 'narrowCheck.deletesPerSecond',
-      duplicates: 'duplicates.hop1',
-    },
-  ],
-]);
-
-/** Every footprint, for the formula generator. */
-export const listFootprints = (): readonly Footprint[] =>
-  [undefined, ...tables.keys()].flatMap((table) =>
-    media.flatMap((medium) => [false, true].map((hasOffsets) => ({ table, hasOffsets, medium }))),
-  );
 
 const sum = (...terms: readonly (string | false | undefined)[]): string => terms.filter(Boolean).join(' + ') || '0';
 
@@ -81,82 +14,103 @@ function declare(label: string, unit: Unit, expression: string, note: string): F
   return { label, unit, expression, note, source: 'docs/cost.md#provisioning' };
 }
 
-/** The resources that a design needs, whatever they cost. */
-export function declareProvisioning({ table: kind, hasOffsets, medium }: Footprint): Declarations {
-  const table = tables.get(kind);
+/** Write units are a plain number, so a rate of rows is multiplied by one second. */
+export const countPerSecond = (rate: string): string => (rate === '0' ? rate : `(${rate}) * oneMinute / 60 / oneRow`);
+
+const withoutOffsets = (tables: readonly TableSpec[]): readonly TableSpec[] =>
+  tables.filter(({ role }) => role !== 'offsets');
+
+/** The tables of a design in the dedup store. Offsets stay in the effect's database if the keys are elsewhere. */
+export const selectStored = ({ tables }: Design, isSeparate: boolean): readonly TableSpec[] =>
+  (isSeparate ? withoutOffsets(tables) : tables).filter((table) => sectionOf(table) === 'inbox');
+
+export const joinKeys = (tables: readonly TableSpec[]): string => tables.map(({ key }) => key).join();
+
+/** The formulas for every set of tables that a design can have in the dedup store. */
+export function listDemandFigures(): readonly Declarations[] {
+  const sets = allDesigns.flatMap((design) => [selectStored(design, true), selectStored(design, false)]);
+  const distinct = new Map(sets.map((tables) => [joinKeys(tables), tables]));
+  return [...distinct.values()].flatMap((tables) => media.toReversed().map((medium) => declareDemand(tables, medium)));
+}
+
+/** What these tables need together, whatever it costs. */
+export function declareDemand(tables: readonly TableSpec[], medium: Store['medium']): Declarations {
+  const keyed = withoutOffsets(tables);
+  const add = (name: string, among = tables): string => sum(...among.map((table) => metricOf(table, name)));
+  const duplicates = keyed[0]?.role === 'short-window' ? 'duplicates.hop1' : 'duplicates.total';
+  const { data, disk, memory } = {
+    disk: {
+      data: add('maxBytes'),
+      disk: `provision.dataBytes * (1 + either(provision.headroom, ${defaultHeadroom}))`,
+      memory: add('hotBytes', keyed),
+    },
+    memory: { data: `(${add('maxBytes')}) / provision.rehashFactor`, disk: '0', memory: add('maxBytes') },
+    items: { data: add('maxBytes'), disk: 'provision.dataBytes', memory: '0' },
+  }[medium];
   return {
     'provision.dataBytes': declare(
       'peak dedup data',
       'B',
-      sum(table?.bytes, hasOffsets && 'position.bytes'),
-      'The tables of the design just before cleanup, including keys that wait for TTL removal and the growth of a short-window table during an outage.',
+      data,
+      'The tables of the selected design in the dedup store, at their largest.',
+    ),
+    'provision.diskBytes': declare(
+      'disk per node',
+      'B',
+      disk,
+      'The peak size plus headroom. Storage that is billed by use needs no headroom, and an in-memory store no disk.',
+    ),
+    'provision.memoryBytes': declare(
+      'RAM per node',
+      'B',
+      memory,
+      'The index pages that inserts touch. In an in-memory store, all keys with room for a rehash.',
     ),
     'provision.writesPerSecond': declare(
       'writes to the dedup store',
       'row/s',
-      sum(table?.inserts, table?.updates, table?.deletes, hasOffsets && 'position.updatesPerSecond'),
+      add('writesPerSecond'),
       'Inserts, updates and explicit deletes at the mean rate.',
     ),
     'provision.rejectedPerSecond': declare(
       'rejected inserts',
       'row/s',
-      sum(table && `either(${table.duplicates}, noneLost) / secondsPerDay * workload.handlers * rowPerMessage`),
+      sum(keyed.length > 0 && `either(${duplicates}, noneLost) / secondsPerDay * workload.handlers * rowPerMessage`),
       'Duplicates that fail the key check. Causes with an unknown rate are not counted.',
     ),
-    ...(medium === 'items' ? declareWriteUnits(table, hasOffsets) : declareServers(table, medium)),
+    ...(medium === 'items' ? declareWriteUnits(tables) : nodes),
   };
 }
 
-function declareServers(table: TableExpressions | undefined, medium: 'disk' | 'memory'): Declarations {
-  const hotIndex =
-    table &&
-    `given(${table.index}) * shortest(provision.dataBytes, ${table.index}, inbox.touchedPages < inbox.leafPages ? inbox.touchedBytes : provision.dataBytes)`;
-  return {
-    'provision.nodes': declare(
-      'nodes per shard',
-      '1',
-      '1 + either(provision.replicas, 1)',
-      'The primary and its replicas.',
-    ),
-    'provision.memoryBytes': declare(
-      'RAM per node',
-      'B',
-      medium === 'memory' ? 'provision.dataBytes * provision.rehashFactor' : sum(hotIndex),
-      medium === 'memory'
-        ? 'All keys, with room for the hash table to grow.'
-        : 'The index pages that inserts touch: the whole active index with random keys, a few pages with ordered keys.',
-    ),
-    ...(medium === 'disk' && {
-      'provision.diskBytes': declare(
-        'disk per node',
-        'B',
-        `provision.dataBytes * (1 + either(provision.headroom, ${defaultHeadroom}))`,
-        'The peak size plus headroom.',
-      ),
-    }),
-  };
+const nodes = {
+  'provision.nodes': declare(
+    'nodes per shard',
+    '1',
+    '1 + either(provision.replicas, 1)',
+    'The primary and its replicas.',
+  ),
+};
+
+function countWriteUnits(table: TableSpec): string {
+  const [inserts, updates, deletes] = ['insert', 'update', 'delete'].map((kind) =>
+    metricOf(table, `${kind}sPerSecond`),
+  );
+  const [units, indexes] = [metricOf(table, 'writeUnitsPerRow'), metricOf(table, 'dynamodb.indexes')];
+  if (table.role === 'offsets') return `2 * ${updates}`;
+  return `((${inserts} + ${updates} + provision.rejectedPerSecond) * (1 + provision.inTransaction) + ${deletes}) * ${units} + (${inserts} + ${deletes}) * either(${indexes}, 0)`;
 }
 
-/** Write units are a plain number, so a rate of rows is multiplied by one second. */
-export const countPerSecond = (rate: string): string => (rate === '0' ? rate : `(${rate}) * oneMinute / 60 / oneRow`);
-
-function declareWriteUnits(table: TableExpressions | undefined, hasOffsets: boolean): Declarations {
-  const puts =
-    table &&
-    `(${sum(table.inserts, table.updates, 'provision.rejectedPerSecond')}) * inbox.writeUnitsPerRow * (1 + provision.inTransaction) + ${table.inserts} * either(dynamodb.indexes, 0)`;
-  const deletes = table?.deletes && `${table.deletes} * (inbox.writeUnitsPerRow + either(dynamodb.indexes, 0))`;
-  return {
-    'provision.writeUnits': declare(
-      'write units per second',
-      '1',
-      countPerSecond(sum(puts, deletes, hasOffsets && '2 * position.updatesPerSecond')),
-      'A transaction doubles each write, except to an index. Failed conditions and explicit deletes are billed; TTL deletes are free.',
-    ),
-    'provision.peakWriteUnits': declare(
-      'write units per second at peak',
-      '1',
-      'provision.writeUnits * workload.peakFactor',
-      'The write capacity that the table needs.',
-    ),
-  };
-}
+const declareWriteUnits = (tables: readonly TableSpec[]): Declarations => ({
+  'provision.writeUnits': declare(
+    'write units per second',
+    '1',
+    countPerSecond(sum(...tables.map(countWriteUnits))),
+    'A transaction doubles each write, except to an index. Failed conditions and explicit deletes are billed; TTL deletes are free.',
+  ),
+  'provision.peakWriteUnits': declare(
+    'write units per second at peak',
+    '1',
+    'provision.writeUnits * workload.peakFactor',
+    'The write capacity that the table needs.',
+  ),
+});

@@ -1,19 +1,22 @@
 import { printQuantity } from '../../units/index.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { contextOf, withQuantity } from '../evaluation/evaluation.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
 import { inputs, type QuantityPath } from '../inputs/index.ts';
-import { applies, type Profile, quantity } from '../inputs/profile.ts';
+import { applies, type Profile, quantity, withValues } from '../inputs/profile.ts';
 import type { Change, Feasibility } from '../results/plan.ts';
-import { capabilitiesOf } from '../stores/capabilities.ts';
-import { exceededLimits, isExceeded, isThroughputChecked, type Limit, loadOf } from './checks.ts';
+import { storeOf } from '../stores/index.ts';
+import { type Check, isExceeded, runCheck } from './check.ts';
+import { listFailedChecks, throughputChecks } from './checks.ts';
 
 /** Whether a design keeps up and fits and, if not, the smallest changes that remove each exceeded limit. */
 export function checkFeasibility(context: DesignContext, design: Design): Feasibility {
-  const exceeded = exceededLimits(context, design);
-  if (exceeded.length === 0) return { feasible: isThroughputChecked(context) ? true : null, limits: [], changes: [] };
+  const exceeded = listFailedChecks(context, design);
+  // Without a processing time, "keeps up" would be a guess.
+  const isTimed = throughputChecks.some((check) => runCheck(context, check) !== undefined);
+  if (exceeded.length === 0) return { feasible: isTimed ? true : null, limits: [], changes: [] };
   return {
     feasible: false,
-    limits: exceeded.map(({ rule, problem }) => ({ rule, text: problem })),
+    limits: exceeded.map(({ rule, problem }) => ({ rule, text: problem(context) })),
     changes: exceeded.flatMap((limit) => [
       ...limit.raisedBy.flatMap((input) => raiseCapacity(context, limit, input) ?? []),
       ...shortenWindow(context, limit),
@@ -21,20 +24,22 @@ export function checkFeasibility(context: DesignContext, design: Design): Feasib
   };
 }
 
-const removes = (profile: Profile, limit: Limit, input: QuantityPath, value: number): boolean =>
-  !isExceeded(contextOf(withQuantity(profile, input, value)), limit);
+const removes = (profile: Profile, limit: Check, input: QuantityPath, value: number): boolean =>
+  !isExceeded(contextOf(withValues(profile, { [input]: value })), limit);
 
 /** At this multiple of the throughput, a backlog takes twice as long to drain as it took to build up. */
 const drainHeadroom = 1.5;
 
 /** Capacity is proportional to these inputs until another bound takes over, so each estimate is checked by planning it. */
-function raiseCapacity(context: DesignContext, limit: Limit, input: QuantityPath): Change | undefined {
+function raiseCapacity(context: DesignContext, limit: Check, input: QuantityPath): Change | undefined {
   const { profile } = context;
   if (!applies(profile, input)) return undefined;
-  const estimate = (quantity(profile, input) ?? 1) * (loadOf(context, limit) ?? 1);
-  // A capacity of zero cannot be scaled.
-  const needed = Number.isFinite(estimate) ? estimate : (context.value(limit.demand) ?? 0);
-  const target = input === 'consumer.drainRate' ? needed * drainHeadroom : needed;
+  const { needed = 1, available = 1 } = runCheck(context, limit) ?? {};
+  const now = quantity(profile, input) ?? 1;
+  // A running table adds its own size to the free disk, and a capacity of zero cannot be scaled.
+  const estimate =
+    input === 'inbox.freeDisk' || available === 0 ? now + needed - available : now * (needed / available);
+  const target = input === 'consumer.drainRate' ? estimate * drainHeadroom : estimate;
   const { unit } = inputs[input];
   const step = unit === 'B' || unit === 'msg/s' ? 10 ** (Math.floor(Math.log10(target)) - 2) : 1;
   const steps = Math.ceil(Number((target / step).toPrecision(12)));
@@ -45,13 +50,13 @@ function raiseCapacity(context: DesignContext, limit: Limit, input: QuantityPath
 }
 
 function maximumOf(profile: Profile, input: QuantityPath): number {
-  const { transactionItems = Infinity } = capabilitiesOf(profile);
+  const { transactionItems = Infinity } = storeOf(profile);
   // Each message writes an effect and a key, and the batch writes one offset.
   return input === 'inbox.messagesPerTransaction' ? (transactionItems - 1) / 2 : Infinity;
 }
 
 /** A shorter window is offered only if it still covers every known delay. */
-function shortenWindow({ profile, value }: DesignContext, limit: Limit): readonly Change[] {
+function shortenWindow({ profile, value }: DesignContext, limit: Check): readonly Change[] {
   const required = value('window.required') ?? 0;
   const isEnough =
     required > 0 && required < (value('window.requested') ?? 0) && removes(profile, limit, 'inbox.window', required);
@@ -68,11 +73,12 @@ const phrases: Readonly<Partial<Record<QuantityPath, (amount: string) => string>
   'outbox.retention.workers': (count) => `${count} outbox cleanup workers`,
   'inbox.retention.workers': (count) => `${count} cleanup workers`,
   'inbox.freeDisk': (size) => `${size} of free disk`,
+  'outbox.freeDisk': (size) => `${size} of free disk for the outbox`,
   'inbox.memory': (size) => `${size} of memory`,
   'inbox.window': (length) => `a window of ${length}`,
 };
 
-function changeOf({ rule }: Limit, input: QuantityPath, value: number): Change {
+function changeOf({ rule }: Check, input: QuantityPath, value: number): Change {
   const amount = printQuantity(value, inputs[input].unit);
   return { input, value, limit: rule, text: phrases[input]?.(amount) ?? amount };
 }

@@ -1,7 +1,7 @@
 import type { Unit } from '../../units/index.ts';
-import { countPerSecond, type Declarations, declareProvisioning, listFootprints } from '../capacity/demand-figures.ts';
-import type { FigureDeclaration } from '../formula/figure.ts';
-import { type BillingModel, billingModels } from '../inputs/prices.ts';
+import { countPerSecond } from '../capacity/demand-figures.ts';
+import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
+import type { BillingModel } from '../inputs/prices.ts';
 import { type Component, components } from '../results/cost.ts';
 
 /** One line of a bill: quantity × unit price. */
@@ -10,7 +10,7 @@ interface Charge {
   /** An expression for the units billed per month. */
   readonly quantity: string;
   readonly unit: string;
-  /** The figure with the unit price. */
+  /** The metric with the unit price. */
   readonly price: string;
   readonly note: string;
 }
@@ -91,7 +91,7 @@ const instance: Billing = {
 };
 
 const writeRate = countPerSecond('provision.writesPerSecond');
-const logIosPerRow = 'inbox.bytesPerRow / (4096 * oneByte)';
+const logIosPerRow = 'provision.bytesPerRow / (4096 * oneByte)';
 
 const sharedStorage: Billing = {
   instance: upgrade,
@@ -175,7 +175,7 @@ export const billing: Readonly<Record<BillingModel, Billing>> = {
     writes: {
       label: 'Commands',
       quantity: millionsPerMonth(
-        `${countPerSecond('provision.writesPerSecond + provision.rejectedPerSecond')} * longest(1, inbox.itemSize / (1024 * oneByte))`,
+        `${countPerSecond('provision.writesPerSecond + provision.rejectedPerSecond')} * longest(1, provision.itemSize / (1024 * oneByte))`,
       ),
       unit: 'million ECPUs',
       price: 'price.writes',
@@ -201,7 +201,7 @@ const labels: Readonly<Record<Component, string>> = {
   effectSurcharge: "surcharge on the effect's writes per month",
 };
 
-/** The `cost.*` figures of a billing model. */
+/** The `cost.*` metrics of a billing model. */
 export function declareBill(model: BillingModel): Declarations {
   const rules = billing[model];
   const figures = { ...rules.figures };
@@ -221,7 +221,7 @@ export function declareBill(model: BillingModel): Declarations {
       'cost per month',
       'USD',
       'cost.instance + cost.storage + cost.writes',
-      'What the recommended or chosen design adds to the bill. Requires cost.service.',
+      'What the selected design adds to the bill. Requires cost.service.',
     ),
     'cost.total': declare(
       'whole bill per month',
@@ -231,9 +231,3 @@ export function declareBill(model: BillingModel): Declarations {
     ),
   };
 }
-
-/** Every provisioning and billing formula, for the generator. */
-export const listCostDeclarations = (): readonly (readonly [string, FigureDeclaration])[] =>
-  [...listFootprints().map(declareProvisioning), ...billingModels.toReversed().map(declareBill)].flatMap((figures) =>
-    Object.entries(figures),
-  );

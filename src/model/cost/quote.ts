@@ -1,10 +1,6 @@
 import type { Unit } from '../../units/index.ts';
-import { keysAreSeparate } from '../stores/capabilities.ts';
-import type { Design, DesignContext } from '../designs/design.ts';
-import { declareBill } from './billing-figures.ts';
-import { findBaseInstance, type Placement, placeMemory, usableFraction } from './instances.ts';
-import { GiB, type Instance, type Price, type Service } from '../inputs/prices.ts';
-import { footprintOf, isStateless, sizeResources } from '../capacity/demand.ts';
+import { listStoredTables, sizeDemand } from '../capacity/demand.ts';
+import { type Design, type DesignContext, findKeyTable } from '../designs/design.ts';
 import {
   compileOnce,
   evaluateWorksheet,
@@ -12,6 +8,11 @@ import {
   type FixedValues,
   type Worksheet,
 } from '../evaluation/worksheet.ts';
+import { GiB, type Instance, type Price, type Service } from '../inputs/prices.ts';
+import { keysAreSeparate, storeOf } from '../stores/index.ts';
+import { metricOf } from '../tables/metric-ids.ts';
+import { declareBill } from './billing-figures.ts';
+import { findBaseInstance, type Placement, placeMemory, usableFraction } from './instances.ts';
 
 /** The bill of one design on one service. */
 export interface Quote extends Worksheet {
@@ -35,9 +36,13 @@ function lookUpRule(label: string, value: number | undefined, unit: Unit = '1'):
 export function quoteDesign(context: DesignContext, design: Design, service: Service): Quote {
   const { profile } = context;
   const { prices, rules, billing } = service;
-  const resources = sizeResources(context, design);
-  const footprint = footprintOf(profile, design);
-  const isDedicated = keysAreSeparate(profile) && !isStateless(footprint) && !sharesDatabase(context, design);
+  const resources = sizeDemand(context, design);
+  const tables = listStoredTables(profile, design);
+  const written = findKeyTable(design) ?? tables[0];
+  const readSize = (name: string): number => (written === undefined ? 0 : resources.read(metricOf(written, name)));
+  // The results of external calls are assumed to go into a SQL database that the consumer already has.
+  const sharesDatabase = written?.role === 'call-results' && storeOf(profile).medium === 'disk';
+  const isDedicated = keysAreSeparate(profile) && tables.length > 0 && !sharesDatabase;
   const base = isDedicated ? undefined : findBaseInstance(profile, service);
   const placement = placeMemory(service, resources.read('provision.memoryBytes'), base);
   const lookups: FixedValues = {
@@ -61,10 +66,12 @@ export function quoteDesign(context: DesignContext, design: Design, service: Ser
     'billing.includedIops': lookUpRule('IOPS of a small volume', rules.includedIops),
     'billing.largeVolumeGiB': lookUpRule('minimum size of a large volume in GiB', rules.largeVolumeGiB),
     'billing.largeVolumeIops': lookUpRule('IOPS included with a large volume', rules.largeVolumeIops),
+    'provision.bytesPerRow': lookUpRule('bytes per row written', readSize('bytesPerRow'), 'B/row'),
+    'provision.itemSize': lookUpRule('size of an item written', readSize('itemSize'), 'B/row'),
     // The rate of offset updates is already per transaction.
     'provision.rowsPerCommit': lookUpRule(
       'rows per batch',
-      footprint.table === undefined ? 1 : resources.read('inbox.messagesPerTransaction'),
+      findKeyTable(design) === undefined ? 1 : resources.read('inbox.messagesPerTransaction'),
     ),
   };
   const sheet = compileOnce(billing, () => declareBill(billing));
@@ -79,8 +86,8 @@ export function quoteDesign(context: DesignContext, design: Design, service: Ser
   };
 }
 
-/** The results of external calls are assumed to go into a SQL database that the consumer already has. */
-function sharesDatabase({ profile }: DesignContext, design: Design): boolean {
-  const { table, medium } = footprintOf(profile, design);
-  return table === 'call-results' && medium === 'disk';
+/** The `provision.*` metrics of a design and, if a service is named, its `cost.*` metrics. */
+export function evaluateDesign(context: DesignContext, design: Design): Worksheet {
+  const service = context.profile.pricing?.service;
+  return service === undefined ? sizeDemand(context, design) : quoteDesign(context, design, service);
 }

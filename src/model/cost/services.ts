@@ -1,9 +1,9 @@
-import { findCapabilities } from '../stores/capabilities.ts';
 import type { Service } from '../inputs/prices.ts';
+import { findStore } from '../stores/index.ts';
 
 export function runsStore({ stores }: Service, store: string): boolean {
-  const capabilities = findCapabilities(store);
-  return stores.some((id) => id === store || (capabilities !== undefined && findCapabilities(id) === capabilities));
+  const capabilities = findStore(store);
+  return stores.some((id) => id === store || (capabilities !== undefined && findStore(id) === capabilities));
 }
 
 /** The first service that runs a store. An exact name wins, because Valkey and Redis differ only in price. */

@@ -2,17 +2,14 @@ import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, chosen, type DerivedInput, quantity } from '../inputs/profile.ts';
 
-/** A window is at most as long as the sender knows the key itself; a lifetime alone makes no window. */
+/** A dedup window cannot outlast the sender's key lifetime. */
 const whileSent = (window: string): string => `${window} > producer.keyLifetime ? producer.keyLifetime : ${window}`;
 
-/**
- * Messages of an operator replay that come after a memory has ended. The time that a replay needs grows with what arrives
- * meanwhile: later messages of it come later still.
- */
+/** The replayed messages that arrive after a window. New traffic slows a replay, which delays its later messages further. */
 export const replayedBeyond = (memory: string): string =>
   `(horizon.replay > ${memory} ? shortest(workload.throughput * horizon.replay, workload.throughput * (horizon.replay - ${memory}) * either(1 / positive(1 - workload.throughput / drain.rate), 1)) : 0 * workload.throughput * horizon.replay)`;
 
-/** What the broker remembers of published messages, and what the provider of an external call remembers of keys. */
+/** The dedup windows of the broker and of the provider of an external call. */
 export const brokerRetention = {
   'broker.window': {
     label: 'effective broker window',
@@ -98,7 +95,7 @@ export const retentionInputs = {
   },
 } as const satisfies Record<string, DerivedInput>;
 
-/** The broker's own retention is a memory too: what it deleted can neither be replayed nor delivered. */
+/** Messages that the broker has deleted can be neither replayed nor delivered. */
 export const logRetention = {
   'retention.effective': {
     label: 'source retention',
@@ -117,7 +114,6 @@ export const logRetention = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** What an insert token stands for, and what a store does with rows of the same key, as numbers. */
 export const warehouseInputs = {
   'effect.messagesPerToken': {
     label: 'messages per insert token',
@@ -149,7 +145,7 @@ export const warehouseInputs = {
   },
 } as const satisfies Record<string, DerivedInput>;
 
-/** What a warehouse remembers of inserts, and what repeats cost it. */
+/** The insert deduplication of a warehouse. */
 export const warehouseRetention = {
   'effect.dedupWindow': {
     label: 'insert dedup window',

@@ -78,7 +78,6 @@ export const horizons = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** The window asked for, and the one that the horizons require. */
 export const window = {
   'window.requested': {
     label: 'requested window',
@@ -119,7 +118,6 @@ export const window = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** What was counted in a test or an incident, for comparison with the plan. */
 export const observed = {
   'observed.duplicateCount': {
     label: 'observed duplicates',

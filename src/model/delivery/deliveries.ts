@@ -1,9 +1,8 @@
 import { applies, choice, chosen, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
 
-/** Equal but for rounding: 0.3 s are three times 0.1 s. */
+/** Tolerates floating-point error: 0.3 s is three times 0.1 s. */
 const rounding = 1e-9;
 
-/** The inputs that `deliveryIntervals` reads. */
 export const intervalPaths = [
   'source.kind',
   'source.lease',
@@ -14,9 +13,8 @@ export const intervalPaths = [
 ] as const;
 
 /**
- * Seconds between two deliveries of a message that nobody settles, attempt by attempt; the last one repeats. Renewal
- * makes each as long as the client renews, and the broker's longest lease ends it. None for a log, or where no lease is
- * given.
+ * Seconds between deliveries of an unacknowledged message; the last interval repeats. Renewal extends each one up to
+ * the broker's maximum. Empty for a log, or without a timeout.
  */
 export function deliveryIntervals(profile: Profile): readonly number[] {
   const bare = bareIntervals(profile);
@@ -26,7 +24,7 @@ export function deliveryIntervals(profile: Profile): readonly number[] {
   return bare.map((interval) => Math.min(Math.max(interval, renewed), longest));
 }
 
-/** The same where nobody renews: after the consumer died, and for what waits in a buffer that its client leaves alone. */
+/** The intervals without renewal: after a crash, and for buffered messages that the client does not renew. */
 export function bareIntervals(profile: Profile): readonly number[] {
   if (choice(profile, 'source.kind') !== 'queue') return [];
   const lease = quantity(profile, 'source.lease');
@@ -39,21 +37,21 @@ function backoff(profile: Profile): readonly number[] {
   return typeof value === 'object' ? value.filter((item) => typeof item === 'number') : [];
 }
 
-/** The age up to which a living client extends a lease: without end when only the pace of its renewals is known. */
+/** The age up to which a client renews. Infinity if only the renewal interval is known. */
 function renewedUpTo(profile: Profile, lease: number | undefined): number {
   const until = quantity(profile, 'consumer.leaseRenewal');
   if (quantity(profile, 'consumer.renewEvery') === undefined) return until ?? 0;
   return renewsInTime(profile, lease) ? (until ?? Infinity) : 0;
 }
 
-/** Whether renewals are known to come before the lease ends. */
+/** Whether renewals are known to come before the timeout. */
 export function renewsInTime(profile: Profile, lease: number | undefined): boolean {
   const every = quantity(profile, 'consumer.renewEvery');
   if (every === 0 || quantity(profile, 'consumer.leaseRenewal') === 0) return false;
   return every !== undefined && lease !== undefined && isShorter(every, lease);
 }
 
-/** How many deliveries begin before the first one's work ends. Work that is as long as the lease is one. */
+/** The deliveries that start before the first one is processed. Processing that equals the timeout gives one. */
 export function deliveriesWithin(intervals: readonly number[], work: number): number {
   let start = 0;
   for (const [index, interval] of intervals.entries()) {
@@ -65,14 +63,14 @@ export function deliveriesWithin(intervals: readonly number[], work: number): nu
   return intervals.length + Math.ceil(further * (1 - rounding));
 }
 
-/** The first delivery whose own interval is as long as the work; without end when none is. */
+/** The first delivery whose interval covers the processing time, or Infinity. */
 export function firstLongEnough(intervals: readonly number[], work: number): number {
   if (intervals.length === 0 || Number.isNaN(work)) return Number.NaN;
   const index = intervals.findIndex((interval) => !isShorter(interval, work));
   return index < 0 ? Infinity : index + 1;
 }
 
-/** The most deliveries, of so many in all, that begin within any span of this length: at least one. */
+/** The most deliveries that start within any period of this length; at least one. */
 export function mostWithin(intervals: readonly number[], span: number, deliveries: number): number {
   if (intervals.length === 0 || Number.isNaN(span)) return Number.NaN;
   let most = 1;
@@ -83,13 +81,10 @@ export function mostWithin(intervals: readonly number[], span: number, deliverie
   return most;
 }
 
-/** More deliveries than anybody configures are not walked through one by one. */
+/** Limits the iteration for unrealistic delivery counts. */
 const walked = 1000;
 
-/**
- * Seconds from the first of so many deliveries to the last, without end when there is no end to them. Each begins after
- * its interval, and not before one of so many handlers has done its work on an earlier one.
- */
+/** Seconds from the first delivery to the last. Each waits for its interval and for a free handler. */
 export function lastOffset(intervals: readonly number[], deliveries: number, handlers: number, work: number): number {
   const last = intervals.at(-1);
   if (last === undefined || deliveries <= 1) return Number.NaN;
@@ -108,7 +103,6 @@ export function lastOffset(intervals: readonly number[], deliveries: number, han
 /** Shorter by more than a rounding error. */
 const isShorter = (one: number, other: number): boolean => one < other * (1 - rounding);
 
-/** The inputs that say how much one instance holds and works on. */
 export const bufferPaths = [
   'source.kind',
   'source.system',
@@ -139,20 +133,19 @@ function receivesWhole(profile: Profile): boolean {
 
 const concurrencyOf = (profile: Profile): number => quantity(profile, 'consumer.concurrency') ?? 1;
 
-/** Messages at work at once in one instance: no more than it was handed. */
+/** Concurrent messages per instance, limited by the prefetch. */
 export function handlersOf(profile: Profile): number {
   const buffer = bufferOf(profile);
   return Number.isNaN(buffer) ? concurrencyOf(profile) : Math.min(concurrencyOf(profile), buffer);
 }
 
-/** Messages at work at once in all instances, of a log one a partition at most; NaN where nobody counted the instances. */
+/** Concurrent messages in all instances; on a log, at most one per partition. NaN without an instance count. */
 export function groupHandlersOf(profile: Profile): number {
   const handlers = (quantity(profile, 'consumer.instances') ?? Number.NaN) * handlersOf(profile);
   const partitions = quantity(profile, 'source.partitions') ?? Infinity;
   return Math.min(handlers, partitions);
 }
 
-/** One mean for all messages, the slow ones included. */
 export function meanWorkTime(profile: Profile): number {
   const work = quantity(profile, 'consumer.workTime') ?? Number.NaN;
   const slowShare = quantity(profile, 'consumer.slowShare');
@@ -162,7 +155,7 @@ export function meanWorkTime(profile: Profile): number {
 
 const isQueue = (profile: Profile): boolean => choice(profile, 'source.kind') === 'queue';
 
-/** Messages that a queue's consumer settles together; NaN where it settles each by itself, or by a timer. */
+/** Messages per acknowledgement on a queue. NaN if they are acknowledged one by one or by a timer. */
 function settledTogether(profile: Profile): number {
   const isBatch = isQueue(profile) && chosen(profile, 'consumer.acknowledge') === 'batch';
   return isBatch ? (quantity(profile, 'consumer.batch') ?? Number.NaN) : Number.NaN;

@@ -26,7 +26,7 @@ export const traffic = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** Duplicates a day by hop and by cause, for one handler or consumer group. */
+/** Duplicates per day by cause, for one handler or consumer group. */
 export const duplicates = {
   'duplicates.producerRetry': {
     label: 'producer retry after a lost acknowledgement',
@@ -124,7 +124,7 @@ export const duplicates = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** The same id published again and again, against a broker window that counts from the first one or starts anew. */
+/** An id that is published repeatedly, under a fixed or sliding broker window. */
 export const repeats = {
   'repeats.perDay': {
     label: 'publishes of one ID per day',

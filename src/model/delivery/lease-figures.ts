@@ -27,14 +27,14 @@ export const capacity = {
     source: sections.capacity,
   },
   'consumer.utilisation': {
-    label: 'consumer utilisation',
+    label: 'consumer utilization',
     unit: 'share',
     expression: 'workload.throughput * consumer.busyTime / consumer.atWork',
     note: 'The fraction of time that handlers are busy. At 100% or more the backlog never drains.',
     source: sections.capacity,
   },
   'consumer.peakUtilisation': {
-    label: 'peak consumer utilisation',
+    label: 'peak consumer utilization',
     unit: 'share',
     expression: 'consumer.utilisation * workload.peakFactor',
     note: 'The fraction of time that handlers are busy at the peak rate.',
@@ -77,7 +77,7 @@ export const capacity = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** What leases that end too early repeat. */
+/** Redeliveries after a timeout that is too short. */
 export const leases = {
   'lease.roundsInTime': {
     label: 'messages per handler within the timeout',

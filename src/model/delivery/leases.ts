@@ -16,7 +16,7 @@ import { groupPaths, limit, longestWork, workPaths } from './redelivery.ts';
 
 const settlingPaths = [...intervalPaths, 'source.lateAcknowledgement', ...groupPaths] as const;
 
-/** Whether an acknowledgement after the lease settles the message. The newest receipt is the only one where nobody else can take it. */
+/** Whether a late acknowledgement still counts. The receipt stays valid if no other consumer can take the message. */
 export function lateCounts(profile: Profile): boolean {
   const late = chosen(profile, 'source.lateAcknowledgement') ?? 'counts';
   return late === 'counts' || (late === 'until-redelivered' && receivers(profile) <= 1);
@@ -25,30 +25,30 @@ export function lateCounts(profile: Profile): boolean {
 const receivers = (profile: Profile): number =>
   (quantity(profile, 'consumer.instances') ?? Number.NaN) * bufferOf(profile);
 
-/** Deliveries that come about before a message of this work time is settled, were there no limit to them. */
+/** The deliveries before a message with this processing time is acknowledged, without a delivery limit. */
 function begun(profile: Profile, work: number | undefined): number {
   const intervals = deliveryIntervals(profile);
   if (work === undefined || intervals.length === 0) return Number.NaN;
   return lateCounts(profile) ? deliveriesWithin(intervals, work) : firstLongEnough(intervals, work);
 }
 
-/** The same up to the limit of deliveries; those that are out side by side are never more than all instances can hold. */
+/** The same with the delivery limit. Concurrent deliveries cannot exceed what all instances can hold. */
 function copiesOf(profile: Profile, work: number | undefined): number {
   const room = lateCounts(profile) ? receivers(profile) : Number.NaN;
   return Math.min(begun(profile, work), limit(profile), Number.isNaN(room) ? Infinity : room);
 }
 
-/** Whether every attempt at the longest work is too late to be settled, and nothing ends the attempts. */
+/** Whether every attempt at the slowest message is acknowledged too late, and attempts are unlimited. */
 export const neverSettles = (profile: Profile): boolean => copiesOf(profile, longestWork(profile)) === Infinity;
 
-/** The lease of a message that waits in a buffer: bare where the client renews it only once a handler has it. */
+/** The timeout of a buffered message. Some clients renew it only once a handler has the message. */
 function leaseInBuffer(profile: Profile): number {
   const intervals = renewsFromHandler(profile) ? bareIntervals(profile) : deliveryIntervals(profile);
   return intervals[0] ?? Number.NaN;
 }
 
-/** A broker that notices a lost connection hands out again at once what was on it. */
-const noticesTheDead = (profile: Profile): boolean => profile.systems?.source?.id.startsWith('rabbitmq') === true;
+/** A broker that detects a lost connection redelivers its messages immediately. */
+const detectsDisconnects = (profile: Profile): boolean => profile.systems?.source?.id.startsWith('rabbitmq') === true;
 
 /** Renewal that is switched off, or comes after the timeout, does not protect the message being processed. */
 const renewsFromHandler = (profile: Profile): boolean =>
@@ -56,12 +56,12 @@ const renewsFromHandler = (profile: Profile): boolean =>
   quantity(profile, 'consumer.leaseRenewal') !== 0 &&
   (quantity(profile, 'consumer.renewEvery') === undefined || renewsInTime(profile, bareIntervals(profile)[0]));
 
-/** Steps that a sum takes at most; beyond them it is a straight line to any accuracy that somebody reads. */
+/** Beyond this many steps, the sum is extrapolated linearly. */
 const most = 10_000;
 
 /**
- * What a buffer that comes whole repeats: its messages are worked off in rounds of as many as there are handlers, and
- * each is handed out once more for every lease that ended before its round did, or until the broker gives it up.
+ * The redeliveries of a full buffer, which is processed in rounds of one message per handler. A message is redelivered
+ * for each timeout that expires before its round ends, up to the delivery limit.
  */
 function wholeBufferRepeats(profile: Profile): number {
   const buffer = bufferOf(profile);
@@ -81,7 +81,7 @@ function wholeBufferRepeats(profile: Profile): number {
   return repeats;
 }
 
-/** The share of messages whose work outlasts every delivery that the broker allows, though an acknowledgement would count. */
+/** The fraction of messages whose processing outlasts every allowed delivery. */
 function givenUpShare(profile: Profile): number {
   const slowShare = quantity(profile, 'consumer.slowShare');
   if (slowShare === undefined || !lateCounts(profile)) return Number.NaN;
@@ -91,7 +91,7 @@ function givenUpShare(profile: Profile): number {
   return share > 0 ? share : Number.NaN;
 }
 
-/** Work above this share of its lease outlasts it now and then, unless it always takes the same time. */
+/** Above this fraction of the timeout, varying processing times sometimes exceed it. */
 const tightShare = 0.2;
 
 function meanThatVaries(profile: Profile): number {
@@ -101,7 +101,6 @@ function meanThatVaries(profile: Profile): number {
   return isMeanOnly && lease !== undefined && work > tightShare * lease ? work : Number.NaN;
 }
 
-/** Numbers about leases that take a choice, or a walk along the list of intervals. */
 export const leaseInputs = {
   'lease.firstInterval': {
     label: 'timeout during processing',
@@ -129,7 +128,7 @@ export const leaseInputs = {
     unit: 's',
     note: 'source.lease or the first entry of source.backoff. Absent if the broker redelivers as soon as the connection closes.',
     from: [...intervalPaths, 'source.system'],
-    value: (profile) => (noticesTheDead(profile) ? Number.NaN : (bareIntervals(profile)[0] ?? Number.NaN)),
+    value: (profile) => (detectsDisconnects(profile) ? Number.NaN : (bareIntervals(profile)[0] ?? Number.NaN)),
   },
   'lease.renewedEvery': {
     label: 'effective renewal interval',

@@ -1,4 +1,4 @@
-import { choice, chosen, type DerivedInput, isHeldTo, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, chosen, type DerivedInput, mustAgreeWith, type Profile, quantity } from '../inputs/profile.ts';
 import {
   bareIntervals,
   bufferPaths,
@@ -12,29 +12,27 @@ const givenUpPaths = [...intervalPaths, 'source.deliveries', 'source.leaseCheck'
 
 const deadLetterPaths = ['source.deadLetterRetention', 'source.deadLetterAge', 'source.retention'] as const;
 
-/** What a redelivery horizon follows from, in each of the ways that there are. */
+/** The sets of inputs from which the redelivery delay can be calculated. */
 const followedBy = [
   ['source.lease', 'source.deliveries'],
   ['source.backoff', 'source.deliveries'],
   ['consumer.pollInterval'],
 ] as const;
 
-/** The inputs that say how long a message is worked on. */
 export const workPaths = ['consumer.workTime', 'consumer.slowTime'] as const;
 
-/** The inputs that say how many messages all instances hold and work on. */
 export const groupPaths = [...bufferPaths, 'consumer.instances'] as const;
 
-/** The work time of a slow message, or of any where nobody says how slow they can be; 0 where nobody says either. */
+/** The slow processing time, or else the usual one, or else 0. */
 export const longestWork = (profile: Profile): number =>
   Math.max(quantity(profile, 'consumer.slowTime') ?? 0, quantity(profile, 'consumer.workTime') ?? 0);
 
-/** Deliveries after which the broker gives a message up, without end where there is no limit. */
+/** The delivery limit, or Infinity. */
 export const limit = (profile: Profile): number => quantity(profile, 'source.deliveries') ?? Infinity;
 
 const isLimited = (profile: Profile): boolean => limit(profile) < Infinity;
 
-/** The intervals where a sweep finds ended leases: each is up to so much longer. */
+/** A periodic scan for expired messages lengthens each interval by up to its period. */
 function swept(profile: Profile): readonly number[] {
   const sweep = quantity(profile, 'source.leaseCheck') ?? 0;
   return deliveryIntervals(profile).map((interval) => interval + sweep);
@@ -49,14 +47,14 @@ function deadLetterRetention(profile: Profile): number {
   return quantity(profile, 'source.deadLetterRetention') ?? ofSource ?? Number.NaN;
 }
 
-/** Whether the redelivery horizon is worked out: it is not given, or what it follows from was stated beside it. */
+/** The redelivery delay is calculated if it is not set, or if its inputs are set as well. */
 function redeliveryFollows(profile: Profile): boolean {
   const path = 'horizons.redelivery';
   if (!profile.inputs.has(path)) return true;
-  return followedBy.some((ingredients) => isHeldTo(profile, path, ingredients));
+  return followedBy.some((ingredients) => mustAgreeWith(profile, path, ingredients));
 }
 
-/** The same of the dead-letter horizon; where it is stated as none there are no dead letters. */
+/** The same for the dead-letter delay. With `none` there are no dead letters. */
 function deadLettersFollow(profile: Profile): boolean {
   const path = 'horizons.deadLetter';
   const stated = profile.inputs.get(path)?.value;
@@ -64,7 +62,7 @@ function deadLettersFollow(profile: Profile): boolean {
   const beginsAnew = chosen(profile, 'source.deadLetterAge') === 'anew';
   return (
     stated !== 0 &&
-    isHeldTo(profile, path, ['source.deadLetterRetention', ...(beginsAnew ? (['source.retention'] as const) : [])])
+    mustAgreeWith(profile, path, ['source.deadLetterRetention', ...(beginsAnew ? (['source.retention'] as const) : [])])
   );
 }
 

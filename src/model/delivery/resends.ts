@@ -1,30 +1,9 @@
 import type { Lookup } from '../inputs/ids.ts';
-import { capabilitiesOf } from '../stores/capabilities.ts';
-import { outboxPaths, usesOutbox } from './relay.ts';
 import { choice, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
-import { rowsLeaveBy } from '../stores/index.ts';
-import { requestsShortWindowPartitions } from '../stores/table-layout.ts';
 import type { NamedSystem } from '../inputs/system.ts';
+import { outboxPaths, usesOutbox } from './relay.ts';
 
-/** How keys leave the short-window dedup table. A plain table is the default: only there is the business key alone unique. */
-export function shortWindowCleanup(profile: Profile): 'delete' | 'drop-partitions' | 'ttl' {
-  if (capabilitiesOf(profile).ttl !== undefined && rowsLeaveBy(profile) === 'ttl') return 'ttl';
-  return requestsShortWindowPartitions(profile) ? 'drop-partitions' : 'delete';
-}
-
-/** The inputs that `shortWindowCleanup` reads. */
-export const shortWindowPaths = [
-  'inbox.shortWindow.retention',
-  'inbox.retention.kind',
-  'inbox.retention.partitionBy',
-  'producer.stableEventTime',
-  'inbox.store',
-] as const;
-
-/**
- * The system whose publishing end does not number what producers send: the producer, or the source where that is the
- * broker itself and not only a client that reads.
- */
+/** The producer or broker that lacks an idempotent producer. A consumer library says nothing about that. */
 export function findSystemWithoutIdempotence({ systems = {} }: Profile): NamedSystem | undefined {
   const publishing = [systems.producer, systems.source].filter((system) => system?.hops.hop1 !== 'not-applicable');
   return publishing.find(
@@ -32,22 +11,22 @@ export function findSystemWithoutIdempotence({ systems = {} }: Profile): NamedSy
   );
 }
 
-/** Whether the source is a log that stores a message twice when its client did not hear that it was stored. */
+/** Whether the source is a log that stores a producer retry a second time. */
 export const lacksIdempotentProducer = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'log' && findSystemWithoutIdempotence(profile) !== undefined;
 
-/** Why upstream needs no key check, where the profile states that it sends nothing again. */
+/** The input that rules out upstream resends, as a clause. */
 export function resendsNothing(profile: Profile): string | undefined {
   if (quantity(profile, 'producer.upstreamShare') === 0) return 'producer.upstreamShare is 0%';
   return quantity(profile, 'producer.upstreamHorizon') === 0 ? 'producer.upstreamHorizon is none' : undefined;
 }
 
-/** Whether a key check is sized by how long clients retry, and nothing says that. */
+/** Whether the short dedup window depends on a producer retry delay that is not set. */
 export const lacksRetries = (profile: Profile, read: Lookup<number>): boolean =>
   lacksIdempotentProducer(profile) && Number.isNaN(read('horizon.producerRetry'));
 
-/** The figure that is missing if the short-window dedup table is written to, but its size is unknown. */
-export const lackedByCheck = (read: Lookup<number>): string | undefined =>
+/** The metric that is missing if the short-window dedup table is written to, but its size is unknown. */
+export const findMissingShortWindow = (read: Lookup<number>): string | undefined =>
   read('narrowCheck.insertsPerSecond') > 0 && Number.isNaN(read('narrowCheck.rows')) ? 'narrowCheck.rows' : undefined;
 
 const checksAll = (profile: Profile): boolean => lacksIdempotentProducer(profile) || usesOutbox(profile);

@@ -3,7 +3,8 @@ import type { Condition } from '../results/design.ts';
 import { because, practice, refusedBy, sourceIsALog, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
 import type { Design, Mechanism, DesignContext } from './design.ts';
-import { shortWindowKeys, transactionCrossings } from './producing-side.ts';
+import { shortWindowKeys } from './producing-side.ts';
+import { transactionCrossings } from './thresholds.ts';
 
 function sourceHasTransactions(context: DesignContext): Condition {
   // A consumer library says nothing about what its broker supports.
@@ -15,11 +16,11 @@ function sourceHasTransactions(context: DesignContext): Condition {
   };
 }
 
-/** Read, process and write in one transaction of the broker. */
 export const brokerTransactions: Design = {
   id: 'broker-transactions',
   parts: [],
   key: 'brokerTransactions',
+  tables: [],
   name: 'broker transactions',
   summary: 'Output records and consumed offsets commit in one broker transaction.',
   passes: letsThrough({ producerRetry: 'none', redelivery: 'none' }),
@@ -27,7 +28,7 @@ export const brokerTransactions: Design = {
   window: 'not needed: offsets and output commit together',
   covers: 'writes to the same cluster only',
   uncovered: 'database writes, external calls, and readers that use read_uncommitted',
-  publishHop: 'upstream and outbox relay resends in the input',
+  missedResends: 'upstream and outbox relay resends in the input',
   conditions: (context) => [
     {
       id: 'effect-is-in-the-broker',
@@ -53,9 +54,12 @@ export const brokerTransactions: Design = {
   crossings: () => transactionCrossings,
 };
 
-/** The same check in the state of a stream processor, whose changes are part of the transaction. */
+/** The short-window keys in the state store of a stream processor, which commits with the broker transaction. */
 export const shortWindowState: Mechanism = {
   ...shortWindowKeys,
-  keeps: [{ rows: 'narrowCheck.rows', bytes: 'narrowCheck.bytes', writesPerSecond: 'narrowCheck.writesPerSecond' }],
+  tables: [],
+  otherState: [
+    { rows: 'narrowCheck.rows', bytes: 'narrowCheck.bytes', writesPerSecond: 'narrowCheck.writesPerSecond' },
+  ],
   where: 'a state store with a changelog',
 };

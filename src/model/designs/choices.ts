@@ -1,33 +1,62 @@
+import { usesOutbox } from '../delivery/relay.ts';
 import type { ChoiceWord } from '../inputs/index.ts';
-import { chosen, type Profile } from '../inputs/profile.ts';
-import type { DesignId } from '../inputs/system.ts';
+import { choice, chosen, type Profile } from '../inputs/profile.ts';
+import type { NamedDesign } from '../results/plan.ts';
+import type { Design, DesignContext } from './design.ts';
+import { allDesigns, designs } from './index.ts';
 
-type Reliance = ChoiceWord<'practices.reliesOn'>;
-
-/** The family of designs behind each value of `design` and `practices.reliesOn`. */
-export const designFamilies: Readonly<Record<ChoiceWord<'design'> | Reliance, DesignId>> = {
-  'keyed-inbox': 'keyed-inbox',
-  'inbox-table': 'keyed-inbox',
-  'time-partitioned-inbox': 'keyed-inbox',
-  'stored-position': 'stored-position',
-  'stored-offsets': 'stored-position',
-  'stored-offsets-only': 'stored-position',
-  'broker-transactions': 'broker-transactions',
-  'external-idempotency-key': 'external-idempotency-key',
-  'provider-key': 'external-idempotency-key',
-  'natural-idempotence': 'natural-idempotence',
-  'idempotent-producer': 'idempotent-producer',
-  'broker-dedup': 'broker-dedup',
-  'at-least-once': 'at-least-once',
-  'at-most-once': 'at-most-once',
-  nothing: 'at-least-once',
-};
+/** The designs that a value of `design` or `practices.reliesOn` can stand for, the simplest first. */
+export function listDesignsNamed(name: string): readonly Design[] {
+  if (name === 'nothing') return [designs.atLeastOnce];
+  if (name === 'stored-offsets-only') return [designs.storedPosition];
+  return simplestFirst.filter(({ id, choices = [] }) => id === name || choices.includes(name));
+}
 
 /** The dedup mechanism that the team relies on, from `design` or else from `practices.reliesOn`. */
-export function reliesOn(profile: Profile): Reliance | undefined {
+export function reliesOn(profile: Profile): ChoiceWord<'practices.reliesOn'> | undefined {
   const design = chosen(profile, 'design');
   if (design === undefined) return chosen(profile, 'practices.reliesOn');
-  const family = designFamilies[design];
+  const family = listDesignsNamed(design)[0]?.id;
   if (family === 'at-least-once' || family === 'at-most-once' || family === 'natural-idempotence') return undefined;
   return family === 'external-idempotency-key' ? 'provider-key' : family;
+}
+
+/** A variant with an outbox precedes the same design without one: it is a candidate only if the producer has an outbox. */
+const preferred: readonly Design[] = [
+  designs.atMostOnce,
+  designs.naturalIdempotence,
+  designs.idempotentUpsert,
+  designs.brokerTransactions,
+  designs.brokerTransactionsNarrow,
+  designs.externalKeyStoredResults,
+  designs.storedPositionIdempotentProducer,
+  designs.keyedInboxExpiring,
+  designs.keyedInbox,
+  designs.outboxStoredPosition,
+  designs.storedPositionNarrow,
+  designs.outboxStoredPositionUnnumbered,
+  designs.storedPositionUnnumbered,
+  designs.outboxKeyedInbox,
+  designs.keyedInboxPartitioned,
+];
+
+/** Every design, the simplest first. Of two designs that pass the same steps, the earlier one wins. */
+export const simplestFirst: readonly Design[] = [...new Set([...preferred, ...allDesigns])];
+
+/** Whether a design is worth listing for this profile. */
+export const isCandidate = (context: DesignContext, design: Design): boolean => design.combinesWhen?.(context) ?? true;
+
+/** A design with the parts that this profile adds to it. */
+export function nameDesign(profile: Profile, { key, id, parts, name }: Design): NamedDesign {
+  const needsOutbox = id === 'keyed-inbox' && usesOutbox(profile) && !parts.includes('outbox');
+  const needsVersions =
+    id === 'natural-idempotence' &&
+    choice(profile, 'effect.kind') === 'absolute' &&
+    choice(profile, 'source.order') === 'required';
+  return {
+    key,
+    design: id,
+    parts: [...(needsOutbox ? ['outbox'] : []), ...(needsVersions ? ['versions'] : []), ...parts],
+    name,
+  };
 }

@@ -1,4 +1,4 @@
-/** How much of each cause's duplicates a design lets through to the effect: `all`, `none`, or an expression of 0 or 1. */
+/** For each cause, the duplicates that a design lets through to the effect. */
 export interface Coverage {
   readonly producerRetry: Passage;
   readonly upstreamResend: Passage;
@@ -6,7 +6,7 @@ export interface Coverage {
   readonly redelivery: Passage;
 }
 
-/** `all`, `none`, or the figures of the memories in which a repeat must still find its key. */
+/** `within` lists the metrics of the windows within which a duplicate is detected. */
 export type Passage = 'all' | 'none' | { readonly within: readonly string[] };
 
 const horizons = {
@@ -23,26 +23,20 @@ const duplicates = {
   redelivery: 'duplicates.hop2',
 } as const satisfies Record<keyof Coverage, string>;
 
-const everything: Coverage = { producerRetry: 'all', upstreamResend: 'all', outboxRelay: 'all', redelivery: 'all' };
-
-/** Lets everything through but what is named. */
-export const letsThrough = (removed: Partial<Coverage>): Coverage => ({ ...everything, ...removed });
-
-/** Every cause is removed for as long as the memory lasts. */
-export const coversWithin = (memory: string): Coverage => ({
-  producerRetry: { within: [memory] },
-  upstreamResend: { within: [memory] },
-  outboxRelay: { within: [memory] },
-  redelivery: { within: [memory] },
+const forEachCause = (passageOf: (cause: keyof Coverage) => Passage): Coverage => ({
+  producerRetry: passageOf('producerRetry'),
+  upstreamResend: passageOf('upstreamResend'),
+  outboxRelay: passageOf('outboxRelay'),
+  redelivery: passageOf('redelivery'),
 });
 
-/** Two designs side by side: what one of them removes is removed. */
-export const both = (one: Coverage, other: Coverage): Coverage => ({
-  producerRetry: narrower(one.producerRetry, other.producerRetry),
-  upstreamResend: narrower(one.upstreamResend, other.upstreamResend),
-  outboxRelay: narrower(one.outboxRelay, other.outboxRelay),
-  redelivery: narrower(one.redelivery, other.redelivery),
-});
+export const letsThrough = (removed: Partial<Coverage>): Coverage => forEachCause((cause) => removed[cause] ?? 'all');
+
+export const coversWithin = (...within: readonly string[]): Coverage => forEachCause(() => ({ within }));
+
+/** A duplicate is removed if either part removes it. */
+export const both = (one: Coverage, other: Coverage): Coverage =>
+  forEachCause((cause) => narrower(one[cause], other[cause]));
 
 function narrower(one: Passage, other: Passage): Passage {
   if (one === 'none' || other === 'none') return 'none';
@@ -51,7 +45,6 @@ function narrower(one: Passage, other: Passage): Passage {
   return { within: [...new Set([...one.within, ...other.within])] };
 }
 
-/** The expressions of what is left of each hop. */
 export function leftFigures(passing: Coverage): { readonly hop1Left: string; readonly hop2Left: string } {
   const { producerRetry, upstreamResend, outboxRelay } = passing;
   const publish = [producerRetry, upstreamResend, outboxRelay];
@@ -63,17 +56,14 @@ export function leftFigures(passing: Coverage): { readonly hop1Left: string; rea
   };
 }
 
-/**
- * A cause passes whole when it can come later than the longest of the memories, and none of it passes otherwise. One of
- * unknown delay counts as in time (it is compared with the memory itself); without any memory the cause passes.
- */
+/** A cause counts in full if it can arrive after the longest window. An unknown delay is assumed to be within it. */
 function left(cause: keyof Coverage, passing: Coverage): string {
   const passage = passing[cause];
   if (passage === 'all') return duplicates[cause];
   if (passage === 'none') return '0';
   const [first = '', ...others] = passage.within;
-  const memory = others.length === 0 ? first : `longest(${passage.within.join(', ')})`;
-  return `(either(${horizons[cause]}, ${memory}) <= ${memory} ? 0 : 1) * ${duplicates[cause]}`;
+  const window = others.length === 0 ? first : `longest(${passage.within.join(', ')})`;
+  return `(either(${horizons[cause]}, ${window}) <= ${window} ? 0 : 1) * ${duplicates[cause]}`;
 }
 
 function sum(terms: readonly string[]): string {

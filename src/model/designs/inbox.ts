@@ -2,15 +2,14 @@ import { deliveryIntervals } from '../delivery/deliveries.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
-import { capabilitiesOf, keysAreSeparate } from '../stores/capabilities.ts';
+import { keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
+import { expiringTable, partitionedTable, plainTable } from '../tables/inbox.ts';
 import {
   because,
   businessKey,
   duplicateIsAcknowledged,
   effectIsTransactional,
-  keptKeys,
   keysExpire,
-  longestHorizons,
   markerAndEffectTogether,
   uniqueAtCommit,
   unless,
@@ -18,9 +17,8 @@ import {
 } from './condition.ts';
 import { coversWithin } from './coverage.ts';
 import { type Design, type DesignContext, type Crossing, rowsAndBytes } from './design.ts';
-import { type KeyTable, keyTableBytes, storeName } from './key-table.ts';
 import { listClientSettings } from './log-conditions.ts';
-import { ceilingFlips, diskFlips, smallInboxCrossings } from './thresholds.ts';
+import { longestHorizons, smallInboxCrossings } from './thresholds.ts';
 
 const gapIsAccepted: Condition = {
   id: 'crash-gap-is-accepted',
@@ -34,7 +32,7 @@ function storeHasPartitions({ profile }: DesignContext): Condition {
     id: 'store-has-partitions',
     text: 'The dedup store can drop time partitions.',
     ...unless(
-      capabilitiesOf(profile).timePartitions ? undefined : `not supported by ${storeName(profile)}`,
+      storeOf(profile).timePartitions ? undefined : `not supported by ${storeName(profile)}`,
       isManaged ? 'the framework manages the table and deletes its rows' : undefined,
     ),
   };
@@ -69,7 +67,6 @@ const conditions = (context: DesignContext): readonly Condition[] => [
   keysExpire(context),
 ];
 
-/** A row with a unique key for each message, deleted when it is older than the window. */
 export const keyedInbox: Design = {
   id: 'keyed-inbox',
   parts: [],
@@ -78,16 +75,8 @@ export const keyedInbox: Design = {
   summary: 'Each message inserts a unique key in the same transaction as its effect, so a duplicate is rejected.',
   passes: coversWithin('window.effective'),
   figures: { lost: 'inbox.separateStore > 0 ? inbox.atRiskPerDay : noneLost' },
-  keeps: [
-    keptKeys({
-      rows: 'inbox.rows',
-      bytes: 'inbox.plainBytes',
-      among: 'inbox.rows',
-      insertsPerSecond: 'inbox.insertsPerSecond',
-      updatesPerSecond: 'inbox.updatesPerSecond',
-      deletesPerSecond: 'inbox.insertsPerSecond',
-    }),
-  ],
+  choices: ['inbox-table'],
+  tables: [plainTable],
   where: "in the effect's database",
   window: 'the dedup window',
   covers: 'writes in the same database only',
@@ -95,49 +84,32 @@ export const keyedInbox: Design = {
   conditions,
   drawback: (context) =>
     `Stores ${rowsAndBytes(context, 'inbox.rows', 'inbox.plainBytes')}, and writes {design.keyedInbox.writesPerSecond} for its inserts and deletes.`,
-  crossings: (context) => listInboxCrossings(context, 'plain'),
+  crossings: listInboxCrossings,
 };
 
-/** The same, with whole partitions dropped instead of rows deleted. */
 export const keyedInboxPartitioned: Design = {
   ...keyedInbox,
   parts: ['drop-partitions'],
   key: 'keyedInboxPartitioned',
   name: 'time-partitioned inbox',
   summary: 'An inbox table partitioned by event time; cleanup drops whole partitions.',
-  keeps: [
-    keptKeys({
-      rows: 'inbox.partitionedPeakRows',
-      bytes: 'inbox.partitionedPeakBytes',
-      among: '(inbox.insertsPerSecond * shortest(window.requested, inbox.partitionLength))',
-      updatesPerSecond: 'inbox.updatesPerSecond',
-      insertsPerSecond: 'inbox.insertsPerSecond',
-    }),
-  ],
+  choices: ['time-partitioned-inbox'],
+  tables: [partitionedTable],
   conditions: (context) => [storeHasPartitions(context), ...conditions(context), eventTimeIsStable(context)],
   drawback: (context) =>
     `Stores ${rowsAndBytes(context, 'inbox.partitionedPeakRows', 'inbox.partitionedPeakBytes')} at peak, and writes {design.keyedInboxPartitioned.writesPerSecond}.`,
-  crossings: (context) => listInboxCrossings(context, 'partitioned'),
 };
 
-/** The same in a store that expires rows by itself. */
 export const keyedInboxExpiring: Design = {
   ...keyedInbox,
   parts: ['ttl'],
   key: 'keyedInboxExpiring',
   name: 'inbox table with TTL',
   summary: 'An inbox in a store that expires each key itself, so no cleanup job is needed.',
-  keeps: [
-    {
-      rows: 'inbox.expiringPeakRows',
-      bytes: 'inbox.expiringPeakBytes',
-      writesPerSecond: 'inbox.insertsPerSecond + inbox.updatesPerSecond',
-    },
-  ],
+  tables: [expiringTable],
   drawback: (context) =>
     `Stores ${rowsAndBytes(context, 'inbox.expiringPeakRows', 'inbox.expiringPeakBytes')} until the store expires them, and writes {design.keyedInboxExpiring.writesPerSecond}.`,
-  combinesWhen: ({ profile }) => capabilitiesOf(profile).ttl !== undefined,
-  crossings: (context) => listInboxCrossings(context, 'expiring'),
+  combinesWhen: ({ profile }) => storeOf(profile).ttl !== undefined,
 };
 
 const coverageCrossing = (input: InputPath): Crossing => ({
@@ -151,19 +123,11 @@ const coverageCrossing = (input: InputPath): Crossing => ({
   },
 });
 
+/** Below this rate, batched deletes are an option again. */
 const cleanupCrossing: Crossing = {
   input: 'workload.throughput',
   larger: 'inbox.insertsPerSecond',
   smaller: 'cleanup.ceiling',
-};
-
-const cleanupFlip: Crossing = {
-  ...cleanupCrossing,
-  finding: {
-    rule: 'cleanup.cannot-keep-up',
-    appears: 'Cleanup ({cleanup.ceiling}) no longer keeps up.',
-    clears: 'Cleanup ({cleanup.ceiling}) keeps up.',
-  },
 };
 
 const countLimitCrossing: Crossing = {
@@ -177,20 +141,18 @@ const countLimitCrossing: Crossing = {
   },
 };
 
-function listInboxCrossings(context: DesignContext, table: KeyTable): readonly Crossing[] {
+function listInboxCrossings(context: DesignContext): readonly Crossing[] {
   return [
     ...smallInboxCrossings,
     coverageCrossing('inbox.window'),
-    ...diskFlips(context, keyTableBytes[table]),
-    table === 'plain' ? cleanupFlip : cleanupCrossing,
+    cleanupCrossing,
     countLimitCrossing,
-    ...(choice(context.profile, 'source.kind') === 'log' ? ceilingFlips : []),
     ...longestHorizons(context).map(coverageCrossing),
     ...slowWork(context),
   ];
 }
 
-/** How slow work may be. Where none is slow no time is too long, and where all outlasts its lease none is short enough. */
+/** There is no threshold if no message is slow, or if every message exceeds the timeout. */
 function slowWork({ profile }: DesignContext): readonly Crossing[] {
   const [lease = 0] = deliveryIntervals(profile);
   if (quantity(profile, 'consumer.slowShare') === 0 || (quantity(profile, 'consumer.workTime') ?? 0) >= lease)

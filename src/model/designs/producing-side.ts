@@ -1,72 +1,28 @@
 import { choice, flag } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
-import { requestsShortWindowPartitions } from '../stores/table-layout.ts';
+import { outboxTable } from '../tables/outbox.ts';
+import { shortTable } from '../tables/short-window.ts';
+import { cleanupOf } from '../tables/table.ts';
 import {
   brokerHasWindow,
   businessKey,
-  keptKeys,
+  defineCoverage,
+  explainMissingIdempotence,
   keysExpire,
   practice,
   producerIsIdempotent,
-  shortWindowCovers,
   unless,
-  explainMissingIdempotence,
 } from './condition.ts';
 import { letsThrough } from './coverage.ts';
-import type { Design, DesignContext, Crossing, Mechanism } from './design.ts';
+import type { Design, DesignContext, Mechanism } from './design.ts';
 import { eventTimeIsStable } from './inbox.ts';
-import { diskFlips, keyTableCrossing } from './thresholds.ts';
+import { keyTableCrossing, transactionCrossings } from './thresholds.ts';
 
-/** Where transactions of the broker are aborted, or its memory of ids ends too early. */
-export const transactionCrossings: readonly Crossing[] = [
-  {
-    input: 'horizons.outage',
-    larger: 'horizons.outage',
-    smaller: 'producer.transactionTimeout',
-    finding: {
-      rule: 'outage.exceeds-transaction-timeout',
-      appears:
-        'The outage exceeds the transaction timeout of {producer.transactionTimeout}, so open transactions are aborted.',
-      clears: 'Open transactions survive the outage.',
-    },
-  },
-  {
-    input: 'producer.openTransaction',
-    larger: 'producer.openTransaction',
-    smaller: 'producer.transactionTimeout',
-    finding: {
-      rule: 'transaction.open-beyond-timeout',
-      appears: 'The broker aborts the transaction after {producer.transactionTimeout}.',
-      clears: 'The transaction commits before its timeout.',
-    },
-  },
-  {
-    input: 'horizons.producerRetry',
-    larger: 'broker.required',
-    smaller: 'broker.window',
-    finding: {
-      rule: 'broker.window-too-short',
-      appears: "Retries outlast the broker's dedup window ({broker.window}) and are stored again.",
-      clears: "Retries end within the broker's dedup window ({broker.window}).",
-    },
-  },
-  {
-    input: 'workload.throughput',
-    larger: 'workload.throughput',
-    smaller: 'broker.countLimitRate',
-    finding: {
-      rule: 'broker.count-limit-first',
-      appears: "The broker's count limit cuts its window of {producer.brokerWindow} short.",
-      clears: 'The broker retains ids for its full window of {producer.brokerWindow}.',
-    },
-  },
-];
-
-/** The broker removes client retries by sequence number. */
 export const idempotentProducer: Design = {
   id: 'idempotent-producer',
   parts: [],
   key: 'idempotentProducer',
+  tables: [],
   name: 'idempotent producer',
   summary: 'The broker removes client retries by sequence number, within one producer session.',
   passes: letsThrough({ producerRetry: 'none' }),
@@ -93,7 +49,6 @@ export const idempotentProducer: Design = {
 
 const withinBrokerWindow = { within: ['broker.window'] } as const;
 
-/** The broker remembers the ids of published messages for a window. */
 export const brokerDedup: Design = {
   id: 'broker-dedup',
   parts: [],
@@ -105,7 +60,8 @@ export const brokerDedup: Design = {
     upstreamResend: withinBrokerWindow,
     outboxRelay: withinBrokerWindow,
   }),
-  keeps: [{ rows: 'broker.ids', bytes: 'broker.bytes * either(source.replicas, 1)' }],
+  tables: [],
+  otherState: [{ rows: 'broker.ids', bytes: 'broker.bytes * either(source.replicas, 1)' }],
   where: 'in the broker',
   window: 'minutes to days, set by the broker',
   covers: 'the producer side only, within the window and its scope',
@@ -127,66 +83,45 @@ export const brokerDedup: Design = {
   crossings: () => transactionCrossings,
 };
 
-function brokerWindowCovers({ value }: DesignContext): Condition {
-  const window = value('broker.window');
-  const required = value('broker.required');
-  const known = window !== undefined && required !== undefined;
-  return {
-    id: 'broker-window-covers-the-retries',
-    step: 'correct',
-    compares: { needed: 'broker.required', available: 'broker.window' },
-    text: known
-      ? "The broker's dedup window ({broker.window}) covers the longest resend delay ({broker.required})."
-      : "The broker's dedup window covers the longest resend delay.",
-    holds: known ? window >= required : undefined,
-  };
-}
+const brokerWindowCovers = defineCoverage(
+  'broker-window-covers-the-retries',
+  'correct',
+  ["The broker's dedup window", 'broker.window'],
+  ['the longest resend delay', 'broker.required'],
+);
+
+const shortWindowCovers = defineCoverage(
+  'short-window-covers-resends',
+  'sizing',
+  ['The short dedup window', 'narrowCheck.window'],
+  ['the longest resend delay', 'narrowCheck.required'],
+);
 
 /** What the short-window dedup table needs in order to still hold a key when its resend arrives. */
 export const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
   keysExpire(context),
   shortWindowCovers(context),
-  ...(requestsShortWindowPartitions(context.profile) ? [eventTimeIsStable(context)] : []),
+  ...(cleanupOf(context.profile, shortTable) === 'drop-partitions' ? [eventTimeIsStable(context)] : []),
 ];
 
-/** A small keyed store beside a position or a transaction: it knows only what can be published again. */
 export const shortWindowKeys: Mechanism = {
   id: 'narrow-key-check',
   name: 'short-window dedup table',
   summary: 'A small table of recent keys detects resends from upstream or from a restarted relay.',
   passes: letsThrough({ upstreamResend: 'none', outboxRelay: 'none' }),
-  keeps: [
-    keptKeys({
-      rows: 'narrowCheck.peakRows',
-      bytes: 'narrowCheck.peakBytes',
-      among: 'narrowCheck.rows',
-      insertsPerSecond: 'narrowCheck.insertsPerSecond',
-      deletesPerSecond: 'narrowCheck.deletesPerSecond',
-      share: 'narrowCheck.share',
-    }),
-  ],
+  tables: [shortTable],
   where: 'a small table of recent keys',
   window: 'keys for the longest resend delay, plus a margin',
   leaves: 'resends that arrive after their key has expired',
   conditions: (context) => [businessKey(context), ...listRetentionConditions(context)],
-  crossings: (context) => [
-    keyTableCrossing('producer.upstreamHorizon'),
-    ...diskFlips(context, 'narrowCheck.outageBytes'),
-  ],
+  crossings: () => [keyTableCrossing('producer.upstreamHorizon')],
 };
 
-/** Events leave through rows of the business transaction; the consumer recognises what the relay publishes twice. */
 export const outbox: Mechanism = {
   id: 'outbox',
   name: 'outbox',
   summary: 'Each event is written to an outbox in the business transaction and published at least once.',
-  keeps: [
-    {
-      rows: 'outbox.rows',
-      bytes: 'outbox.bytes',
-      writesPerSecond: 'outbox.insertsPerSecond + outbox.updatesPerSecond + outbox.deletesPerSecond',
-    },
-  ],
+  tables: [outboxTable],
   where: 'an outbox in the producing database',
   window: 'events until they are published',
   comesFirst: true,

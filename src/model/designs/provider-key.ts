@@ -1,9 +1,10 @@
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
-import { because, businessKey, longestHorizons, practice, unless } from './condition.ts';
+import { callsTable } from '../tables/call-results.ts';
+import { because, businessKey, practice, unless } from './condition.ts';
 import { letsThrough, coversWithin } from './coverage.ts';
 import type { Design, DesignContext, Crossing } from './design.ts';
-import { transactionCrossings } from './producing-side.ts';
+import { longestHorizons, transactionCrossings } from './thresholds.ts';
 
 const isACall = ({ profile }: DesignContext): boolean => choice(profile, 'effect.kind') === 'external-call';
 
@@ -37,7 +38,6 @@ function keyWindowCovers({ value }: DesignContext): Condition {
   };
 }
 
-/** What holds for a key of any length. */
 const keyConditions = (context: DesignContext): readonly Condition[] => [
   {
     id: 'effect-is-an-external-call',
@@ -54,11 +54,14 @@ const resultIsStored = (context: DesignContext): Condition =>
     text: 'The result of each call is stored under its key, and a duplicate reads it instead of calling again.',
   });
 
-/** A key sent along with an external call; the provider remembers it. */
 export const externalIdempotencyKey: Design = {
   id: 'external-idempotency-key',
   parts: [],
   key: 'externalIdempotencyKey',
+  choices: ['provider-key'],
+  tables: [],
+  guarantee: ({ inputs }) => (inputs.has('effect.idempotencyKeyWindow') ? undefined : 'none'),
+  ignoresPrice: true,
   name: 'idempotency key at the provider',
   summary: 'Each call carries a stable key, and the provider executes each key once.',
   passes: coversWithin('keys.window'),
@@ -71,7 +74,6 @@ export const externalIdempotencyKey: Design = {
   crossings: providerCrossings,
 };
 
-/** The same, with the result of each call stored: it answers what comes after the provider forgot. */
 export const externalKeyStoredResults: Design = {
   ...externalIdempotencyKey,
   parts: ['stored-call-results'],
@@ -82,10 +84,10 @@ export const externalKeyStoredResults: Design = {
     producerRetry: { within: ['keys.window', 'window.effective'] },
     upstreamResend: { within: ['keys.window', 'window.effective'] },
     outboxRelay: { within: ['keys.window', 'window.effective'] },
-    // A crash between call and result leaves nothing stored: only the provider remembers that call.
+    // After a crash between the call and its result, only the provider knows the key.
     redelivery: { within: ['keys.window'] },
   },
-  keeps: [{ rows: 'inbox.rows', bytes: 'inbox.bytes', writesPerSecond: 'inbox.insertsPerSecond' }],
+  tables: [callsTable],
   where: 'at the provider, and a stored result for each call',
   window: "the provider's retention of keys, and the window of the stored results",
   uncovered: 'a call whose result was not stored and that is repeated after its key has expired',
@@ -100,11 +102,12 @@ const reconciliation: Condition = {
   holds: undefined,
 };
 
-/** What remains where nothing can make the effect exactly-once: find the duplicates afterwards and undo them. */
 export const reconcile: Design = {
   id: 'at-least-once',
   parts: ['reconcile-or-compensate'],
   key: 'reconcile',
+  tables: [],
+  guarantee: () => 'reconciled',
   name: 'at-least-once, reconciled',
   summary: 'Every duplicate reaches the effect and is found and undone afterwards.',
   passes: letsThrough({}),
@@ -121,12 +124,14 @@ export const reconcile: Design = {
   crossings: () => transactionCrossings,
 };
 
-/** The provider's key for as long as it lasts, and reconciliation for what comes later. */
 export const reconcileProviderKey: Design = {
   ...externalKeyStoredResults,
   id: 'at-least-once',
   parts: ['external-idempotency-key', 'stored-call-results', 'reconcile-or-compensate'],
   key: 'reconcileProviderKey',
+  choices: [],
+  guarantee: () => 'reconciled',
+  ignoresPrice: false,
   name: 'idempotency key + reconciliation',
   summary:
     'Each call carries a stable key and its result is stored. Duplicates that arrive after the key has expired are found and undone.',

@@ -5,7 +5,7 @@ import type { Mechanism, DesignContext } from './design.ts';
 import { listRetentionConditions, shortWindowKeys } from './producing-side.ts';
 import { keyTableCrossing } from './thresholds.ts';
 
-/** The narrow key check where producers are not numbered: it also knows what a client stored twice. */
+/** Without an idempotent producer, the short-window dedup table also detects producer retries. */
 export const retryKeyCheck: Mechanism = {
   ...shortWindowKeys,
   summary: 'A small table of recent keys detects client retries and resends from upstream or from a restarted relay.',
@@ -26,7 +26,7 @@ function retriesEnd({ value }: DesignContext): Condition {
   };
 }
 
-/** All that this check removes it recognises by the key, so one that changes rules it out. */
+/** The table relies on the key alone, so a key that changes rules the design out. */
 function keyIsStable(context: DesignContext): Condition {
   const { isPractice: _, ...condition } = businessKey(context);
   return { ...condition, step: 'correct' };

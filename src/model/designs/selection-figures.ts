@@ -1,18 +1,34 @@
-import { keysAreSeparate } from '../stores/capabilities.ts';
 import type { FigureDeclaration } from '../formula/figure.ts';
-import type { DerivedInput } from '../inputs/profile.ts';
+import { type DerivedInput, quantity } from '../inputs/profile.ts';
+import { keysAreSeparate } from '../stores/index.ts';
 
 export const selectionInputs = {
   'inbox.separateStore': {
     label: 'keys commit separately from the effect',
     unit: '1',
     note: "1 if the dedup store cannot join the effect's transaction; otherwise absent.",
-    from: ['inbox.store', 'effect.system', 'effect.transactional'],
+    from: ['inbox.store', 'effect.system', 'effect.transactional', 'effect.kind'],
     value: (profile) => (keysAreSeparate(profile) ? 1 : Number.NaN),
+  },
+  'inbox.availableDisk': {
+    label: 'disk available to the dedup tables',
+    unit: 'B',
+    note: 'The free disk, plus the measured size that a running table already occupies.',
+    from: ['inbox.freeDisk', 'inbox.measured.bytes'],
+    value: (profile) =>
+      (quantity(profile, 'inbox.freeDisk') ?? Number.NaN) + (quantity(profile, 'inbox.measured.bytes') ?? 0),
+  },
+  'inbox.availableMemory': {
+    label: 'memory available to the dedup keys',
+    unit: 'B',
+    note: 'inbox.memory times inbox.memoryShare.',
+    from: ['inbox.memory', 'inbox.memoryShare'],
+    value: (profile) =>
+      (quantity(profile, 'inbox.memory') ?? Number.NaN) * (quantity(profile, 'inbox.memoryShare') ?? 1),
   },
 } as const satisfies Record<string, DerivedInput>;
 
-/** The figures by which designs are selected. */
+/** The metrics by which designs are selected. */
 export const selectionFigures = {
   'inbox.coveringRows': {
     label: 'rows of an inbox that covers every delay',

@@ -3,9 +3,9 @@ import type { Condition } from '../results/design.ts';
 import { because, offered, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
 import type { Design, DesignContext } from './design.ts';
-import { transactionCrossings } from './producing-side.ts';
+import { transactionCrossings } from './thresholds.ts';
 
-/** Nothing stands beside the effect: the business update alone is the measure of its throughput. */
+/** Without dedup statements there is no overhead. */
 const undisturbed = { throughputLow: '1', throughputHigh: '1' } as const;
 
 const harmIsNone = (profile: Profile): boolean => choice(profile, 'effect.harm') === 'none';
@@ -15,7 +15,6 @@ const isIdempotent = (profile: Profile): boolean => ['absolute', 'versioned'].in
 /** Whether applying a message twice is harmless. */
 export const toleratesDuplicates = (profile: Profile): boolean => harmIsNone(profile) || isIdempotent(profile);
 
-/** The effect first, progress afterwards, and nothing that remembers. */
 export const atLeastOnce: Design = {
   id: 'at-least-once',
   parts: [],
@@ -23,7 +22,8 @@ export const atLeastOnce: Design = {
   name: 'at-least-once, no dedup',
   summary: 'Processes each message and then acknowledges it; every duplicate reaches the effect.',
   passes: letsThrough({}),
-  keeps: [undisturbed],
+  tables: [],
+  figures: undisturbed,
   where: 'none',
   window: 'none',
   covers: 'nothing',
@@ -45,15 +45,14 @@ export const atLeastOnce: Design = {
   crossings: () => transactionCrossings,
 };
 
-/** Progress is recorded before the effect: a crash between the two loses the message. */
 export const atMostOnce: Design = {
   id: 'at-most-once',
   parts: [],
   key: 'atMostOnce',
   name: 'at-most-once',
   summary: 'Acknowledges each message before processing it; a crash in between loses the message.',
-  keeps: [undisturbed],
-  figures: { hop2Left: '0', lost: 'loss.atMostOnce' },
+  tables: [],
+  figures: { ...undisturbed, hop2Left: '0', lost: 'loss.atMostOnce' },
   where: 'none',
   window: 'none',
   covers: 'nothing: messages are lost instead of redelivered',
@@ -81,7 +80,6 @@ function orderIsKept({ profile }: DesignContext): Condition {
   };
 }
 
-/** The effect itself makes a repeat harmless. */
 export const naturalIdempotence: Design = {
   id: 'natural-idempotence',
   parts: [],
@@ -89,7 +87,8 @@ export const naturalIdempotence: Design = {
   name: 'naturally idempotent effect',
   summary: 'An absolute assignment, an upsert or a versioned write: applying it twice changes nothing.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none', redelivery: 'none' }),
-  keeps: [undisturbed],
+  tables: [],
+  figures: undisturbed,
   where: 'none',
   window: 'no expiry',
   covers: 'this effect; a version also survives reordering',
@@ -106,14 +105,13 @@ export const naturalIdempotence: Design = {
   drawback: () => 'Without a version check, a late duplicate can overwrite a newer value.',
 };
 
-/** An effect that is not idempotent today, written by its business key instead. */
 export const idempotentUpsert: Design = {
   ...naturalIdempotence,
   parts: ['upsert-by-key'],
   key: 'idempotentUpsert',
   name: 'effect rewritten as an upsert by key',
   summary: 'The effect is written as one row per business key, so a duplicate finds its row already there.',
-  keeps: [],
+  figures: {},
   where: 'in the data itself',
   window: 'as long as the data is retained',
   covers: 'this effect',

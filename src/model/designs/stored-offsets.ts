@@ -1,5 +1,6 @@
 import { flag } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
+import { offsetsTable } from '../tables/offsets.ts';
 import {
   because,
   conditionalUpdate,
@@ -13,9 +14,9 @@ import {
 import { letsThrough } from './coverage.ts';
 import type { Design, DesignContext } from './design.ts';
 import { commitsInOrder, listClientSettings, staysOnOneLog } from './log-conditions.ts';
-import { ceilingFlips, smallInboxCrossings } from './thresholds.ts';
+import { smallInboxCrossings } from './thresholds.ts';
 
-/** A queue has no partitions that could be owned: that it is no log is said once. */
+/** A queue passes, because `source-is-a-log` already reports it. */
 const singleOwner = (context: DesignContext): Condition => ({
   id: 'single-owner',
   text: 'One consumer at a time owns a partition.',
@@ -25,7 +26,6 @@ const singleOwner = (context: DesignContext): Condition => ({
   ),
 });
 
-/** One row a partition holds the position up to which everything was applied. */
 export const storedPosition: Design = {
   id: 'stored-position',
   parts: [],
@@ -33,21 +33,13 @@ export const storedPosition: Design = {
   name: 'stored offsets',
   summary: 'One row per partition holds the last applied offset, updated in the same transaction as the effect.',
   passes: letsThrough({ redelivery: 'none' }),
-  keeps: [
-    {
-      rows: 'position.rows',
-      bytes: 'position.bytes',
-      writesPerSecond: 'position.updatesPerSecond',
-      throughputLow: 'given(position.rows) * overhead.offsetLow',
-      throughputHigh: 'given(position.rows) * overhead.offsetHigh',
-      inStore: { walPerSecond: 'position.walPerSecond', pagesPerInsert: 'given(position.rows) * 0 * pagePerRow' },
-    },
-  ],
+  choices: ['stored-offsets', 'stored-offsets-only'],
+  tables: [offsetsTable],
   where: "in the effect's database",
   window: 'offsets never expire',
   covers: 'writes in the same database only',
   uncovered: 'calls or messages outside the transaction',
-  publishHop: 'producer-side duplicates, which arrive at new offsets',
+  missedResends: 'producer-side duplicates, which arrive at new offsets',
   conditions: (context) => [
     sourceIsALog(context),
     singleOwner(context),
@@ -63,14 +55,16 @@ export const storedPosition: Design = {
     staysOnOneLog(context),
   ],
   drawback: () => 'Does not remove producer-side duplicates ({duplicates.hop1}).',
-  crossings: () => [...smallInboxCrossings, ...ceilingFlips],
+  crossings: () => smallInboxCrossings,
 };
 
-/** The same where the sink keeps the position itself: offset tokens of a channel, offsets of a stream, a transaction version. */
+/** The sink stores the offset itself, as a channel token, a stream offset or a transaction version. */
 export const sinkPosition: Design = {
   id: 'stored-position',
   parts: ['kept-by-the-sink'],
   key: 'sinkPosition',
+  choices: ['stored-offsets'],
+  tables: [],
   name: 'offsets stored by the sink',
   summary: 'The sink commits each append together with its offset, and a restarted writer resumes from that offset.',
   passes: letsThrough({ redelivery: 'none' }),
@@ -78,7 +72,7 @@ export const sinkPosition: Design = {
   window: 'as long as the sink keeps the channel, stream or application id',
   covers: 'appends to this sink only',
   uncovered: 'messages that are in the log twice',
-  publishHop: 'producer-side duplicates',
+  missedResends: 'producer-side duplicates',
   conditions: (context) => [
     sourceIsALog(context),
     singleOwner(context),

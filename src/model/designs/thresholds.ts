@@ -1,29 +1,6 @@
-import { isValueId } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { quantity } from '../inputs/profile.ts';
 import type { DesignContext, Crossing } from './design.ts';
-import { smallInboxLimits } from './key-table.ts';
-
-/** The throughput at which an inbox starts or stops being small. */
-export const smallInboxCrossings: readonly Crossing[] = smallInboxLimits.map(({ figure, limit }) => ({
-  input: 'workload.throughput',
-  larger: figure,
-  smaller: limit,
-}));
-
-/** Where the partitions of a log can no longer commit as fast as messages arrive. */
-export const ceilingFlips: readonly Crossing[] = (['workload.throughput', 'effect.transactionTime'] as const).map(
-  (input) => ({
-    input,
-    larger: 'traffic.peakPerSecond',
-    smaller: 'position.ceiling',
-    finding: {
-      rule: 'position.partition-ceiling',
-      appears: 'The partitions cannot keep up: add partitions, or batch messages per transaction.',
-      clears: 'The partitions keep up with the peak.',
-    },
-  }),
-);
 
 /** The delay at which a short-window dedup table is as large as an inbox. */
 export const keyTableCrossing = (input: InputPath): Crossing => ({
@@ -32,17 +9,90 @@ export const keyTableCrossing = (input: InputPath): Crossing => ({
   smaller: 'inbox.coveringRows',
 });
 
-/** Where a table of the size in this figure fills the disk. */
-export const diskFlips = ({ profile }: DesignContext, bytes: string): readonly Crossing[] =>
-  quantity(profile, 'inbox.freeDisk') === undefined || !isValueId(bytes)
-    ? []
-    : (['workload.throughput', 'inbox.window'] as const).map((input) => ({
-        input,
-        larger: bytes,
-        smaller: 'inbox.freeDisk',
-        finding: {
-          rule: 'inbox.disk-fills-first',
-          appears: 'The table no longer fits in {inbox.freeDisk} of disk.',
-          clears: 'The table fits in {inbox.freeDisk} of disk.',
-        },
-      }));
+/** The metrics that make an inbox small, each with the input that limits it. */
+export const smallInboxLimits = [
+  { figure: 'inbox.coveringBytes', limit: 'inbox.small.bytes' },
+  { figure: 'inbox.peakInsertsPerSecond', limit: 'inbox.small.insertRate' },
+] as const;
+
+/** The first limit of a small inbox that this workload exceeds. An unknown size does not count as small. */
+export const exceededSmallLimit = ({ profile, value }: DesignContext): (typeof smallInboxLimits)[number] | undefined =>
+  smallInboxLimits.find(({ figure, limit }) => (value(figure) ?? Infinity) > (quantity(profile, limit) ?? 0));
+
+/** The throughput at which an inbox starts or stops being small. */
+export const smallInboxCrossings: readonly Crossing[] = smallInboxLimits.map(({ figure, limit }) => ({
+  input: 'workload.throughput',
+  larger: figure,
+  smaller: limit,
+}));
+
+/** Shorter delays are far from any threshold. */
+const most = 3;
+
+/** Each maximum delay with its inputs. The first one that is set counts. */
+const horizons = [
+  ['horizon.outage', 'horizons.outage'],
+  ['horizon.replay', 'horizons.replay', 'source.retention'],
+  ['horizon.deadLetter', 'horizons.deadLetter', 'source.deadLetterRetention'],
+  ['horizon.redelivery', 'horizons.redelivery', 'source.lease', 'consumer.pollInterval'],
+  ['horizon.producerRetry', 'horizons.producerRetry'],
+  ['horizon.upstream', 'producer.upstreamHorizon'],
+  ['horizon.outbox', 'outbox.outage', 'outbox.claimLease', 'outbox.restartTime'],
+] as const;
+
+/** The inputs behind the longest delays. */
+export function longestHorizons({ profile, value }: DesignContext): readonly InputPath[] {
+  const given = horizons.flatMap(([figure, ...paths]) => {
+    const seconds = value(figure);
+    const path = paths.find((candidate) => quantity(profile, candidate) !== undefined);
+    return seconds === undefined || path === undefined ? [] : [{ path, seconds }];
+  });
+  return given
+    .toSorted((one, other) => other.seconds - one.seconds)
+    .slice(0, most)
+    .map(({ path }) => path);
+}
+
+export const transactionCrossings: readonly Crossing[] = [
+  {
+    input: 'horizons.outage',
+    larger: 'horizons.outage',
+    smaller: 'producer.transactionTimeout',
+    finding: {
+      rule: 'outage.exceeds-transaction-timeout',
+      appears:
+        'The outage exceeds the transaction timeout of {producer.transactionTimeout}, so open transactions are aborted.',
+      clears: 'Open transactions survive the outage.',
+    },
+  },
+  {
+    input: 'producer.openTransaction',
+    larger: 'producer.openTransaction',
+    smaller: 'producer.transactionTimeout',
+    finding: {
+      rule: 'transaction.open-beyond-timeout',
+      appears: 'The broker aborts the transaction after {producer.transactionTimeout}.',
+      clears: 'The transaction commits before its timeout.',
+    },
+  },
+  {
+    input: 'horizons.producerRetry',
+    larger: 'broker.required',
+    smaller: 'broker.window',
+    finding: {
+      rule: 'broker.window-too-short',
+      appears: "Retries outlast the broker's dedup window ({broker.window}) and are stored again.",
+      clears: "Retries end within the broker's dedup window ({broker.window}).",
+    },
+  },
+  {
+    input: 'workload.throughput',
+    larger: 'workload.throughput',
+    smaller: 'broker.countLimitRate',
+    finding: {
+      rule: 'broker.count-limit-first',
+      appears: "The broker's count limit cuts its window of {producer.brokerWindow} short.",
+      clears: 'The broker retains ids for its full window of {producer.brokerWindow}.',
+    },
+  },
+];

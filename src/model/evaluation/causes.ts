@@ -1,34 +1,33 @@
 import { lacksFetch } from '../delivery/commits.ts';
 import { bareIntervals } from '../delivery/deliveries.ts';
-import { removesRetries } from './derived.ts';
-import type { Evaluation, FigureReader } from './evaluation.ts';
+import { usesOutbox } from '../delivery/relay.ts';
+import { findMissingShortWindow, lacksRetries } from '../delivery/resends.ts';
+import { removesRetries } from '../delivery/retries.ts';
+import { findDependents } from '../formula/dependencies.ts';
 import type { Figure } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
-import { lackedByCheck, lacksRetries } from '../delivery/resends.ts';
-import { usesOutbox } from '../delivery/relay.ts';
-import type { MissingInput, UnknownCause } from '../results/plan.ts';
 import { applies, choice, type Profile, quantity } from '../inputs/profile.ts';
+import type { MissingInput, UnknownCause } from '../results/plan.ts';
+import type { Evaluation, FigureReader } from './evaluation.ts';
 
-/** A cause of duplicates; its figures are `duplicates.<id>` and, at the worst, `duplicates.<id>Worst`. */
+/** A cause of duplicates; its metrics are `duplicates.<id>` and, at the worst, `duplicates.<id>Worst`. */
 export interface Cause {
   readonly id: string;
   readonly hop: 'hop1' | 'hop2';
-  /** What stands before "not given" where nobody stated its rate. */
+  /** Its name in a sentence. */
   readonly words: string;
-  /** The inputs that it needs, each with a number in its base unit at which the cause surely counts. */
+  /** The inputs that it needs, each with a trial value at which the cause occurs. */
   readonly needs: Readonly<Record<string, number>>;
   /** The same for an input that only some profiles need. */
   readonly needsToo?: (profile: Profile) => Readonly<Record<string, number>>;
-  /** Whether it can occur here at all. */
   readonly occurs: (profile: Profile) => boolean;
 }
 
 const isQueue = (profile: Profile): boolean => choice(profile, 'source.kind') === 'queue';
 
-/** A lease, or the back-off that takes its place. */
 const hasLease = (profile: Profile): boolean => bareIntervals(profile).length > 0;
 
-/** Every cause, in the order of a message's path. A further one is an entry here, beside its figures. */
+/** Every cause, in the order of a message's path. */
 const causes: readonly Cause[] = [
   {
     id: 'producerRetry',
@@ -72,24 +71,20 @@ const causes: readonly Cause[] = [
     words: 'slow messages',
     needs: { 'consumer.slowShare': 1, 'consumer.slowTime': 1e7 },
     needsToo: (profile) => (hasLease(profile) ? {} : { 'source.lease': 1 }),
-    // A system that is named and fills in no lease has none.
+    // A named system without a default timeout has none.
     occurs: (profile) => isQueue(profile) && (hasLease(profile) || profile.systems?.source === undefined),
   },
 ];
 
-/** What the causes that nobody gave leave open in the figures of a plan. */
+/** The causes with an unknown rate, and the metrics that are therefore only bounds. */
 export interface OpenCauses {
   readonly causes: readonly UnknownCause[];
-  /** What is open about a figure with this id and value. */
   readonly of: (id: string, value: number) => Pick<Figure, 'bound' | 'without'>;
 }
 
 const nothingOpen: OpenCauses = { causes: [], of: () => ({}) };
 
-/**
- * The causes that can occur here and have no figure, and for each figure that reads one whether it would rise or fall.
- * Which of both it is shows by trial: the sheet is evaluated once more for each of them, with a rate that surely counts.
- */
+/** Each unknown cause is evaluated with a trial rate, to see which metrics it would raise or lower. */
 export function openCauses(profile: Profile, { figures, read: now, vary }: Evaluation): OpenCauses {
   const unknown = causes.flatMap((cause) => {
     const figure = `duplicates.${cause.id}`;
@@ -100,16 +95,16 @@ export function openCauses(profile: Profile, { figures, read: now, vary }: Evalu
     const read = vary(lacking.map(([path]) => path))(...lacking.map(([, value]) => value));
     return read(figure) === 0
       ? []
-      : [{ ...cause, figure, read, readers: readersOf(figures, figure, `${figure}Worst`) }];
+      : [{ ...cause, figure, read, readers: findDependents(figures, [figure, `${figure}Worst`]) }];
   });
-  const lacked = lackedByCheck(now);
+  const lacked = findMissingShortWindow(now);
   if (unknown.length === 0 && lacked === undefined) return nothingOpen;
-  const unsized = lacked === undefined ? new Set() : sizedBy(figures);
+  const unsized = findDependents(figures, ['narrowCheck.peakRows', 'narrowCheck.bytes', 'shortTable.leafPages']);
   return {
     causes: unknown.map((cause) => unknownCause(profile, cause)),
     of: (id, value) => {
       if (lacked !== undefined && unsized.has(id)) return { bound: 'at-least', without: [lacked] };
-      // A total without end leaves its share without a value.
+      // An unbounded total leaves its fraction without a value.
       const open = unknown.filter(({ read, readers }) => readers.has(id) && read(id) !== value);
       const [first] = open;
       if (first === undefined) return {};
@@ -117,10 +112,6 @@ export function openCauses(profile: Profile, { figures, read: now, vary }: Evalu
     },
   };
 }
-
-/** What adds up the rows of a narrow key check that is written to, and of which nobody said how long it remembers. */
-const sizedBy = (figures: Evaluation['figures']): ReadonlySet<string> =>
-  readersOf(figures, 'narrowCheck.rows', 'narrowCheck.bytes');
 
 const needsOf = (profile: Profile, { needs, needsToo }: Cause): Cause['needs'] => ({
   ...needs,
@@ -143,22 +134,7 @@ const throughput = 'workload.throughput';
 
 const isGiven = ({ inputs }: Profile, path: string): boolean => inputs.has(path);
 
-const readersByName = new WeakMap<Evaluation['figures'], Map<string, ReadonlySet<string>>>();
-
-/** Some figures and those that read one of them, directly or through others; what is read stands before what reads it. */
-function readersOf(figures: Evaluation['figures'], ...names: readonly string[]): ReadonlySet<string> {
-  const known = readersByName.get(figures) ?? new Map<string, ReadonlySet<string>>();
-  readersByName.set(figures, known);
-  const key = names.join(' ');
-  const found = known.get(key);
-  if (found !== undefined) return found;
-  const reached = new Set(names);
-  for (const { id, reads } of figures) if (reads.some((name) => reached.has(name))) reached.add(id);
-  known.set(key, reached);
-  return reached;
-}
-
-/** The figures that a review asks for first, for reports with room for few. */
+/** The most important metrics, for reports with little room. */
 export const headlineFigures = [
   'cost.monthly',
   'duplicates.total',
@@ -176,13 +152,12 @@ export const headlineFigures = [
   'position.updatesPerSecond',
 ] as const;
 
-/** An input that has no default, where a person reads it off, and a number to try it with. */
 interface Wanted {
   readonly readOff: string;
   readonly trial: number;
 }
 
-/** What makes a plan fuller, the weightiest first; rates of trouble are asked for only where their cause can occur. */
+/** The inputs to ask for, the most important first. */
 const wanted: Readonly<Record<string, Wanted>> = {
   'workload.throughput': { readOff: 'messages counted at the broker in a day, divided by 86,400', trial: 1 },
   'producer.retryRate': { readOff: 'retries divided by sends, from the metrics of the producer client', trial: 1 },
@@ -224,10 +199,7 @@ function isNeeded(input: string, profile: Profile, read: FigureReader): boolean 
   return input === throughput || input.startsWith('horizons.');
 }
 
-/**
- * The inputs to give for a fuller plan, each with the figures that it would give or change.
- * @param decides whether another design would be recommended with these figures
- */
+/** @param decides whether another design would be recommended with these metrics */
 export function missingInputs(
   profile: Profile,
   { read, vary }: Evaluation,
@@ -239,7 +211,7 @@ export function missingInputs(
     const cause = ofCauses.get(input);
     const isWanted = cause !== undefined || isNeeded(input, profile, read);
     if (!isWanted || profile.inputs.has(input) || !applies(profile, input)) return [];
-    // A cause counts only once all that it needs is there.
+    // A cause has a rate only if all its inputs are set.
     const together = Object.fromEntries((cause?.inputs ?? []).map((path) => [path, wanted[path]?.trial ?? 1]));
     const trials = { ...together, [input]: trial };
     const tried = vary(Object.keys(trials))(...Object.values(trials));

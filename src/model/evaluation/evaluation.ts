@@ -6,17 +6,17 @@ import { inputNumber } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { Variation } from './variation.ts';
 
-/** Returns the value of a figure or input: NaN if it does not apply, Infinity if it is unbounded. */
+/** Returns the value of a metric or input: NaN if it does not apply, Infinity if it is unbounded. */
 export type FigureReader = Lookup<number>;
 
 /** The formulas evaluated for one profile. */
 export interface Evaluation {
-  /** The figures of this profile, in dependency order. */
+  /** The metrics of this profile, in dependency order. */
   readonly figures: readonly SheetFigure[];
   readonly read: FigureReader;
   /**
    * Returns the results as a function of some inputs, one argument per path, in base units. A reader stays valid after
-   * later calls. Coverage `wanted` makes repeated calls much faster; any other id then reads as NaN.
+   * later calls. Passing `wanted` makes repeated calls much faster; any other id then reads as NaN.
    */
   readonly vary: (
     paths: readonly string[],
@@ -24,7 +24,7 @@ export interface Evaluation {
   ) => (...values: readonly number[]) => FigureReader;
 }
 
-/** @param sheetOf Pass `selectedSheetFor` to include the cost of the design to build. */
+/** @param sheetOf Pass `selectedSheetFor` to include the provisioning and cost of the selected design. */
 export function evaluateProfile(profile: Profile, sheetOf: typeof sheetFor = sheetFor): Evaluation {
   const sheet = sheetOf(profile);
   const inputs = sheet.inputs.map((path) => inputNumber(profile, path));
@@ -34,7 +34,7 @@ export function evaluateProfile(profile: Profile, sheetOf: typeof sheetFor = she
     figures: sheet.figures,
     read: (id) => results[sheet.positions.get(id) ?? -1] ?? inputNumber(profile, id),
     vary: (paths, wanted) => {
-      const variation = new Variation(profile, paths, { sheet, inputs, results }, sheetOf);
+      const variation = new Variation(profile, paths, sheetOf, { sheet, inputs, results });
       const evaluate = wanted === undefined ? () => variation.evaluate() : variation.evaluatorOf(wanted);
       return (...values) => {
         values.forEach((value, index) => variation.set(index, value));
@@ -56,22 +56,9 @@ function snapshotAll(variation: Variation): FigureReader {
   return (id) => results[variation.position(id) ?? -1] ?? changed.get(id) ?? variation.read(id);
 }
 
-/** A copy of the profile with one input set, in its base unit. */
-export function withQuantity(profile: Profile, path: string, value: number): Profile {
-  const inputs = new Map(profile.inputs).set(path, {
-    path,
-    value,
-    written: String(value),
-    origin: { kind: 'program' },
-  });
-  return { ...profile, inputs };
-}
-
 /** The context in which to decide for a changed profile. */
 export function contextOf(profile: Profile, read: FigureReader = evaluateProfile(profile).read): DesignContext {
-  const value = (id: string): number | undefined => {
-    const number = read(id);
-    return Number.isFinite(number) ? number : undefined;
-  };
-  return { profile, value, assumed: [] };
+  return { profile, value: (id) => finite(read(id)), assumed: [] };
 }
+
+export const finite = (value: number): number | undefined => (Number.isFinite(value) ? value : undefined);

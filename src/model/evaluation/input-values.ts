@@ -1,24 +1,46 @@
-import { derivedInputs } from './derived.ts';
+import type { DesignContext } from '../designs/design.ts';
+import type { SheetFigure } from '../formula/compile.ts';
+import { findDependencies } from '../formula/dependencies.ts';
+import { isInputPath } from '../inputs/ids.ts';
 import { saysNone } from '../inputs/index.ts';
 import { applies, type DerivedInput, type Profile } from '../inputs/profile.ts';
+import { derivedInputs } from './derived.ts';
 
 const derived: ReadonlyMap<string, DerivedInput> = new Map(Object.entries(derivedInputs));
 
-/** The profile keys behind a name that a formula reads. */
-export const derivedFrom = (name: string): readonly string[] => derived.get(name)?.from ?? [name];
+/** The profile keys that these metrics depend on. */
+export function listInputsBehind(figures: readonly SheetFigure[], ids: readonly string[]): readonly string[] {
+  const names = [...findDependencies(figures, ids)].flatMap((name) => derived.get(name)?.from ?? name);
+  return [...new Set(names)].filter(isInputPath);
+}
+
+const readers = new Map<string, readonly string[]>();
+
+function listReaders(path: string): readonly string[] {
+  const names =
+    readers.get(path) ??
+    [...derived].filter(([, { from }]) => from.some((each) => each === path)).map(([name]) => name);
+  readers.set(path, names);
+  return names;
+}
 
 /** These profile keys and every input derived from them. */
-export function withDerivedInputs(paths: readonly string[]): readonly string[] {
-  const names = new Set(paths);
-  for (const [name, { from }] of derived) if (from.some((path) => paths.includes(path))) names.add(name);
-  return [...names];
-}
+export const withDerivedInputs = (paths: readonly string[]): readonly string[] => [
+  ...new Set([...paths, ...paths.flatMap(listReaders)]),
+];
+
+/** Reads a metric or an input: NaN if it is unknown. */
+export const readerOf =
+  ({ profile, value }: DesignContext) =>
+  (id: string): number =>
+    value(id) ?? inputNumber(profile, id);
 
 /** The value of an input as a formula reads it: NaN if it is not set or does not apply. */
 export function inputNumber(profile: Profile, path: string): number {
   const computed = derived.get(path);
   if (computed !== undefined) return computed.value(profile);
-  const value = applies(profile, path) ? profile.inputs.get(path)?.value : undefined;
+  const value = profile.inputs.get(path)?.value;
+  if (value === undefined || !applies(profile, path)) return Number.NaN;
   // `none` is stored as 0, but an event that never happens has no delay.
   if (typeof value === 'number') return value === 0 && saysNone(path) ? Number.NaN : value;
   return typeof value === 'boolean' ? Number(value) : Number.NaN;

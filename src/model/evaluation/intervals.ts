@@ -1,17 +1,15 @@
 import type { QuantityInput } from '../inputs/input.ts';
 import type { Unit } from '../../units/index.ts';
 
-/** The values of an input among which an answer is looked for, from least to greatest, in its base unit. */
+/** The range in which values of an input are searched, in its base unit. */
 export interface Domain {
   readonly least: number;
   readonly greatest: number;
-  /** Zero is a value too. */
   readonly withZero: boolean;
-  /** Only whole numbers make sense. */
   readonly whole: boolean;
 }
 
-/** What a person could mean; wider than any plan, narrower than what a number can hold. */
+/** Wider than any realistic plan. */
 const ranges: Readonly<Partial<Record<Unit, readonly [least: number, greatest: number]>>> = {
   s: [1e-3, 3e10],
   's/day': [1e-3, 86_400],
@@ -28,16 +26,14 @@ const ranges: Readonly<Partial<Record<Unit, readonly [least: number, greatest: n
 
 const otherwise = [1e-6, 1e12] as const;
 
-/** Counts are looked for among whole numbers, also where a fraction of one on average would do. */
+/** Counts are searched as whole numbers, even where a mean could be fractional. */
 const counted: ReadonlySet<Unit> = new Set(['msg', 'row']);
 
-/** Where to look for values of an input. */
 export function domainOf({ unit, positive, whole }: QuantityInput): Domain {
   const [least, greatest] = ranges[unit] ?? otherwise;
   return { least, greatest, withZero: positive !== true, whole: whole === true || counted.has(unit) };
 }
 
-/** Values of a domain at even steps of a logarithmic scale, ascending, with those that are given among them. */
 export function sampled(domain: Domain, stepsADecade: number, also: readonly number[] = []): readonly number[] {
   const { least, greatest, withZero, whole } = domain;
   const steps = Math.ceil(Math.log10(greatest / least) * stepsADecade);
@@ -47,22 +43,21 @@ export function sampled(domain: Domain, stepsADecade: number, also: readonly num
   return [...new Set(all)].toSorted((a, b) => a - b);
 }
 
-/** Values for which something holds, both ends among them; without an end it holds as far as one looks. */
+/** The values that satisfy a condition, including both ends. A missing end is open. */
 export interface Interval {
   readonly from?: number;
   readonly to?: number;
 }
 
-/** A value at which something begins or ceases to hold: the last on either side, no further apart than a rounding. */
+/** Two adjacent values between which a condition changes. */
 export interface Boundary {
   readonly holds: number;
   readonly fails: number;
 }
 
-/** Dense enough that two changes of a formula between neighbours would have to be less than a hundredth apart. */
+/** Neighbouring values are about 1% apart. */
 export const usualSteps = 240;
 
-/** The values of a domain for which a condition holds. */
 export function intervalsWhere(
   holds: (value: number) => boolean,
   domain: Domain,
@@ -87,7 +82,6 @@ export function intervalsWhere(
   return intervals;
 }
 
-/** The boundaries of a condition, ascending. */
 export function boundariesOf(
   holds: (value: number) => boolean,
   domain: Domain,
@@ -103,7 +97,7 @@ export function boundariesOf(
   });
 }
 
-/** Halves the distance (of logarithms, where it spans decades) until nothing lies between. */
+/** Bisects, on a logarithmic scale if the interval spans decades. */
 function boundary(holds: (value: number) => boolean, inside: number, outside: number, { whole }: Domain): Boundary {
   let [good, bad] = [inside, outside];
   for (let step = 0; step < 200; step++) {

@@ -1,11 +1,13 @@
 import type { FigureId } from '../../generated/ids.ts';
-import type { Design, DesignContext } from '../designs/design.ts';
-import { hasSeparateKeys } from '../designs/key-table.ts';
-import { horizonWords } from './horizons.ts';
-import type { InputPath } from '../inputs/index.ts';
-import { findUpstreamDelay, lacksIdempotentProducer, shortWindowCleanup } from '../delivery/resends.ts';
 import { isRelayOutageUnknown, usesOutbox } from '../delivery/relay.ts';
+import { findUpstreamDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
+import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import { hasShortWindow } from '../designs/index.ts';
+import type { InputPath } from '../inputs/index.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
+import { shortTable } from '../tables/short-window.ts';
+import { cleanupOf } from '../tables/table.ts';
+import { horizonWords } from './horizons.ts';
 
 type Cause = keyof typeof horizonWords;
 
@@ -20,7 +22,7 @@ export function listMissingDelays({ profile, value }: DesignContext): readonly I
 
 /** Checks the short-window dedup table of a design against every delay. Undefined if it has no such table. */
 export function checkShortWindow(context: DesignContext, design: Design): ShortWindow | undefined {
-  if (!design.parts.includes('narrow-key-check')) return undefined;
+  if (!hasShortWindow(design)) return undefined;
   const { profile, value } = context;
   const window = value('narrowCheck.window');
   const compare = (figure: FigureId): Pick<DelayCheck, 'covered'> => {
@@ -38,9 +40,9 @@ export function checkShortWindow(context: DesignContext, design: Design): ShortW
     (value(`horizon.${id}`) ?? 0) > 0
       ? [{ ...reaching(id), removedBy, ...(removedBy !== 'window' && { covered: true }) }]
       : [];
-  const storesOffsets = design.id === 'stored-position';
+  const storesOffsets = hasTable(design, 'offsets');
   const retainsDeadLetters =
-    storesOffsets && shortWindowCleanup(profile) === 'delete' && !hasSeparateKeys(profile, design);
+    storesOffsets && cleanupOf(profile, shortTable) === 'delete' && !hasSeparateKeys(profile, design);
   const delays = [
     ...(lacksIdempotentProducer(profile)
       ? [reaching('producerRetry')]

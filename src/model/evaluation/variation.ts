@@ -1,7 +1,9 @@
-import { inputNumber, withDerivedInputs } from './input-values.ts';
-import type { InputValue, Profile, ResolvedInput } from '../inputs/profile.ts';
 import type { Sheet, SheetFigure } from '../formula/compile.ts';
-import { selectedSheetFor } from '../explore/selected-sheet.ts';
+import { findDependencies, findDependents } from '../formula/dependencies.ts';
+import type { InputValue, Profile, ResolvedInput } from '../inputs/profile.ts';
+import { inputNumber, withDerivedInputs } from './input-values.ts';
+import { sheetFor } from './sheet.ts';
+import { isOfSelectedDesign } from './worksheet.ts';
 
 type VariedInput = Omit<ResolvedInput, 'value'> & { value: InputValue };
 
@@ -11,11 +13,6 @@ interface KnownInputs {
   readonly inputs: readonly number[];
   readonly results?: Float64Array;
 }
-
-type Reached = readonly (readonly [id: string, position: number])[];
-
-/** Every plan varies the same few inputs to find its thresholds. */
-const reachedBySheet = new WeakMap<Sheet, Map<string, Reached>>();
 
 /**
  * Re-evaluates the formulas while some inputs change. Thresholds, solve, sweep and sampling all go through this class.
@@ -42,8 +39,8 @@ export class Variation {
   constructor(
     profile: Profile,
     paths: readonly string[],
+    sheetOf: (profile: Profile) => Sheet = sheetFor,
     known?: KnownInputs,
-    sheetOf: (profile: Profile) => Sheet = selectedSheetFor,
   ) {
     this.#varied = paths.map((path): VariedInput => {
       const given = profile.inputs.get(path);
@@ -85,35 +82,28 @@ export class Variation {
     this.#sheet.evaluate(this.#inputs, this.numbers);
   }
 
-  /** Returns a faster `evaluate` that updates only these figures and their dependencies. */
+  /** Returns a faster `evaluate` that updates only these metrics and their dependencies. */
   evaluatorOf(figureIds: readonly string[]): () => void {
     if (this.#knownResults === undefined) this.evaluate();
     else this.numbers.set(this.#knownResults);
-    // Pruning absent figures pays off in sampling, but not in a short search from known results.
+    // Pruning absent metrics pays off in sampling, but not in a short search from known results.
     const absent = this.#knownResults === undefined ? this.#listAbsentInputs() : [];
-    const evaluate = this.#sheet.narrowed(figureIds, new Set(this.reached().map(([id]) => id)), absent);
+    const evaluate = this.#sheet.narrowed(figureIds, findDependents(this.figures, this.changingInputs), absent);
+    const needed = findDependencies(this.figures, figureIds);
+    // The metrics of the selected design can depend on any input.
+    const updates = figureIds.some(isOfSelectedDesign)
+      ? this.#updates
+      : this.#updates.filter(({ name }) => needed.has(name));
     return () => {
-      this.#updateInputs();
+      this.#updateInputs(updates);
       evaluate(this.#inputs, this.numbers);
     };
   }
 
-  /** The figures that depend on the varied inputs, with their indexes in `numbers`. */
-  reached(): Reached {
-    const cache = reachedBySheet.get(this.#sheet) ?? new Map<string, Reached>();
-    const key = this.changingInputs.join(' ');
-    const reached = cache.get(key) ?? this.#findReached();
-    reachedBySheet.set(this.#sheet, cache.set(key, reached));
-    return reached;
-  }
-
-  #findReached(): Reached {
-    const names = new Set(this.changingInputs);
-    return this.figures.flatMap(({ id, reads }, position) => {
-      if (!reads.some((name) => names.has(name))) return [];
-      names.add(id);
-      return [[id, position] as const];
-    });
+  /** The metrics that depend on the varied inputs, with their indexes in `numbers`. */
+  reached(): readonly (readonly [id: string, position: number])[] {
+    const names = findDependents(this.figures, this.changingInputs);
+    return this.figures.flatMap(({ id }, position) => (names.has(id) ? [[id, position] as const] : []));
   }
 
   /** Copies the results at `positions` to one row of `columns`. */
@@ -124,12 +114,12 @@ export class Variation {
     }
   }
 
-  /** The index of a figure in `numbers`, or undefined if this profile has no such figure. */
+  /** The index of a metric in `numbers`, or undefined if this profile has no such metric. */
   position(figureId: string): number | undefined {
     return this.#sheet.positions.get(figureId);
   }
 
-  /** The current value of a figure or input. */
+  /** The current value of a metric or input. */
   read(id: string): number {
     const position = this.position(id);
     return position === undefined ? inputNumber(this.profile, id) : (this.numbers[position] ?? Number.NaN);
@@ -141,7 +131,7 @@ export class Variation {
     );
   }
 
-  #updateInputs(): void {
-    for (const { name, index } of this.#updates) this.#inputs[index] = inputNumber(this.profile, name);
+  #updateInputs(updates = this.#updates): void {
+    for (const { name, index } of updates) this.#inputs[index] = inputNumber(this.profile, name);
   }
 }

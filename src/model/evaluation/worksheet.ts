@@ -1,7 +1,6 @@
 import type { Unit } from '../../units/index.ts';
-import type { Figure } from '../formula/figure.ts';
 import { compileSheet, type Sheet } from '../formula/compile.ts';
-import type { Declarations } from '../capacity/demand-figures.ts';
+import type { Declarations, Figure } from '../formula/figure.ts';
 
 /** A value that comes from a price file or a decision instead of a formula. */
 export interface FixedValue {
@@ -13,11 +12,11 @@ export interface FixedValue {
 
 export type FixedValues = Readonly<Record<string, FixedValue>>;
 
-/** A small sheet evaluated for one design, on top of the figures of the workload. */
+/** A small sheet evaluated for one design, on top of the metrics of the workload. */
 export interface Worksheet {
-  /** Reads its own figures and everything below them; NaN if unknown. */
+  /** Reads its own metrics and everything below them; NaN if unknown. */
   readonly read: (id: string) => number;
-  /** Its own figures, including unknown ones. */
+  /** Its own metrics, including unknown ones. */
   readonly listFigures: () => readonly Figure[];
 }
 
@@ -54,3 +53,6 @@ export function evaluateWorksheet(sheet: Sheet, lookups: FixedValues, below: Wor
     ],
   };
 }
+
+/** Whether a metric describes whichever design is selected. */
+export const isOfSelectedDesign = (id: string): boolean => /^(?:provision|cost|price|billing)\./.test(id);

@@ -36,12 +36,7 @@ export class SplitMix64 {
   }
 }
 
-/**
- * Percentiles by nearest rank: the smallest value that at least the given share of all values does not exceed. Each is
- * a value that occurred, so an endless one is told as such. NaN (does not apply) does not count; undefined when nothing
- * is left. Reorders `values`.
- * @param shares in rising order, each above 0
- */
+/** Nearest-rank percentiles for ascending fractions above 0. Ignores NaN, and reorders `values`. */
 export function percentiles(values: Float64Array, shares: readonly number[]): readonly number[] | undefined {
   const count = withoutNaN(values);
   if (count === 0) return undefined;
@@ -54,7 +49,7 @@ export function percentiles(values: Float64Array, shares: readonly number[]): re
   });
 }
 
-/** Moves what is a number to the front, and says how many there are. */
+/** Moves the numbers to the front and returns their count. */
 function withoutNaN(values: Float64Array): number {
   let count = 0;
   for (let index = 0; index < values.length; index++) {
@@ -64,10 +59,9 @@ function withoutNaN(values: Float64Array): number {
   return count;
 }
 
-/** The shares of samples at or below low, likely and high. */
 const shownShares = [0.05, 0.5, 0.95] as const;
 
-/** How far the samples of a figure spread; undefined when all are the same, or it never applies. Reorders them. */
+/** Undefined if all samples are equal or absent. Reorders them. */
 export function spreadOf(samples: Float64Array): FigureRange | undefined {
   if (!varies(samples)) return undefined;
   const [low, likely, high] = percentiles(samples, shownShares) ?? [];

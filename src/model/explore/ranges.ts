@@ -2,15 +2,13 @@ import type { QuantityRange } from '../../units/index.ts';
 import { inputAt } from '../inputs/index.ts';
 import { applies, type Profile } from '../inputs/profile.ts';
 
-/** How a profile with ranges is sampled. */
 export interface Sampling {
-  /** A whole number from 2 on. */
+  /** An integer of at least 2. */
   readonly samples: number;
-  /** A whole number from 0 to 2^53 - 1; the same seed gives the same bytes on every machine. */
+  /** An integer from 0 to 2^53 - 1. The same seed gives the same output on every machine. */
   readonly seed: number;
 }
 
-/** What counts when nobody says otherwise. */
 export const usualSampling: Sampling = { samples: 10_000, seed: 1 };
 
 /**
@@ -40,26 +38,23 @@ function triangular(low: number, likely: number, high: number, u: number): numbe
   return u * width < below ? low + Math.sqrt(u * width * below) : high - Math.sqrt((1 - u) * width * (high - likely));
 }
 
-/** An input that was given as a range and counts in its profile. */
+/** A range input that applies to its profile. */
 export interface RangedInput {
   readonly path: string;
   readonly range: QuantityRange;
   /** It falls where the others that share its draw rise. */
   readonly isReversed: boolean;
-  /** Only whole numbers make sense. */
   readonly isWhole: boolean;
 }
 
 /** Inputs that one random draw moves: one input, or several that the profile ties together. */
 export type Draw = readonly RangedInput[];
 
-/** The value of an input at a draw from 0 to 1. */
 export function valueAt({ range, isReversed, isWhole }: RangedInput, u: number): number {
   const share = isReversed ? 1 - u : u;
   return isWhole ? wholeQuantileOf(range, share) : quantileOf(range, share);
 }
 
-/** The ranges of a profile by the draw that moves them, in reading order. */
 export function drawsOf(profile: Profile): readonly Draw[] {
   const draws = new Map<string, RangedInput[]>();
   const ties = tiesOf(profile);
@@ -80,7 +75,6 @@ interface Tie {
   readonly isReversed: boolean;
 }
 
-/** The tie of each tied path. */
 function tiesOf(profile: Profile): ReadonlyMap<string, Tie> {
   const value = profile.inputs.get('ties')?.value;
   const ties = new Map<string, Tie>();

@@ -5,15 +5,12 @@ import type { DesignShare, FigureRange, FindingShare, Uncertainty } from '../res
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import { type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
+import { chooseSheet } from './selected-sheet.ts';
 
-/** Judging designs and rules takes many times as long as the figures, and shares need fewer samples than percentiles. */
+/** A decision takes far longer than the formulas, and frequencies need fewer samples than percentiles. */
 const mostJudged = 10_000;
 
-/**
- * Samples the ranges of a profile (Monte Carlo): each sample draws every range once, tied ones together, and evaluates
- * the whole sheet. Undefined when no input that counts has a range.
- * @param isWanted the figures to keep the spread of
- */
+/** Monte Carlo sampling of the range inputs; undefined if there are none. Tied inputs share a draw. */
 export function sampleProfile(
   profile: Profile,
   { samples, seed }: Sampling,
@@ -24,9 +21,10 @@ export function sampleProfile(
   const scenario = new Scenario(
     profile,
     draws.flat().map(({ path }) => path),
+    chooseSheet(profile),
   );
   const judged = Math.min(samples, mostJudged);
-  // One function for both, since the engine takes thousands of samples to make it fast.
+  // Both passes share one function, because the JIT compiler needs thousands of calls to optimize it.
   const evaluate = scenario.evaluatorOf(scenario.reached().map(([id]) => id));
   return {
     samples,
@@ -38,7 +36,6 @@ export function sampleProfile(
   };
 }
 
-/** The spread of each figure that the ranges move. */
 function spreads(
   scenario: Scenario,
   evaluate: () => void,
@@ -61,7 +58,7 @@ function spreads(
   );
 }
 
-/** How often each design is the answer, and how often a rule finds something in some samples and not in others. */
+/** How often each design is recommended, and how often each finding appears that does not always. */
 function verdictShares(
   scenario: Scenario,
   evaluate: () => void,
@@ -79,7 +76,7 @@ function verdictShares(
   return { designs: designShares(designs, sampling.samples), findings: findingShares(findings, sampling.samples) };
 }
 
-/** Draws one sample after the other; the same seed gives the same samples, however many. */
+/** The same seed gives the same sequence, whatever its length. */
 function eachSample(
   scenario: Scenario,
   draws: readonly Draw[],
@@ -95,7 +92,6 @@ function eachSample(
   }
 }
 
-/** Sets every input to its value at the draw that moves it, a number from 0 to 1. */
 export function setDraws(variation: Variation, draws: readonly Draw[], uniforms: Float64Array): void {
   let place = 0;
   for (let index = 0; index < uniforms.length; index++) {

@@ -1,64 +1,74 @@
+import { nameDesign } from '../designs/choices.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import { Variation } from '../evaluation/variation.ts';
+import { findDependents } from '../formula/dependencies.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/system.ts';
-import { nameDesign } from '../recommend/candidates.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
-import { decide } from '../recommend/decide.ts';
 import type { Level } from '../results/finding.ts';
 import { rules } from '../rules/index.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
 import { judgeRule } from '../rules/unread-source.ts';
 
-/** The design that a variant is answered with. */
 export interface ScenarioDesign {
   readonly design: DesignId;
   readonly parts: readonly string[];
   readonly name: string;
 }
 
-/** A finding of a variant, without its texts. */
 export interface ScenarioFinding {
   readonly rule: string;
   readonly level: Level;
 }
 
-/** A rule to run for each variant, or a finding that all scenario have. */
+/** A rule to run for each scenario, or a finding that all scenarios have. */
 type PossibleFinding = Rule | ScenarioFinding;
 
 /** A variation that also gives the recommendation and findings for the current values, without building a plan. */
 export class Scenario extends Variation {
   // Assumptions change the wording of a condition, never the recommendation.
   readonly #context: DesignContext = { profile: this.profile, value: (id) => this.value(id), assumed: [] };
+  #choice: DesignChoice | undefined;
   #findings: readonly PossibleFinding[] | undefined;
 
-  /** The value of a figure; undefined when it does not apply or has no end. */
+  /** Undefined if the metric is absent or unbounded. */
   value(figureId: string): number | undefined {
     const number = this.numbers[this.position(figureId) ?? -1];
     return Number.isFinite(number) ? number : undefined;
   }
 
-  answer(): ScenarioDesign {
-    return nameDesign(this.profile, decide(this.#context));
+  override set(index: number, value: number): void {
+    super.set(index, value);
+    this.#choice = undefined;
   }
 
-  /** What is worth knowing and no more (level info) is left out. */
+  #choose(): DesignChoice {
+    return (this.#choice ??= chooseDesigns(this.#context));
+  }
+
+  answer(): ScenarioDesign {
+    const { design, parts, name } = nameDesign(this.profile, this.#choose().recommended);
+    return { design, parts, name };
+  }
+
+  /** Failures and warnings only. */
   findings(): readonly ScenarioFinding[] {
-    let choice: DesignChoice | undefined;
     const context: RuleContext = {
-      ...this.#context,
+      profile: this.profile,
+      value: this.#context.value,
+      assumed: [],
       horizons: judgeHorizons((id) => this.read(id), unprotectedBy(this.#context.profile)),
       missing: [],
-      choice: () => (choice ??= chooseDesigns(this.#context)),
+      choice: () => this.#choose(),
     };
     this.#findings ??= this.#possibleFindings(context);
-    return this.#findings.flatMap((each) => ('check' in each ? graveFindingOf(each, context) : each));
+    return this.#findings.flatMap((each) => ('check' in each ? severeFindingOf(each, context) : each));
   }
 
-  /** What can be found: for sure, where a rule read nothing that changes, else by asking the rule of each variant. */
+  /** A rule that reads nothing that changes is run only once. */
   #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
-    const moving = new Set([...this.changingInputs, ...this.reached().map(([id]) => id)]);
+    const moving = findDependents(this.figures, this.changingInputs);
     const inputs = new WatchedInputs(context.profile.inputs, moving);
     const watched: RuleContext = {
       ...context,
@@ -76,20 +86,20 @@ export class Scenario extends Variation {
         return context.horizons;
       },
     };
-    return graveRules.flatMap((rule): readonly PossibleFinding[] => {
+    return severeRules.flatMap((rule): readonly PossibleFinding[] => {
       inputs.sawChange = false;
-      const found = graveFindingOf(rule, watched);
+      const found = severeFindingOf(rule, watched);
       return inputs.sawChange ? [rule] : found;
     });
   }
 }
 
-function graveFindingOf(rule: Rule, context: RuleContext): readonly ScenarioFinding[] {
+function severeFindingOf(rule: Rule, context: RuleContext): readonly ScenarioFinding[] {
   const level = judgeRule(rule, context)?.level ?? 'info';
   return level === 'info' ? [] : [{ rule: rule.id, level }];
 }
 
-/** Inputs that notice when one is read that changes from variant to variant, or when all are. */
+/** Records whether a rule reads an input that changes. Running every rule for every sample takes 1.7 times as long. */
 class WatchedInputs extends Map<string, ResolvedInput> {
   sawChange = false;
   readonly #moving: ReadonlySet<string>;
@@ -120,4 +130,4 @@ class WatchedInputs extends Map<string, ResolvedInput> {
   }
 }
 
-const graveRules = rules.filter(({ level }) => level !== 'info');
+const severeRules = rules.filter(({ level }) => level !== 'info');

@@ -1,31 +1,18 @@
-import type { Design, DesignContext } from '../designs/design.ts';
+import { evaluateDesign } from '../cost/quote.ts';
 import { designs } from '../designs/index.ts';
-import type { Profile } from '../inputs/profile.ts';
-import { chooseDesigns, designToBuild } from '../recommend/choice.ts';
-import type { Evaluate, Sheet } from '../formula/compile.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
-import { quoteDesign } from '../cost/quote.ts';
-import { sizeResources } from '../capacity/demand.ts';
-import type { Worksheet } from '../evaluation/worksheet.ts';
-
-const requests = ['cost.service', 'workload.growth', 'provision.headroom', 'provision.replicas'];
-
-/** These figures need a recommendation for every sample, so only profiles that ask for them get them. */
-export const hasCostFigures = ({ inputs }: Profile): boolean => requests.some((path) => inputs.has(path));
-
-/** The `provision.*` figures of a design and, if a service is named, its `cost.*` figures. */
-export function evaluateDesign(context: DesignContext, design: Design): Worksheet {
-  const service = context.profile.pricing?.service;
-  return service === undefined ? sizeResources(context, design) : quoteDesign(context, design, service);
-}
+import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
+import type { Evaluate, Sheet } from '../formula/compile.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { chooseDesigns } from '../recommend/choice.ts';
 
 /**
- * The sheet of a profile, followed by the figures of the design to build. Each evaluation selects the design and the
+ * The sheet of a profile, followed by the metrics of the selected design. Each evaluation selects the design and the
  * instance again from `profile`, which a Variation updates in place.
  */
 export function selectedSheetFor(profile: Profile): Sheet {
   const base = sheetFor(profile);
-  if (!hasCostFigures(profile)) return base;
   // Any input can change the design, and with it the cost.
   const reads = [...profile.inputs.values()].filter(({ value }) => typeof value === 'number').map(({ path }) => path);
   const added = evaluateDesign({ profile, value: () => undefined, assumed: [] }, designs.keyedInbox).listFigures();
@@ -34,12 +21,8 @@ export function selectedSheetFor(profile: Profile): Sheet {
     (evaluate: Evaluate): Evaluate =>
     (inputs, results) => {
       evaluate(inputs, results);
-      const value = (id: string): number | undefined => {
-        const result = results[base.positions.get(id) ?? -1];
-        return Number.isFinite(result) ? result : undefined;
-      };
-      const context: DesignContext = { profile, value, assumed: [] };
-      const { read } = evaluateDesign(context, designToBuild(context, chooseDesigns(context)));
+      const context = contextOf(profile, (id) => results[base.positions.get(id) ?? -1] ?? Number.NaN);
+      const { read } = evaluateDesign(context, chooseDesigns(context).selected);
       for (const [index, { id }] of added.entries()) results[base.figures.length + index] = read(id);
     };
   return {
@@ -55,3 +38,9 @@ export function selectedSheetFor(profile: Profile): Sheet {
     },
   };
 }
+
+const requests = ['cost.service', 'workload.growth', 'provision.headroom', 'provision.replicas'];
+
+/** The metrics of the selected design need a decision for every sample, so they are evaluated only on request. */
+export const chooseSheet = ({ inputs }: Profile, wanted: readonly string[] = []): typeof sheetFor =>
+  wanted.some(isOfSelectedDesign) || requests.some((path) => inputs.has(path)) ? selectedSheetFor : sheetFor;

@@ -5,12 +5,13 @@ import type { FigureRange } from '../results/uncertainty.ts';
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import { setDraws } from './sample.ts';
+import { chooseSheet } from './selected-sheet.ts';
 
 /** How much of the variance of an output one input explains. */
 export interface SobolIndices {
-  /** Of the variance, what goes away on average when this input is known (first order). */
+  /** The first-order index: the fraction of the variance that this input causes alone. */
   readonly first: number;
-  /** The same with all that it does together with other inputs (total effect); equal to `first` without interactions. */
+  /** The total effect, including interactions with other inputs. */
   readonly total: number;
 }
 
@@ -42,7 +43,7 @@ export function sobolIndices(a: Float64Array, b: Float64Array, aWithB: Float64Ar
     products += y * z;
     differences += (x - z) * (x - z);
   }
-  // An input that never changes the output explains exactly nothing, whatever chance says of B and A-with-B.
+  // An input that never changes the output gets exactly 0, despite sampling error.
   if (differences === 0 && squaresA > 0) return { first: 0, total: 0 };
   const mean = (sumB + sumMixed) / (2 * count);
   const variance = (squaresB + squaresMixed) / (2 * count) - mean * mean;
@@ -58,32 +59,28 @@ export function sobolIndices(a: Float64Array, b: Float64Array, aWithB: Float64Ar
 
 const cut = (share: number): number => Math.min(Math.max(share, 0), 1);
 
-/** What one input, or several that are tied, does to a figure. */
+/** What one input, or several that are tied, does to a metric. */
 export interface Influence extends SobolIndices {
   /** The paths; a leading `-` moves one the other way. */
   readonly inputs: readonly string[];
-  /** The figure with this input at its low end (a tied one that is reversed: at its high end), all others likely. */
+  /** The metric with this input at its low end (a tied one that is reversed: at its high end), all others likely. */
   readonly atLow: number;
   readonly atHigh: number;
 }
 
-/** Why the spread of a figure cannot be divided among inputs. */
 export type NoSpread = 'constant' | 'unbounded';
 
-/** How the spread of one figure divides among the inputs. */
 export interface FigureSensitivity {
   readonly figure: string;
   readonly label: string;
   readonly unit: Unit;
-  /** Absent when the figure is the same in every sample, or does not apply. */
+  /** Absent when the metric is the same in every sample, or does not apply. */
   readonly range?: FigureRange;
   /** The one that explains most first; empty when there is no finite spread. */
   readonly influences: readonly Influence[];
-  /** Why there are no influences. */
   readonly because?: NoSpread;
 }
 
-/** The sensitivity of figures of one profile. */
 export interface Sensitivity {
   readonly profile: Profile;
   readonly samples: number;
@@ -92,10 +89,10 @@ export interface Sensitivity {
 }
 
 /**
- * Ranks the ranges of a profile by how much of the variance of each figure they explain (Sobol indices; see
+ * Ranks the ranges of a profile by how much of the variance of each metric they explain (Sobol indices; see
  * `sobolIndices`). Takes samples · (2 + draws) evaluations, by the scheme of Saltelli, "Making best use of model
  * evaluations to compute sensitivity indices" (Computer Physics Communications 145, 2002).
- * @param figureIds figures of the sheet of this profile
+ * @param figureIds metrics of the sheet of this profile
  */
 export function sensitivityOf(
   profile: Profile,
@@ -136,14 +133,12 @@ export function sensitivityOf(
 
 const none = new Float64Array();
 
-/** The samples A with one of their draws taken from B. */
 function withColumn(a: Float64Array, b: Float64Array, column: number, width: number): Float64Array {
   const mixed = a.slice();
   for (let place = column; place < mixed.length; place += width) mixed[place] = b[place] ?? 0;
   return mixed;
 }
 
-/** Evaluates the figures at many draws. */
 class Runner {
   readonly #variation: Variation;
   readonly #evaluate: () => void;
@@ -154,8 +149,8 @@ class Runner {
 
   constructor(profile: Profile, draws: readonly Draw[], figureIds: readonly string[], samples: number) {
     const paths = draws.flat().map(({ path }) => path);
-    this.#variation = new Variation(profile, paths);
-    this.#likely = new Variation(profile, paths);
+    this.#variation = new Variation(profile, paths, chooseSheet(profile, figureIds));
+    this.#likely = new Variation(profile, paths, chooseSheet(profile, figureIds));
     this.#draws = draws;
     this.#samples = samples;
     this.#positions = figureIds.map((id) => this.#variation.position(id) ?? -1);
@@ -168,7 +163,7 @@ class Runner {
     return declared;
   }
 
-  /** One output of each figure a sample, from the draws of all samples one after the other. */
+  /** One output of each metric a sample, from the draws of all samples one after the other. */
   run(uniforms: Float64Array): readonly Float64Array[] {
     const outputs = this.#positions.map(() => new Float64Array(this.#samples));
     const width = this.#draws.length;
@@ -180,7 +175,7 @@ class Runner {
     return outputs;
   }
 
-  /** Each figure with one draw at its low end and at its high end, the others at their likely values. */
+  /** Each metric with one draw at its low end and at its high end, the others at their likely values. */
   ends(draw: Draw): readonly (readonly [low: number, high: number])[] {
     const first = this.#draws.slice(0, this.#draws.indexOf(draw)).flat().length;
     const likely = draw.map((_, index) => this.#likely.input(first + index));

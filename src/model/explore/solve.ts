@@ -1,16 +1,16 @@
 import { parseQuantity, printQuantity, type Unit } from '../../units/index.ts';
 import { type Evaluation, evaluateProfile, type FigureReader } from '../evaluation/evaluation.ts';
-import { derivedInputs } from '../evaluation/derived.ts';
-import type { QuantityInput } from '../inputs/input.ts';
-import { inputAt } from '../inputs/index.ts';
-import { applies, type Profile } from '../inputs/profile.ts';
+import { listInputsBehind } from '../evaluation/input-values.ts';
 import { boundariesOf, domainOf, type Interval, intervalsWhere, sampled, usualSteps } from '../evaluation/intervals.ts';
+import { inputAt } from '../inputs/index.ts';
+import type { QuantityInput } from '../inputs/input.ts';
+import { applies, type Profile } from '../inputs/profile.ts';
 import { selectedSheetFor } from './selected-sheet.ts';
 
 const fewestDigits = 4;
 const mostDigits = 15;
 
-/** The units in which a person reads a number of this unit, the largest first. */
+/** Display units, the largest first. */
 const scales: Readonly<Partial<Record<Unit, readonly number[]>>> = {
   s: [86_400, 3600, 60, 1, 1e-3],
   share: [0.01],
@@ -18,10 +18,7 @@ const scales: Readonly<Partial<Record<Unit, readonly number[]>>> = {
   'B/row': [1e3, 1],
 };
 
-/**
- * A value near a boundary that reads easily and for which the condition still holds as printed: what is written down
- * from the answer is an answer. Falls back on the value itself.
- */
+/** A round value near a boundary that still satisfies the condition as printed, or else the value itself. */
 function roundedInside(value: number, unit: Unit, holds: (value: number) => boolean): number {
   const scale = (scales[unit] ?? [1]).find((size) => size <= value) ?? 1;
   for (let digits = fewestDigits; digits <= mostDigits; digits++) {
@@ -43,19 +40,17 @@ function roundings(value: number, digits: number): readonly number[] {
 const isNear = (one: number, other: number, digits: number): boolean =>
   Math.abs(one - other) <= 2 * 10 ** (1 - digits) * Math.abs(other);
 
-/** What has to hold, as an expression says it. */
 export interface Constraint {
-  /** As it was written. */
   readonly text: string;
-  /** The side that is measured: the id of a figure, or arithmetic with figures. */
+  /** The side that is measured: the id of a metric, or arithmetic with metrics. */
   readonly figure: string;
-  /** The unit of that side; absent where no unit measures what it comes to. */
+  /** The unit of that side, if it has a supported one. */
   readonly unit?: Unit;
-  /** The figures and inputs that both sides read. */
+  /** The metrics and inputs that both sides read. */
   readonly reads: readonly string[];
-  /** Whether a smaller number on the measured side is nearer to it; absent where both sides have to meet, or must not. */
+  /** Whether a smaller value is closer to satisfying it. Absent for == and !=. */
   readonly wantsLess?: boolean;
-  /** There instead: whether the measured side is the smaller one. Where that changes, the sides may meet. */
+  /** For == and !=: whether the measured side is smaller. The sides may be equal where that changes. */
   readonly isLess?: (read: FigureReader) => boolean;
   /** The measured side in its unit; NaN where it does not apply. */
   readonly measure: (read: FigureReader) => number;
@@ -63,7 +58,6 @@ export interface Constraint {
   readonly holds: (read: FigureReader) => boolean | undefined;
 }
 
-/** A value of the input with what the figure comes to there. */
 export interface SolvedPoint {
   readonly value: number;
   readonly figure: number;
@@ -73,7 +67,7 @@ export interface SolvedPoint {
 export interface Solution {
   readonly input: string;
   readonly constraint: Pick<Constraint, 'text' | 'figure' | 'unit'>;
-  /** What the input and the figure are now; absent where they do not apply. */
+  /** What the input and the metric are now; absent where they do not apply. */
   readonly now: { readonly value?: number; readonly figure?: number; readonly holds?: boolean };
   /** Rounded inwards: every end satisfies the constraint as it is printed. Empty when nothing does. */
   readonly intervals: readonly { readonly from?: SolvedPoint; readonly to?: SolvedPoint }[];
@@ -136,7 +130,7 @@ function notCounting(profile: Profile, input: string): string {
 }
 
 function whyAlways(evaluation: Evaluation, input: string, constraint: Constraint): string {
-  return inputsOf(evaluation, constraint).includes(input)
+  return listInputsBehind(evaluation.figures, constraint.reads).includes(input)
     ? `Every value of ${input} satisfies it.`
     : `${constraint.figure} does not depend on ${input}, and satisfies it as it is.`;
 }
@@ -149,7 +143,7 @@ function whyNever(
   at: (value: number) => FigureReader,
 ): Pick<Solution, 'reason' | 'closest'> {
   const { figure, wantsLess } = constraint;
-  const needed = inputsOf(evaluation, constraint);
+  const needed = listInputsBehind(evaluation.figures, constraint.reads);
   const values = sampled(domainOf(declaration), 8).map((value) => ({ value, figure: constraint.measure(at(value)) }));
   const known = values.filter((entry) => !Number.isNaN(entry.figure));
   if (known.length === 0) {
@@ -166,21 +160,4 @@ function whyNever(
     first ?? { value: Number.NaN, figure: Number.NaN },
   );
   return { reason: `No value of ${input} brings ${figure} ${wantsLess ? 'down' : 'up'} to the limit.`, closest };
-}
-
-/** The inputs that a constraint reads, through figures and derived inputs. */
-function inputsOf({ figures }: Evaluation, { reads }: Constraint): readonly string[] {
-  const readBy = new Map(figures.map(({ id, reads: names }) => [id, names]));
-  const derived = new Map(Object.entries(derivedInputs).map(([name, { from }]) => [name, from]));
-  const found = new Set<string>();
-  const visited = new Set<string>();
-  const visit = (name: string): void => {
-    if (visited.has(name)) return;
-    visited.add(name);
-    const further = readBy.get(name) ?? derived.get(name);
-    if (further === undefined) found.add(name);
-    else for (const next of further) visit(next);
-  };
-  for (const name of reads) visit(name);
-  return [...found];
 }

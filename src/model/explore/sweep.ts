@@ -2,25 +2,20 @@ import type { Unit } from '../../units/index.ts';
 import { headlineFigures } from '../evaluation/causes.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
+import { chooseSheet } from './selected-sheet.ts';
 
 /** How the steps of a sweep are spaced: by equal differences or by equal factors. */
 export type SweepScale = (typeof sweepScales)[number];
 
 export const sweepScales = ['log', 'linear'] as const;
 
-/** Ends that are this many times apart are better stepped by factors. */
+/** From this ratio between the ends, steps are logarithmic. */
 const farApart = 10;
 
-/** The scale that suits two ends. */
 export const usualScale = (low: number, high: number): SweepScale =>
   low > 0 && high / low >= farApart ? 'log' : 'linear';
 
-/**
- * Values from one end to the other, both included exactly. An input that has to be whole has whole steps, each once, so
- * there may be fewer than asked for.
- * @param low above 0 on a logarithmic scale
- * @param count at least 2
- */
+/** At least two values, including both ends. A whole-number input gets each value once, so there may be fewer. */
 export function sweepSteps(
   low: number,
   high: number,
@@ -35,7 +30,6 @@ export function sweepSteps(
   return [...new Set([low, ...(isWhole ? inner.map(Math.round) : inner), high])];
 }
 
-/** One input that a sweep varies, with the values that it takes, in its base unit. */
 export interface SweepAxis {
   readonly path: string;
   readonly label: string;
@@ -44,43 +38,38 @@ export interface SweepAxis {
   readonly values: readonly number[];
 }
 
-/** A figure that a sweep shows. */
 export interface SweepFigure {
   readonly id: string;
   readonly label: string;
   readonly unit: Unit;
 }
 
-/** What the plan says at a place of a sweep: its answer and what is wrong with it. */
 export interface SweepVerdict {
   readonly answer: ScenarioDesign;
   /** Failures and warnings, in the order of the rules. */
   readonly findings: readonly ScenarioFinding[];
 }
 
-/** What differs from the place before. */
 export type SweepChange =
   | { readonly kind: 'recommendation'; readonly from: ScenarioDesign; readonly to: ScenarioDesign }
   | { readonly kind: 'finding'; readonly finding: ScenarioFinding; readonly appears: boolean };
 
-/** One place of a sweep. */
 export interface SweepCell {
   /** The value of each input that varies. */
   readonly at: readonly number[];
-  /** The value of each figure: NaN when it does not apply, Infinity when it has no end. */
+  /** NaN if a metric does not apply, Infinity if it is unbounded. */
   readonly numbers: readonly number[];
-  /** Which of the verdicts. */
+  /** An index into `verdicts`. */
   readonly verdict: number;
-  /** Against the cell before, while the other input stays; none at the first value of the first input. */
+  /** Compared with the previous value of the first input. */
   readonly changes: readonly SweepChange[];
 }
 
-/** The figures and verdicts of one profile while one or two of its inputs vary. */
 export interface Sweep {
   readonly profile: Profile;
   readonly axes: readonly SweepAxis[];
   readonly figures: readonly SweepFigure[];
-  /** The last input varies slowest: the cells of the first input stand together. */
+  /** The first input varies fastest. */
   readonly cells: readonly SweepCell[];
   /** The different verdicts, in the order in which they occur. */
   readonly verdicts: readonly SweepVerdict[];
@@ -89,18 +78,15 @@ export interface Sweep {
 /** More would neither be read nor finish soon. */
 export const mostCells = 10_000;
 
-/** What a sweep shows when nobody says what: as many headline figures that vary; a table each with two inputs. */
+/** The number of metrics shown by default, for one input and for two. */
 const mostUsual = { 1: 4, 2: 2 } as const;
 
-/**
- * Plans a profile at every value of one input, or of two.
- * @param axes one or two quantities that count in this profile
- * @param figureIds figures of its sheet; without them those headline figures that vary
- */
+/** Plans a profile at every value of one or two inputs. By default it reports the headline metrics that vary. */
 export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figureIds?: readonly string[]): Sweep {
   const scenario = new Scenario(
     profile,
     axes.map(({ path }) => path),
+    chooseSheet(profile, figureIds),
   );
   const candidates = figureIds ?? usualFigures(profile, axes);
   const figures = candidates.flatMap((id): readonly SweepFigure[] => {
@@ -149,7 +135,6 @@ function cellsAlong(
   });
 }
 
-/** What is new in a verdict, and what is gone. */
 function changesBetween(before: SweepVerdict, after: SweepVerdict): readonly SweepChange[] {
   const missingIn = (one: SweepVerdict, other: SweepVerdict): readonly ScenarioFinding[] =>
     one.findings.filter(({ rule }) => !other.findings.some((finding) => finding.rule === rule));
@@ -165,7 +150,6 @@ function changesBetween(before: SweepVerdict, after: SweepVerdict): readonly Swe
 
 const answerKey = ({ design, parts }: ScenarioDesign): string => [design, ...parts].join(' ');
 
-/** The different verdicts of a sweep, each once. */
 class Verdicts {
   readonly all: SweepVerdict[] = [];
   readonly #places = new Map<string, number>();
@@ -180,15 +164,16 @@ class Verdicts {
   }
 }
 
-/** The headline figures that the inputs reach; first those that every one of them does. */
+/** The headline metrics that depend on the inputs, starting with those that depend on all of them. */
 function usualFigures(profile: Profile, axes: readonly SweepAxis[]): readonly string[] {
-  const reached = axes.map(({ path }) => new Set(new Scenario(profile, [path]).reached().map(([id]) => id)));
+  const reached = axes.map(
+    ({ path }) => new Set(new Scenario(profile, [path], chooseSheet(profile)).reached().map(([id]) => id)),
+  );
   const reachedBy = (count: number): readonly string[] =>
     headlineFigures.filter((id) => reached.filter((ids) => ids.has(id)).length === count);
   return axes.length === 1 ? reachedBy(1) : [...reachedBy(2), ...reachedBy(1)];
 }
 
-/** Which figures differ between cells. */
 function varying(cells: readonly SweepCell[], figures: readonly SweepFigure[]): number[] {
   const [first] = cells;
   return figures.flatMap((_, index) =>

@@ -1,9 +1,8 @@
-import { formulas, slotNames } from '../../generated/formulas.ts';
-import type { FigureDeclaration } from './figure.ts';
+import { formulas } from '../../generated/formulas.ts';
+import type { FigureDeclaration, ScopedDeclaration } from './figure.ts';
 import type { Formula } from './formula.ts';
-import { inOrder } from './order.ts';
+import { inOrder } from './dependencies.ts';
 
-/** A figure of a compiled sheet. */
 export interface SheetFigure extends FigureDeclaration {
   readonly id: string;
   readonly reads: readonly string[];
@@ -22,7 +21,7 @@ export interface Sheet {
   readonly positions: ReadonlyMap<string, number>;
   readonly evaluate: Evaluate;
   /**
-   * Returns a faster evaluator for the `wanted` figures and their dependencies. It skips figures that are not `changing`
+   * Returns a faster evaluator for the `wanted` metrics and their dependencies. It skips metrics that are not `changing`
    * or that need one of `absentInputs`, so the results array must already hold a full evaluation.
    */
   readonly narrowed: (
@@ -32,87 +31,107 @@ export interface Sheet {
   ) => Evaluate;
 }
 
-/** Links an index in the caller's inputs or results to a slot of the generated formulas. */
-interface Binding {
-  readonly index: number;
+/** A formula linked to its slots. The metrics take the first slots, in order, and the inputs follow. */
+interface Step {
   readonly slot: number;
-}
-
-interface Step extends Binding {
+  readonly at: readonly number[];
   readonly formula: Formula;
 }
 
-const slots: ReadonlyMap<string, number> = new Map(slotNames.map((name, slot) => [name, slot]));
-const slotOf = (name: string): number => slots.get(name) ?? -1;
-const nameOf = (slot: number): string => slotNames[slot] ?? '';
+function findFormula({ expression }: FigureDeclaration): Formula {
+  const formula = formulas[expression];
+  if (formula !== undefined) return formula;
+  throw new Error(
+    `No generated formula for ${expression}. Check that listFormulas() has it, then run "npm run generate".`,
+  );
+}
+
+/** The ids that a formula reads. */
+export function listReads(declaration: ScopedDeclaration): readonly string[] {
+  const { reads } = findFormula(declaration);
+  return declaration.scope === undefined ? reads : reads.map(declaration.scope);
+}
+
+/** For display only: the expression with ids that `explain` can look up. */
+const printExpression = ({ expression, scope }: ScopedDeclaration): string =>
+  scope === undefined ? expression : expression.replaceAll(/\btable\.[\w.]+/g, scope);
 
 /**
  * Orders declarations by dependency and links them to their generated formulas.
  * @throws Error if a name is unknown, a dependency is circular or a formula was not generated.
  */
 export function compileSheet(
-  declarations: ReadonlyMap<string, FigureDeclaration>,
+  declarations: ReadonlyMap<string, ScopedDeclaration>,
   isInput: (path: string) => boolean,
 ): Sheet {
-  const reads = new Map<string, readonly string[]>();
-  for (const [id, { expression }] of declarations) reads.set(id, findFormula(id, expression).reads.map(nameOf));
-  const figures = inOrder(reads, isInput).flatMap((id): SheetFigure[] => {
-    const declaration = declarations.get(id);
-    if (declaration === undefined) return [];
-    const { label, unit, expression, note, source } = declaration;
-    return [{ id, label, unit, expression, note, source, reads: reads.get(id) ?? [] }];
-  });
-  const inputs = [...new Set(figures.flatMap((figure) => figure.reads))].filter((name) => !reads.has(name));
-  const bindings = inputs.map((name, index) => ({ index, slot: slotOf(name) }));
-  const steps = figures.map(({ id, expression }, index) => ({
-    index,
-    slot: slotOf(id),
-    formula: findFormula(id, expression),
-  }));
+  const reads = new Map([...declarations].map(([id, declaration]) => [id, listReads(declaration)]));
+  const ids = inOrder(reads, isInput);
+  const inputs = [...new Set(ids.flatMap((id) => reads.get(id) ?? []))].filter((name) => !reads.has(name));
+  const slots = new Map([...ids, ...inputs].map((name, slot) => [name, slot]));
+  const slotOf = (name: string): number => slots.get(name) ?? -1;
+  const figures: SheetFigure[] = [];
+  const steps: Step[] = [];
+  for (const [slot, id] of ids.entries()) {
+    const [declaration, names = []] = [declarations.get(id), reads.get(id)];
+    if (declaration === undefined) continue;
+    const { label, unit, note, source } = declaration;
+    figures.push({
+      id,
+      label,
+      unit,
+      expression: printExpression(declaration),
+      note,
+      source,
+      reads: [...new Set(names)],
+    });
+    steps.push({ slot, at: names.map(slotOf), formula: findFormula(declaration) });
+  }
+  const values = new Float64Array(slots.size);
   return {
     inputs,
     inputPositions: new Map(inputs.map((name, index) => [name, index])),
     figures,
-    positions: new Map(figures.map(({ id }, index) => [id, index])),
-    evaluate: createEvaluator(bindings, [], steps),
+    positions: new Map(ids.map((id, index) => [id, index])),
+    evaluate: createEvaluator(values, ids.length, inputs.map(slotOf), steps),
     narrowed: (wanted, changing, absentInputs = []) => {
-      const absent = findAbsent(steps, absentInputs);
+      const absent = findAbsent(steps, Array.from(absentInputs, slotOf));
       const needed = new Set(Array.from(wanted, slotOf));
-      const isNeeded = ({ slot }: Binding): boolean => needed.has(slot) && !absent.has(slot);
-      const isComputed = (step: Step): boolean => isNeeded(step) && changing.has(nameOf(step.slot));
+      const computed: Step[] = [];
       for (const step of steps.toReversed()) {
-        if (isComputed(step)) for (const slot of step.formula.reads) needed.add(slot);
+        if (!needed.has(step.slot) || absent.has(step.slot) || !changing.has(ids[step.slot] ?? '')) continue;
+        computed.push(step);
+        needed.delete(step.slot);
+        for (const slot of step.at) needed.add(slot);
       }
-      const reused = steps.filter((step) => isNeeded(step) && !isComputed(step));
-      return createEvaluator(bindings.filter(isNeeded), reused, steps.filter(isComputed));
+      needed.delete(-1);
+      return createEvaluator(values, ids.length, [...needed], computed.toReversed());
     },
   };
 }
 
-function findFormula(id: string, expression: string): Formula {
-  const formula = formulas[expression];
-  if (formula !== undefined && slots.has(id)) return formula;
-  throw new Error(
-    `No generated formula for ${id}. Check that allDeclarations() lists it, then run "npm run generate".`,
-  );
-}
-
-/** The slots of the absent inputs and of every figure that cannot have a value without them. */
-function findAbsent(steps: readonly Step[], absentInputs: Iterable<string>): ReadonlySet<number> {
-  const absent = new Set(Array.from(absentInputs, slotOf));
+/** The slots of the absent inputs and of every metric that cannot have a value without them. */
+function findAbsent(steps: readonly Step[], absentInputs: readonly number[]): ReadonlySet<number> {
+  const absent = new Set(absentInputs);
   if (absent.size === 0) return absent;
-  for (const { slot, formula } of steps) if (formula.isAbsent(absent)) absent.add(slot);
+  for (const { slot, at, formula } of steps) {
+    if (formula.isAbsent((index) => absent.has(at[index] ?? -1))) absent.add(slot);
+  }
   return absent;
 }
 
-function createEvaluator(bindings: readonly Binding[], reused: readonly Binding[], steps: readonly Step[]): Evaluate {
-  const values = new Float64Array(slotNames.length).fill(Number.NaN);
+/** @param given the slots that the steps read and do not compute */
+function createEvaluator(
+  values: Float64Array,
+  firstInput: number,
+  given: readonly number[],
+  steps: readonly Step[],
+): Evaluate {
   return (inputs, figures) => {
-    for (const { index, slot } of bindings) values[slot] = inputs[index] ?? Number.NaN;
-    for (const { index, slot } of reused) values[slot] = figures[index] ?? Number.NaN;
-    for (const { index, slot, formula } of steps) {
-      formula.compute(values, slot);
-      figures[index] = values[slot] ?? Number.NaN;
+    for (const slot of given)
+      values[slot] = (slot < firstInput ? figures[slot] : inputs[slot - firstInput]) ?? Number.NaN;
+    for (const { slot, at, formula } of steps) {
+      formula.compute(values, at, slot);
+      figures[slot] = values[slot] ?? Number.NaN;
     }
   };
 }

@@ -1,6 +1,5 @@
 import { type Constant, storeConstants } from './store-constants.ts';
 
-/** The constants that expressions may name. */
 export const constants = {
   secondsPerDay: { value: 86_400, unit: 's/day', note: 'seconds in a day' },
   oneDay: { value: 86_400, unit: 's', note: 'a window of 24 h' },

@@ -1,31 +1,32 @@
 import type { Unit } from '../../units/index.ts';
 
-/** A number of the plan, declared once: evaluated, explained, budgeted and documented from these five lines. */
+/** A metric, declared once for the evaluator, `explain`, budgets and the reference. */
 export interface FigureDeclaration {
-  /** The words of a table row. */
   readonly label: string;
   readonly unit: Unit;
-  /** mathjs syntax over inputs, other figures, the constants and the functions of `vocabulary.ts`. */
+  /** mathjs syntax over inputs, other metrics, the constants and the functions of `vocabulary.ts`. */
   readonly expression: string;
   /** One sentence: what the number means. */
   readonly note: string;
-  /** Where the formula comes from. */
   readonly source: string;
 }
 
-/** A figure with its value in the declared unit. */
+export type Declarations = Readonly<Record<string, FigureDeclaration>>;
+
+/** A formula that several tables share, with the id that each of its names stands for in one of them. */
+export interface ScopedDeclaration extends FigureDeclaration {
+  readonly scope?: (name: string) => string;
+}
+
+/** A metric with its value in the declared unit. */
 export interface Figure extends FigureDeclaration {
   readonly id: string;
   readonly value: number;
-  /** The inputs and figures that the expression names, in order of appearance. */
+  /** The inputs and metrics that the expression names, in order of appearance. */
   readonly reads: readonly string[];
-  /**
-   * Set where a cause that can occur has no figure, so that the value is an end and not the whole: it would be higher
-   * with that cause (`at-least`), or lower. `without` names the figures of those causes.
-   */
+  /** Present if the value is only a bound, because the metrics in `without` are unknown. */
   readonly bound?: Bound;
   readonly without?: readonly string[];
 }
 
-/** Which end of what is possible a value is. */
 export type Bound = 'at-least' | 'at-most';

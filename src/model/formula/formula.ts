@@ -1,12 +1,9 @@
-/**
- * An expression compiled by `npm run generate`. Every input and figure has a fixed index, its slot, in one array of
- * values. An absent value is NaN.
- */
+/** An expression compiled by `npm run generate`. It reads its names from slots of one array, where NaN means absent. */
 export interface Formula {
-  /** The slots that the expression reads, in order of appearance. */
-  readonly reads: readonly number[];
-  /** Stores the result in `values[slot]`. Returning it would allocate a number on every call. */
-  readonly compute: (values: Float64Array, slot: number) => void;
-  /** Whether the result is absent when these slots are, whatever the other values. */
-  readonly isAbsent: (absent: ReadonlySet<number>) => boolean;
+  /** The names that the expression reads, in order of appearance. */
+  readonly reads: readonly string[];
+  /** `at` has the slot of each name. The result goes to `values[slot]`, because returning it would allocate a number. */
+  readonly compute: (values: Float64Array, at: readonly number[], slot: number) => void;
+  /** Whether the result is absent when the names at these indexes of `reads` are, whatever the other values. */
+  readonly isAbsent: (lacks: (index: number) => boolean) => boolean;
 }

@@ -1,6 +1,6 @@
 import type { Unit } from '../../units/index.ts';
 
-/** A number that no profile changes; it carries a unit so that formulas come out in the unit they declare. */
+/** A fixed value. Its unit lets tests check the dimensions of formulas. */
 export interface Constant {
   readonly value: number;
   readonly unit: Unit;
@@ -10,7 +10,6 @@ export interface Constant {
 const measured = 'measured on PostgreSQL 15 and 18';
 const innodb = 'measured on MariaDB 10.11';
 
-/** The constants of the storage models, each with where it comes from. */
 export const storeConstants = {
   pagePerRow: { value: 1, unit: 'page/row', note: 'an insert touches one leaf page' },
   rowPerPage: { value: 1, unit: 'row/page', note: 'an inner index page has one entry per child page' },

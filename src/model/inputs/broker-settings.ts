@@ -3,7 +3,6 @@ import type { InputDeclaration } from './input.ts';
 const log = { path: 'source.kind', is: ['log'] } as const;
 const queue = { path: 'source.kind', is: ['queue'] } as const;
 
-/** Settings of brokers, stores and connectors that decide whether messages repeat or get lost; rules read them. */
 export const brokerSettings = {
   'source.transactionMaximum': {
     kind: 'quantity',

@@ -3,7 +3,6 @@ import type { InputDeclaration } from './input.ts';
 const log = { path: 'source.kind', is: ['log'] } as const;
 const queue = { path: 'source.kind', is: ['queue'] } as const;
 
-/** Settings of consumers and producers that decide whether messages repeat; no figure is made of them, rules read them. */
 export const clientSettings = {
   'consumer.functionTimeout': {
     kind: 'quantity',

@@ -3,7 +3,6 @@ import type { InputDeclaration } from './input.ts';
 const log = { path: 'source.kind', is: ['log'] } as const;
 const queue = { path: 'source.kind', is: ['queue'] } as const;
 
-/** Section `consumer` of a profile: the group of processes that reads the broker (hop 2). */
 export const consumer = {
   'consumer.instances': {
     kind: 'quantity',

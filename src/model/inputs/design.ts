@@ -1,27 +1,13 @@
+import { designChoices } from '../../generated/design-choices.ts';
 import type { InputDeclaration } from './input.ts';
 
 /** The design to review, and the limits up to which the simplest design is recommended. */
 export const design = {
   design: {
     kind: 'choice',
-    choices: [
-      'keyed-inbox',
-      'inbox-table',
-      'time-partitioned-inbox',
-      'stored-position',
-      'stored-offsets',
-      'stored-offsets-only',
-      'broker-transactions',
-      'external-idempotency-key',
-      'provider-key',
-      'natural-idempotence',
-      'idempotent-producer',
-      'broker-dedup',
-      'at-least-once',
-      'at-most-once',
-    ],
+    choices: designChoices,
     label: 'design to review',
-    note: 'The design you run or propose. The plan reviews it next to the recommendation, and ddl and drill use it.',
+    note: 'The design you run or propose. The plan sizes, checks and prices it, and ddl, drill and measure use it.',
   },
   'inbox.small.bytes': {
     kind: 'quantity',

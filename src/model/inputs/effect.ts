@@ -1,6 +1,5 @@
 import type { InputDeclaration } from './input.ts';
 
-/** Section `effect` of a profile: hop 3, what applying a message does and what a second time would cost. */
 export const effect = {
   'effect.system': {
     kind: 'text',

@@ -1,6 +1,5 @@
 import type { InputDeclaration } from './input.ts';
 
-/** Sections `horizons` and `observed` of a profile: how late a duplicate can arrive, and what was counted. */
 export const horizons = {
   'horizons.producerRetry': {
     kind: 'quantity',

@@ -1,4 +1,3 @@
-import { slotNames } from '../../generated/formulas.ts';
 import type { ValueId } from '../../generated/ids.ts';
 import { inputAt, type InputPath } from './index.ts';
 
@@ -15,7 +14,7 @@ export type Checked<Id extends string, Known extends string = ValueId> = Id exte
 /** A record requires its key only if that key is a literal, not `string` or a template. */
 type IsLiteral<Id extends string> = Partial<Record<Id, unknown>> extends Record<Id, unknown> ? false : true;
 
-/** Looks up a figure or input by a checked id. */
+/** Looks up a metric or input by a checked id. */
 export type Lookup<Result> = <Id extends string>(id: Checked<Id>) => Result;
 
 /** `checked-ids.d.ts` extends this within the project. That file is not published. */
@@ -32,8 +31,3 @@ export interface IdMap<Known extends string, Value> extends ReadonlyMap<string, 
 }
 
 export const isInputPath = (path: string): path is InputPath => inputAt(path) !== undefined;
-
-const formulaNames: ReadonlySet<string> = new Set(slotNames);
-
-/** Narrows an id that was built at run time. */
-export const isValueId = (id: string): id is ValueId => formulaNames.has(id) || isInputPath(id);

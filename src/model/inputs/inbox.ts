@@ -2,7 +2,6 @@ import type { InputDeclaration } from './input.ts';
 
 const keyed = 'Data type of a single-column key. For a composite key, list its columns instead.';
 
-/** Section `inbox` of a profile, without its clean-up: the keyed store that is planned. */
 export const inbox = {
   'inbox.window': {
     kind: 'quantity',

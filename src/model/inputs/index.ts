@@ -8,7 +8,7 @@ import { effect } from './effect.ts';
 import { horizons } from './horizons.ts';
 import { inbox } from './inbox.ts';
 import { memory } from './memory.ts';
-import { outbox, outboxTable } from './outbox.ts';
+import { outbox, outboxTableInputs } from './outbox.ts';
 import { producer } from './producer.ts';
 import { retention } from './retention.ts';
 import { declaredTable } from './table.ts';
@@ -16,7 +16,7 @@ import { workload } from './workload.ts';
 import { source } from './source.ts';
 import { cost } from './cost.ts';
 
-/** Every key of a profile but `name`, `description` and `extends`, in the order in which a review reads them. */
+/** Every profile key except `name`, `description` and `extends`, in reading order. */
 export const inputs = {
   ...workload,
   ...producer,
@@ -29,7 +29,7 @@ export const inputs = {
   ...memory,
   ...retention,
   ...design,
-  ...outboxTable,
+  ...outboxTableInputs,
   ...horizons,
   ...practices,
   ...clientSettings,
@@ -64,18 +64,15 @@ export type SwitchPath = PathOfKind<'switch'>;
 export type ChoicePath = PathOfKind<'choice'>;
 export type TextPath = PathOfKind<'text'>;
 
-/** The words that the choice at a path allows. */
 export type ChoiceWord<Path extends ChoicePath> = Inputs[Path]['choices'][number];
 
-/** The declaration behind a path, or undefined for a path that no profile has. */
 export const inputAt = (path: string): InputDeclaration | undefined => table.get(path);
 
 const table: ReadonlyMap<string, InputDeclaration> = new Map<string, InputDeclaration>(Object.entries(inputs));
 
-/** Every path, in reading order. */
 export const inputPaths: readonly string[] = [...table.keys()];
 
-/** Whether 0 at a path says that something does not happen: a reader writes `none` for it. */
+/** Whether 0 means that the event never happens, and is written as `none`. */
 export function saysNone(path: string): boolean {
   const declaration = inputAt(path);
   return declaration?.kind === 'quantity' && declaration.none === true;

@@ -1,13 +1,12 @@
 import type { Unit } from '../../units/index.ts';
 
-/** When an input counts: only while the choice at `path` is one of `is`. Elsewhere it is absent, whatever a profile says. */
+/** An input applies only while the choice at `path` is one of `is`. */
 export interface Applicability {
   readonly path: string;
   readonly is: readonly string[];
 }
 
 interface Described {
-  /** The words of a table row. */
   readonly label: string;
   /** One sentence for help, schema and documentation. */
   readonly note: string;
@@ -20,15 +19,12 @@ export interface QuantityInput extends Described {
   readonly unit: Unit;
   readonly example: string;
   readonly default?: string;
-  /** Zero makes no sense here (a window, a row size). */
   readonly positive?: true;
-  /** Only a whole number makes sense here (partitions, handlers). */
   readonly whole?: true;
-  /** `none` may be written as well, for 0: it does not happen here. */
+  /** Accepts `none`, stored as 0, for an event that never happens. */
   readonly none?: true;
 }
 
-/** One word of a closed list. */
 export interface ChoiceInput<Word extends string = string> extends Described {
   readonly kind: 'choice';
   readonly choices: readonly Word[];
@@ -41,21 +37,18 @@ export interface SwitchInput extends Described {
   readonly default?: boolean;
 }
 
-/** Free words: a name, a system of the catalogue, a date. */
 export interface TextInput extends Described {
   readonly kind: 'text';
   readonly example: string;
   readonly pattern?: RegExp;
 }
 
-/** A list of numbers with one unit. */
 export interface QuantityListInput extends Described {
   readonly kind: 'quantities';
   readonly unit: Unit;
   readonly example: string;
 }
 
-/** A list of words. */
 export interface TextListInput extends Described {
   readonly kind: 'texts';
   readonly example: string;
@@ -79,13 +72,11 @@ export interface Column {
   readonly length?: number;
 }
 
-/** A list of columns, for a composite key, further columns of the row, or the columns of an index. */
 export interface ColumnListInput extends Described {
   readonly kind: 'columns';
   readonly example: string;
 }
 
-/** A list of objects that another part of the tool reads (budgets). */
 export interface RecordListInput extends Described {
   readonly kind: 'records';
   readonly fields: readonly string[];
@@ -98,7 +89,6 @@ export interface TieListInput extends Described {
   readonly example: string;
 }
 
-/** One key of a profile. */
 export type InputDeclaration =
   | QuantityInput
   | ChoiceInput

@@ -1,6 +1,5 @@
 import type { InputDeclaration } from './input.ts';
 
-/** Section `inbox` of a profile: what ends a memory before its window does, and filters and claims beside the table. */
 export const memory = {
   'inbox.bloom.errorRate': {
     kind: 'quantity',

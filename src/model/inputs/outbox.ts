@@ -4,7 +4,7 @@ import { declaredTable } from './table.ts';
 import { memory } from './memory.ts';
 import { retention } from './retention.ts';
 
-/** A declaration of the inbox for the outbox: a table is a table, and is told the same things. */
+/** The outbox has the same table inputs as the inbox. */
 function alike<Declaration extends InputDeclaration>(declaration: Declaration): Declaration {
   const { onlyWhen } = declaration;
   return {
@@ -15,9 +15,11 @@ function alike<Declaration extends InputDeclaration>(declaration: Declaration): 
   };
 }
 
-/** What an outbox is as a table, in the words of the inbox. */
-export const outboxTable = {
-  'outbox.store': alike(inbox['inbox.store']),
+export const outboxTableInputs = {
+  'outbox.store': {
+    ...alike(inbox['inbox.store']),
+    note: 'The database that holds the outbox, such as postgres or mysql. Its size model estimates the row size.',
+  },
   'outbox.rowSize': alike(inbox['inbox.rowSize']),
   'outbox.key.type': alike(inbox['inbox.key.type']),
   'outbox.key.length': alike(inbox['inbox.key.length']),
@@ -48,7 +50,6 @@ export const outboxTable = {
   'outbox.retention.vacuumThreshold': alike(retention['inbox.retention.vacuumThreshold']),
 } as const satisfies Record<string, InputDeclaration>;
 
-/** Section `outbox` of a profile: events that wait in the producer's database for a relay or a connector. */
 export const outbox = {
   'outbox.restartRate': {
     kind: 'quantity',

@@ -1,9 +1,6 @@
 import type { InputDeclaration } from './input.ts';
 
-/**
- * Section `practices` of a profile: how the code and the clients are set up. Nothing here has a default: what is not
- * said is unknown, and no rule speaks of it.
- */
+/** How the code and the clients behave. There are no defaults: a practice that is not set is unknown. */
 export const practices = {
   'practices.key': {
     kind: 'choice',

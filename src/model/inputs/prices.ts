@@ -67,7 +67,7 @@ export interface Service {
 
 /** What `cost.service` and `cost.prices` resolve to. */
 export interface Pricing {
-  /** The service that the `cost.*` figures describe. */
+  /** The service that the `cost.*` metrics describe. */
   readonly service: Service;
   /** Every service of the provider, if a provider was named. */
   readonly compared: readonly Service[];

@@ -1,6 +1,5 @@
 import type { InputDeclaration } from './input.ts';
 
-/** Section `producer` of a profile: hop 1, from the producer's decision to the broker. */
 export const producer = {
   'producer.system': {
     kind: 'text',

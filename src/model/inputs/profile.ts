@@ -22,12 +22,12 @@ export type Origin =
       readonly file: string;
       readonly line: number;
       readonly column: number;
-      /** What the value was counted in: `observe, 100,358,670 events, 2026-11-01 to 2026-11-07`. */
+      /** The log that the value was measured in: `observe, 100,358,670 events, 2026-11-01 to 2026-11-07`. */
       readonly counted?: string;
       /** The comment that `measure` wrote next to the value: `measured 2026-06-01 on PostgreSQL 15.20: …`. */
       readonly measured?: string;
     }
-  /** A setting of a configuration file, by its own name; `isDefault`: left out there, and its program's default counts. */
+  /** A setting in a configuration file. With `isDefault`, the file omits it and its default applies. */
   | {
       readonly kind: 'setting';
       readonly setting: string;
@@ -40,18 +40,17 @@ export type Origin =
   | { readonly kind: 'program' }
   | { readonly kind: 'default' };
 
-/** What people call an input: the setting that gave it, with its place, or its path. */
+/** The name and location of the setting behind an input, or else its path. */
 export function nameOf<Path extends string>(profile: Profile, path: Checked<Path, InputPath>): string {
   const origin = profile.inputs.get<string>(path)?.origin;
   if (origin?.kind !== 'setting') return path;
   return `${origin.setting.replaceAll(/[{}]/g, '')} (${origin.file.replaceAll(/[{}]/g, '')}:${origin.line})`;
 }
 
-/** The same at the beginning of a sentence. */
 export const subjectOf = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): string =>
   `${profile.inputs.get<string>(path)?.origin.kind === 'setting' ? 'Setting' : 'Input'} ${nameOf<string>(profile, path)}`;
 
-/** A value in base units: a number, a word, yes or no, or a list. */
+/** A value in base units. */
 export type InputValue =
   | number
   | string
@@ -62,11 +61,11 @@ export type InputValue =
   | readonly (readonly string[])[]
   | readonly Readonly<Record<string, string>>[];
 
-/** One input with its value in base units, the text it was written as, and where that text stands. */
+/** An input with its value in base units, its original text and its origin. */
 export interface ResolvedInput {
   readonly path: string;
   readonly value: InputValue;
-  /** What the value may be as well, when it was given as a range: then `value` is the likely one, or the middle. */
+  /** Present for a range. `value` is then the likely value or the midpoint. */
   readonly range?: QuantityRange;
   readonly written: string;
   readonly origin: Origin;
@@ -74,7 +73,7 @@ export interface ResolvedInput {
   readonly isMeasured?: true;
 }
 
-/** A checked profile: every value resolved, defaults included. Made by `loadProfile`. */
+/** A validated profile, including defaults. `loadProfile` creates it. */
 export interface Profile {
   readonly name?: string;
   readonly description?: string;
@@ -89,17 +88,16 @@ export interface Profile {
 
 /** The number at a path in its base unit; undefined when it was not given, has no default, or does not apply. */
 export function quantity(profile: Profile, path: QuantityPath): number | undefined {
-  const value = applies(profile, path) ? profile.inputs.get(path)?.value : undefined;
-  return typeof value === 'number' ? value : undefined;
+  const value = profile.inputs.get(path)?.value;
+  return typeof value === 'number' && applies(profile, path) ? value : undefined;
 }
 
-/** The yes or no at a path; undefined when it does not apply. */
 export function flag(profile: Profile, path: SwitchPath): boolean | undefined {
-  const value = applies(profile, path) ? profile.inputs.get(path)?.value : undefined;
-  return typeof value === 'boolean' ? value : undefined;
+  const value = profile.inputs.get(path)?.value;
+  return typeof value === 'boolean' && applies(profile, path) ? value : undefined;
 }
 
-/** The word chosen at a path that has a default, so that a checked profile always has one. */
+/** The value of a choice that has a default. */
 export function choice<Path extends ChoicePath>(profile: Profile, path: Path): ChoiceWord<Path> {
   const value = profile.inputs.get<ChoicePath>(path)?.value;
   const words: readonly ChoiceWord<Path>[] = inputs[path].choices;
@@ -108,7 +106,7 @@ export function choice<Path extends ChoicePath>(profile: Profile, path: Path): C
   return word;
 }
 
-/** The word chosen at a path, or undefined where nobody said and nothing has a default. */
+/** The value of a choice, or undefined if it is not set. */
 export function chosen<Path extends ChoicePath>(profile: Profile, path: Path): ChoiceWord<Path> | undefined {
   const value = profile.inputs.get<ChoicePath>(path)?.value;
   if (value === undefined) return undefined;
@@ -116,7 +114,6 @@ export function chosen<Path extends ChoicePath>(profile: Profile, path: Path): C
   return words.find((candidate) => candidate === value);
 }
 
-/** The text at a path, or undefined. */
 export function text(profile: Profile, path: TextPath): string | undefined {
   const value = profile.inputs.get(path)?.value;
   return typeof value === 'string' ? value : undefined;
@@ -127,22 +124,21 @@ export function applies<Path extends string>(profile: Profile, path: Checked<Pat
   const condition = inputAt(path)?.onlyWhen;
   if (condition === undefined) return true;
   const value = profile.inputs.get(condition.path)?.value;
-  return typeof value === 'string' && condition.is.includes(value);
+  return typeof value === 'string' && condition.is.includes(value.toLowerCase());
 }
 
-/** A number that a formula reads although no profile key holds it as such: a sum of a list, or a choice as 1 or 0. */
+/** A number that formulas read and that is computed from inputs, such as the sum of a list or a choice as 1 or 0. */
 export interface DerivedInput {
   readonly label: string;
   readonly unit: Unit;
   readonly note: string;
-  /** The keys it comes from. */
   readonly from: readonly InputPath[];
   /** NaN when it does not apply. */
   readonly value: (profile: Profile) => number;
 }
 
-/** How much a voice counts against the others: what this service says, what a preset says, what the catalogue knows. */
-const weights: Readonly<Record<Origin['kind'], number>> = {
+/** The user's values override presets, which override system defaults. */
+const precedences: Readonly<Record<Origin['kind'], number>> = {
   flag: 3,
   program: 3,
   file: 3,
@@ -152,14 +148,45 @@ const weights: Readonly<Record<Origin['kind'], number>> = {
   default: 0,
 };
 
-/** The weight of the voice that gave an input; 0 where nobody did. */
+/** 0 for a default or a missing input. */
 export function precedenceOf<Path extends string>(profile: Profile, path: Checked<Path, InputPath>): number {
   const origin = profile.inputs.get<string>(path)?.origin;
-  return origin === undefined ? 0 : weights[origin.kind];
+  return origin === undefined ? 0 : precedences[origin.kind];
 }
 
-/** Whether an input that is given has to agree with others: each was stated, by a voice that counts as much or more. */
-export function isHeldTo(profile: Profile, path: InputPath, others: readonly InputPath[]): boolean {
-  const least = Math.max(precedenceOf(profile, path), weights.preset);
+/** Whether an input must agree with others, because each is stated with at least the same precedence. */
+export function mustAgreeWith(profile: Profile, path: InputPath, others: readonly InputPath[]): boolean {
+  const least = Math.max(precedenceOf(profile, path), precedences.preset);
   return others.every((other) => applies(profile, other) && precedenceOf(profile, other) >= least);
+}
+
+/** The section of a profile that describes a table and its store. */
+export type TableSection = 'inbox' | 'outbox';
+
+/** A copy of the profile with these inputs set, in their base units. */
+export function withValues(profile: Profile, values: Readonly<Record<string, string | number>>): Profile {
+  const changed = new Map(profile.inputs);
+  for (const [path, value] of Object.entries(values)) {
+    changed.set(path, { path, value, written: String(value), origin: { kind: 'program' } });
+  }
+  return { ...profile, inputs: changed };
+}
+
+/** Reuses the last result while the inputs at `paths` are the same. A Variation changes values in place, so both are compared. */
+export function memoize<Result>(
+  paths: readonly string[],
+  compute: (profile: Profile) => Result,
+): (profile: Profile) => Result {
+  let last: { sources: (ResolvedInput | undefined)[]; values: unknown[]; result: Result } | undefined;
+  return (profile) => {
+    const isSame = (path: string, at: number): boolean => {
+      const input = profile.inputs.get(path);
+      return input === last?.sources[at] && input?.value === last?.values[at];
+    };
+    if (last === undefined || !paths.every(isSame)) {
+      const sources = paths.map((path) => profile.inputs.get(path));
+      last = { sources, values: sources.map((input) => input?.value), result: compute(profile) };
+    }
+    return last.result;
+  };
 }

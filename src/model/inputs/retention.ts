@@ -2,7 +2,6 @@ import type { InputDeclaration } from './input.ts';
 
 const deletes = { path: 'inbox.retention.kind', is: ['delete'] } as const;
 
-/** Section `inbox.retention` of a profile: how rows leave the inbox. */
 export const retention = {
   'inbox.retention.kind': {
     kind: 'choice',

@@ -3,7 +3,6 @@ import type { InputDeclaration } from './input.ts';
 const log = { path: 'source.kind', is: ['log'] } as const;
 const queue = { path: 'source.kind', is: ['queue'] } as const;
 
-/** Section `source` of a profile: the broker that delivers (hop 2). */
 export const source = {
   'source.system': {
     kind: 'text',

@@ -1,6 +1,5 @@
 import type { InputDeclaration } from './input.ts';
 
-/** Section `workload` of a profile: what has to be remembered. */
 export const workload = {
   'workload.throughput': {
     kind: 'quantity',

@@ -1,40 +1,26 @@
 import { printMoney } from '../../units/money.ts';
-import { footprintOf, isStateless, isUnsized } from '../capacity/demand.ts';
+import { isUnsized, listStoredTables } from '../capacity/demand.ts';
 import { billing } from '../cost/billing-figures.ts';
 import { describeDemand, explainInstance } from '../cost/instance-choice.ts';
-import { type Quote, quoteDesign } from '../cost/quote.ts';
+import { evaluateDesign, type Quote, quoteDesign } from '../cost/quote.ts';
 import { usesOutbox } from '../delivery/relay.ts';
-import type { Design, DesignContext } from '../designs/design.ts';
-import { hasSeparateKeys } from '../designs/key-table.ts';
+import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { evaluateDesign, hasCostFigures } from '../explore/selected-sheet.ts';
+import { listMissingDelays } from '../evaluation/resend-window.ts';
+import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
 import type { Figure } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
 import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { chooseDesigns, designToBuild } from '../recommend/choice.ts';
+import { chooseDesigns } from '../recommend/choice.ts';
 import { components, type CostEstimate, type CostLine, knownOrNull } from '../results/cost.ts';
 import { compareServices, findSaving } from './savings.ts';
 
-/** The known `provision.*` and `cost.*` figures of a design, with the prices that they read. */
-export function listCostFigures(context: DesignContext, design: Design): readonly Figure[] {
-  if (!hasCostFigures(context.profile)) return [];
-  const unsized = new Set(isUnsized(context, design) ? ['narrowCheck.outageBytes', 'price.instance'] : []);
-  return evaluateDesign(context, design)
-    .listFigures()
-    .filter(({ value }) => Number.isFinite(value))
-    .map((figure): Figure => {
-      if (!figure.reads.some((id) => unsized.has(id))) return figure;
-      unsized.add(figure.id);
-      return { ...figure, bound: 'at-least', without: ['producer.upstreamHorizon'] };
-    });
-}
-
-/** A figure of the design to build, even if its value is unknown. */
+/** A metric of the selected design, even if its value is unknown. */
 export function findCostFigure(profile: Profile, id: string): Figure | undefined {
-  if (!hasCostFigures(profile) || inputAt(id) !== undefined) return undefined;
+  if (!isOfSelectedDesign(id) || inputAt(id) !== undefined) return undefined;
   const context = contextOf(profile);
-  return evaluateDesign(context, designToBuild(context, chooseDesigns(context)))
+  return evaluateDesign(context, chooseDesigns(context).selected)
     .listFigures()
     .find((figure) => figure.id === id);
 }
@@ -49,7 +35,7 @@ export function estimateCost(
   const { profile } = context;
   const { service } = pricing;
   const quote = quoteDesign(context, design, service);
-  const hasState = !isStateless(footprintOf(profile, design));
+  const hasState = listStoredTables(profile, design).length > 0;
   const instance = hasState ? explainInstance(quote) : undefined;
   const saving = comparison ? findSaving(context, design, quote) : undefined;
   return {
@@ -62,7 +48,7 @@ export function estimateCost(
     isLowerBound: isUnsized(context, design),
     weaker: hasSeparateKeys(profile, design),
     lines: hasState ? listLines(quote) : [],
-    ...(!Number.isFinite(quote.monthly) && { problem: `${pricing.place}: ${explainUnknown(quote)}` }),
+    ...(!Number.isFinite(quote.monthly) && { problem: `${pricing.place}: ${explainUnknown(context, design, quote)}` }),
     ...(instance && { instance }),
     ...(saving && { saving }),
     notes: hasState ? listNotes(quote) : ['This design stores nothing in this service.'],
@@ -124,7 +110,9 @@ function describeBasis({ service, placement }: Quote): string {
   return [parts.join(' and ') || 'no prices', service.region].filter(Boolean).join(', ');
 }
 
-function explainUnknown(quote: Quote): string {
+function explainUnknown(context: DesignContext, design: Design, quote: Quote): string {
+  const missingDelays = isUnsized(context, design) ? listMissingDelays(context) : [];
+  if (missingDelays.length > 0) return `the size of the dedup table is unknown. Set ${missingDelays.join(' and ')}.`;
   const { service, placement, read } = quote;
   if (!Number.isFinite(read('provision.dataBytes') + read('provision.writesPerSecond'))) {
     return 'the size of the design is unknown. Set workload.throughput and inbox.window, and source.partitions for stored offsets.';

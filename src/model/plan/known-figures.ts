@@ -1,10 +1,41 @@
+import { listDemandFigures } from '../capacity/demand-figures.ts';
+import { declareBill } from '../cost/billing-figures.ts';
+import { declareDesign } from '../designs/design-figures.ts';
+import { allDesigns, allTables } from '../designs/index.ts';
+import { commonFigures } from '../evaluation/sheet.ts';
 import type { FigureDeclaration } from '../formula/figure.ts';
-import { allDeclarations, declarations } from '../evaluation/sheet.ts';
+import { billingModels } from '../inputs/prices.ts';
+import { modelledStores, unnamedStore } from '../stores/index.ts';
+import type { Store } from '../stores/store.ts';
+import { declareTable, listTableFormulas, type SizeBasis } from '../tables/scope.ts';
+
+const sizings: readonly (readonly [Store, SizeBasis])[] = [
+  ...modelledStores.toReversed().map((store) => [store, 'model'] as const),
+  [unnamedStore, 'inbox'],
+  [unnamedStore, 'stated'],
+];
+
+const listUnscoped = (): readonly (readonly [string, FigureDeclaration])[] => [
+  ...allDesigns.flatMap(declareDesign),
+  ...[commonFigures, ...listDemandFigures(), ...billingModels.toReversed().map(declareBill)].flatMap((figures) =>
+    Object.entries(figures),
+  ),
+];
+
+/** Every formula, for the generator. */
+export const listFormulas = (): readonly FigureDeclaration[] => [
+  ...listUnscoped().map(([, figure]) => figure),
+  ...allTables.flatMap((table) => sizings.flatMap((sizing) => Object.values(listTableFormulas(table, ...sizing)))),
+];
 
 let known: ReadonlyMap<string, FigureDeclaration> | undefined;
 
-/** Every figure that some plan can have, including those of one store only. Use it to resolve an id that a user typed. */
+/** Every metric that some plan can have. Use it to resolve an id that a user typed. */
 export function listKnownFigures(): ReadonlyMap<string, FigureDeclaration> {
-  known ??= new Map([...allDeclarations(), ...declarations]);
+  known ??= new Map([
+    ...Object.entries(commonFigures),
+    ...allTables.flatMap((table) => sizings.flatMap((sizing) => [...declareTable(table, ...sizing)])),
+    ...listUnscoped(),
+  ]);
   return known;
 }

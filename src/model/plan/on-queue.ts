@@ -1,7 +1,7 @@
-import { designFigure } from '../designs/design.ts';
+import { nameDesign } from '../designs/choices.ts';
+import { designFigure } from '../designs/design-figures.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { choice, type Profile } from '../inputs/profile.ts';
-import { nameDesign } from '../recommend/candidates.ts';
+import { choice, type Profile, withValues } from '../inputs/profile.ts';
 import { decide } from '../recommend/decide.ts';
 import type { QueueAlternative } from '../results/plan.ts';
 
@@ -9,13 +9,7 @@ import type { QueueAlternative } from '../results/plan.ts';
 export function recommendOnQueue(profile: Profile): QueueAlternative | undefined {
   const path = 'source.kind';
   if (choice(profile, path) === 'queue' || profile.systems?.source !== undefined) return undefined;
-  const inputs = new Map(profile.inputs).set(path, {
-    path,
-    value: 'queue',
-    written: 'queue',
-    origin: { kind: 'program' },
-  });
-  const context = contextOf({ ...profile, inputs });
+  const context = contextOf(withValues(profile, { [path]: 'queue' }));
   const design = decide(context);
   const bytes = context.value(designFigure(design, 'bytes'));
   const writesPerSecond = context.value(designFigure(design, 'writesPerSecond'));

@@ -1,5 +1,8 @@
-import { type Design, type DesignContext, designFigure } from '../designs/design.ts';
-import { designs } from '../designs/index.ts';
+import { evaluateDesign } from '../cost/quote.ts';
+import { isCandidate } from '../designs/choices.ts';
+import { designFigure } from '../designs/design-figures.ts';
+import type { Design, DesignContext } from '../designs/design.ts';
+import { allDesigns, allTables } from '../designs/index.ts';
 import { missingInputs, openCauses } from '../evaluation/causes.ts';
 import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
 import {
@@ -14,7 +17,6 @@ import { checkShortWindow } from '../evaluation/resend-window.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { roles } from '../inputs/system.ts';
-import { isCandidate } from '../recommend/candidates.ts';
 import { chooseDesigns, designToBuild } from '../recommend/choice.ts';
 import { decide } from '../recommend/decide.ts';
 import { judgeDesigns } from '../recommend/verdicts.ts';
@@ -25,29 +27,25 @@ import { rules } from '../rules/index.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { describeConcern, windowDesignOf } from '../rules/scope.ts';
 import { judgeRule } from '../rules/unread-source.ts';
-import { estimateCost, listCostFigures } from './cost-estimate.ts';
+import { statedInbox } from '../tables/inbox.ts';
+import { outboxTable } from '../tables/outbox.ts';
+import { assessDesign } from './assessment.ts';
+import { estimateCost } from './cost-estimate.ts';
 import { recommendOnQueue } from './on-queue.ts';
 import { planProvisioning } from './provisioning.ts';
 import { recommend, selectDesign } from './recommendation.ts';
 import { findThresholds } from './thresholds.ts';
 
-/** What a plan may leave out to be made sooner. */
 export interface PlanOptions {
-  /**
-   * Whether to compare the designs and to solve for the inputs at which the answer changes; without it only the
-   * recommended design has a verdict. Takes longer than all the rest.
-   */
+  /** Whether to compare all designs and find thresholds, which takes most of the time. Default: true. */
   readonly comparison?: boolean;
-  /** How many inputs at which the answer changes are solved for; as a rule as many as a reviewer reads. */
+  /** The maximum number of thresholds. Default: 8. */
   readonly flipPoints?: number;
 }
 
 const mostFlipPoints = 8;
 
-/**
- * Plans the dedup capacity of a checked profile: figures in their declared units, horizons held against the window,
- * every design judged, one recommended, and findings. Pure: the same profile gives the same plan.
- */
+/** Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan. */
 export function plan(profile: Profile, { comparison = true, flipPoints = mostFlipPoints }: PlanOptions = {}): Plan {
   const evaluation = evaluateProfile(profile);
   const open = openCauses(profile, evaluation);
@@ -56,7 +54,7 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
     const value = evaluation.read(declaration.id);
     if (!Number.isFinite(value)) continue;
     const { id, label, unit, expression, note, source, reads } = declaration;
-    // Written out: with two hundred figures a plan, a spread of each takes longer than all the arithmetic.
+    // An object spread per metric would take longer than all the arithmetic.
     const { bound, without } = open.of(id, value);
     const figure = { id, label, unit, expression, note, source, reads, value };
     all.set(id, bound === undefined || without === undefined ? figure : { ...figure, bound, without });
@@ -66,7 +64,7 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
   const window = inboxWindowLimit(evaluation.read);
   const brokerWindow = brokerWindowLimit(evaluation.read);
   const choice = chooseDesigns(context);
-  const { recommended } = choice;
+  const { recommended, selected } = choice;
   const missing = missingInputs(
     profile,
     evaluation,
@@ -74,17 +72,19 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
     (tried) => decide(contextOf(profile, tried)) !== recommended,
   );
   const ruleContext: RuleContext = { ...context, horizons, missing, choice: () => choice };
-  const judged = Object.values<Design>(designs).filter((design) => isCandidate(context, design));
+  const judged = allDesigns.filter((design) => isCandidate(context, design));
   const verdicts = judgeDesigns(context, comparison ? judged : [recommended], recommended);
   const thresholds = comparison ? findThresholds(context, recommended, evaluation, flipPoints) : [];
   const recommendation = recommend(context, recommended, verdicts, thresholds);
   const onQueue = comparison ? recommendOnQueue(profile) : undefined;
-  const selected = designToBuild(context, choice);
-  for (const figure of listCostFigures(context, selected)) all.set(figure.id, figure);
-  const shortWindow = checkShortWindow(context, selected);
+  for (const figure of evaluateDesign(context, selected).listFigures()) {
+    if (Number.isFinite(figure.value)) all.set(figure.id, figure);
+  }
+  const shortWindow = checkShortWindow(context, selected) ?? checkShortWindow(context, designToBuild(choice));
   return {
     profile,
     figures: withoutUnjudged(all, judged),
+    assessment: assessDesign(context, selected),
     horizons,
     ...(window && { window }),
     ...(brokerWindow && { brokerWindow }),
@@ -103,7 +103,7 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
   };
 }
 
-/** The most severe first, each with only those figures that the plan has. */
+/** The most severe first, each with only those metrics that the plan has. */
 function findingsOf(context: RuleContext): readonly Finding[] {
   return rules
     .flatMap((rule): readonly Finding[] => {
@@ -114,20 +114,16 @@ function findingsOf(context: RuleContext): readonly Finding[] {
     .toSorted((a, b) => levels.indexOf(b.level) - levels.indexOf(a.level));
 }
 
-let figuresOfDesigns: ReadonlySet<string> | undefined;
-
-/** Whether a figure is a number of a design. */
-function isOfDesign(id: string): boolean {
-  figuresOfDesigns ??= new Set(
-    Object.values<Design>(designs).flatMap((design) => designParts.map((part) => designFigure(design, part))),
-  );
-  return figuresOfDesigns.has(id);
-}
-
-/** Numbers of combinations that make no sense here would only be noise. */
+/** The metrics of designs that are no candidates here, and of tables that only they have, would be noise. */
 function withoutUnjudged(figures: ReadonlyMap<string, Figure>, judged: readonly Design[]): Plan['figures'] {
-  const kept = new Set(judged.flatMap((design) => designParts.map((part) => designFigure(design, part))));
-  return new Map([...figures].filter(([id]) => !isOfDesign(id) || kept.has(id)));
+  const kept = new Map(figures);
+  for (const design of allDesigns) {
+    if (!judged.includes(design)) for (const part of designParts) kept.delete(designFigure(design, part));
+  }
+  const used = new Set([statedInbox, outboxTable, ...judged.flatMap(({ tables }) => tables)]);
+  const unused = allTables.filter((table) => !used.has(table)).map(({ key }) => `${key}.`);
+  for (const id of figures.keys()) if (unused.some((prefix) => id.startsWith(prefix))) kept.delete(id);
+  return kept;
 }
 
 function systemsOf({ systems }: Profile): readonly SystemVerdict[] {

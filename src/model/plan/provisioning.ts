@@ -1,16 +1,18 @@
-import { exceededLimits } from '../capacity/checks.ts';
-import { defaultHeadroom } from '../capacity/demand-figures.ts';
-import { footprintKey, footprintOf, isStateless, isUnsized, sizeResources } from '../capacity/demand.ts';
+import { isExceeded } from '../capacity/check.ts';
+import { listChecks, listFailedChecks } from '../capacity/checks.ts';
+import { defaultHeadroom, joinKeys } from '../capacity/demand-figures.ts';
+import { isUnsized, listStoredTables, sizeDemand } from '../capacity/demand.ts';
 import { namePlacement } from '../cost/instance-choice.ts';
 import { quoteDesign } from '../cost/quote.ts';
-import { type Design, type DesignContext, designFigure } from '../designs/design.ts';
-import { hasSeparateKeys } from '../designs/key-table.ts';
-import { contextOf, type Evaluation, withQuantity } from '../evaluation/evaluation.ts';
-import { quantity } from '../inputs/profile.ts';
-import { simplestFirst } from '../recommend/candidates.ts';
+import { designFigure } from '../designs/design-figures.ts';
+import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
+import { designOf } from '../designs/index.ts';
+import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
+import { quantity, withValues } from '../inputs/profile.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { type DesignResources, type Growth, knownOrNull, type Provisioning, type Resources } from '../results/cost.ts';
 import type { DesignVerdict } from '../results/plan.ts';
+import { storeOf } from '../stores/index.ts';
 
 const projectedMonths = [12, 24, 36];
 const searchedMonths = 120;
@@ -23,16 +25,15 @@ export function planProvisioning(
   verdicts: readonly DesignVerdict[],
 ): Provisioning {
   const { profile } = context;
-  const ranked = verdicts
-    .filter(({ rejection }) => rejection?.step !== 'possible')
-    .flatMap(({ id, name }) => simplestFirst.find((design) => design.id === id && design.name === name) ?? []);
+  const ranked = verdicts.filter(({ rejection }) => rejection?.step !== 'possible').map(designOf);
   const [recommended = selected] = ranked;
   const designs = new Map<string, DesignResources>();
   for (const design of [selected, ...ranked]) {
-    const footprint = footprintOf(profile, design);
-    if (isStateless(footprint) || designs.has(footprintKey(footprint))) continue;
+    const tables = joinKeys(listStoredTables(profile, design));
+    if (tables === '' || designs.has(tables)) continue;
     const growth = projectGrowth(context, evaluation, design);
-    designs.set(footprintKey(footprint), {
+    designs.set(tables, {
+      key: design.key,
       name: design.name,
       selected: design === selected,
       weaker: hasSeparateKeys(profile, design) || weaknessOf(context, design) > weaknessOf(context, recommended),
@@ -46,11 +47,12 @@ export function planProvisioning(
 function listResources(context: DesignContext, design: Design): Resources {
   const service = context.profile.pricing?.service;
   const quote = service && quoteDesign(context, design, service);
-  const { read } = quote ?? sizeResources(context, design);
+  const { read } = quote ?? sizeDemand(context, design);
+  const { medium } = storeOf(context.profile);
   const amounts = {
     dataBytes: read('provision.dataBytes'),
-    diskBytes: read('provision.diskBytes'),
-    memoryBytes: read('provision.memoryBytes'),
+    diskBytes: medium === 'disk' ? read('provision.diskBytes') : Number.NaN,
+    memoryBytes: medium === 'items' ? Number.NaN : read('provision.memoryBytes'),
     walPerSecond: read(designFigure(design, 'walPerSecond')),
     peakWriteUnits: read('provision.peakWriteUnits'),
     replicas: service?.billing === 'cache-capacity' ? Number.NaN : read('provision.nodes') - 1,
@@ -70,7 +72,7 @@ function projectGrowth({ profile }: DesignContext, evaluation: Evaluation, desig
   const evaluate = evaluation.vary([path]);
   const throughputIn = (month: number): number => today * (1 + perYear) ** (month / 12);
   const contextIn = (month: number): DesignContext =>
-    contextOf(withQuantity(profile, path, throughputIn(month)), evaluate(throughputIn(month)));
+    contextOf(withValues(profile, { [path]: throughputIn(month) }), evaluate(throughputIn(month)));
   const firstLimit = findFirstLimit(contextIn, design);
   return {
     perYear,
@@ -87,16 +89,17 @@ function findFirstLimit(contextIn: (month: number) => DesignContext, design: Des
   const today = contextIn(0);
   const service = today.profile.pricing?.service;
   const placement = service && quoteDesign(today, design, service).placement;
-  const memory = quantity(today.profile, 'inbox.memory') ?? Infinity;
   for (let month = 0; month <= searchedMonths; month++) {
     const context = contextIn(month);
-    const [exceeded] = exceededLimits(context, design);
+    const exceeded =
+      listFailedChecks(context, design)[0] ??
+      listChecks(today.profile, design).find((check) => isExceeded(context, check));
+    if (exceeded?.isAdvisory) return { month, limit: 'inbox.memory', text: 'the RAM needed exceeds inbox.memory' };
     if (exceeded !== undefined) {
       const { rule, raisedBy } = exceeded;
       return { month, limit: rule, text: raisedBy.length === 0 ? rule : `${rule}; raise ${raisedBy.join(' or ')}` };
     }
-    const needed = sizeResources(context, design).read('provision.memoryBytes');
-    if (needed > memory) return { month, limit: 'inbox.memory', text: 'the RAM needed exceeds inbox.memory' };
+    const needed = sizeDemand(context, design).read('provision.memoryBytes');
     if (placement !== undefined && needed > placement.capacity) {
       return { month, limit: 'instance', text: `the RAM needed exceeds that of ${namePlacement(placement)}` };
     }

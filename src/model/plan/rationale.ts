@@ -1,7 +1,9 @@
-import { type Design, type DesignContext, designFigure, type Rationale, when } from '../designs/design.ts';
-import { designs } from '../designs/index.ts';
+import { designFigure } from '../designs/design-figures.ts';
+import { type Design, type DesignContext, hasTable, type Rationale, when } from '../designs/design.ts';
+import { designs, hasShortWindow } from '../designs/index.ts';
 import { choice, type Profile, quantity } from '../inputs/profile.ts';
 import { residualOf } from '../recommend/criteria.ts';
+import { compareWith } from '../recommend/review.ts';
 import { explainInbox, explainOffsets } from './table-rationale.ts';
 
 /** Explains a design that the pipeline has selected. Nothing is decided here. */
@@ -18,9 +20,9 @@ export function explainDesign(context: DesignContext, design: Design): Rationale
     case 'broker-transactions':
       return explainTransactions(design);
     case 'external-idempotency-key':
-      return explainProviderKey(context);
+      return explainProviderKey(context, design);
     default:
-      return design.parts.includes('reconcile-or-compensate')
+      return design.guarantee?.(context.profile) === 'reconciled'
         ? explainReconciliation(context, design)
         : { headline: design.summary, reasons: [], decidedBy: ['duplicates.total'], uncovered: [] };
   }
@@ -82,8 +84,8 @@ function explainUpsert({ profile }: DesignContext): Rationale {
   };
 }
 
-function explainTransactions({ parts }: Design): Rationale {
-  const hasKeys = parts.includes('narrow-key-check');
+function explainTransactions(design: Design): Rationale {
+  const hasKeys = hasShortWindow(design);
   return {
     headline: `Input and output are in the same cluster: commit offsets and output in one broker transaction.${hasKeys ? ' Keep the keys of possible resends in a state store.' : ''}`,
     reasons: [
@@ -100,14 +102,17 @@ function explainTransactions({ parts }: Design): Rationale {
 const keyRetention =
   'The provider retains a key for {effect.idempotencyKeyWindow}, and the longest duplicate delay is {window.required}.';
 
-function explainProviderKey({ value }: DesignContext): Rationale {
+function explainProviderKey(context: DesignContext, design: Design): Rationale {
+  const { value } = context;
+  const rejection = compareWith(context, designs.externalKeyStoredResults, design);
   return {
-    headline: 'Send a stable idempotency key with each call, and store the result.',
+    headline: `Send a stable idempotency key with each call${rejection ? '' : ', and store the result'}.`,
     reasons: [
+      ...(rejection ? [`Storing the results was rejected. ${rejection.reason}`] : []),
       value('window.required') === undefined
         ? 'The provider retains a key for {effect.idempotencyKeyWindow}. Set the delays under horizons to check that this is enough.'
         : keyRetention,
-      'The key or the stored result handles {duplicates.total}.',
+      `The key${rejection ? '' : ' or the stored result'} handles {duplicates.total}.`,
     ],
     decidedBy: ['effect.idempotencyKeyWindow', 'window.required', 'duplicates.total', 'duplicates.shareOfUnique'],
     uncovered: [
@@ -133,7 +138,7 @@ function whyReconcile(profile: Profile): string {
 }
 
 function explainReconciliation(context: DesignContext, design: Design): Rationale {
-  const hasKey = design.parts.includes('external-idempotency-key');
+  const hasKey = hasTable(design, 'call-results');
   const isReplayed = hasKey && (context.value('keys.escaping') ?? 0) > 0;
   const [producerSide, consumerSide] = [designFigure(design, 'hop1Left'), designFigure(design, 'hop2Left')];
   return {

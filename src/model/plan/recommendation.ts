@@ -1,13 +1,15 @@
+import { isUnsized } from '../capacity/demand.ts';
 import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
-import { type Design, type DesignContext, designFigure } from '../designs/design.ts';
-import { hasSeparateKeys, keyTableOf, storeName } from '../designs/key-table.ts';
+import { nameDesign } from '../designs/choices.ts';
+import { designFigure } from '../designs/design-figures.ts';
+import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
 import { applies, choice } from '../inputs/profile.ts';
-import { nameDesign } from '../recommend/candidates.ts';
-import { type DesignChoice, requestedDesign } from '../recommend/choice.ts';
+import type { DesignChoice } from '../recommend/choice.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { reviewDesign } from '../recommend/review.ts';
 import type { DesignPart } from '../results/design.ts';
 import type { DesignVerdict, Feasibility, FlipPoint, Plan, Recommendation } from '../results/plan.ts';
+import { storeName } from '../stores/index.ts';
 import { explainDesign } from './rationale.ts';
 import { inboxAlternative } from './table-rationale.ts';
 
@@ -23,7 +25,7 @@ export function recommend(
 ): Recommendation {
   const { profile, value } = context;
   const isKnown = (id: string): boolean => value(id) !== undefined || (profile.inputs.has(id) && applies(profile, id));
-  const { headline, reasons, decidedBy, uncovered } = explainDesign(context, design);
+  const { headline, reasons, decidedBy, uncovered } = design.explain?.(context) ?? explainDesign(context, design);
   const feasibility = checkFeasibility(context, design);
   const price = describeOverhead(context, design);
   return {
@@ -37,8 +39,8 @@ export function recommend(
     ),
     decidedBy: decidedBy.filter(isKnown).slice(0, decidingNumbers),
     conditions: design.conditions(context),
-    rejected: verdicts.flatMap(({ id, parts, name, rejection }) =>
-      rejection === undefined ? [] : [{ design: id, parts, name, ...rejection }],
+    rejected: verdicts.flatMap(({ key, id, parts, name, rejection }) =>
+      rejection === undefined ? [] : [{ key, design: id, parts, name, ...rejection }],
     ),
     flipPoints,
     uncovered,
@@ -62,18 +64,26 @@ function qualify({ profile }: DesignContext, design: Design, headline: string, f
 /** The review of the user's design, if there is one, and the design that `ddl` and `drill` build. */
 export function selectDesign(
   context: DesignContext,
-  { recommended, stated }: DesignChoice,
+  { recommended, stated, requested }: DesignChoice,
   recommendation: Recommendation,
 ): Pick<Plan, 'review' | 'selected'> {
   const review = stated && reviewDesign(context, stated, recommended);
-  const requested = requestedDesign(context, { recommended, stated });
   const reviewed = requested === stated ? review : requested && reviewDesign(context, requested, recommended);
-  const { design, parts, name, headline, conditions } =
+  const { key, design, parts, name, headline, conditions } =
     reviewed === undefined || reviewed.verdict === 'recommended' ? recommendation : reviewed;
   const chosenBy = reviewed === undefined ? 'planner' : 'user';
   return {
     ...(review && { review }),
-    selected: { design, parts, name, headline, conditions, chosenBy, possible: reviewed?.verdict !== 'impossible' },
+    selected: {
+      key,
+      design,
+      parts,
+      name,
+      headline,
+      conditions,
+      chosenBy,
+      possible: reviewed?.verdict !== 'impossible',
+    },
   };
 }
 
@@ -85,13 +95,13 @@ function describeOverhead(context: DesignContext, design: Design): string | unde
   return `In addition to the effect, it ${own}${inbox === undefined ? '' : `; an inbox ${inbox}`}.`;
 }
 
-function overheadOf({ value }: DesignContext, design: Design): string | undefined {
+function overheadOf(context: DesignContext, design: Design): string | undefined {
+  const { value } = context;
   const amount = (part: DesignPart): string | undefined =>
     value(designFigure(design, part)) === undefined ? undefined : `{${designFigure(design, part)}}`;
   const [writes, low, high] = [amount('writesPerSecond'), amount('throughputLow'), amount('throughputHigh')];
   if (writes === undefined) return undefined;
-  const isUnsized = keyTableOf(design) === 'short-window' && value('narrowCheck.rows') === undefined;
-  const size = isUnsized
+  const size = isUnsized(context, design)
     ? '{narrowCheck.bytesPerMinute} per minute of dedup window'
     : (amount('bytes') ?? amount('rows'));
   const isEstimated = low !== undefined && high !== undefined && value('overhead.transactionTime') !== undefined;

@@ -1,17 +1,18 @@
 import { printExact } from '../../units/index.ts';
-import { exceededLimits } from '../capacity/checks.ts';
+import { listFailedChecks } from '../capacity/checks.ts';
 import { isUnsized } from '../capacity/demand.ts';
 import { type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
-import type { Design, DesignContext } from '../designs/design.ts';
-import { hasSeparateKeys, keyTableOf, usesWindow } from '../designs/key-table.ts';
+import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
-import { choice, type Profile, quantity, text } from '../inputs/profile.ts';
-import { chooseDesigns, designToBuild } from '../recommend/choice.ts';
+import { choice, type Profile, quantity, text, withValues } from '../inputs/profile.ts';
+import { chooseDesigns } from '../recommend/choice.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { knownOrNull, type Saving, type ServiceCost } from '../results/cost.ts';
-import { capabilitiesOf, findCapabilities, keysAreSeparate } from '../stores/capabilities.ts';
+import { storeOf, findStore, keysAreSeparate } from '../stores/index.ts';
+import { plainTable } from '../tables/inbox.ts';
+import { shortTable } from '../tables/short-window.ts';
 
 type Values = Readonly<Record<string, string | number>>;
 
@@ -23,12 +24,8 @@ interface Proposal extends Omit<Saving, 'monthly'> {
 const smallestSaving = 1;
 
 function replan(profile: Profile, values: Values): { readonly context: DesignContext; readonly design: Design } {
-  const inputs = new Map(profile.inputs);
-  for (const [path, value] of Object.entries(values)) {
-    inputs.set(path, { path, value, written: String(value), origin: { kind: 'program' } });
-  }
-  const context = contextOf({ ...profile, inputs });
-  return { context, design: designToBuild(context, chooseDesigns(context)) };
+  const context = contextOf(withValues(profile, values));
+  return { context, design: chooseDesigns(context).selected };
 }
 
 function proposeChange(input: string, value: string | number, advice: string): Proposal {
@@ -37,15 +34,15 @@ function proposeChange(input: string, value: string | number, advice: string): P
 
 function listChanges({ profile, value }: DesignContext, design: Design, { service, read }: Quote): readonly Proposal[] {
   const changes: Proposal[] = [];
-  const { timePartitions, transactionItems } = capabilitiesOf(profile);
-  const table = keyTableOf(design);
+  const { timePartitions, transactionItems } = storeOf(profile);
+  const table = findKeyTable(design);
   if (isDatabaseServer(service) && choice(profile, 'inbox.key.order') === 'random') {
     changes.push(proposeChange('inbox.key.order', 'time-ordered', 'Use time-ordered keys, such as UUIDv7'));
   }
-  if (timePartitions && table === 'plain') {
+  if (timePartitions && table === plainTable) {
     changes.push(proposeChange('design', 'time-partitioned-inbox', 'Partition the inbox by time'));
   }
-  if (timePartitions && table === 'short-window') {
+  if (timePartitions && table === shortTable) {
     changes.push(proposeChange('inbox.shortWindow.retention', 'drop-partitions', 'Partition the dedup table by time'));
   }
   // A message can take two items of a transaction, its key and its effect, and the offset takes one more.
@@ -65,7 +62,7 @@ function listChanges({ profile, value }: DesignContext, design: Design, { servic
 }
 
 const countFailures = (context: DesignContext, design: Design): number =>
-  design.conditions(context).filter(({ holds }) => holds === false).length + exceededLimits(context, design).length;
+  design.conditions(context).filter(({ holds }) => holds === false).length + listFailedChecks(context, design).length;
 
 /** The single change that saves most without weakening the guarantee or exceeding a limit. */
 export function findSaving(current: DesignContext, selected: Design, quote: Quote): Saving | undefined {
@@ -86,13 +83,13 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
 export function compareServices(profile: Profile, pricing: Pricing): readonly ServiceCost[] {
   const current = text(profile, 'inbox.store') ?? '';
   const named = text(profile, 'effect.system');
-  const effect = findCapabilities(named)?.ids[0] ?? (keysAreSeparate(profile) ? named : current);
+  const effect = findStore(named)?.id ?? (keysAreSeparate(profile) ? named : current);
   const rows = pricing.compared.flatMap((service) => {
     const inUse = [effect, current].find((id) => id !== undefined && runsStore(service, id));
     // A second SQL engine next to the one in use is not an alternative.
     if (inUse === undefined && isDatabaseServer(service) && isDatabaseServer(pricing.service)) return [];
     const store = service === pricing.service ? current : (inUse ?? service.stores[0] ?? current);
-    const hasTtl = findCapabilities(store)?.ttl !== undefined;
+    const hasTtl = findStore(store)?.ttl !== undefined;
     const inputs = new Map(profile.inputs);
     if (store !== current) for (const path of storeSpecific) inputs.delete(path);
     const { context, design } = replan(

@@ -1,13 +1,28 @@
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
 import { explainMissingIdempotence } from '../designs/condition.ts';
-import { type Design, type DesignContext, type Rationale, rowsAndBytes, when } from '../designs/design.ts';
-import { designs } from '../designs/index.ts';
-import { exceededSmallLimit, hasSeparateKeys, keyTableBytes, keyTableOf, storeName } from '../designs/key-table.ts';
+import { listTerms } from '../designs/design-figures.ts';
+import {
+  type Design,
+  type DesignContext,
+  findKeyTable,
+  hasSeparateKeys,
+  hasTable,
+  type Rationale,
+  rowsAndBytes,
+  when,
+} from '../designs/design.ts';
+import { designs, hasShortWindow } from '../designs/index.ts';
+import { idempotentProducer } from '../designs/producing-side.ts';
+import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { listMissingDelays } from '../evaluation/resend-window.ts';
 import { choice } from '../inputs/profile.ts';
 import { decide } from '../recommend/decide.ts';
 import { compareWith } from '../recommend/review.ts';
+import type { CleanupMethod } from '../schema/layout.ts';
+import { storeName } from '../stores/index.ts';
+import { plainTable } from '../tables/inbox.ts';
+import { cleanupOf } from '../tables/table.ts';
 
 const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
 const crashBetweenWrites =
@@ -15,8 +30,8 @@ const crashBetweenWrites =
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
-  const hasKeys = keyTableOf(design) !== undefined;
-  const isIdempotent = design.parts.includes('idempotent-producer');
+  const hasKeys = hasShortWindow(design);
+  const isIdempotent = design.components?.includes(idempotentProducer) === true;
   const resends = `${usesOutbox(profile) ? 'relay and ' : ''}upstream resends`;
   const keys = hasKeys
     ? `Keep a short-window dedup table for ${isIdempotent ? '' : 'producer retries and '}${resends}.`
@@ -79,27 +94,29 @@ function compareWrites(context: DesignContext, design: Design): readonly string[
 }
 
 /** The inbox that stored offsets are compared with, behind the same outbox if there is one. */
-export function inboxAlternative(context: DesignContext, { parts }: Design): Design {
-  if (parts.includes('outbox')) return designs.outboxKeyedInbox;
+export function inboxAlternative(context: DesignContext, design: Design): Design {
+  if (hasTable(design, 'outbox')) return designs.outboxKeyedInbox;
   return decide(context, [designs.keyedInboxExpiring, designs.keyedInbox, designs.keyedInboxPartitioned]);
 }
 
 export function explainInbox(context: DesignContext, design: Design): Rationale {
   const { profile, value } = context;
-  const table = keyTableOf(design) ?? 'plain';
+  const table = findKeyTable(design) ?? plainTable;
+  const method = cleanupOf(profile, table);
   const isShort = (value('window.coverage') ?? 1) < 1 && value('window.required') !== undefined;
   const isSeparate = hasSeparateKeys(profile, design);
   const keys = isSeparate
     ? `Record each message key in ${storeName(profile)}`
     : 'Insert each message key into an inbox table in the same transaction as the effect';
-  const rowByRow = table === 'expiring' ? 'let keys expire by TTL' : 'delete old rows in batches';
-  const cleanup = table === 'partitioned' ? 'drop old partitions by event time' : rowByRow;
-  const late = table === 'partitioned' ? 'they are rejected once their partition is dropped' : 'they are applied again';
+  const rowByRow = method === 'ttl' ? 'let keys expire by TTL' : 'delete old rows in batches';
+  const cleanup = method === 'drop-partitions' ? 'drop old partitions by event time' : rowByRow;
+  const late =
+    method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
     headline: `${keys}, and ${cleanup}.${isShort ? ' Use a window of at least {window.required}.' : ''}`,
     reasons: [
-      ...explainInboxChoice(context, design),
-      `It takes {${keyTableBytes[table]}} at {inbox.insertsPerSecond}.`,
+      ...explainInboxChoice(context, design, method),
+      `It takes {${listTerms(table).bytes}} at {inbox.insertsPerSecond}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'It rejects {duplicates.total} as duplicates.'),
       `The window is ${isShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
       'Each day of window adds {inbox.dayBytes}.',
@@ -115,12 +132,11 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
 }
 
 /** Why an inbox and not offsets, and why this layout, taken from the rejection of the closest alternatives. */
-function explainInboxChoice(context: DesignContext, design: Design): readonly string[] {
+function explainInboxChoice(context: DesignContext, design: Design, method: CleanupMethod): readonly string[] {
   const { profile } = context;
   const isQueue = choice(profile, 'source.kind') === 'queue';
   const noOffsets = 'A queue has no offsets to store, so each message needs its own key.';
-  const table = keyTableOf(design);
-  if (table !== 'partitioned' && exceededSmallLimit(context) === undefined) {
+  if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined) {
     return [
       'The workload is small, so one table is enough: {inbox.coveringBytes}, with {inbox.peakInsertsPerSecond} inserted at peak.',
       ...when(isQueue, noOffsets),
@@ -133,7 +149,7 @@ function explainInboxChoice(context: DesignContext, design: Design): readonly st
   const offsets = lacksIdempotentProducer(profile) ? designs.storedPositionUnnumbered : designs.storedPositionNarrow;
   return [
     ...(isQueue ? [noOffsets] : against(offsets, 'Stored offsets were rejected.')),
-    ...(table === 'partitioned' ? against(designs.keyedInbox, 'Batched deletes were rejected.') : []),
-    ...(table === 'plain' ? against(designs.keyedInboxPartitioned, 'Time partitions were rejected.') : []),
+    ...(method === 'drop-partitions' ? against(designs.keyedInbox, 'Batched deletes were rejected.') : []),
+    ...(method === 'delete' ? against(designs.keyedInboxPartitioned, 'Time partitions were rejected.') : []),
   ];
 }

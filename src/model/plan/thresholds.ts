@@ -1,13 +1,15 @@
-import { storeLimits } from '../capacity/checks.ts';
-import type { Design, DesignContext, Crossing } from '../designs/design.ts';
+import { type Check, readCapacity, readNeed, runCheck } from '../capacity/check.ts';
+import { listStoreChecks, listWorkloadChecks } from '../capacity/checks.ts';
+import { type Crossing, type Design, type DesignContext, hasTable } from '../designs/design.ts';
 import { smallInboxCrossings } from '../designs/thresholds.ts';
-import { contextOf, type Evaluation, type FigureReader, withQuantity } from '../evaluation/evaluation.ts';
+import { contextOf, type Evaluation, type FigureReader } from '../evaluation/evaluation.ts';
 import { type Boundary, boundariesOf, domainOf } from '../evaluation/intervals.ts';
-import { inputAt } from '../inputs/index.ts';
+import { inputAt, type QuantityPath } from '../inputs/index.ts';
+import { applies, withValues } from '../inputs/profile.ts';
 import { decide } from '../recommend/decide.ts';
 import type { FlipPoint } from '../results/plan.ts';
 
-/** Each pair of figures crosses once, so a coarse scan finds the place. */
+/** Each pair of metrics crosses once, so a coarse scan finds the place. */
 const stepsPerDecade = 1;
 
 /** Two numbers that are equal by their formulas differ by no more than this. */
@@ -19,7 +21,7 @@ const margin = 1e-6;
 const digits = 6;
 
 /**
- * The input values at which the recommendation or a verdict changes. A design says which figures may cross; the
+ * The input values at which the recommendation or a verdict changes. A design says which metrics may cross; the
  * pipeline is then run just past each crossing to see whether anything changes there.
  */
 export function findThresholds(
@@ -29,13 +31,44 @@ export function findThresholds(
   most: number,
 ): FlipPoint[] {
   const found: FlipPoint[] = [];
-  const crossings = (design.crossings?.(context) ?? []).filter((crossing) => isBinding(crossing, evaluation.read));
+  const own = (design.crossings?.(context) ?? []).filter((crossing) => isBinding(crossing, evaluation.read));
+  // The summary shows the first few, so capacity comes before the delays.
+  const first = own.filter((crossing) => smallInboxCrossings.includes(crossing) || crossing.input === 'inbox.window');
+  const crossings = new Set<Candidate>([...first, ...listCheckCrossings(context, design), ...own]);
   for (const crossing of crossings) {
     if (found.length >= most) break;
     const point = thresholdOf(context, design, crossing, evaluation);
     if (point !== undefined && !found.some((other) => isSame(other, point))) found.push(point);
   }
   return found;
+}
+
+/** A crossing of two metrics, or of the need and the capacity of a check. */
+interface Candidate extends Crossing<string> {
+  readonly check?: Check;
+}
+
+function listCheckCrossings(context: DesignContext, design: Design): readonly Candidate[] {
+  const { profile } = context;
+  const commits = hasTable(design, 'keys') || hasTable(design, 'offsets');
+  const checks = [...listStoreChecks(profile, design), ...listWorkloadChecks(profile)];
+  return checks.flatMap((check) => {
+    const {
+      rule,
+      needed: [larger],
+      available,
+      threshold,
+    } = check;
+    const isKnown = runCheck(context, check) !== undefined;
+    // The longest transaction that keeps up is worth knowing before it has been measured.
+    const isUseful = (input: QuantityPath): boolean =>
+      isKnown || (commits && input === 'effect.transactionTime' && applies(profile, 'source.partitions'));
+    if (threshold === undefined) return [];
+    const finding = { rule, appears: threshold.appears, clears: threshold.clears };
+    return threshold.inputs
+      .filter(isUseful)
+      .map((input) => ({ input, larger, smaller: String(available), finding, check }));
+  });
 }
 
 /** Both limits of a small inbox are proportional to throughput, so only the tighter one can be a threshold. */
@@ -48,13 +81,18 @@ function isBinding(crossing: Crossing, read: FigureReader): boolean {
 const isSame = (one: FlipPoint, other: FlipPoint): boolean =>
   one.input === other.input && one.value === other.value && one.text === other.text;
 
-const exceeds = ({ larger, smaller }: Crossing, read: FigureReader): boolean =>
-  read(larger) > read(smaller) * (1 + rounding);
+const readSides = ({ larger, smaller, check }: Candidate, read: FigureReader): readonly [number, number] =>
+  check === undefined ? [read(larger), read(smaller)] : [readNeed(check, read), readCapacity(check, read)];
+
+function exceeds(crossing: Candidate, read: FigureReader): boolean {
+  const [larger, smaller] = readSides(crossing, read);
+  return larger > smaller * (1 + rounding);
+}
 
 function thresholdOf(
   context: DesignContext,
   design: Design,
-  crossing: Crossing,
+  crossing: Candidate,
   evaluation: Evaluation,
 ): FlipPoint | undefined {
   const boundary = nearestCrossing(crossing, evaluation);
@@ -64,12 +102,12 @@ function thresholdOf(
   let evaluateAt: ((value: number) => FigureReader) | undefined;
   const decideAt = (value: number): Design => {
     evaluateAt ??= evaluation.vary([input]);
-    return decide(contextOf(withQuantity(context.profile, input, value), evaluateAt(value)));
+    return decide(contextOf(withValues(context.profile, { [input]: value }), evaluateAt(value)));
   };
   const outward = side === 'above' ? 1 + margin : 1 - margin;
   const point = { input, value: Number(boundary.fails.toPrecision(digits)), side } as const;
   // Of the findings, only a limit on the design's own table takes part in the selection.
-  const mayDecide = finding === undefined || storeLimits(context, design).some(({ rule }) => rule === finding.rule);
+  const mayDecide = finding === undefined || crossing.check?.table !== undefined;
   const beyond = mayDecide ? decideAt(boundary.holds * outward) : design;
   const appears = !exceeds(crossing, evaluation.read);
   if (beyond !== design) {
@@ -88,14 +126,14 @@ function thresholdOf(
   };
 }
 
-function nearestCrossing(crossing: Crossing, { read, vary }: Evaluation): Boundary | undefined {
+function nearestCrossing(crossing: Candidate, { read, vary }: Evaluation): Boundary | undefined {
   const { input, larger, smaller } = crossing;
   const declaration = inputAt(input);
   const now = read(input);
-  const isIncomplete = (reading: FigureReader): boolean => Number.isNaN(reading(larger) + reading(smaller));
-  // Another value of an input that is already set cannot supply a missing figure.
+  const isIncomplete = (reading: FigureReader): boolean => readSides(crossing, reading).some(Number.isNaN);
+  // Another value of an input that is already set cannot supply a missing metric.
   if (declaration?.kind !== 'quantity' || (!Number.isNaN(now) && isIncomplete(read))) return undefined;
-  const at = vary([input], [larger, smaller]);
+  const at = vary([input], [...(crossing.check?.needed ?? [larger]), smaller]);
   const today = exceeds(crossing, read);
   const domain = domainOf(declaration);
   const differs = (value: number): boolean => exceeds(crossing, at(value)) !== today;

@@ -1,11 +1,9 @@
-import { designFamilies } from '../designs/choices.ts';
-import type { Design, DesignContext } from '../designs/design.ts';
-import { designs } from '../designs/index.ts';
-import { type KeyTable, keyTableOf } from '../designs/key-table.ts';
-import type { DesignReview } from '../results/plan.ts';
+import { isCandidate, listDesignsNamed, simplestFirst } from '../designs/choices.ts';
+import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
 import { chosen, type Profile } from '../inputs/profile.ts';
-import { rowsLeaveBy } from '../stores/index.ts';
-import { simplestFirst } from './candidates.ts';
+import type { DesignReview } from '../results/plan.ts';
+import { findStatedLayout } from '../tables/inbox.ts';
+import { findWindowInput } from '../tables/measured-window.ts';
 import { decide } from './decide.ts';
 
 /** The user's own design, and the input that names it. */
@@ -18,33 +16,27 @@ export interface StatedDesign {
 export interface DesignChoice {
   readonly recommended: Design;
   readonly stated: StatedDesign | undefined;
+  /** What provisioning, cost and findings describe: the stated design, or else the recommended one. */
+  readonly selected: Design;
+  /** What the user asks `ddl` and `drill` for. `practices.reliesOn` describes what runs today, which is no such request. */
+  readonly requested: StatedDesign | undefined;
 }
 
 export function chooseDesigns(context: DesignContext): DesignChoice {
   const recommended = decide(context);
-  return { recommended, stated: namedDesign(context) ?? describedInbox(context, recommended) };
+  const requested = findNamed(context, 'design') ?? findDescribed(context, recommended);
+  const stated = requested?.input === 'design' ? requested : (findNamed(context, 'practices.reliesOn') ?? requested);
+  return { recommended, stated, selected: stated?.design ?? recommended, requested };
 }
 
-/** The design that the user asks for. `practices.reliesOn` describes what runs today, which is not such a request. */
-export const requestedDesign = (
-  context: DesignContext,
-  { recommended, stated }: DesignChoice,
-): StatedDesign | undefined => (stated?.input === 'practices.reliesOn' ? describedInbox(context, recommended) : stated);
+export const designToBuild = ({ requested, recommended }: DesignChoice): Design => requested?.design ?? recommended;
 
-export const designToBuild = (context: DesignContext, choice: DesignChoice): Design =>
-  requestedDesign(context, choice)?.design ?? choice.recommended;
-
-const bestInbox = (context: DesignContext, ...tables: readonly KeyTable[]): Design =>
-  decide(
-    context,
-    simplestFirst.filter((design) => tables.some((table) => table === keyTableOf(design))),
-  );
-
-/** The inbox with the cleanup method of the profile: the one that the `inbox.*` figures describe. */
+/** The design whose table the `inbox.*` metrics describe. */
 export function configuredInbox(context: DesignContext): Design {
-  const cleanup = rowsLeaveBy(context.profile);
-  if (cleanup === 'drop-partitions') return bestInbox(context, 'partitioned');
-  return cleanup === 'ttl' ? designs.keyedInboxExpiring : designs.keyedInbox;
+  const table = findStatedLayout(context.profile);
+  const design = simplestFirst.find((each) => each.tables.includes(table) && isCandidate(context, each));
+  if (design === undefined) throw new Error(`no design has the ${table.label}`);
+  return design;
 }
 
 /** Whether the cleanup method comes from the user or a framework, not from a preset. */
@@ -53,25 +45,27 @@ export function statesCleanup({ inputs }: Profile): boolean {
   return origin !== 'default' && origin !== 'preset';
 }
 
-/** An id that names a family of designs stands for its best member. */
-function namedDesign(context: DesignContext): StatedDesign | undefined {
+/** A name for several designs stands for the best of them, unless the profile has fixed the layout of its inbox. */
+function findNamed(context: DesignContext, input: 'design' | 'practices.reliesOn'): StatedDesign | undefined {
   const { profile } = context;
-  const input = profile.inputs.has('design') ? 'design' : 'practices.reliesOn';
-  const id = chosen(profile, input);
-  if (id === undefined) return undefined;
-  if (id === 'nothing') return { input, design: designs.atLeastOnce };
-  if (id === 'stored-offsets-only') return { input, design: designs.storedPosition };
-  if (id === 'inbox-table') return { input, design: bestInbox(context, 'plain', 'expiring') };
-  if (id === 'time-partitioned-inbox') return { input, design: bestInbox(context, 'partitioned') };
-  if (id === 'keyed-inbox' && statesCleanup(profile)) return { input, design: configuredInbox(context) };
-  const family = simplestFirst.filter((design) => design.id === designFamilies[id]);
-  return { input, design: decide(context, family) };
+  const name = chosen(profile, input);
+  if (name === undefined) return undefined;
+  const named = listDesignsNamed(name);
+  const isFixed = name === 'inbox-table' || statesCleanup(profile) || profile.inputs.has('inbox.table.columns');
+  const inbox = isFixed ? configuredInbox(context) : undefined;
+  return { input, design: inbox && named.includes(inbox) ? inbox : decide(context, named) };
 }
 
-/** A profile that sets a cleanup method or describes a delete job has already chosen the layout of its inbox. */
-function describedInbox(context: DesignContext, recommended: Design): StatedDesign | undefined {
-  const isDescribed = statesCleanup(context.profile) || context.value('cleanup.ceiling') !== undefined;
-  if (recommended.id !== 'keyed-inbox' || !isDescribed) return undefined;
+/** A table that was read is the user's inbox. A cleanup method or a delete job chooses the layout of a recommended one. */
+function findDescribed(context: DesignContext, recommended: Design): StatedDesign | undefined {
+  const { profile, value } = context;
+  // Next to stored offsets, the table that was read is their short-window table.
+  const isRead = profile.inputs.has('inbox.table.columns') && findWindowInput(profile) === 'inbox.window';
+  const isDescribed =
+    hasTable(recommended, 'keys') && (statesCleanup(profile) || value('cleanup.ceiling') !== undefined);
+  if (!isDescribed && (!isRead || hasTable(recommended, 'call-results'))) return undefined;
   const design = configuredInbox(context);
-  return design === recommended ? undefined : { design, input: 'inbox.retention.kind' };
+  return design === recommended
+    ? undefined
+    : { design, input: isDescribed ? 'inbox.retention.kind' : 'inbox.table.columns' };
 }

@@ -1,12 +1,16 @@
 import { printMoney } from '../../units/money.ts';
-import { isExceeded, storeLimits } from '../capacity/checks.ts';
+import { makesInfeasible, runCheck } from '../capacity/check.ts';
+import { listStoreChecks } from '../capacity/checks.ts';
+import { isUnsized } from '../capacity/demand.ts';
 import { quoteDesign } from '../cost/quote.ts';
-import { type Design, type DesignContext, designFigure } from '../designs/design.ts';
-import { exceededSmallLimit, keyTableOf, storeName } from '../designs/key-table.ts';
-import { toleratesDuplicates } from '../designs/stateless.ts';
+import { designFigure } from '../designs/design-figures.ts';
+import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
+import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
+import { storeName } from '../stores/index.ts';
+import { cleanupOf } from '../tables/table.ts';
 import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
 
 /** A design with its conditions, evaluated for one profile. */
@@ -26,7 +30,7 @@ export interface Criterion {
   readonly explain: (context: DesignContext, candidate: Candidate) => Explanation;
 }
 
-/** The figure that rejected a design, with the limit it was compared with. */
+/** The metric that rejected a design, with the limit it was compared with. */
 export function evidenceOf(context: DesignContext, figure: string, limit?: number): Omit<Explanation, 'reason'> {
   const value = context.value(figure);
   return value === undefined ? {} : { figure, value, ...(limit !== undefined && { limit }) };
@@ -52,9 +56,12 @@ export function explainCondition(context: DesignContext, condition: Condition): 
   };
 }
 
+export function failsAt(wanted: 'possible' | 'correct'): (condition: Condition) => boolean {
+  return ({ holds, isPractice, step = 'possible' }) => holds === false && isPractice !== true && step === wanted;
+}
+
 function meetsConditions(step: 'possible' | 'correct'): Criterion {
-  const fails = (condition: Condition): boolean =>
-    condition.holds === false && condition.isPractice !== true && (condition.step ?? 'possible') === step;
+  const fails = failsAt(step);
   return {
     step,
     penalty: (_context, { conditions }) => Number(conditions.some(fails)),
@@ -98,12 +105,12 @@ const strongestGuarantee: Criterion = {
 const leastToReconcile: Criterion = {
   step: 'correct',
   penalty: (context, { design }) =>
-    design.id === 'at-least-once' && !toleratesDuplicates(context.profile) ? residualOf(context, design) : 0,
+    design.guarantee && guaranteeOf(context, design) === 'reconciled' ? residualOf(context, design) : 0,
   explain: explainWeakness,
 };
 
 const exceededInStore = (context: DesignContext, { design }: Candidate) =>
-  storeLimits(context, design).filter((limit) => isExceeded(context, limit));
+  listStoreChecks(context.profile, design).filter((check) => makesInfeasible(context, check));
 
 const fits: Criterion = {
   step: 'capacity',
@@ -111,24 +118,27 @@ const fits: Criterion = {
   explain: (context, candidate) => {
     const exceeded = exceededInStore(context, candidate);
     const [first] = exceeded;
+    const outcome = first && runCheck(context, first);
     return {
-      reason: `Does not fit: ${exceeded.map(({ problem }) => problem).join('; ')}.`,
-      ...(first && evidenceOf(context, first.demand, first.capacity(context))),
+      reason: `Does not fit: ${exceeded.map(({ problem }) => problem(context)).join('; ')}.`,
+      ...(outcome && { figure: first.needed[0], value: outcome.needed, limit: outcome.available }),
     };
   },
 };
 
 function monthlyCost(context: DesignContext, design: Design): number {
   const service = context.profile.pricing?.service;
-  return service === undefined ? 0 : quoteDesign(context, design, service).monthly;
+  if (service === undefined) return 0;
+  const { monthly, read } = quoteDesign(context, design, service);
+  // A missing resend delay must not decide, so only the known part of the bill counts.
+  return isUnsized(context, design) ? read('cost.writes') : monthly;
 }
 
 /** Compares whole dollars, so that cents do not outweigh simplicity. */
 const lowestPrice: Criterion = {
   step: 'cost',
   penalty: (context, { design, conditions }) => {
-    // Stored call results protect beyond the provider's key retention, so dropping them is not a saving.
-    if (context.profile.pricing === undefined || design.id === 'external-idempotency-key') return 0;
+    if (context.profile.pricing === undefined || design.ignoresPrice === true) return 0;
     // A window that is too short is cheap, but must not win for that reason.
     if (conditions.some(({ step, holds }) => step === 'sizing' && holds === false)) return Infinity;
     const monthly = monthlyCost(context, design);
@@ -137,24 +147,30 @@ const lowestPrice: Criterion = {
   explain: (context, { design }) => {
     const monthly = monthlyCost(context, design);
     return Number.isFinite(monthly)
-      ? { reason: `Costs more: ${printMoney(monthly)} per month.`, figure: 'cost.monthly', value: monthly }
+      ? {
+          reason: `Costs more: ${isUnsized(context, design) ? 'at least ' : ''}${printMoney(monthly)} per month.`,
+          figure: 'cost.monthly',
+          value: monthly,
+        }
       : { reason: 'Its cost is unknown: a size or price is missing, or no instance is large enough.' };
   },
 };
 
 /** An inbox that removes rows one by one is cheap enough while it is small; a second table must save rows. */
 function isCheapEnough(context: DesignContext, design: Design): boolean {
-  const table = keyTableOf(design);
-  if (table === 'plain' || table === 'expiring') return exceededSmallLimit(context) === undefined;
-  const { value } = context;
-  return table !== 'short-window' || (value('narrowCheck.peakRows') ?? 0) < (value('inbox.coveringRows') ?? Infinity);
+  const { profile, value } = context;
+  const table = findKeyTable(design);
+  if (table?.role === 'keys') return cleanupOf(profile, table) === 'drop-partitions' || !exceededSmallLimit(context);
+  return (
+    table?.role !== 'short-window' || (value('narrowCheck.peakRows') ?? 0) < (value('inbox.coveringRows') ?? Infinity)
+  );
 }
 
 const cheapEnough: Criterion = {
   step: 'cost',
   penalty: (context, { design }) => Number(!isCheapEnough(context, design)),
   explain: (context, { design }) => {
-    if (keyTableOf(design) === 'short-window') {
+    if (hasTable(design, 'short-window')) {
       return {
         reason: 'The dedup table would hold {narrowCheck.peakRows}, no fewer than an inbox ({inbox.coveringRows}).',
         ...evidenceOf(context, 'narrowCheck.peakRows', context.value('inbox.coveringRows')),

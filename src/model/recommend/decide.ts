@@ -1,6 +1,7 @@
-import { type Design, type DesignContext, designFigure } from '../designs/design.ts';
+import { isCandidate, simplestFirst } from '../designs/choices.ts';
+import { designFigure } from '../designs/design-figures.ts';
+import type { Design, DesignContext } from '../designs/design.ts';
 import type { Rejection } from '../results/plan.ts';
-import { isCandidate, simplestFirst } from './candidates.ts';
 import { type Candidate, criteria, evidenceOf, explainCondition } from './criteria.ts';
 
 export const candidateOf = (context: DesignContext, design: Design): Candidate => ({

@@ -1,11 +1,10 @@
-import { removesRetries } from '../evaluation/derived.ts';
-import type { Design, DesignContext } from '../designs/design.ts';
-import { hasSeparateKeys } from '../designs/key-table.ts';
-import { toleratesDuplicates } from '../designs/stateless.ts';
-import { resendsNothing, findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { usesOutbox } from '../delivery/relay.ts';
+import { resendsNothing, findSystemWithoutIdempotence } from '../delivery/resends.ts';
+import { removesRetries } from '../delivery/retries.ts';
+import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
+import type { Profile } from '../inputs/profile.ts';
 import type { Guarantee } from '../results/plan.ts';
-import { type Profile, quantity } from '../inputs/profile.ts';
 
 /** From the strongest to the weakest. */
 const guarantees: readonly Guarantee[] = ['full', 'separate-store', 'partial', 'reconciled', 'none'];
@@ -29,11 +28,9 @@ export function unhandledCauses(profile: Profile, { passes }: Design): readonly 
 /** How well a design protects this effect, provided that its conditions are met. */
 export function guaranteeOf({ profile }: DesignContext, design: Design): Guarantee {
   if (toleratesDuplicates(profile)) return hasSeparateKeys(profile, design) ? 'separate-store' : 'full';
-  if (design.parts.includes('reconcile-or-compensate')) return 'reconciled';
+  const own = design.guarantee?.(profile);
+  if (own !== undefined) return own;
   if ((design.passes?.redelivery ?? 'all') === 'all') return 'none';
-  if (design.id === 'external-idempotency-key' && quantity(profile, 'effect.idempotencyKeyWindow') === undefined) {
-    return 'none';
-  }
   if (unhandledCauses(profile, design).length > 0) return 'partial';
   return hasSeparateKeys(profile, design) ? 'separate-store' : 'full';
 }
@@ -43,7 +40,7 @@ export function weaknessOf(context: DesignContext, design: Design): number {
   const guarantee = guaranteeOf(context, design);
   // Offsets still commit with the effect when their keys do not, and a provider's key leaves less to reconcile.
   const isMitigated =
-    (guarantee === 'separate-store' && design.id === 'stored-position') ||
-    (guarantee === 'reconciled' && design.parts.includes('external-idempotency-key'));
+    (guarantee === 'separate-store' && hasTable(design, 'offsets')) ||
+    (guarantee === 'reconciled' && design.passes?.redelivery !== 'all');
   return guarantees.indexOf(guarantee) - (isMitigated ? 0.5 : 0);
 }

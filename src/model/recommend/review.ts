@@ -1,11 +1,11 @@
-import type { Design, DesignContext } from '../designs/design.ts';
-import { hasSeparateKeys, storeName } from '../designs/key-table.ts';
+import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
+import { nameDesign } from '../designs/choices.ts';
+import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
 import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
-import { nameDesign } from './candidates.ts';
+import { storeName } from '../stores/index.ts';
 import type { StatedDesign } from './choice.ts';
 import { explainCondition } from './criteria.ts';
 import { candidateOf, penaltiesOf, rejectionOf } from './decide.ts';
-import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
 import { guaranteeOf } from './guarantee.ts';
 
 /** Why a design is not the recommended one; undefined if it is. */

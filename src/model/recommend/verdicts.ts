@@ -1,5 +1,12 @@
-import { type Design, type DesignContext, designFigure, isPossible, uncoveredBy } from '../designs/design.ts';
-import { hasSeparateKeys } from '../designs/key-table.ts';
+import { designFigure } from '../designs/design-figures.ts';
+import {
+  type Design,
+  type DesignContext,
+  hasSeparateKeys,
+  hasTable,
+  isPossible,
+  uncoveredBy,
+} from '../designs/design.ts';
 import { choice } from '../inputs/profile.ts';
 import { roles } from '../inputs/system.ts';
 import { designParts } from '../results/design.ts';
@@ -39,11 +46,12 @@ function verdictOf(
   rejection: Rejection | undefined,
   rank: number,
 ): DesignVerdict {
-  const { id, parts, name, summary, where, window, covers } = design;
+  const { key, id, parts, name, summary, where, window, covers } = design;
   const possible = rejection === undefined || isPossible(conditions);
   const figures = designParts.map((part) => [part, designFigure(design, part)] as const);
   return {
     rank,
+    key,
     id,
     parts,
     name,
@@ -51,7 +59,7 @@ function verdictOf(
     where,
     window,
     covers,
-    ...(id === 'keyed-inbox' && hasSeparateKeys(context.profile, design) && inSeparateStore),
+    ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && inSeparateStore),
     uncovered: uncoveredBy(design),
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),
@@ -93,7 +101,6 @@ function compare(one: readonly number[], other: readonly number[]): number {
   return 0;
 }
 
-/** The published costs of a design and its parts, from the systems that the profile names; none where none is known. */
 function costsOf({ profile }: DesignContext, { id, parts }: Design): readonly DesignCost[] {
   const named = roles.flatMap((role) => profile.systems?.[role] ?? []);
   if (named.length === 0) return [];

@@ -3,22 +3,17 @@ import type { Origin } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/system.ts';
 import type { Level } from './finding.ts';
 
-/** How much a budget matters when it is broken. */
 export type BudgetLevel = Exclude<Level, 'info'>;
 
-/**
- * What became of a budget. `unknown` is as bad as `broken`: a figure that does not apply, or a baseline that is missing,
- * never passes. `new` is a profile that the baseline does not have yet: there is nothing to compare it with.
- */
+/** `unknown` fails like `broken`. `new` passes: the baseline does not have this profile yet. */
 export type BudgetOutcome = 'met' | 'broken' | 'unknown' | 'new';
 
-/** A number that a budget came to. The unit is absent where none of ours says what it is, such as bytes times rows. */
+/** One side of a budget. The unit is absent for an unsupported dimension, such as bytes times rows. */
 export interface Measured {
   readonly value: number;
   readonly unit?: Unit;
 }
 
-/** One budget held against one plan. */
 export interface BudgetVerdict {
   /** As it was written; with a limit against a baseline, `inbox.bytes <= baseline + 10%`. */
   readonly expression: string;
@@ -26,28 +21,27 @@ export interface BudgetVerdict {
   readonly outcome: BudgetOutcome;
   /** The author's reason for the budget. */
   readonly message?: string;
-  /** Where it was written. */
   readonly origin: Origin;
-  /** The figures that it reads. */
   readonly figures: readonly string[];
-  /** What stands before the comparison sign; absent when it cannot be computed. */
+  /** The left side; absent if it cannot be computed. */
   readonly measured?: Measured;
-  /** What stands after it. */
+  /** The right side. */
   readonly limit?: Measured;
   /** The same expression in the baseline plan. */
   readonly baseline?: Measured;
   /** Why the outcome is unknown or new. */
   readonly reason?: string;
+  /** Present if the budget limits a table that the selected design does not have. */
+  readonly note?: string;
 }
 
-/** The budgets of one plan, beside the plan itself. */
 export interface Gate {
   readonly budgets: readonly BudgetVerdict[];
-  /** The gravest level of a budget that does not hold; absent when all do. */
+  /** The most severe level among the budgets that fail. */
   readonly worst?: BudgetLevel;
 }
 
-/** The figures that a row of the fleet keeps of its plan, with their units. */
+/** The metrics that `check` reports for each profile. */
 export const fleetFigures = {
   'duplicates.total': 'msg/day',
   'inbox.rows': 'row',
@@ -58,7 +52,6 @@ export const fleetFigures = {
   'cost.monthly': 'USD',
 } as const satisfies Record<string, Unit>;
 
-/** The id of one of them. */
 export type FleetFigure = keyof typeof fleetFigures;
 
 /** Those that can be added up over profiles. */
@@ -70,14 +63,12 @@ export const summedFigures = [
   'inbox.deletesPerSecond',
 ] as const satisfies readonly FleetFigure[];
 
-/** A line of a file that an annotation points at. */
 export interface FilePlace {
   readonly file: string;
   readonly line?: number;
   readonly column?: number;
 }
 
-/** A finding of one plan, its numbers filled in. */
 export interface FleetFinding {
   readonly rule: string;
   readonly level: Level;
@@ -87,13 +78,11 @@ export interface FleetFinding {
   readonly refused: boolean;
 }
 
-/** A budget of one plan. */
 export interface FleetBudget extends BudgetVerdict {
   readonly place?: FilePlace;
   readonly refused: boolean;
 }
 
-/** Something wrong with a profile, so that it has no plan. */
 export interface FleetFault {
   /** As the message begins: `service.yaml:4:15 workload.throughput`. */
   readonly at: string;
@@ -107,7 +96,6 @@ export type FleetStatus = 'ok' | 'warning' | 'failure' | 'error';
 /** From the best to the worst. */
 export const fleetStatuses: readonly FleetStatus[] = ['ok', 'warning', 'failure', 'error'];
 
-/** The recommended design of one plan, with the state that it keeps. */
 export interface FleetRecommendation {
   readonly design: DesignId;
   readonly parts: readonly string[];
@@ -117,7 +105,7 @@ export interface FleetRecommendation {
   readonly writesPerSecond?: number;
 }
 
-/** What a check keeps of one profile; the plan itself is let go. */
+/** The result of `check` for one profile. */
 export interface FleetRow {
   /** The file, or `preset:NAME`. */
   readonly profile: string;
@@ -127,7 +115,7 @@ export interface FleetRow {
   readonly passes: boolean;
   /** In the units of `fleetFigures`; one that does not apply is absent. */
   readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
-  /** The figures that are higher than they say: a cause that can occur here has no rate. */
+  /** The metrics that are lower bounds, because a cause has no rate. */
   readonly atLeast?: readonly FleetFigure[];
   readonly recommendation?: FleetRecommendation;
   readonly findings: readonly FleetFinding[];
@@ -146,7 +134,6 @@ export interface FleetTotals {
   readonly budgets: Readonly<Record<BudgetOutcome, number>>;
 }
 
-/** Many profiles planned at once. */
 export interface Fleet {
   readonly rows: readonly FleetRow[];
   readonly totals: FleetTotals;

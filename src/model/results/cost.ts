@@ -9,7 +9,7 @@ export interface Resources {
   readonly instance?: string;
   /** In USD. Absent without a service, null if unknown. */
   readonly monthly?: number | null;
-  /** The retention of the short-window table is not set, so sizes and cost are lower bounds. */
+  /** The retention of the short-window table is not set, so sizes and cost are unknown, and the WAL is a lower bound. */
   readonly isLowerBound: boolean;
 }
 
@@ -21,6 +21,7 @@ export interface Growth {
 }
 
 export interface DesignResources extends Resources {
+  readonly key: string;
   readonly name: string;
   readonly selected: boolean;
   /** Its guarantee is weaker than that of the recommended design, or its keys are in a separate store. */

@@ -1,21 +1,19 @@
 import type { Unit } from '../../units/index.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
 
-/** A figure on one side of a diff; the unit is absent where this version does not know it. */
+/** A metric on one side of a diff; the unit is absent where this version does not know it. */
 export interface SnapshotFigure {
   readonly value: number;
   readonly unit?: Unit;
   readonly label: string;
 }
 
-/** A finding with its numbers filled in. */
 export interface SnapshotFinding {
   readonly rule: string;
   readonly level: string;
   readonly message: string;
 }
 
-/** A design and its parts. */
 export interface SnapshotRecommendation {
   readonly design: string;
   readonly parts: readonly string[];
@@ -41,7 +39,6 @@ export interface InputChange {
   readonly head?: ResolvedInput;
 }
 
-/** A figure whose value differs. */
 export interface FigureChange {
   readonly id: string;
   readonly label: string;
@@ -55,16 +52,14 @@ export interface FigureChange {
 }
 
 /**
- * Why the recommendation changed. `alone`: each of these inputs alone changes it so. `needed`: without any one of these
- * it would not have changed so. `together`: these do it together. `tool`: the same inputs give the same answer today,
- * so it is the tool that changed since the plan was saved.
+ * Why the recommendation changed: each input `alone` suffices, each is `needed`, they do it `together`, or the `tool`
+ * has changed since the plan was saved.
  */
 export interface RecommendationCause {
   readonly kind: 'alone' | 'needed' | 'together' | 'tool';
   readonly inputs: readonly string[];
 }
 
-/** What changed from one plan to another. */
 export interface PlanDiff {
   readonly base: PlanSnapshot;
   readonly head: PlanSnapshot;

@@ -1,24 +1,21 @@
 import type { DesignId } from '../inputs/system.ts';
 
-/** How much a finding matters: `failure` breaks what the plan promises, `warning` may, `info` is worth knowing. */
+/** The severity of a finding: a `failure` breaks the guarantee or a limit, and a `warning` may do so. */
 export type Level = (typeof levels)[number];
 
-/** From the mildest to the gravest. */
+/** From the least to the most severe. */
 export const levels = ['info', 'warning', 'failure'] as const;
 
-/**
- * Something that a reviewer should know. Texts are templates: `{inbox.bytes}` stands for a figure or an input of the
- * plan, which a report prints in the unit a person expects (`fillTemplate` in `report`).
- */
+/** The result of a rule. Its texts are templates, in which `{inbox.bytes}` stands for a metric or input of the plan. */
 export interface Finding {
   /** The rule that found it, such as `window.not-covered`. */
   readonly rule: string;
   readonly level: Level;
   readonly message: string;
-  /** The figures and inputs that decided it. */
+  /** The metrics and inputs that decided it. */
   readonly figures: readonly string[];
   readonly advice: string;
-  /** The inputs that decided it, the first of them the one to change: a setting's finding stands where that one was given. */
+  /** The inputs that caused it. The first is the one to change, and gives the finding its location. */
   readonly inputs?: readonly string[];
   /** Absent for a finding about the workload or its settings. */
   readonly concerns?: ConcernedDesign;
@@ -26,6 +23,7 @@ export interface Finding {
 
 /** The design that a finding or verdict is about. An `alternative` is neither recommended nor named by the user. */
 export interface ConcernedDesign {
+  readonly key: string;
   readonly design: DesignId;
   readonly parts: readonly string[];
   readonly name: string;

@@ -8,22 +8,22 @@ import type { Condition, DesignPart } from './design.ts';
 import type { ConcernedDesign, Finding } from './finding.ts';
 import type { Uncertainty } from './uncertainty.ts';
 
-/** One way in which a late duplicate can arrive, held against the window. Lengths are the figures `horizon.<id>`. */
+/** The maximum delay of one cause of duplicates, compared with the dedup window. */
 export interface HorizonVerdict {
   /** `producerRetry`, `upstream`, `outbox`, `redelivery`, `outage`, `replay`, `deadLetter`. */
   readonly id: string;
   readonly label: string;
-  /** The figure with its length; the length may be unbounded (Infinity). */
+  /** The metric with the delay, which may be unbounded. */
   readonly figure: string;
-  /** The figure with the messages that escape the window, applied twice. */
+  /** The metric with the missed duplicates. */
   readonly escapes: string;
   readonly seconds: number;
   readonly covered: boolean;
-  /** The inputs it rests on that nobody stated and the catalogue fills in: with them `covered` is no more than likely. */
+  /** The system defaults that the delay depends on. */
   readonly assumed?: readonly string[];
   /** A clause that completes "covered only if", where the store may drop keys early. */
   readonly proviso?: string;
-  /** The practice that leaves every duplicate of this horizon open, however long the window is. */
+  /** A practice that lets these duplicates through, however long the window is. */
   readonly unprotectedBy?: string;
 }
 
@@ -46,17 +46,17 @@ export interface ShortWindow {
   readonly assumed: readonly string[];
 }
 
-/** What ends a window: of several limits the shortest. */
+/** The shortest limit on a dedup window. */
 export interface WindowLimit {
   /** The input that sets it: `inbox.window`, `inbox.rowRetention`, `inbox.countLimit`; `producer.brokerWindow`, … */
   readonly limitedBy: string;
   /** In words, such as `the count limit`. */
   readonly label: string;
-  /** The figure with its length. */
+  /** The metric with its length. */
   readonly figure: string;
 }
 
-/** A published cost of a design: a range, with its source. */
+/** A published overhead of a design, with its source. */
 export interface DesignCost {
   readonly what: string;
   readonly low: string;
@@ -66,12 +66,11 @@ export interface DesignCost {
   readonly grade: Grade;
 }
 
-/** A system that the profile names, as the plan sees it. */
 export interface SystemVerdict {
   readonly role: Role;
   readonly id: string;
   readonly name: string;
-  /** What it does about the duplicates of each hop. */
+  /** What it does about producer-side (`hop1`), consumer-side (`hop2`) and effect (`hop3`) duplicates. */
   readonly hops: Hops;
   /** Where its guarantee ends. */
   readonly boundary: string;
@@ -80,6 +79,8 @@ export interface SystemVerdict {
 
 /** A design with the parts that it is combined with. */
 export interface NamedDesign {
+  /** Identifies the design, such as `keyedInboxPartitioned`. */
+  readonly key: string;
   readonly design: DesignId;
   readonly parts: readonly string[];
   readonly name: string;
@@ -98,7 +99,7 @@ export interface Rejection {
   readonly reason: string;
   /** The id of the condition that failed, if one did. */
   readonly condition?: string;
-  /** The deciding figure, its value, and the limit that it was compared with, in the same unit. */
+  /** The deciding metric, its value, and the limit that it was compared with, in the same unit. */
   readonly figure?: string;
   readonly value?: number;
   readonly limit?: number;
@@ -127,7 +128,7 @@ export interface Feasibility {
 /** The verdict on the user's own design. */
 export interface DesignReview extends NamedDesign, Feasibility {
   /** The input that names the design. */
-  readonly input: 'design' | 'practices.reliesOn' | 'inbox.retention.kind';
+  readonly input: 'design' | 'practices.reliesOn' | 'inbox.retention.kind' | 'inbox.table.columns';
   readonly verdict: 'recommended' | 'acceptable' | 'weaker' | 'over-capacity' | 'unsafe' | 'impossible';
   /** A template. */
   readonly headline: string;
@@ -144,14 +145,15 @@ export interface QueueAlternative extends NamedDesign {
 
 /** One design as judged for this profile. */
 export interface DesignVerdict {
-  /** 1 is the recommended one; then the allowed ones, the cheapest first; then those that leave or lose something; then the impossible ones. */
+  /** 1 is recommended. Correct designs follow, the smallest first, then weaker ones, then impossible ones. */
   readonly rank: number;
+  readonly key: string;
   readonly id: DesignId;
-  /** What stands beside it in a combination. */
+  /** The mechanisms that it is combined with. */
   readonly parts: readonly string[];
   readonly name: string;
   readonly summary: string;
-  /** The figure ids of its numbers, for those that apply. */
+  /** The ids of its known metrics. */
   readonly figures: Readonly<Partial<Record<DesignPart, string>>>;
   readonly where: string;
   readonly window: string;
@@ -161,7 +163,7 @@ export interface DesignVerdict {
   /** Added latency and lost throughput, where the systems of the profile publish any. */
   readonly costs: readonly DesignCost[];
   readonly conditions: readonly Condition[];
-  /** False when a condition does not hold that no change of code or settings mends. */
+  /** False if a condition fails that no change of code or settings can meet. */
   readonly possible: boolean;
   /** Why it was not chosen (a template); absent for the recommended design. */
   readonly rejected?: string;
@@ -170,35 +172,34 @@ export interface DesignVerdict {
   readonly guarantee?: Guarantee;
 }
 
-/** An input value at which the answer changes. */
+/** A threshold: an input value at which the recommendation or a finding changes. */
 export interface FlipPoint {
-  /** The path of the input. */
   readonly input: string;
   /** In the base unit of the input. */
   readonly value: number;
-  /** On which side of the value the text holds. */
+  /** The side of the value to which the text applies. */
   readonly side: 'above' | 'below';
   /** A template: what happens on that side. */
   readonly text: string;
   readonly changes: FlipChange;
 }
 
-/** What differs between the two sides of a crossing point: on its side the finding appears, or the design, or one figure overtakes another. */
+/** What changes at a threshold: a finding, the design, or which of two metrics is larger. */
 export type FlipChange =
   | { readonly kind: 'finding'; readonly rule: string; readonly appears: boolean }
   | { readonly kind: 'design'; readonly larger?: string; readonly smaller?: string }
   | { readonly kind: 'figures'; readonly larger: string; readonly smaller: string };
 
-/** The answer of a plan: one design and its parts, with the numbers that decide it. */
+/** The recommended design, with its reasons and alternatives. */
 export interface Recommendation extends NamedDesign, Feasibility {
   readonly guarantee: Guarantee;
   /** A template: what to build or, if nothing fits, what to change. */
   readonly headline: string;
-  /** One line, a template: what it costs beside the effect; absent where it costs nothing that is known. */
+  /** A template with its overhead in writes and storage, if that is known. */
   readonly price?: string;
   /** Templates, the deciding numbers first. */
   readonly reasons: readonly string[];
-  /** The three figures or inputs that decide it; fewer when the plan has fewer. */
+  /** The three metrics or inputs that decide it; fewer when the plan has fewer. */
   readonly decidedBy: readonly string[];
   readonly conditions: readonly Condition[];
   readonly rejected: readonly (NamedDesign & Rejection)[];
@@ -207,54 +208,78 @@ export interface Recommendation extends NamedDesign, Feasibility {
   readonly uncovered: readonly string[];
 }
 
-/** The design to build: the one named by the `design` input, otherwise the recommended one. */
-export interface SelectedDesign extends Pick<Recommendation, 'design' | 'parts' | 'name' | 'headline' | 'conditions'> {
+/** A table of a design. */
+export interface PlannedTable {
+  /** Its name in SQL. */
+  readonly name: string;
+  readonly label: string;
+  /** The ids of its metrics, such as `rows`, `maxBytes` and `writesPerSecond`. An unknown one is absent. */
+  readonly figures: Readonly<Record<string, string>>;
+}
+
+/** One capacity check. Both numbers have the same base unit. */
+export interface CheckOutcome {
+  readonly rule: string;
+  readonly needed: number;
+  readonly available: number;
+  readonly exceeded: boolean;
+}
+
+/** The design that provisioning, cost and findings describe: the user's own if it is stated, otherwise the recommended one. */
+export interface Assessment extends NamedDesign {
+  readonly tables: readonly PlannedTable[];
+  /** The checks whose numbers are known. */
+  readonly checks: readonly CheckOutcome[];
+}
+
+/** The design that `ddl` and `drill` build. It is the assessed one, except that `practices.reliesOn` does not change it. */
+export interface SelectedDesign extends Pick<Recommendation, keyof NamedDesign | 'headline' | 'conditions'> {
   readonly chosenBy: 'user' | 'planner';
   /** False when the systems of the profile cannot run the design; the headline gives the reason. */
   readonly possible: boolean;
 }
 
-/** A cause of duplicates that can occur here and whose rate nobody stated: unknown, which is not 0. */
+/** A possible cause of duplicates whose rate is not set. */
 export interface UnknownCause {
-  /** The figure that it would have, absent from the plan: `duplicates.rebalance`. */
+  /** Its metric, which is absent from the plan. */
   readonly figure: string;
   readonly hop: 'hop1' | 'hop2';
-  /** What stands before "not given": `rebalances`. */
+  /** Its name in a sentence, such as `rebalances`. */
   readonly words: string;
   /** The paths of the inputs that would give it. */
   readonly inputs: readonly string[];
 }
 
-/** An input that nobody gave and that the plan would be fuller with. */
+/** An input that is not set and would make the plan more complete. */
 export interface MissingInput {
-  /** The path of the input. */
   readonly input: string;
   readonly label: string;
-  /** Where a person reads it off, in words. */
+  /** Where to find its value. */
   readonly readOff: string;
-  /** The figures that it would give or change, the ones a review asks for first. */
+  /** The metrics that it would add or change, the most important first. */
   readonly changes: readonly string[];
   /** Whether another design could be recommended once it is known. */
   readonly decides: boolean;
 }
 
-/** Everything that a report reads: inputs with their origins, figures, verdicts, findings. */
+/** Everything that a report reads: inputs with their origins, metrics, verdicts, findings. */
 export interface Plan {
   readonly profile: Profile;
-  /** By id, in reading order; a figure that does not apply is absent. */
+  /** By id, in reading order; a metric that does not apply is absent. */
   readonly figures: IdMap<FigureId, Figure>;
   readonly horizons: readonly HorizonVerdict[];
-  /** What ends the window of the inbox; absent when there is none. */
+  /** The limit that determines the inbox window. */
   readonly window?: WindowLimit;
-  /** What ends the window of the broker; absent when it remembers nothing. */
+  /** The limit that determines the broker's dedup window, if it has one. */
   readonly brokerWindow?: WindowLimit;
   /** The systems that the profile names, in the order of a message's path. */
   readonly systems: readonly SystemVerdict[];
   readonly designs: readonly DesignVerdict[];
   readonly recommendation: Recommendation;
   readonly review?: DesignReview;
+  readonly assessment: Assessment;
   readonly selected: SelectedDesign;
-  /** The design that `horizons` and the `window.*` figures concern. */
+  /** The design that `horizons` and the `window.*` metrics concern. */
   readonly windowDesign: ConcernedDesign;
   /** Present if the selected design has a short-window dedup table. */
   readonly shortWindow?: ShortWindow;
@@ -264,10 +289,10 @@ export interface Plan {
   /** Present if `cost.service` is set. */
   readonly cost?: CostEstimate;
   readonly findings: readonly Finding[];
-  /** Causes of duplicates that can occur and that no figure counts, in the order of a message's path. */
+  /** Causes of duplicates that can occur and that no metric counts, in the order of a message's path. */
   readonly unknownCauses: readonly UnknownCause[];
-  /** What to give for a fuller plan, the weightiest first. */
+  /** The most important first. */
   readonly missing: readonly MissingInput[];
-  /** What the ranges of the inputs do to all this; absent unless it was asked for (`withUncertainty`) and there are some. */
+  /** Added by `withUncertainty` if any input is a range. */
   readonly uncertainty?: Uncertainty;
 }

@@ -1,15 +1,14 @@
 import type { DesignId } from '../inputs/system.ts';
 import type { Level } from './finding.ts';
 
-/** How far a figure spreads over the samples: 5%, half and 95% of them lie at or below these values. */
+/** The 5th, 50th and 95th percentiles of a metric. */
 export interface FigureRange {
   readonly low: number;
   readonly likely: number;
-  /** Infinity when more than 5% of the samples have no end. */
+  /** Infinity if more than 5% of the samples are unbounded. */
   readonly high: number;
 }
 
-/** How often a design is the answer. */
 export interface DesignShare {
   readonly design: DesignId;
   readonly parts: readonly string[];
@@ -18,25 +17,24 @@ export interface DesignShare {
   readonly share: number;
 }
 
-/** How often a rule finds something. */
 export interface FindingShare {
   readonly rule: string;
   readonly level: Level;
   readonly share: number;
 }
 
-/** What the ranges of a profile do to its plan. */
+/** The results of sampling the range inputs. */
 export interface Uncertainty {
   readonly samples: number;
   readonly seed: number;
-  /** The samples, from the first on, for which designs and findings were judged as well. */
+  /** The number of samples for which designs and findings were evaluated. */
   readonly judged: number;
   /** The inputs that vary, those of one draw together; a leading `-` moves one the other way. */
   readonly inputs: readonly (readonly string[])[];
-  /** The figures that vary, by id. */
+  /** The metrics that vary, by id. */
   readonly figures: ReadonlyMap<string, FigureRange>;
   /** The most frequent first. */
   readonly designs: readonly DesignShare[];
-  /** Findings that some samples have and others have not, the gravest and most frequent first. */
+  /** Findings that only some samples have, the most severe and frequent first. */
   readonly findings: readonly FindingShare[];
 }

@@ -1,7 +1,6 @@
 import { choice, chosen } from '../inputs/profile.ts';
 import { clause, isHarmful, type Rule } from './rule.ts';
 
-/** Rules about the one step that applies an effect and remembers it. */
 export const atomicityRules: readonly Rule[] = [
   {
     id: 'inbox.check-then-apply',

@@ -4,7 +4,6 @@ import type { SettingsRule } from './client-settings.ts';
 const fewestReplicas = 3;
 const longestTransaction = 900;
 
-/** Rules about how the brokers of a log are configured. */
 export const brokerSettingsRules: readonly SettingsRule[] = [
   {
     id: 'broker.one-replica-in-sync',
@@ -16,7 +15,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       return quantity(profile, 'source.inSyncReplicas') === 1 && replicas !== undefined && replicas >= fewestReplicas
         ? {
             message: `${subjectOf(profile, 'source.inSyncReplicas')} is 1 with a replication factor of {source.replicas} (${nameOf(profile, 'source.replicas')}), so an acknowledged write may exist on only one broker.`,
-            figures: [],
             inputs: ['source.inSyncReplicas', 'source.replicas'],
             advice: 'Use min.insync.replicas=2 with a replication factor of 3.',
           }
@@ -32,7 +30,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.uncleanElection') === true
         ? {
             message: `${subjectOf(profile, 'source.uncleanElection')} allows an out-of-sync replica to become leader. Records it has not replicated are lost.`,
-            figures: [],
             inputs: ['source.uncleanElection'],
             advice: 'Set unclean.leader.election.enable=false.',
           }
@@ -49,7 +46,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       return expiration !== undefined && delivery !== undefined && delivery > expiration
         ? {
             message: `The producer retries for {horizons.producerRetry} (${nameOf(profile, 'horizons.producerRetry')}), but its producer id expires after {source.producerIdExpiration} (${nameOf(profile, 'source.producerIdExpiration')}).`,
-            figures: [],
             inputs: ['source.producerIdExpiration', 'horizons.producerRetry'],
             advice: 'Set producer.id.expiration.ms above the longest delivery.timeout.ms of any producer.',
           }
@@ -67,7 +63,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       return kept !== undefined && outage !== undefined && outage > kept
         ? {
             message: `${subjectOf(profile, 'source.offsetsRetention')} retains offsets for {source.offsetsRetention}, but an outage may last {horizons.outage}. The group would lose its committed offsets.`,
-            figures: [],
             inputs: ['source.offsetsRetention', 'horizons.outage'],
             advice: 'Set offsets.retention.minutes above the longest outage.',
           }
@@ -85,7 +80,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       return kept !== undefined && outage !== undefined && outage > kept
         ? {
             message: `${subjectOf(profile, 'source.transactionalIdExpiration')} retains transactional ids for {source.transactionalIdExpiration}, but an outage may last {horizons.outage}. Zombie producers would no longer be fenced.`,
-            figures: [],
             inputs: ['source.transactionalIdExpiration', 'horizons.outage'],
             advice: 'Set transactional.id.expiration.ms above the longest downtime of any application.',
           }
@@ -102,7 +96,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       return quantity(profile, 'source.stateReplicas') === 1 && replicas !== undefined && replicas > 1
         ? {
             message: `${subjectOf(profile, 'source.stateReplicas')} is 1, while data topics have {source.replicas} replicas (${nameOf(profile, 'source.replicas')}). One broker failure can lose offsets or transaction state.`,
-            figures: [],
             inputs: ['source.stateReplicas', 'source.replicas'],
             advice:
               'Give the internal topics the same replication factor as data topics, with at least 2 in-sync replicas.',
@@ -121,7 +114,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       return asked !== undefined && granted !== undefined && asked > granted
         ? {
             message: `${subjectOf(profile, 'producer.transactionTimeout')} is {producer.transactionTimeout}, but the broker allows at most {source.transactionMaximum} (${nameOf(profile, 'source.transactionMaximum')}).`,
-            figures: [],
             inputs: ['producer.transactionTimeout', 'source.transactionMaximum'],
             advice: 'Lower transaction.timeout.ms on the producer, or raise transaction.max.timeout.ms on the broker.',
           }
@@ -137,7 +129,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       (quantity(profile, 'source.transactionMaximum') ?? 0) > longestTransaction
         ? {
             message: `${subjectOf(profile, 'source.transactionMaximum')} allows transactions of {source.transactionMaximum}. A crashed producer can block read_committed consumers for that long.`,
-            figures: [],
             inputs: ['source.transactionMaximum'],
             advice: 'Lower the maximum to what the longest job needs.',
           }
@@ -152,7 +143,6 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.partitionVerification') === false
         ? {
             message: `${subjectOf(profile, 'source.partitionVerification')} is off, so a delayed write can create a hanging transaction.`,
-            figures: [],
             inputs: ['source.partitionVerification'],
             advice: 'Set transaction.partition.verification.enable=true.',
           }

@@ -1,13 +1,12 @@
 import { flag, quantity, text } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
-/** Scopes within which a repeat of the same message can fall outside: it is compared with less than it seems. */
+/** Scopes that are narrow enough for a resend to land in another one. */
 const narrowScope = /group|partition|session|producer/i;
 
 /** The session of a producer has a rule of its own. */
 const producerSession = /producer session|transactional id/i;
 
-/** Rules about what the broker remembers of what is published. */
 export const brokerWindowRules: readonly Rule[] = [
   {
     id: 'broker.window-too-short',
@@ -15,9 +14,9 @@ export const brokerWindowRules: readonly Rule[] = [
     when: "A publish can be retried after the broker's dedup window ends.",
     why: 'The broker stores the late retry as a new message, and the producer sees no error.',
     check: ({ value }) => {
-      const remembered = value('broker.window');
+      const retained = value('broker.window');
       const required = value('broker.required');
-      return remembered !== undefined && required !== undefined && required > remembered
+      return retained !== undefined && required !== undefined && required > retained
         ? {
             message:
               "The broker's dedup window is {broker.window}, but a publish can be retried for {broker.required}. Producer-side duplicates ({duplicates.hop1}) are missed if they arrive after the window.",
@@ -55,10 +54,10 @@ export const brokerWindowRules: readonly Rule[] = [
     check: ({ profile, value }) => {
       const scope = text(profile, 'producer.brokerWindowScope');
       if (scope === undefined || !narrowScope.test(scope) || producerSession.test(scope)) return undefined;
-      const remembered = value('broker.window') === undefined ? '' : ', for {broker.window}';
+      const retained = value('broker.window') === undefined ? '' : ', for {broker.window}';
       return {
-        message: `The broker deduplicates only within one "{producer.brokerWindowScope}"${remembered}. A retry outside that scope is stored as a new message.`,
-        figures: remembered === '' ? [] : ['broker.window'],
+        message: `The broker deduplicates only within one "{producer.brokerWindowScope}"${retained}. A retry outside that scope is stored as a new message.`,
+        figures: retained === '' ? [] : ['broker.window'],
         advice: 'Derive the scope from the business key, so that it is the same for every attempt.',
       };
     },

@@ -1,7 +1,7 @@
 import { quantity } from '../inputs/profile.ts';
+import { failsCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
 
-/** Rules about what the broker and its leases do. */
 export const brokerRules: readonly Rule[] = [
   {
     id: 'outage.exceeds-broker-window',
@@ -10,8 +10,8 @@ export const brokerRules: readonly Rule[] = [
     why: 'Messages in flight at the start of the outage are resent after their ids have expired.',
     check: ({ profile, value }) => {
       const outage = quantity(profile, 'horizons.outage');
-      const remembered = value('broker.window');
-      if (outage === undefined || remembered === undefined || outage <= remembered) return undefined;
+      const retained = value('broker.window');
+      if (outage === undefined || retained === undefined || outage <= retained) return undefined;
       const atRisk = value('outage.atRisk') === undefined ? '' : ' ({outage.atRisk} are at risk)';
       return {
         message: `An outage of {horizons.outage} exceeds the broker's dedup window of {broker.window}. Unconfirmed publishes are retried afterwards and may be stored twice${atRisk}.`,
@@ -42,19 +42,17 @@ export const brokerRules: readonly Rule[] = [
   {
     id: 'position.partition-ceiling',
     level: 'failure',
+    concerns: 'design',
     when: 'Messages arrive faster than each partition can commit its transactions.',
     why: 'Each partition is processed sequentially, so the transaction time limits its throughput.',
-    check: ({ value }) => {
-      const ceiling = value('position.ceiling');
-      const peak = value('traffic.peakPerSecond');
-      return ceiling !== undefined && peak !== undefined && peak > ceiling
+    check: (context) =>
+      failsCheck(context, 'position.partition-ceiling')
         ? {
             message:
               'With transactions of {effect.transactionTime} and a batch size of {inbox.messagesPerTransaction}, {source.partitions} process at most {position.ceiling}. The peak is {traffic.peakPerSecond}.',
             figures: ['position.ceiling', 'traffic.peakPerSecond'],
             advice: 'Process more messages per transaction (inbox.messagesPerTransaction), or add partitions.',
           }
-        : undefined;
-    },
+        : undefined,
   },
 ];

@@ -1,37 +1,20 @@
-import { printQuantity } from '../../units/index.ts';
-import { capabilitiesOf } from '../stores/capabilities.ts';
-import { quantity } from '../inputs/profile.ts';
+import { failsCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
 
-/** Rules about a relay, consumer or store that cannot take the load. */
 export const capacityRules: readonly Rule[] = [
-  {
-    id: 'inbox.item-too-large',
-    level: 'failure',
-    when: 'A row exceeds the item size limit of the dedup store.',
-    why: 'The store rejects the write, so the message can never be recorded as processed.',
-    check: ({ profile, value }) => {
-      const { name, itemSizeLimit = Infinity } = capabilitiesOf(profile);
-      if ((value('inbox.itemSize') ?? 0) <= itemSizeLimit) return undefined;
-      return {
-        message: `An item of {inbox.itemSize} exceeds the ${name} limit of ${printQuantity(itemSizeLimit, 'B')}.`,
-        figures: ['inbox.itemSize'],
-        advice: 'Store the payload or response elsewhere and keep only a reference to it in the item.',
-      };
-    },
-  },
   {
     id: 'outbox.relay-too-slow',
     level: 'failure',
     when: 'The outbox relays publish more slowly than events are written.',
     why: 'The outbox and the publishing delay grow without limit.',
-    check: ({ value }) => {
+    check: (context) => {
+      const { value } = context;
       if ((value('traffic.peakPerSecond') ?? 0) <= (value('outbox.relayCapacity') ?? Infinity)) return undefined;
       const remedy = {
         inputs: ['outbox.publishTime', 'outbox.relays'] as const,
         advice: 'Publish in batches, or add relays that claim separate rows.',
       };
-      return (value('outbox.backlogPerHour') ?? 0) > 0
+      return failsCheck(context, 'outbox.relay-too-slow')
         ? {
             ...remedy,
             message:
@@ -50,12 +33,10 @@ export const capacityRules: readonly Rule[] = [
   {
     id: 'consumer.drain-too-slow',
     level: 'failure',
-    when: 'The drain rate of the consumers is below the mean throughput.',
+    when: 'The drain rate of the consumers does not exceed the mean throughput.',
     why: 'Consumer lag grows without limit, even without an outage.',
-    check: ({ profile, value }) => {
-      // With an outage, drain.never-ends reports the same problem.
-      if ((quantity(profile, 'horizons.outage') ?? 0) > 0) return undefined;
-      if ((quantity(profile, 'consumer.drainRate') ?? Infinity) >= (value('traffic.perSecond') ?? 0)) return undefined;
+    check: (context) => {
+      if (!failsCheck(context, 'consumer.drain-too-slow')) return undefined;
       return {
         message:
           'The consumers process at most {consumer.drainRate} of {traffic.perSecond}, so their lag grows without limit.',

@@ -1,10 +1,10 @@
 import type { Rule } from './rule.ts';
 
-/** Rules about the clean-up as it ran, and about an outage of it. */
 export const cleanupRunRules: readonly Rule[] = [
   {
     id: 'cleanup.does-not-converge',
     level: 'failure',
+    concerns: 'deletes',
     when: 'Each cleanup run deletes less than the previous one, and expired rows remain.',
     check: ({ value }) => {
       const left = value('cleanup.left');
@@ -28,6 +28,7 @@ export const cleanupRunRules: readonly Rule[] = [
   {
     id: 'cleanup.outage-never-drains',
     level: 'failure',
+    concerns: 'deletes',
     when: 'Cleanup cannot catch up after an outage.',
     check: ({ value }) => {
       const rows = value('cleanup.outageRows') ?? 0;

@@ -19,7 +19,7 @@ export interface SettingsRule extends Omit<Rule, 'check'> {
   }) => Found | undefined;
 }
 
-/** AWS asks for a visibility timeout of so many times the timeout of the function. */
+/** AWS recommends a visibility timeout of this many function timeouts. */
 const leaseOverFunction = 6;
 /** A session that survives two lost heartbeats. */
 const heartbeatsPerSession = 3;
@@ -27,14 +27,13 @@ const shortestSession = 6;
 const longestSession = 1800;
 const commitIntervalOfClients = 5;
 
-/** Whether the service says it of itself; a preset or a flag tries something out. */
+/** Whether it comes from the service's own configuration, not from a preset or flag. */
 export const isConfigured = (input: ResolvedInput | undefined): boolean =>
   input?.origin.kind === 'setting' || input?.origin.kind === 'file';
 
 /** What a client of the new group protocol leaves to the broker. */
 const ofTheBroker = ['consumer.sessionTimeout', 'consumer.heartbeat', 'consumer.assignment'] as const;
 
-/** Rules about how consumers are configured. */
 export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'settings.misspelled',
@@ -46,7 +45,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       return Array.isArray(names) && names.length > 0
         ? {
             message: 'These settings look misspelled and have no effect: {practices.misspelled}.',
-            figures: [],
             inputs: ['practices.misspelled'],
             advice: 'Correct the name, and check whether the service has been running with the default.',
           }
@@ -67,7 +65,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       const gathered = window > 0 ? ' after a batching window of {consumer.batchWindow}' : '';
       return {
         message: `${subjectOf(profile, 'source.lease')} is {source.lease}, and the function may run for {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')})${gathered}. Below ${leaseOverFunction} times the function timeout plus any batching window, a retried invocation can cause a redelivery.`,
-        figures: [],
         inputs: ['source.lease', 'consumer.functionTimeout'],
         advice: `Set the visibility timeout to at least ${leaseOverFunction} times the function timeout, plus the batching window. Alternatively, shorten the function timeout.`,
       };
@@ -85,7 +82,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       const least = leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0);
       return {
         message: `The queue is declared elsewhere, so its visibility timeout (source.lease) is unknown. It should be at least ${least} s for a function timeout of {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')}).`,
-        figures: [],
         inputs: ['consumer.functionTimeout'],
         advice: 'Set source.lease, or add the file that declares the queue.',
       };
@@ -102,7 +98,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       return lease !== undefined && limit !== undefined && limit > lease
         ? {
             message: `${subjectOf(profile, 'source.lease')} is {source.lease}, but a task may run for {consumer.timeLimit} (${nameOf(profile, 'consumer.timeLimit')}). A task that outlasts the visibility timeout is started again by a second worker.`,
-            figures: [],
             inputs: ['source.lease', 'consumer.timeLimit'],
             advice:
               'Set the visibility timeout above the time limit, including retries and countdowns, or lower the time limit.',
@@ -123,7 +118,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
         (quantity(profile, 'consumer.batch') ?? 10) > 1
         ? {
             message: `${subjectOf(profile, 'consumer.acknowledge')} does not enable partial batch responses. If one message fails, the whole batch is redelivered and processed again.`,
-            figures: [],
             inputs: ['consumer.acknowledge', 'consumer.batch'],
             advice: 'Enable ReportBatchItemFailures and return the ids of the failed messages.',
           }
@@ -139,7 +133,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'consumer.poisonBatch') === 'until-expiry'
         ? {
             message: `${subjectOf(profile, 'consumer.poisonBatch')} does not limit retries, so a failing batch is reprocessed until its records expire.`,
-            figures: [],
             inputs: ['consumer.poisonBatch'],
             advice:
               'Limit the retry attempts and record age, bisect batches on error, and report partial batch failures.',
@@ -155,7 +148,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'consumer.offsetReset') === 'earliest'
         ? {
             message: `${subjectOf(profile, 'consumer.offsetReset')} is earliest. If the group loses its committed offsets, it replays all retained records.`,
-            figures: [],
             inputs: ['consumer.offsetReset'],
             advice:
               'Make the dedup window as long as the topic retention, or use auto.offset.reset=none and reset offsets manually.',
@@ -171,7 +163,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'consumer.offsetReset') === 'latest'
         ? {
             message: `${subjectOf(profile, 'consumer.offsetReset')} is latest. If the group loses its committed offsets, it silently skips all unprocessed records.`,
-            figures: [],
             inputs: ['consumer.offsetReset'],
             advice: 'Use none and reset offsets manually. With an inbox table, earliest is also safe.',
           }
@@ -189,7 +180,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       return interval !== undefined && fetch !== undefined && work !== undefined && fetch * work > interval
         ? {
             message: `Processing a poll of {consumer.fetch} at {consumer.workTime} each takes longer than {consumer.pollInterval} (${nameOf(profile, 'consumer.pollInterval')}). The consumer loses its partitions, and the records are processed again.`,
-            figures: [],
             inputs: ['consumer.pollInterval', 'consumer.fetch'],
             advice: 'Lower max.poll.records, or raise max.poll.interval.ms.',
           }
@@ -212,7 +202,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
         : 'outside the range of 6 s to 30 min that brokers accept by default';
       return {
         message: `${subjectOf(profile, 'consumer.sessionTimeout')} is {consumer.sessionTimeout}, ${because}.`,
-        figures: [],
         inputs: ['consumer.sessionTimeout', ...(isShort ? (['consumer.heartbeat'] as const) : [])],
         advice:
           'Keep the defaults (a 45 s session timeout and a 3 s heartbeat interval) unless measurements justify a change.',
@@ -229,7 +218,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       return chosen(profile, 'consumer.groupProtocol') === 'consumer' && beside !== undefined
         ? {
             message: `${subjectOf(profile, beside)} is not allowed with ${nameOf(profile, 'consumer.groupProtocol')}. In the consumer protocol, the broker manages sessions and partition assignment.`,
-            figures: [],
             inputs: ['consumer.groupProtocol', beside],
             advice: 'Remove the setting from the client, and configure group.consumer.* on the broker.',
           }
@@ -248,7 +236,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
         interval > commitIntervalOfClients
         ? {
             message: `${subjectOf(profile, 'consumer.commitInterval')} is {consumer.commitInterval}. Each crash redelivers the messages processed in up to one such interval.`,
-            figures: [],
             inputs: ['consumer.commitInterval'],
             advice: 'Shorten the interval, or commit manually after processing.',
           }
@@ -264,7 +251,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'consumer.storesOffset') === 'on-delivery'
         ? {
             message: `${subjectOf(profile, 'consumer.storesOffset')} stores each offset before its record is processed, so a crash can lose records.`,
-            figures: [],
             inputs: ['consumer.storesOffset'],
             advice: 'Set enable.auto.offset.store=false and store the offset after processing.',
           }
@@ -280,7 +266,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       return id === 'random-per-start' || id === 'shared'
         ? {
             message: `${subjectOf(profile, 'consumer.memberId')} ${id === 'shared' ? 'is shared by several instances, so they fence each other' : "changes at every start, so the old member's partitions go unread until its session times out"}.`,
-            figures: [],
             inputs: ['consumer.memberId'],
             advice: 'Give each instance a stable, unique id, such as its StatefulSet ordinal, or remove the setting.',
           }
@@ -298,7 +283,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       isConfigured(profile.inputs.get('practices.progress'))
         ? {
             message: `${subjectOf(profile, 'practices.progress')} is on, so the client commits on a timer and the container's ack mode has no effect.`,
-            figures: [],
             inputs: ['practices.progress'],
             advice: 'Remove the setting. The container then commits after the listener returns.',
           }
@@ -313,7 +297,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'consumer.checkpoints') === 'dropped'
         ? {
             message: `${subjectOf(profile, 'consumer.checkpoints')} deletes the last checkpoint of a cancelled job, so the next run reprocesses or skips records.`,
-            figures: [],
             inputs: ['consumer.checkpoints'],
             advice: 'Use RETAIN_ON_CANCELLATION and restore the job from the checkpoint.',
           }

@@ -1,7 +1,6 @@
 import { flag, subjectOf } from '../inputs/profile.ts';
 import type { SettingsRule } from './client-settings.ts';
 
-/** Rules about settings that do something other than they appear to. */
 export const configurationRules: readonly SettingsRule[] = [
   {
     id: 'settings.timespan-in-days',
@@ -12,7 +11,6 @@ export const configurationRules: readonly SettingsRule[] = [
       flag(profile, 'practices.timeSpanInDays') === true
         ? {
             message: `${subjectOf(profile, 'practices.timeSpanInDays')} is read as days. In a .NET TimeSpan, a bare number or a first number above 23 means days.`,
-            figures: [],
             inputs: ['practices.timeSpanInDays'],
             advice: 'Use the format d.hh:mm:ss, such as 2.00:00:00 for 48 hours.',
           }
@@ -27,7 +25,6 @@ export const configurationRules: readonly SettingsRule[] = [
       flag(profile, 'practices.dropsFailedRecords') === true
         ? {
             message: `${subjectOf(profile, 'practices.dropsFailedRecords')} drops records that fail, because the connector has no dead-letter topic.`,
-            figures: [],
             inputs: ['practices.dropsFailedRecords'],
             advice: 'Set errors.deadletterqueue.topic.name (sink connectors only), or use errors.tolerance=none.',
           }

@@ -1,8 +1,8 @@
 import type { FigureId } from '../../generated/ids.ts';
 import { choice, chosen, quantity } from '../inputs/profile.ts';
+import { failsCheck } from './report-check.ts';
 import { clause, type Rule } from './rule.ts';
 
-/** Rules about what consumers can do, and what a crash of one brings back. */
 export const consumerRules: readonly Rule[] = [
   {
     id: 'consumer.below-load',
@@ -11,14 +11,13 @@ export const consumerRules: readonly Rule[] = [
     why: 'The backlog and the processing delay keep growing, and prefetch buffers stay full.',
     check: (context) => {
       const { profile, value } = context;
-      const utilisation = value('consumer.utilisation') ?? 0;
       const atPeak = value('consumer.peakUtilisation') ?? 0;
       const copies = (value('lease.copies') ?? 1) > 1 ? ', including redeliveries' : '';
       const grows = (figure: FigureId): string =>
         (value(figure) ?? 0) > 0 ? `the backlog grows by {${figure}} per hour` : 'the backlog does not drain';
       const isLog = choice(profile, 'source.kind') === 'log';
       const isAssumed = profile.inputs.get('consumer.concurrency')?.origin.kind === 'default';
-      if (utilisation >= 1)
+      if (failsCheck(context, 'consumer.below-load'))
         return {
           message: `The load is {consumer.utilisation} of consumer capacity${copies}, so ${grows('consumer.backlogPerHour')}.`,
           figures: ['consumer.utilisation', 'consumer.backlogPerHour', 'consumer.handlersNeeded'],
@@ -50,7 +49,6 @@ export const consumerRules: readonly Rule[] = [
         ? {
             message:
               'The consumer acknowledges in batches of {consumer.batch} but prefetches at most {consumer.prefetch}. The batch never fills, so nothing is acknowledged.',
-            figures: [],
             advice: 'Prefetch at least one batch per handler, or also acknowledge on a timer.',
           }
         : undefined;
@@ -68,7 +66,6 @@ export const consumerRules: readonly Rule[] = [
         ? {
             message:
               'Each instance has {consumer.concurrency} handlers but prefetches only {consumer.prefetch}, so some handlers are idle.',
-            figures: [],
             advice: 'Prefetch at least one message per handler.',
           }
         : undefined;

@@ -2,10 +2,9 @@ import { flag, nameOf, quantity, subjectOf, text } from '../inputs/profile.ts';
 import type { SettingsRule } from './client-settings.ts';
 
 const longestLock = 300;
-/** The least that the server of JetStream takes for a window or an age. */
+/** The shortest window or age that JetStream accepts. */
 const shortestTime = 0.1;
 
-/** Rules about the duplicate detection of queues and streams, and what undoes it. */
 export const dedupSettingsRules: readonly SettingsRule[] = [
   {
     id: 'broker.group-throughput-without-scope',
@@ -17,7 +16,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       text(profile, 'producer.brokerWindowScope') !== 'message group'
         ? {
             message: `${subjectOf(profile, 'source.groupThroughput')} is per message group, but the deduplication scope is not. High throughput mode requires both.`,
-            figures: [],
             inputs: ['source.groupThroughput', 'producer.brokerWindowScope'],
             advice:
               'Set the deduplication scope to messageGroup if retries always use the same group. Otherwise, use a per-queue throughput limit.',
@@ -33,7 +31,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'producer.contentBasedId') === true
         ? {
             message: `${subjectOf(profile, 'producer.contentBasedId')} derives the dedup id from the body. Legitimate identical messages are dropped, and retries with a changed body are missed.`,
-            figures: [],
             inputs: ['producer.contentBasedId'],
             advice: 'Send a business key as the deduplication id of each message.',
           }
@@ -48,7 +45,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.detectionUnused') === true
         ? {
             message: `${subjectOf(profile, 'source.detectionUnused')} has no effect because duplicate detection is off. It can be enabled only on a new queue.`,
-            figures: [],
             inputs: ['source.detectionUnused'],
             advice:
               'Recreate the queue with duplicate detection, or remove the window and deduplicate at the consumer.',
@@ -64,7 +60,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.duplicateDetection') === true && flag(profile, 'source.basicTier') === true
         ? {
             message: `${subjectOf(profile, 'source.duplicateDetection')} enables duplicate detection, which the Basic tier does not support (${nameOf(profile, 'source.basicTier')}).`,
-            figures: [],
             inputs: ['source.duplicateDetection', 'source.basicTier'],
             advice: 'Use the Standard or Premium tier.',
           }
@@ -82,7 +77,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
         (window < 20 || window > 604_800)
         ? {
             message: `${subjectOf(profile, 'producer.brokerWindow')} is {producer.brokerWindow}, outside the allowed range of 20 s to 7 d.`,
-            figures: [],
             inputs: ['producer.brokerWindow'],
             advice: 'Choose a window in that range. For a longer window, deduplicate at the consumer.',
           }
@@ -98,7 +92,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.duplicateDetection') === true && flag(profile, 'source.partitionedEntity') === true
         ? {
             message: `${subjectOf(profile, 'source.partitionedEntity')} enables partitioning. Duplicates are detected per partition, so a retry with a different partition key is stored as a new message.`,
-            figures: [],
             inputs: ['source.partitionedEntity', 'source.duplicateDetection'],
             advice: 'Derive the partition key from the message id.',
           }
@@ -113,7 +106,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.express') === true
         ? {
             message: `${subjectOf(profile, 'source.express')} buffers messages in memory, so a broker restart can lose them.`,
-            figures: [],
             inputs: ['source.express'],
             advice: 'Disable express mode.',
           }
@@ -128,7 +120,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       text(profile, 'source.system') === 'service-bus' && (quantity(profile, 'source.lease') ?? 0) > longestLock
         ? {
             message: `${subjectOf(profile, 'source.lease')} is {source.lease}, above the maximum of five minutes.`,
-            figures: [],
             inputs: ['source.lease'],
             advice: 'Set the lock duration to five minutes or less, and renew the lock during processing.',
           }
@@ -148,7 +139,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
         window > kept
         ? {
             message: `${subjectOf(profile, 'producer.brokerWindow')} is {producer.brokerWindow}, longer than the retention of {source.retention} (${nameOf(profile, 'source.retention')}).`,
-            figures: [],
             inputs: ['producer.brokerWindow', 'source.retention'],
             advice: 'Shorten the dedup window, or lengthen the retention to match.',
           }
@@ -167,7 +157,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       return text(profile, 'source.system') === 'jetstream' && path !== undefined
         ? {
             message: `${subjectOf(profile, path)} is {${path}}. JetStream JSON durations are in nanoseconds.`,
-            figures: [],
             inputs: [path],
             advice: 'Multiply the value in seconds by 1,000,000,000.',
           }
@@ -183,7 +172,6 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.mirrors') === true
         ? {
             message: `${subjectOf(profile, 'source.mirrors')} is set on a mirror or sourced stream, where deduplication is not guaranteed.`,
-            figures: [],
             inputs: ['source.mirrors'],
             advice: 'Deduplicate in the origin stream or at the consumer.',
           }

@@ -1,7 +1,6 @@
 import { quantity } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
-/** Rules about horizons that do not fit together. */
 export const horizonRules: readonly Rule[] = [
   {
     id: 'horizon.beyond-retention',

@@ -1,24 +1,16 @@
-import { isValueId } from '../inputs/ids.ts';
-import { designs } from '../designs/index.ts';
 import { isPossible } from '../designs/design.ts';
-import { keyTableBytes, keyTableOf } from '../designs/key-table.ts';
-import { uniqueColumns } from '../tables/retention-limits.ts';
+import { designs } from '../designs/index.ts';
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import { statesCleanup } from '../recommend/choice.ts';
-import { diskLimit, isExceeded } from '../capacity/checks.ts';
-import { clause, type Found, type Rule, type RuleContext } from './rule.ts';
-import { designInUse, windowDesignOf } from './scope.ts';
+import { inboxCleanup } from '../tables/inbox.ts';
+import { uniqueColumns } from '../tables/retention-limits.ts';
+import type { Rule } from './rule.ts';
 
-/**
- * Row deletes a second from which partitions are the calmer way: a public report of 100 million rows a day
- * (1,157 a second, dotnetcore/CAP issue 1771) could not delete as fast as it inserted.
- */
+/** Deletes per second from which partitions are advised. In dotnetcore/CAP issue 1771, cleanup fell behind at 1,157. */
 const manyDeletes = 1000;
 
-/** Names that people give to the time of arrival. */
 const arrivalColumn = /^(received|arrived|arrival|inserted|created|ingested|processed)(_?(at|on|time|ts|date))?$/i;
 
-/** Rules about the keyed inbox and its clean-up. */
 export const inboxRules: readonly Rule[] = [
   {
     id: 'inbox.partition-breaks-uniqueness',
@@ -27,7 +19,7 @@ export const inboxRules: readonly Rule[] = [
     why: 'A unique key is enforced per partition, so a duplicate that lands in the next partition is accepted.',
     check: ({ profile, value }) => {
       const byArrival =
-        choice(profile, 'inbox.retention.kind') === 'drop-partitions' &&
+        inboxCleanup(profile) === 'drop-partitions' &&
         (choice(profile, 'inbox.retention.partitionBy') === 'arrival-time' ||
           (statesCleanup(profile) && flag(profile, 'producer.stableEventTime') === false));
       const column = uniqueColumns(profile).find((name) => arrivalColumn.test(name));
@@ -47,6 +39,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.drop-partitions-instead',
     level: 'info',
+    concerns: 'deletes',
     when: `At least ${manyDeletes} rows/s are deleted in a store that could drop partitions.`,
     why: 'Each delete is a write and leaves a dead row; dropping a partition does neither.',
     check: (context) =>
@@ -61,23 +54,9 @@ export const inboxRules: readonly Rule[] = [
         : undefined,
   },
   {
-    id: 'cleanup.cannot-keep-up',
-    level: 'failure',
-    when: 'Rows expire faster than cleanup can delete them.',
-    why: 'The table grows until the disk is full.',
-    check: ({ value }) =>
-      (value('cleanup.utilisation') ?? 0) > 1
-        ? {
-            message:
-              'Cleanup deletes at most {cleanup.ceiling}, but {inbox.insertsPerSecond} are inserted ({cleanup.utilisation} of its capacity), so the table grows without limit.',
-            figures: ['cleanup.ceiling', 'inbox.insertsPerSecond', 'cleanup.utilisation'],
-            advice: 'Run more batches, shorten the interval, add workers, or drop partitions.',
-          }
-        : undefined,
-  },
-  {
     id: 'cleanup.cycle-exceeds-interval',
     level: 'warning',
+    concerns: 'deletes',
     when: 'A cleanup run takes longer than the interval between runs.',
     why: "Runs overlap and wait for each other's locks.",
     check: ({ profile, value }) => {
@@ -96,6 +75,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.budget-below-batch',
     level: 'warning',
+    concerns: 'deletes',
     when: 'The time budget of a run is shorter than one batch.',
     why: 'Each run exceeds its budget and deletes only one batch.',
     check: ({ profile }) => {
@@ -114,6 +94,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.backlog-never-drains',
     level: 'failure',
+    concerns: 'deletes',
     when: 'The table has a backlog of expired rows, and cleanup has no spare capacity.',
     why: 'Expired rows remain and slow down every scan.',
     check: ({ value }) => {
@@ -130,29 +111,4 @@ export const inboxRules: readonly Rule[] = [
         : undefined;
     },
   },
-  {
-    id: 'inbox.disk-fills-first',
-    level: 'failure',
-    when: 'The dedup table needs more disk than is free.',
-    why: 'The disk fills before cleanup can remove any rows.',
-    check: checkDisk,
-  },
 ];
-
-/** Checks the table of the design in use first, and then the inbox that the profile describes. */
-function checkDisk(context: RuleContext): Found | undefined {
-  if (!context.profile.inputs.has('inbox.freeDisk')) return undefined;
-  for (const about of [designInUse(context.choice()), windowDesignOf(context)]) {
-    const table = keyTableOf(about);
-    const limit = table && diskLimit(keyTableBytes[table]);
-    if (limit === undefined || !isExceeded(context, limit)) continue;
-    const after = table === 'short-window' ? '' : clause(context, 'inbox.timeToFull', ' after {inbox.timeToFull}');
-    return {
-      about,
-      message: `The disk is full${after}: ${limit.problem}.`,
-      figures: [...(after === '' ? [] : (['inbox.timeToFull'] as const)), ...[limit.demand].filter(isValueId)],
-      advice: `Add disk, shorten the ${table === 'partitioned' ? 'partitions or the window' : 'window'}, or store less per row.`,
-    };
-  }
-  return undefined;
-}

@@ -1,34 +1,35 @@
 import { atomicityRules } from './atomicity.ts';
-import { brokerRules } from './broker.ts';
-import { brokerWindowRules } from './broker-window.ts';
 import { brokerSettingsRules } from './broker-settings.ts';
+import { brokerWindowRules } from './broker-window.ts';
+import { brokerRules } from './broker.ts';
 import { capacityRules } from './capacity.ts';
-import { inboxRules } from './inbox.ts';
 import { cleanupRunRules } from './cleanup-runs.ts';
-import { keyRules } from './keys.ts';
 import { clientSettingsRules, type SettingsRule } from './client-settings.ts';
 import { configurationRules } from './configuration.ts';
 import { consumerRules } from './consumers.ts';
-import { progressRules } from './progress.ts';
 import { dedupSettingsRules } from './dedup-settings.ts';
 import { designRules } from './design.ts';
-import { relianceRules } from './reliance.ts';
 import { horizonRules } from './horizons.ts';
+import { inboxRules } from './inbox.ts';
 import { inputRules } from './inputs.ts';
-import { retentionRules } from './retention.ts';
+import { keyRules } from './keys.ts';
 import { leaseRules } from './leases.ts';
 import { outboxRules } from './outbox.ts';
-import { producerRules } from './producer.ts';
-import { transactionRules } from './transactions.ts';
 import { producerSettingsRules } from './producer-settings.ts';
+import { producerRules } from './producer.ts';
+import { progressRules } from './progress.ts';
 import { queueSettingsRules } from './queue-settings.ts';
+import { relianceRules } from './reliance.ts';
+import { retentionRules } from './retention.ts';
 import type { Rule } from './rule.ts';
 import { shortWindowRules } from './short-window.ts';
 import { storeSettingsRules } from './store-settings.ts';
 import { storeRules } from './stores.ts';
 import { systemRules } from './systems.ts';
+import { tableCapacityRules } from './table-capacity.ts';
 import { tableSchemaRules } from './table-schema.ts';
 import { tableStatisticsRules } from './table-statistics.ts';
+import { transactionRules } from './transactions.ts';
 import { windowRules } from './window.ts';
 
 /** The rules that look at inputs only: they judge the settings of a file as well as a whole profile. */
@@ -49,6 +50,7 @@ export const rules: readonly Rule[] = [
   ...shortWindowRules,
   ...tableStatisticsRules,
   ...tableSchemaRules,
+  ...tableCapacityRules,
   ...inboxRules,
   ...cleanupRunRules,
   ...storeRules,

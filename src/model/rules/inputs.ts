@@ -1,7 +1,7 @@
+import { commonFigures } from '../evaluation/sheet.ts';
 import { inputAt } from '../inputs/index.ts';
 import { applies, flag, type Profile, quantity } from '../inputs/profile.ts';
 import type { MissingInput } from '../results/plan.ts';
-import { declarations } from '../evaluation/sheet.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 
 /** Two statements of one rate that differ by more than this share disagree. */
@@ -14,23 +14,22 @@ const otherRates = (profile: Profile): readonly number[] => {
 
 const differs = (a: number, b: number): boolean => Math.abs(a - b) > agreement * Math.max(a, b);
 
-/** More than this many are more than a person looks up at once; the document of the plan has them all. */
+/** The JSON document lists the rest. */
 const mostListed = 4;
 
-const labelOf = (figure: string): string => declarations.get(figure)?.label ?? figure;
+const labelOf = (figure: string): string => commonFigures[figure]?.label ?? figure;
 
 const listed = (words: readonly string[]): string =>
   [...words.slice(0, mostListed), ...(words.length > mostListed ? [`${words.length - mostListed} more`] : [])].join(
     ', ',
   );
 
-/** Where to read an input off, and what it would change. */
 function howToGive({ input, readOff, changes }: MissingInput): string {
   const figures = changes.slice(0, 2).map(labelOf).join(', ');
   return `${input} (${readOff})${figures === '' ? '' : `, to compute ${figures}`}`;
 }
 
-/** Counted duplicates this many times as many, or as few, as the causes explain mean that a cause is wrong. */
+/** If observed and estimated duplicates differ by this factor, a cause is wrong. */
 const unexplained = 3;
 
 const causeFigures = [
@@ -42,7 +41,7 @@ const causeFigures = [
   'leaseExpiry',
 ].map((cause) => `duplicates.${cause}`);
 
-/** Where to look first: what nobody gave, else the cause that counts most. */
+/** A missing input, or else the largest cause. */
 function firstCandidate({ value, missing }: RuleContext, tooFew: boolean): string {
   const notGiven = missing.filter(({ changes: [figure = ''] }) => causeFigures.includes(figure));
   if (tooFew && notGiven.length > 0) return `the missing inputs: ${listed(notGiven.map(({ label }) => label))}`;
@@ -66,8 +65,8 @@ function drainAboveCapacity({ profile, value }: RuleContext): Found | undefined 
     : undefined;
 }
 
-/** A horizon that is stated shorter than what is stated beside it allows. */
-function horizonBelowIngredients({ profile, value }: RuleContext): Found | undefined {
+/** A stated maximum delay that is shorter than the other inputs imply. */
+function delayBelowInputs({ profile, value }: RuleContext): Found | undefined {
   const short = (['redelivery', 'deadLetter'] as const).find(
     (id) => (value(`horizon.${id}`) ?? 0) > (quantity(profile, `horizons.${id}`) ?? Infinity),
   );
@@ -83,7 +82,6 @@ function horizonBelowIngredients({ profile, value }: RuleContext): Found | undef
   };
 }
 
-/** Rules about the inputs themselves. */
 export const inputRules: readonly Rule[] = [
   {
     id: 'settings.nothing-read',
@@ -98,7 +96,6 @@ export const inputRules: readonly Rule[] = [
         ? {
             message:
               'No relevant settings were found in the files given with --from. Nothing in this plan comes from them.',
-            figures: [],
             inputs: ['practices.settingsFound'],
             advice:
               'Check the path with the settings command. If the service is configured in code, set source.system yourself.',
@@ -111,10 +108,10 @@ export const inputRules: readonly Rule[] = [
     when: 'An input needed to estimate duplicates or storage is missing.',
     why: 'A missing input is unknown, not zero, so totals that omit it are lower bounds.',
     check: ({ profile, value, missing }) => {
-      // Horizons that nobody gave leave the window open, not the totals: that has findings of its own.
+      // Missing delays affect the window and not the totals, and have their own findings.
       const open = missing.filter(({ input }) => !input.startsWith('horizons.'));
       if (open.length === 0) return undefined;
-      // A window that nobody gave says nothing about the rows that stand there.
+      // A default window says nothing about the rows in the table.
       const counted =
         open[0]?.input === 'workload.throughput' &&
         value('inbox.impliedThroughput') !== undefined &&
@@ -126,7 +123,6 @@ export const inputRules: readonly Rule[] = [
           : `the recommendation depends on: ${listed(deciding)}`;
       return {
         message: `Missing inputs: ${listed(open.map(({ label }) => label))}. The estimates omit them, and ${hangs}.`,
-        figures: [],
         advice: `Set ${open.slice(0, mostListed).map(howToGive).join('; ')}.${counted ? ' The measured row count implies {inbox.impliedThroughput}.' : ''}`,
       };
     },
@@ -161,7 +157,7 @@ export const inputRules: readonly Rule[] = [
     check: (context) => {
       const { profile } = context;
       const throughput = quantity(profile, 'workload.throughput');
-      if (throughput === undefined) return horizonBelowIngredients(context) ?? drainAboveCapacity(context);
+      if (throughput === undefined) return delayBelowInputs(context) ?? drainAboveCapacity(context);
       const others = otherRates(profile).filter((rate) => differs(rate, throughput));
       return others.length > 0
         ? {
@@ -170,7 +166,7 @@ export const inputRules: readonly Rule[] = [
             figures: ['traffic.perSecond'],
             advice: 'Count messages at the broker for a day and use that rate. Most estimates scale with it.',
           }
-        : (horizonBelowIngredients(context) ?? drainAboveCapacity(context));
+        : (delayBelowInputs(context) ?? drainAboveCapacity(context));
     },
   },
   {
@@ -203,7 +199,6 @@ export const inputRules: readonly Rule[] = [
       return open.length > 0
         ? {
             message: `These inputs are unresolved or unlimited, so the plan omits them: ${open.join(', ')}.`,
-            figures: [],
             inputs: ['practices.unknown'],
             advice: `Look up the value in the running service and pass it with --set ${open[0]}.`,
           }
@@ -228,7 +223,6 @@ export const inputRules: readonly Rule[] = [
       return ignored.length > 0
         ? {
             message: `Ignored inputs: ${ignored.map(({ path }) => path).join(', ')} (used only with ${[...conditions].join('; ')}).`,
-            figures: [],
             advice: 'Remove these inputs, or correct the input they depend on.',
           }
         : undefined;

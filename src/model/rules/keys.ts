@@ -4,7 +4,6 @@ import { isHarmful, type Rule } from './rule.ts';
 const keyIs = (profile: Profile, key: string): boolean =>
   isHarmful(profile) && chosen(profile, 'practices.key') === key;
 
-/** Rules about what identifies a message: the thing that people get wrong. */
 export const keyRules: readonly Rule[] = [
   {
     id: 'key.broker-assigned',

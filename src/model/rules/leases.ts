@@ -5,12 +5,11 @@ import { lateCounts, neverSettles } from '../delivery/leases.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { clause, type Rule, type RuleContext } from './rule.ts';
 
-/** Work within this share of a whole number of leases has one copy more or less from one day to the next. */
+/** This close to a multiple of the timeout, the number of deliveries varies by one. */
 const nearWhole = 0.05;
 
 const hasCurve = (profile: Profile): boolean => profile.inputs.has('source.backoff');
 
-/** How often such a message is delivered, and how many that makes a day where any message is so slow. */
 function deliveriesOf(context: RuleContext): { readonly text: string; readonly figures: readonly ValueId[] } {
   if (context.value('lease.copies') === undefined) return { text: '', figures: [] };
   return (context.value('duplicates.leaseExpiry') ?? 0) > 0
@@ -21,7 +20,6 @@ function deliveriesOf(context: RuleContext): { readonly text: string; readonly f
     : { text: ', so each affected message is delivered {lease.copies} times', figures: ['lease.copies'] };
 }
 
-/** Rules about leases that end before the work does. */
 export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.shorter-than-work',
@@ -166,7 +164,7 @@ export const leaseRules: readonly Rule[] = [
       (value('duplicates.bufferExpiry') ?? 0) > 0
         ? {
             message:
-              'At {consumer.utilisation} utilisation, the consumers cannot absorb the redeliveries from a full prefetch buffer. After one outage the backlog never drains, and {duplicates.bufferExpiry} are redelivered.',
+              'At {consumer.utilisation} utilization, the consumers cannot absorb the redeliveries from a full prefetch buffer. After one outage the backlog never drains, and {duplicates.bufferExpiry} are redelivered.',
             figures: ['duplicates.bufferExpiry', 'consumer.utilisation', 'lease.safePrefetch'],
             advice: 'Limit the prefetch to {lease.safePrefetch}, or add handlers.',
           }
@@ -203,7 +201,6 @@ export const leaseRules: readonly Rule[] = [
         ? {
             message:
               'The visibility timeout of {source.lease} is renewed only every {consumer.renewEvery}, so it expires first and the message is redelivered.',
-            figures: [],
             advice: 'Renew after a third of the timeout, to leave room for worker pauses.',
           }
         : undefined;
@@ -221,7 +218,6 @@ export const leaseRules: readonly Rule[] = [
         ? {
             message:
               'The maximum redelivery delay is unknown, because neither a delivery limit nor a source retention is set.',
-            figures: [],
             advice: 'Set source.deliveries (the delivery limit) or source.retention.',
           }
         : undefined,

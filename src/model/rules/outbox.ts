@@ -2,13 +2,13 @@ import { skipsClaimedRows } from '../delivery/relay.ts';
 import { choice, chosen, type Profile, quantity } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
-/** An id that each publish makes anew tells nobody that two of them are one event. */
+/** A new id for each publish hides that two messages are one event. */
 const unrecognised = (profile: Profile): string =>
   chosen(profile, 'practices.key') === 'random-per-attempt' || chosen(profile, 'practices.key') === 'broker-assigned'
     ? '. Consumers cannot detect these duplicates, because each publish gets a new id'
     : '';
 
-/** What Debezium does when the position that it stored is not in the log any more. */
+/** What Debezium does if its stored offset is no longer in the WAL. */
 function afterLostSlot(profile: Profile): string {
   switch (chosen(profile, 'outbox.snapshot')) {
     case 'never':
@@ -24,7 +24,6 @@ function afterLostSlot(profile: Profile): string {
   }
 }
 
-/** Rules about events that leave beside a database change. */
 export const outboxRules: readonly Rule[] = [
   {
     id: 'outbox.dual-write',
@@ -68,7 +67,6 @@ export const outboxRules: readonly Rule[] = [
       chosen(profile, 'outbox.claim') === 'permanent-mark'
         ? {
             message: 'Relay claims never expire, so a crash leaves up to {outbox.batch} permanently unpublished.',
-            figures: [],
             advice: 'Claim rows with a session-level lock or an expiring lease.',
           }
         : undefined,
@@ -102,7 +100,6 @@ export const outboxRules: readonly Rule[] = [
       skipsClaimedRows(profile)
         ? {
             message: 'The {outbox.relays} relays publish in parallel, so events with the same key can be reordered.',
-            figures: [],
             inputs: ['outbox.relays', 'outbox.claim', 'source.order'],
             advice:
               'Run one active relay that publishes in batches, or give each relay its own share of the record keys. If order does not matter, set source.order to none.',
@@ -120,21 +117,6 @@ export const outboxRules: readonly Rule[] = [
             message: `Publishing a batch of {outbox.batch} at {outbox.publishTime} per event outlasts the claim of {outbox.claimLease}. Up to {outbox.copies} relays publish each event, adding {outbox.copiedPerDay}${unrecognised(profile)}.`,
             figures: ['outbox.copies', 'outbox.copiedPerDay', 'outbox.claimsABatch'],
             advice: 'Claim smaller batches, renew the claim while publishing, or publish each batch in one request.',
-          }
-        : undefined,
-  },
-  {
-    id: 'outbox.cleanup-cannot-keep-up',
-    level: 'failure',
-    when: 'Outbox rows expire faster than cleanup can delete them.',
-    why: 'The table grows until the disk is full, and relay queries slow down.',
-    check: ({ value }) =>
-      (value('outbox.deletesPerSecond') ?? 0) > 0 && (value('outbox.cleanup.utilisation') ?? 0) > 1
-        ? {
-            message:
-              'Outbox cleanup deletes at most {outbox.cleanup.ceiling}, but {outbox.insertsPerSecond} are inserted, so the table grows without limit.',
-            figures: ['outbox.cleanup.ceiling', 'outbox.insertsPerSecond', 'outbox.cleanup.utilisation'],
-            advice: 'Run more batches, shorten the interval, delete rows as they are published, or drop partitions.',
           }
         : undefined,
   },

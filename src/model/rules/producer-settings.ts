@@ -6,7 +6,7 @@ import { isConfigured, type SettingsRule } from './client-settings.ts';
 /** The pause between two attempts of a producer client grows to this. */
 const longestPause = 1;
 
-/** How long the client tries to deliver, where it is told; how late copies came in a log is no setting of it. */
+/** The configured delivery timeout. A delay that was measured in a log is not a setting. */
 function deliveryTimeout(profile: Profile): number | undefined {
   const origin = profile.inputs.get('horizons.producerRetry')?.origin;
   const isCounted = origin?.kind === 'file' && origin.counted !== undefined;
@@ -21,7 +21,6 @@ function isDisabledByAcks(profile: Profile): boolean {
 
 const hasWeakAcks = (profile: Profile): boolean => ['leader', 'none'].includes(chosen(profile, 'practices.acks') ?? '');
 
-/** Rules about how producers and stream processors are configured. */
 export const producerSettingsRules: readonly SettingsRule[] = [
   {
     id: 'producer.idempotence-lost-silently',
@@ -33,7 +32,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       return isDisabledByAcks(profile) && isConfigured(profile.inputs.get('practices.acks'))
         ? {
             message: `${subjectOf(profile, 'practices.acks')} waits for ${acks === 'leader' ? "only the leader's" : 'no'} acknowledgement, which silently disables idempotence. Retries can be stored twice, and records can be lost.`,
-            figures: [],
             inputs: ['practices.acks', 'producer.idempotent'],
             advice:
               'Set acks=all and enable.idempotence=true. The client then rejects conflicting settings at startup.',
@@ -49,7 +47,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     check: ({ profile }) => {
       const idempotent = profile.inputs.get('producer.idempotent');
       if (idempotent?.value !== false || !isConfigured(idempotent) || isDisabledByAcks(profile)) return undefined;
-      // Nobody can switch on what the broker does not have.
+      // The broker must support it.
       if (explainMissingIdempotence({ profile }) !== undefined) return undefined;
       const isDefault = idempotent.origin.kind === 'setting' && idempotent.origin.isDefault === true;
       // Retries can also reorder records, which an idempotent write does not repair.
@@ -57,7 +55,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       return {
         ...(isHarmless && { level: 'info' }),
         message: `${subjectOf(profile, 'producer.idempotent')} is ${isDefault ? 'not set and defaults to off in this client' : 'off'}, so any send that times out may be stored twice.`,
-        figures: [],
         inputs: ['producer.idempotent'],
         advice: 'Set enable.idempotence=true, with at most five requests in flight.',
       };
@@ -72,7 +69,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       hasWeakAcks(profile) && flag(profile, 'practices.idempotenceDisabled') === true
         ? {
             message: `${subjectOf(profile, 'practices.acks')} does not wait for replicas, so records can be lost when the leader fails.`,
-            figures: [],
             inputs: ['practices.acks'],
             advice: 'Set acks=all, which idempotence also requires.',
           }
@@ -92,7 +88,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
         isOpen
         ? {
             message: `${subjectOf(profile, 'practices.inFlight')} is {practices.inFlight}, but idempotence allows at most 5. The client silently disables idempotence or fails to start.`,
-            figures: [],
             inputs: ['practices.inFlight'],
             advice: 'Allow at most 5 requests in flight, and set enable.idempotence=true.',
           }
@@ -108,7 +103,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       quantity(profile, 'producer.clientRetries') === 0 && flag(profile, 'producer.idempotent') === false
         ? {
             message: `${subjectOf(profile, 'producer.clientRetries')} is 0, which disables idempotence. Application-level resends can be stored twice.`,
-            figures: [],
             inputs: ['producer.clientRetries', 'producer.idempotent'],
             advice: 'Leave retries at its default, and limit the retry time with delivery.timeout.ms.',
           }
@@ -128,7 +122,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       const ofRequest = `{producer.requestTimeout} (${nameOf(profile, 'producer.requestTimeout')})`;
       return {
         message: `${subjectOf(profile, 'horizons.producerRetry')} is {horizons.producerRetry}, less than ${linger === undefined ? `the request timeout of ${ofRequest}` : `{producer.linger} (${nameOf(profile, 'producer.linger')}) plus ${ofRequest}`}.`,
-        figures: [],
         inputs: [
           'horizons.producerRetry',
           ...(linger === undefined ? [] : (['producer.linger'] as const)),
@@ -152,7 +145,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       return retries !== undefined && retries > 0 && isPossible && retries * longestPause < delivery
         ? {
             message: `${subjectOf(profile, 'producer.clientRetries')} is {producer.clientRetries}, so immediate errors exhaust the retries well before the timeout of {horizons.producerRetry} (${nameOf(profile, 'horizons.producerRetry')}). Application-level resends can then be stored twice.`,
-            figures: [],
             inputs: ['producer.clientRetries', 'horizons.producerRetry'],
             advice: 'Leave retries at its default, and limit the retry time with delivery.timeout.ms.',
           }
@@ -168,7 +160,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'practices.twoPhaseCommit') === true
         ? {
             message: `${subjectOf(profile, 'practices.twoPhaseCommit')} is on, so an abandoned transaction never times out and blocks read_committed consumers.`,
-            figures: [],
             inputs: ['practices.twoPhaseCommit'],
             advice:
               'Use two-phase commit only with a coordinator that completes every transaction. Otherwise, set a transaction timeout.',
@@ -184,7 +175,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'practices.streamsGuarantee') === 'removed'
         ? {
             message: `${subjectOf(profile, 'practices.streamsGuarantee')} has a value that was removed in newer versions.`,
-            figures: [],
             inputs: ['practices.streamsGuarantee'],
             advice: 'Use exactly_once_v2, which requires brokers of version 2.5 or later.',
           }
@@ -200,7 +190,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'practices.reliesOn') === 'broker-transactions'
         ? {
             message: `${subjectOf(profile, 'practices.streamsGuarantee')} is at-least-once, which does not use the broker transactions that the design relies on (${nameOf(profile, 'practices.reliesOn')}).`,
-            figures: [],
             inputs: ['practices.streamsGuarantee', 'practices.reliesOn'],
             advice: 'Enable exactly-once processing, and set downstream consumers to read_committed.',
           }
@@ -220,7 +209,6 @@ export const producerSettingsRules: readonly SettingsRule[] = [
         commit > timeout
         ? {
             message: `${subjectOf(profile, 'consumer.commitInterval')} is {consumer.commitInterval}, longer than the transaction timeout of {producer.transactionTimeout}.`,
-            figures: [],
             inputs: ['consumer.commitInterval', 'producer.transactionTimeout'],
             advice: "Commit more often, or raise the producer's transaction timeout.",
           }

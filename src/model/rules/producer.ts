@@ -1,9 +1,8 @@
+import { mostInFlight } from '../delivery/retries.ts';
 import { reliesOn } from '../designs/choices.ts';
-import { mostInFlight } from '../evaluation/derived.ts';
 import { chosen, flag, quantity } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
-/** Rules about the producer client and what it is taken for. */
 export const producerRules: readonly Rule[] = [
   {
     id: 'producer.idempotence-is-not-exactly-once',

@@ -1,7 +1,6 @@
 import { chosen, flag } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
-/** Rules about the order of effect and progress: at-most-once in disguise. */
 export const progressRules: readonly Rule[] = [
   {
     id: 'progress.auto-commit-hands-off',

@@ -10,7 +10,6 @@ const isLeftOut = ({ inputs }: Profile, path: InputPath): boolean => {
   return origin?.kind === 'setting' && origin.isDefault === true;
 };
 
-/** Rules about what a queue does with messages that are late, failed or acknowledged. */
 export const queueSettingsRules: readonly SettingsRule[] = [
   {
     id: 'broker.dead-letters-expire-on-arrival',
@@ -26,7 +25,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
         kept <= source
         ? {
             message: `${subjectOf(profile, 'source.deadLetterRetention')} retains dead letters for {source.deadLetterRetention} from their original enqueue time. A message can spend {source.retention} in the source queue, so it may expire on arrival.`,
-            figures: [],
             inputs: ['source.deadLetterRetention', 'source.retention'],
             advice: 'Give the dead-letter queue a longer retention than the source queue (at most 14 days).',
           }
@@ -45,7 +43,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
         lease < shortestExactlyOnce
         ? {
             message: `${subjectOf(profile, 'source.lease')} is {source.lease} with exactly-once delivery (${nameOf(profile, 'source.lateAcknowledgement')}). A late acknowledgement is rejected, and the message is redelivered.`,
-            figures: [],
             inputs: ['source.lease', 'source.lateAcknowledgement'],
             advice: 'Set the ack deadline to at least 60 s, the default for exactly-once subscriptions.',
           }
@@ -61,7 +58,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
       text(profile, 'source.system') === 'pubsub-exactly-once' && flag(profile, 'source.pushes') === true
         ? {
             message: `${subjectOf(profile, 'source.pushes')} configures a push or export subscription, but exactly-once delivery requires pull.`,
-            figures: [],
             inputs: ['source.pushes', 'source.lateAcknowledgement'],
             advice: 'Use a pull subscription, or deduplicate at the destination.',
           }
@@ -76,7 +72,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.retainsAcknowledged') === true
         ? {
             message: `${subjectOf(profile, 'source.retainsAcknowledged')} retains acknowledged messages${profile.inputs.has('source.retention') ? ' for {source.retention}' : ''}, so a seek can redeliver them.`,
-            figures: [],
             inputs: ['source.retainsAcknowledged'],
             advice: 'Make the dedup window as long as the retention, or stop retaining acknowledged messages.',
           }
@@ -93,7 +88,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
       return least !== undefined && most !== undefined && least > most
         ? {
             message: `${subjectOf(profile, 'source.backoffLeast')} is {source.backoffLeast}, above {source.backoffMost} (${nameOf(profile, 'source.backoffMost')}).`,
-            figures: [],
             inputs: ['source.backoffLeast', 'source.backoffMost'],
             advice: 'Set the minimum backoff at or below the maximum.',
           }
@@ -109,7 +103,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.redeliversForever') === true
         ? {
             message: `${subjectOf(profile, 'source.redeliversForever')} ${isLeftOut(profile, 'source.redeliversForever') ? 'is not set, so there is' : 'sets'} no delivery limit. A failing message is redelivered until its retention ends.`,
-            figures: [],
             inputs: ['source.redeliversForever'],
             advice: 'Set a delivery limit and a dead-letter destination.',
           }
@@ -124,7 +117,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.confirmsPublish') === false
         ? {
             message: `${subjectOf(profile, 'source.confirmsPublish')} disables publish acknowledgements, so the producer cannot tell which messages to retry.`,
-            figures: [],
             inputs: ['source.confirmsPublish'],
             advice: 'Enable publish acknowledgements, and send an id with each message.',
           }
@@ -139,7 +131,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'source.deadLetters') === false
         ? {
             message: `${subjectOf(profile, 'source.deadLetters')} limits deliveries, but there is no dead-letter destination. Messages that reach the limit are dropped.`,
-            figures: [],
             inputs: ['source.deadLetters'],
             advice: 'Configure a dead-letter exchange and bind a queue to it.',
           }
@@ -155,7 +146,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'source.overflow') !== 'reject-publish'
         ? {
             message: `${subjectOf(profile, 'source.deadLetterStrategy')} is at-least-once, which requires overflow=reject-publish. Without it, dead letters can be lost.`,
-            figures: [],
             inputs: ['source.deadLetterStrategy', 'source.overflow'],
             advice: 'Set overflow to reject-publish.',
           }
@@ -173,7 +163,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
         flag(profile, 'source.deadLetters') !== true
         ? {
             message: `${subjectOf(profile, 'source.overflow')} drops the oldest message when the queue is full.`,
-            figures: [],
             inputs: ['source.overflow'],
             advice: 'Set overflow to reject-publish, or configure a dead-letter exchange.',
           }
@@ -192,7 +181,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
         return undefined;
       return {
         message: `${subjectOf(profile, 'source.consumerTimeout')} is {source.consumerTimeout}${work !== undefined && work >= timeout ? ', which does not cover the processing time' : ''}. When it expires, the broker requeues all of the consumer's unacknowledged messages.`,
-        figures: [],
         inputs: ['source.consumerTimeout'],
         advice: 'Set the timeout above the longest processing time, and to at least five minutes.',
       };

@@ -1,8 +1,8 @@
 import { reliesOn } from '../designs/choices.ts';
-import { choice, chosen, flag, quantity } from '../inputs/profile.ts';
-import { isHarmful, type Rule } from './rule.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
+import { choice, chosen, flag, quantity } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
+import { clause, isHarmful, type Rule } from './rule.ts';
 
 const machinery: ReadonlySet<string> = new Set([
   'broker-transactions',
@@ -12,11 +12,11 @@ const machinery: ReadonlySet<string> = new Set([
   'broker-dedup',
 ]);
 
-/** Rules about what is relied on, against what it can do here. */
 export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.more-than-needed',
     level: 'warning',
+    concerns: 'design',
     when: 'Deduplication is used although duplicates have no impact.',
     why: 'For logs and metrics, deduplication costs more than the duplicates do.',
     check: ({ profile, value }) => {
@@ -33,6 +33,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.nothing',
     level: 'failure',
+    concerns: 'design',
     when: 'There is no deduplication, although duplicates have an impact and the effect is not idempotent.',
     why: 'At-least-once delivery applies every duplicate.',
     check: ({ profile }) => {
@@ -51,6 +52,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.position-on-a-queue',
     level: 'failure',
+    concerns: 'design',
     when: 'Stored offsets are used with a queue, or with partitions that have several consumers.',
     why: 'An offset implies that all earlier messages are done, but these sources complete messages in any order.',
     check: ({ profile }) => {
@@ -67,6 +69,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.offsets-not-comparable',
     level: 'failure',
+    concerns: 'design',
     when: 'The system relies on stored offsets, but handles a partition in parallel or fails over between clusters.',
     why: 'A stored offset then no longer separates the applied records from the others.',
     check: (context) => {
@@ -76,7 +79,6 @@ export const relianceRules: readonly Rule[] = [
       if (unmet.length === 0) return undefined;
       return {
         message: `A stored offset can skip or repeat records. ${describeUnmet(unmet)}`,
-        figures: [],
         advice: 'Use an inbox table, which does not depend on offsets.',
       };
     },
@@ -84,14 +86,16 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.call-outside-the-inbox',
     level: 'failure',
+    concerns: 'design',
     when: 'An inbox table or stored offsets are expected to protect an external call.',
     why: 'The call is outside the transaction, so a rollback does not undo it.',
-    check: ({ profile }) => {
+    check: (context) => {
+      const { profile } = context;
       const mechanism = reliesOn(profile);
       return choice(profile, 'effect.kind') === 'external-call' &&
         (mechanism === 'keyed-inbox' || mechanism === 'stored-position')
         ? {
-            message: `${mechanism === 'keyed-inbox' ? 'An inbox table' : 'Stored offsets'} cannot protect a call to another service: the call is outside the transaction, and {duplicates.hop2} can trigger it twice.`,
+            message: `${mechanism === 'keyed-inbox' ? 'An inbox table' : 'Stored offsets'} cannot protect a call to another service: the call is outside the transaction, so a redelivery repeats it${clause(context, 'duplicates.hop2', ' ({duplicates.hop2})')}.`,
             figures: ['duplicates.hop2'],
             advice:
               'Send a stable idempotency key with the call and store the result. If the provider has no keys, reconcile.',

@@ -1,10 +1,10 @@
-import { chosen, flag, quantity } from '../inputs/profile.ts';
+import { chosen, quantity } from '../inputs/profile.ts';
+import { failsCheck } from './report-check.ts';
 import { clause, type Rule } from './rule.ts';
 
 /** Counted false positives this many times the expected ones are no accident. */
 const farMorePositives = 3;
 
-/** Rules about what remembers ids, and what ends it. */
 export const retentionRules: readonly Rule[] = [
   {
     id: 'claim.outlives-redelivery',
@@ -59,6 +59,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'inbox.refuses-writes',
     level: 'failure',
+    concerns: 'window',
     when: 'A store without eviction runs out of memory before keys start to expire.',
     why: 'The store rejects new keys, so the consumer either fails or processes messages without recording them.',
     check: ({ value }) =>
@@ -74,6 +75,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'window.eviction-first',
     level: 'warning',
+    concerns: 'window',
     when: 'The store evicts keys before the dedup window ends.',
     why: 'Duplicates of evicted keys are silently missed.',
     check: ({ value }) =>
@@ -124,8 +126,8 @@ export const retentionRules: readonly Rule[] = [
     when: "Peak throughput exceeds the broker's limit with deduplication enabled.",
     why: 'The broker throttles sends, and retries that outlast its dedup window can be stored twice.',
     check: (context) => {
-      const { profile, value } = context;
-      if ((value('broker.load') ?? 0) <= 1 || flag(profile, 'source.groupThroughput') === true) return undefined;
+      const { profile } = context;
+      if (!failsCheck(context, 'broker.dedup-ceiling')) return undefined;
       const { producer, source } = profile.systems ?? {};
       const without = [producer, source]
         .flatMap((system) => system?.facts ?? [])
@@ -149,10 +151,10 @@ export const retentionRules: readonly Rule[] = [
     when: "An insert can be retried after the target store's insert dedup window ends.",
     why: 'The store accepts the late retry and writes its rows twice.',
     check: ({ profile, value }) => {
-      const remembered = value('effect.dedupWindow');
+      const retained = value('effect.dedupWindow');
       const required = value('window.required');
       const isRecut = chosen(profile, 'effect.tokenOf') === 'redelivered-batch';
-      return !isRecut && remembered !== undefined && required !== undefined && required > remembered
+      return !isRecut && retained !== undefined && required !== undefined && required > retained
         ? {
             message:
               'The store deduplicates inserts for {effect.dedupWindow}, but a duplicate can arrive {window.required} later. Its rows would be written twice.',

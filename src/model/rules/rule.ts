@@ -6,56 +6,58 @@ import type { DesignChoice } from '../recommend/choice.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import type { HorizonVerdict, MissingInput } from '../results/plan.ts';
 
-/** What a rule may look at. */
 export interface RuleContext extends DesignContext {
   readonly horizons: readonly HorizonVerdict[];
-  /** What nobody gave, the weightiest first. */
+  /** The most important first. */
   readonly missing: readonly MissingInput[];
   /** A function, so that a sweep decides only where a rule asks. */
   readonly choice: () => DesignChoice;
 }
 
-/** What a rule found: a finding without its name, and with a level only where it is not that of the rule. */
+/** The result of a rule. `level` overrides the rule's own. */
 export type Found = Pick<Finding, 'message' | 'advice'> & {
-  readonly figures: readonly ValueId[];
+  readonly figures?: readonly ValueId[];
+  /** Further metrics, whose ids are built at run time. */
+  readonly related?: readonly string[];
   readonly inputs?: readonly InputPath[];
 } & Partial<Pick<Finding, 'level'>> & {
     /** The design that the finding concerns, if the rule itself determines it. */
     readonly about?: Design;
   };
 
-/** One thing that goes wrong in production, and how a plan shows it. Its texts are templates, see `Finding`. */
+/** One production problem. Its texts are templates, see `Finding`. */
 export interface Rule {
   readonly id: string;
   readonly level: Level;
-  /** One sentence for the list of rules: when it speaks. */
+  /** One sentence with its condition. */
   readonly when: string;
-  /** One sentence: what happens in production where it is true. */
+  /** One sentence with its consequence. */
   readonly why?: string;
+  /** What its findings are about: the selected design, the table with `inbox.window`, or the delete job. By default, the workload. */
+  readonly concerns?: 'design' | 'window' | 'deletes';
   readonly check: (context: RuleContext) => Found | undefined;
 }
 
-/** Figures that count what arises: duplicates, losses, messages that escape a window. */
+/** Metrics that count duplicates or lost messages. */
 const counted = /^(?:duplicates|loss|escape)\./;
 
-/** What a rule finds. Where all that it counts is 0 nothing arises, and it is silent. */
+/** A finding is dropped if every count in it is 0. */
 export function findingOf({ check }: Rule, context: RuleContext): Found | undefined {
   const found = check(context);
-  const counts = found?.figures.filter((id) => counted.test(id)) ?? [];
+  if (found === undefined) return undefined;
+  const counts = [...(found.figures ?? []), ...(found.related ?? [])].filter((id) => counted.test(id));
   if (counts.length > 0 && counts.every((id) => context.value(id) === 0)) return undefined;
-  return found && withSettings(found, context.profile);
+  return withSettings(found, context.profile);
 }
 
-/** What a rule found, with the settings of configuration files that it is about. */
 function withSettings(found: Found, profile: Profile): Found {
   const settings = (found.inputs ?? []).filter((path) => profile.inputs.get(path)?.origin.kind === 'setting');
   const names = settings.map((path) => nameOf(profile, path)).filter((name) => !found.message.includes(name));
   return names.length === 0 ? found : { ...found, message: `${found.message} Set by ${names.join(' and ')}.` };
 }
 
-/** Whether a second effect does harm at all; where it does none, carelessness is a choice. */
+/** If duplicates have no impact, missing safeguards are a valid choice. */
 export const isHarmful = (profile: Profile): boolean => choice(profile, 'effect.harm') !== 'none';
 
-/** A clause when its figure is in the plan, else nothing. */
 export const clause = ({ value }: DesignContext, figure: FigureId, text: string): string =>
   value(figure) === undefined ? '' : text;

@@ -1,12 +1,11 @@
-import type { Profile } from '../inputs/profile.ts';
-import type { TableRole } from '../schema/declared-table.ts';
+import type { Profile, TableSection } from '../inputs/profile.ts';
 import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
 import type { Found, Rule } from './rule.ts';
 
 export interface Subject {
   readonly profile: Profile;
   readonly table: DeclaredTable;
-  readonly role: TableRole;
+  readonly role: TableSection;
   /** Known only in a plan. */
   readonly insertsPerSecond?: number | undefined;
   readonly rows?: number | undefined;

@@ -1,8 +1,8 @@
-import type { ShortWindow } from '../results/plan.ts';
-import { designToBuild } from '../recommend/choice.ts';
+import { hasShortWindow } from '../designs/index.ts';
 import { checkShortWindow } from '../evaluation/resend-window.ts';
+import { designToBuild } from '../recommend/choice.ts';
+import type { ShortWindow } from '../results/plan.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
-import { designInUse } from './scope.ts';
 
 /** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
 const withShortWindow =
@@ -12,8 +12,8 @@ const withShortWindow =
   ): Rule['check'] =>
   (context) => {
     if (context.value('narrowCheck.share') === undefined || !applies(context)) return undefined;
-    const inUse = designInUse(context.choice());
-    const about = inUse.parts.includes('narrow-key-check') ? inUse : designToBuild(context, context.choice());
+    const inUse = context.choice().selected;
+    const about = hasShortWindow(inUse) ? inUse : designToBuild(context.choice());
     const window = checkShortWindow(context, about);
     const found = window && check(window, context);
     return found && { ...found, about };
@@ -28,7 +28,6 @@ function sumStatedDelays({ value }: RuleContext): number {
   );
 }
 
-/** Rules about the window of the short-window dedup table. */
 export const shortWindowRules: readonly Rule[] = [
   {
     id: 'window.resend-not-covered',

@@ -1,7 +1,6 @@
 import { chosen, flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
 import type { SettingsRule } from './client-settings.ts';
 
-/** Rules about connectors that publish an outbox, and about the stores of keys and positions. */
 export const storeSettingsRules: readonly SettingsRule[] = [
   {
     id: 'outbox.slot-dropped-on-stop',
@@ -12,7 +11,6 @@ export const storeSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'outbox.slotDrop') === true
         ? {
             message: `${subjectOf(profile, 'outbox.slotDrop')} drops the replication slot whenever the connector stops. Changes made before it restarts are never published.`,
-            figures: [],
             inputs: ['outbox.slotDrop'],
             advice: 'Keep the slot, and drop it manually when you retire the connector.',
           }
@@ -27,7 +25,6 @@ export const storeSettingsRules: readonly SettingsRule[] = [
       chosen(profile, 'outbox.connectorExactlyOnce') === 'requested'
         ? {
             message: `${subjectOf(profile, 'outbox.connectorExactlyOnce')} is requested, so the connector also starts without exactly-once delivery.`,
-            figures: [],
             inputs: ['outbox.connectorExactlyOnce'],
             advice: 'Set it to required, so that an unsupported configuration fails at startup.',
           }
@@ -45,14 +42,12 @@ export const storeSettingsRules: readonly SettingsRule[] = [
       return connector === 'required'
         ? {
             message: `${subjectOf(profile, 'outbox.connectorExactlyOnce')} requires exactly-once delivery, but worker support is ${worker} (${nameOf(profile, 'outbox.workerExactlyOnce')}).`,
-            figures: [],
             inputs: ['outbox.workerExactlyOnce', 'outbox.connectorExactlyOnce'],
             advice:
               'Set exactly.once.source.support on every worker: first to preparing, then to enabled, with a rolling restart each time.',
           }
         : {
             message: `${subjectOf(profile, 'outbox.workerExactlyOnce')} is ${worker}, so connectors deliver at least once.`,
-            figures: [],
             inputs: ['outbox.workerExactlyOnce'],
             advice: 'Enable it on every worker, or deduplicate by event id at the consumers.',
           };
@@ -68,7 +63,6 @@ export const storeSettingsRules: readonly SettingsRule[] = [
       return boundary !== undefined && boundary !== 'poll'
         ? {
             message: `${subjectOf(profile, 'outbox.transactionBoundary')} is ${boundary}, but exactly-once delivery requires poll.`,
-            figures: [],
             inputs: ['outbox.transactionBoundary'],
             advice: 'Set it to poll, or remove the setting.',
           }
@@ -84,7 +78,6 @@ export const storeSettingsRules: readonly SettingsRule[] = [
       profile.inputs.get('outbox.snapshot')?.value === 'always'
         ? {
             message: `${subjectOf(profile, 'outbox.snapshot')} is always, so each restart republishes the whole table.`,
-            figures: [],
             inputs: ['outbox.snapshot'],
             advice: 'Use snapshot.mode=initial, and trigger later snapshots with a signal.',
           }
@@ -99,7 +92,6 @@ export const storeSettingsRules: readonly SettingsRule[] = [
       quantity(profile, 'inbox.idleTransactionTimeout') === 0
         ? {
             message: `${subjectOf(profile, 'inbox.idleTransactionTimeout')} is off, so a hung consumer's transaction can block its replacement indefinitely.`,
-            figures: [],
             inputs: ['inbox.idleTransactionTimeout'],
             advice: 'Set the timeout to about a minute, and above the longest pause between two statements.',
           }
@@ -114,7 +106,6 @@ export const storeSettingsRules: readonly SettingsRule[] = [
       flag(profile, 'inbox.autovacuum') === false
         ? {
             message: `${subjectOf(profile, 'inbox.autovacuum')} is off, so deleted rows remain in the table and its indexes.`,
-            figures: [],
             inputs: ['inbox.autovacuum'],
             advice: 'Enable autovacuum, and lower its scale factor on tables with many deletes.',
           }
@@ -131,7 +122,6 @@ export const storeSettingsRules: readonly SettingsRule[] = [
       const path = isOff ? 'inbox.appendOnly' : 'inbox.fsync';
       return {
         message: `${subjectOf(profile, path)} is no, so a crash can lose recent keys and their duplicates are applied.`,
-        figures: [],
         inputs: [path],
         advice: 'Enable appendonly, with appendfsync always or everysec (which can lose about a second of writes).',
       };
@@ -152,7 +142,6 @@ export const storeSettingsRules: readonly SettingsRule[] = [
         ? {
             ...(fits && { level: 'warning' }),
             message: `${subjectOf(profile, 'inbox.eviction')} is ${policy}: ${outcome}.`,
-            figures: [],
             inputs: ['inbox.eviction'],
             advice: 'Use a dedicated server with noeviction and enough memory for the dedup window.',
           }

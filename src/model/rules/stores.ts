@@ -1,14 +1,14 @@
-import { findCapabilities } from '../stores/capabilities.ts';
-import { quantity, chosen, text } from '../inputs/profile.ts';
-import { storeOf, stores } from '../stores/index.ts';
-import { hasFlatRowSize, keyColumns, shapeOverridesRowSize } from '../stores/store-model.ts';
-import type { Rule, RuleContext } from './rule.ts';
+import { quantity, text } from '../inputs/profile.ts';
+import { findStore, modelledStores, storeOf } from '../stores/index.ts';
 import { isIntegerPair } from '../stores/key-order.ts';
+import { hasFlatRowSize, shapeOverridesRowSize } from '../tables/row-size-basis.ts';
+import { readColumns } from '../tables/stated-columns.ts';
+import type { Rule, RuleContext } from './rule.ts';
 
-/** Measured bytes a row this many times a flat row size mean something else than rows is stored. */
+/** At this multiple of a stated row size, the table stores more than keys. */
 const farAboveFlat = 3;
 
-/** The model of a store holds within a few percent, so less than that is enough. */
+/** A store model is accurate to a few percent, so a lower ratio is enough. */
 const farAboveModel = 1.5;
 
 /** From this many times the modelled bytes on, a part of the row needs an explanation of its own. */
@@ -20,7 +20,7 @@ const sameWindow = 1.25;
 /** A payload of fewer bytes than this is more likely bloat. */
 const smallestPayload = 64;
 
-/** What explains a row far above the model, decided from the parts that were measured; templates. */
+/** Templates with the likely causes of a row size far above the estimate. */
 function causes({ profile, value }: RuleContext): readonly string[] {
   const found: string[] = [];
   const rows = rowsAgainstWindow(value, quantity(profile, 'workload.throughput'));
@@ -40,13 +40,12 @@ function causes({ profile, value }: RuleContext): readonly string[] {
   return found;
 }
 
-/** Rows that stand there ÷ rows of the window; 1 when nothing tells. */
+/** Measured rows ÷ planned rows; 1 if unknown. */
 function rowsAgainstWindow(value: RuleContext['value'], throughput: number | undefined): number {
   const implied = value('inbox.impliedThroughput');
   return implied === undefined || throughput === undefined ? 1 : implied / throughput;
 }
 
-/** Rules that hold a running store against the model of it. */
 const measuredStoreRules: readonly Rule[] = [
   {
     id: 'store.row-far-above-model',
@@ -54,7 +53,7 @@ const measuredStoreRules: readonly Rule[] = [
     when: `The measured row size is more than ${farAboveModel} times the store model's estimate, or ${farAboveFlat} times a fixed row size.`,
     check: (context) => {
       const { profile, value } = context;
-      const modelled = storeOf(profile) !== undefined && !hasFlatRowSize(profile);
+      const modelled = storeOf(profile).model !== undefined && !hasFlatRowSize(profile);
       if ((value('measured.rowSizeRatio') ?? 0) <= (modelled ? farAboveModel : farAboveFlat)) return undefined;
       const found = causes(context);
       const likely = found.length === 0 ? '' : ` Likely cause: ${found.join('; ')}.`;
@@ -99,7 +98,8 @@ const measuredStoreRules: readonly Rule[] = [
   },
 ];
 
-/** Rules about the engine that holds the inbox. */
+const modelNames = modelledStores.map(({ id }) => id).join(', ');
+
 export const storeRules: readonly Rule[] = [
   {
     id: 'store.unknown',
@@ -107,14 +107,13 @@ export const storeRules: readonly Rule[] = [
     when: 'The dedup store has no size model, so its row size is assumed.',
     check: ({ profile }) => {
       const store = text(profile, 'inbox.store');
-      if (store === undefined || storeOf(profile) !== undefined) return undefined;
-      const isListed =
-        findCapabilities(store) !== undefined || profile.inputs.get('inbox.store')?.origin.kind === 'system';
+      if (store === undefined || storeOf(profile).model !== undefined) return undefined;
+      const isListed = findStore(store) !== undefined || profile.inputs.get('inbox.store')?.origin.kind === 'system';
       return {
         level: isListed ? 'info' : 'warning',
         message: 'There is no size model for {inbox.store}, so a row size of {inbox.bytesPerRow} is assumed.',
         figures: ['inbox.bytesPerRow'],
-        advice: `Set inbox.rowSize to a measured value. Size models exist for ${Object.keys(stores).join(', ')}.`,
+        advice: `Set inbox.rowSize to a measured value. Size models exist for ${modelNames}.`,
       };
     },
   },
@@ -123,12 +122,12 @@ export const storeRules: readonly Rule[] = [
     level: 'info',
     when: 'The profile describes the key or columns, but names no store with a size model.',
     check: ({ profile }) =>
-      storeOf(profile) === undefined && shapeOverridesRowSize(profile)
+      storeOf(profile).model === undefined && shapeOverridesRowSize(profile)
         ? {
             message:
               'The stated key and columns do not affect the size: without a store model, {inbox.bytesPerRow} is assumed.',
             figures: ['inbox.bytesPerRow'],
-            advice: `Set inbox.rowSize, or set inbox.store to one of ${Object.keys(stores).join(', ')}.`,
+            advice: `Set inbox.rowSize, or set inbox.store to one of ${modelNames}.`,
           }
         : undefined,
   },
@@ -139,10 +138,10 @@ export const storeRules: readonly Rule[] = [
     check: ({ profile }) => {
       const streams = quantity(profile, 'inbox.key.streams') ?? 1;
       const trapped =
-        storeOf(profile)?.id === 'postgres' &&
+        storeOf(profile).id === 'postgres' &&
         streams > 1 &&
         profile.inputs.get('inbox.key.order')?.value !== 'random' &&
-        !isIntegerPair(keyColumns(profile));
+        !isIntegerPair(readColumns({ profile, section: 'inbox' }).key);
       return trapped
         ? {
             message:
@@ -155,44 +154,9 @@ export const storeRules: readonly Rule[] = [
     },
   },
   {
-    id: 'store.index-exceeds-memory',
-    level: 'warning',
-    when: 'The index pages that inserts touch do not fit in memory.',
-    check: ({ value }) =>
-      (value('inbox.missShare') ?? 0) > 0
-        ? {
-            message:
-              'Inserts touch {inbox.touchedBytes} of the unique index, but memory is {inbox.memory}, so {inbox.missShare} of inserts must read a page ({inbox.readsPerSecond}). The insert rate drops by between {inbox.insertLossLow} (OS cache reads) and {inbox.insertLossHigh} (disk reads).',
-            figures: ['inbox.touchedBytes', 'inbox.missShare', 'inbox.readsPerSecond', 'inbox.insertLossHigh'],
-            advice: 'Use a time-ordered key, partition the table by time, or increase memory to {inbox.touchedBytes}.',
-          }
-        : undefined,
-  },
-  {
-    id: 'store.exceeds-memory',
-    level: 'failure',
-    when: 'The keys do not fit in an in-memory store.',
-    check: ({ profile, value }) => {
-      const memory = quantity(profile, 'inbox.memory');
-      const peak = value('inbox.peakBytes') ?? value('inbox.bytes');
-      const isAnswered = chosen(profile, 'inbox.eviction') !== undefined;
-      return storeOf(profile)?.id === 'redis' &&
-        !isAnswered &&
-        memory !== undefined &&
-        peak !== undefined &&
-        peak > memory
-        ? {
-            message:
-              'The keys need {inbox.bytes} ({inbox.peakBytes} during rehashing), but Redis has {inbox.memory}. It will reject writes or evict keys before the dedup window ends.',
-            figures: ['inbox.bytes', 'inbox.peakBytes'],
-            advice: 'Add memory, shorten the window, or use shorter keys. Do not rely on eviction.',
-          }
-        : undefined;
-    },
-  },
-  {
     id: 'store.expiry-lag',
     level: 'warning',
+    concerns: 'window',
     when: 'Expired rows remain visible until the store deletes them.',
     check: ({ value }) =>
       (value('inbox.expiryLag') ?? 0) > 0

@@ -3,12 +3,11 @@ import { applies, flag, type Profile, type ResolvedInput } from '../inputs/profi
 import { type Fact, isAssumption, type NamedSystem, roles } from '../inputs/system.ts';
 import type { Rule, RuleContext } from './rule.ts';
 
-/** Each once, also one that stands in several roles. */
+/** Each system once, even if it has several roles. */
 const named = ({ systems }: Profile): readonly NamedSystem[] => [
   ...new Set(roles.flatMap((role) => systems?.[role] ?? [])),
 ];
 
-/** The fact behind a value that a system filled in. */
 function factBehind(profile: Profile, { origin }: ResolvedInput): Fact | undefined {
   if (origin.kind !== 'system') return undefined;
   const system = named(profile).find(({ id }) => id === origin.system);
@@ -35,12 +34,11 @@ function unstated(profile: Profile) {
   );
 }
 
-/** Whether a person said it, and not the catalogue. */
+/** Whether the value is not a system default. */
 const isGiven = (input: ResolvedInput | undefined): boolean => input !== undefined && input.origin.kind !== 'system';
 
 const producerWindow = ({ profile }: RuleContext) => profile.systems?.producer?.window;
 
-/** Rules about the systems that a profile names and what they fill in. */
 export const systemRules: readonly Rule[] = [
   {
     id: 'inputs.state-window',
@@ -53,7 +51,6 @@ export const systemRules: readonly Rule[] = [
       const further = others.map(({ name, path }) => `${name}: ${path}`).join('; ');
       return {
         message: `${first.name} has conflicting published defaults for the ${first.label}: ${first.values.join(' or ')}. Set the window explicitly${further === '' ? '' : ` (also ${further})`}.`,
-        figures: [],
         advice: `Configure it when you create the resource, and set ${first.path} in the profile.`,
       };
     },
@@ -73,7 +70,6 @@ export const systemRules: readonly Rule[] = [
       });
       return {
         message: `Assumed defaults: ${list.join('; ')}.`,
-        figures: [],
         advice: 'Check these values in your configuration and set them in the profile.',
       };
     },

@@ -2,7 +2,6 @@ import { chosen } from '../inputs/profile.ts';
 import { findPosition, isArrivalTime } from '../schema/message-key.ts';
 import { nameWithPlace, type SchemaRule } from './schema-rule.ts';
 
-/** Rules about whether a table rejects every duplicate. */
 export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.no-unique-key',

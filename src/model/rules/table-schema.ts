@@ -1,10 +1,10 @@
 import { printEstimate } from '../../units/index.ts';
-import { chosen, quantity, text } from '../inputs/profile.ts';
-import { storeNamed } from '../stores/index.ts';
-import { findClusteredIndex } from '../stores/mysql-layout.ts';
+import { chosen, quantity } from '../inputs/profile.ts';
 import { isNamedLike } from '../schema/column-names.ts';
-import { findTable } from '../schema/declared-table.ts';
+import { findDeclaredTable } from '../schema/declared-table.ts';
 import type { TableColumn } from '../schema/shape.ts';
+import { storeOf } from '../stores/index.ts';
+import { findClusteredIndex } from '../stores/mysql-layout.ts';
 import type { Rule } from './rule.ts';
 import { nameWithPlace, type Problem, type SchemaRule, type Subject } from './schema-rule.ts';
 import { tableKeyRules } from './table-key.ts';
@@ -40,8 +40,7 @@ function inspectUuid({ profile, table, role, rows }: Subject): Problem | undefin
         (!column.isLengthAssumed && isNamedLike('identifier', column))),
   );
   if (columns.length === 0) return undefined;
-  const isMysql = storeNamed(text(profile, `${role}.store`) ?? '')?.id === 'mysql';
-  const clustered = isMysql ? findClusteredIndex(table) : undefined;
+  const clustered = storeOf(profile, role).isClustered ? findClusteredIndex(table) : undefined;
   const entries = table.indexes
     .filter((index) => index !== clustered)
     .flatMap((index) => columns.filter((column) => [...index.columns, ...(clustered?.columns ?? [])].includes(column)));
@@ -125,7 +124,7 @@ export const tableSchemaRules: readonly Rule[] = schemaRules.map(({ inspect, ...
   ...rule,
   check: ({ profile, value }) => {
     const problems = (['inbox', 'outbox'] as const).flatMap((role) => {
-      const table = findTable(profile, role);
+      const table = findDeclaredTable(profile, role);
       return (
         (table &&
           inspect({
@@ -144,7 +143,6 @@ export const tableSchemaRules: readonly Rule[] = schemaRules.map(({ inspect, ...
       // Braces in a user's names must not become placeholders.
       message: problems.map(({ message }) => message.replaceAll(/[{}]/g, '')).join(' '),
       advice: [...new Set(problems.map(({ advice }) => advice.replaceAll(/\{([\w.]+)\}/g, '$1')))].join(' '),
-      figures: [],
     };
   },
 }));

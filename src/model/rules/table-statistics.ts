@@ -21,7 +21,6 @@ function describeDisk(profile: Profile): string {
   return ` If no rows are removed, it grows by ${printEstimate(growth * 86_400, 'B')} per day${full}.`;
 }
 
-/** Rules that compare the statistics of a running table with the plan. */
 export const tableStatisticsRules: readonly Rule[] = [
   {
     id: 'table.window-measured',
@@ -38,7 +37,6 @@ export const tableStatisticsRules: readonly Rule[] = [
       return {
         level: hasNoDeletes ? 'warning' : 'info',
         message: `The dedup window is taken from the table, which holds {${path}} of rows.${doubt}${describeDisk(profile)}`,
-        figures: [],
         advice: `Set ${path} to the retention of your cleanup job, to check that the job keeps up.`,
       };
     },
@@ -52,7 +50,6 @@ export const tableStatisticsRules: readonly Rule[] = [
       judgeCleanup(profile) === 'behind'
         ? {
             message: `Cleanup does not keep up. ${describeRetention(profile)}${describeDisk(profile)}`,
-            figures: [],
             advice:
               'Check that cleanup runs and deletes faster than rows arrive. If this retention is intended, set inbox.window to it.',
           }
@@ -67,7 +64,6 @@ export const tableStatisticsRules: readonly Rule[] = [
       judgeCleanup(profile) === 'keeps-up'
         ? {
             message: `Cleanup keeps up. ${describeRetention(profile)}${describeDisk(profile)}`,
-            figures: [],
             advice: 'Alert on the age of the oldest row to notice if cleanup stops.',
           }
         : undefined,
@@ -81,7 +77,6 @@ export const tableStatisticsRules: readonly Rule[] = [
       judgeCleanup(profile) === 'shorter'
         ? {
             message: `The table is still filling, or cleanup removes rows early. ${describeRetention(profile)}${describeDisk(profile)}`,
-            figures: [],
             advice: 'Unless the table is new, make the cleanup job and inbox.window agree.',
           }
         : undefined,

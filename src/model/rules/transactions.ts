@@ -7,7 +7,6 @@ const usesTransactions = (profile: Profile): boolean =>
   reliesOn(profile) === 'broker-transactions' ||
   flag(profile, 'producer.transactional') === true;
 
-/** Rules about transactions of the broker. */
 export const transactionRules: readonly Rule[] = [
   {
     id: 'transaction.one-a-message',
@@ -36,7 +35,6 @@ export const transactionRules: readonly Rule[] = [
         ? {
             message:
               'A transaction stays open for {producer.openTransaction}, but the broker aborts it after {producer.transactionTimeout}, so its messages are reprocessed.',
-            figures: [],
             advice: "Commit more often, or raise the timeout (up to the broker's maximum).",
           }
         : undefined;
@@ -52,7 +50,6 @@ export const transactionRules: readonly Rule[] = [
         ? {
             message:
               'Consumers use read_uncommitted, so they apply the records of an aborted transaction, and again those of its retry.',
-            figures: [],
             inputs: ['practices.readers'],
             advice:
               'Set isolation.level=read_committed on every consumer of the topic. Some clients default to read_uncommitted.',
@@ -88,7 +85,6 @@ export const transactionRules: readonly Rule[] = [
           : '{producer.transactionTimeout}';
       return {
         message: `The transactional id changes at every start, so the previous instance is not fenced. Its open transaction blocks read_committed consumers for up to ${timeout}.`,
-        figures: [],
         inputs: ['practices.transactionalId'],
         advice: 'Give each instance an id that is stable across restarts.',
       };

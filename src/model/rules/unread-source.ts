@@ -1,6 +1,6 @@
-import { contextOf, evaluateProfile, withQuantity } from '../evaluation/evaluation.ts';
+import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
-import { flag } from '../inputs/profile.ts';
+import { flag, withValues } from '../inputs/profile.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Rule, RuleContext } from './rule.ts';
 import { applyRule } from './scope.ts';
@@ -16,7 +16,9 @@ function failsWithout(rule: Rule, context: RuleContext, paths: readonly string[]
     inputs: new Map([...context.profile.inputs].filter(([path]) => !paths.includes(path))),
   };
   // A log without partitions would have no offsets and no dedup table to find fault with.
-  const profile = paths.includes('source.partitions') ? withQuantity(kept, 'source.partitions', manyPartitions) : kept;
+  const profile = paths.includes('source.partitions')
+    ? withValues(kept, { 'source.partitions': manyPartitions })
+    : kept;
   const { read } = evaluateProfile(profile);
   const horizons = judgeHorizons(read, unprotectedBy(profile));
   return applyRule(rule, { ...context, ...contextOf(profile, read), horizons })?.level === 'failure';

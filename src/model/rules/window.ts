@@ -1,17 +1,15 @@
-import { isValueId } from '../inputs/ids.ts';
-import type { ValueId } from '../../generated/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { keyTableOf } from '../designs/key-table.ts';
-import type { HorizonVerdict } from '../results/plan.ts';
 import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
-import { partitionLength } from '../stores/table-layout.ts';
+import type { HorizonVerdict } from '../results/plan.ts';
+import { partitionedTable, partitionLength } from '../tables/inbox.ts';
+import { failsCheck } from './report-check.ts';
 import { clause, type Rule, type RuleContext } from './rule.ts';
 import { windowDesignOf } from './scope.ts';
 
 /** A window this many times the required one costs storage for nothing. */
 const farTooLong = 10;
 
-/** What reaches back furthest: unless somebody stated each of them, nothing says that a window is too long. */
+/** Unless all of these are set, a window cannot be called too long. */
 const longestOnes = ['horizons.outage', 'horizons.replay', 'horizons.deadLetter'] as const;
 
 const isStated = ({ inputs }: Profile, path: InputPath): boolean =>
@@ -19,12 +17,11 @@ const isStated = ({ inputs }: Profile, path: InputPath): boolean =>
 
 const isLong = (seconds: number | undefined): boolean => seconds !== undefined && seconds > 0;
 
-const isPartitioned = (context: RuleContext): boolean => keyTableOf(windowDesignOf(context)) === 'partitioned';
+const isPartitioned = (context: RuleContext): boolean => windowDesignOf(context).tables.includes(partitionedTable);
 
 interface LateOutcome {
-  /** A clause. */
   readonly text: string;
-  readonly figures: readonly ValueId[];
+  readonly figures: readonly string[];
 }
 
 /** What becomes of the repeats that come after the window. */
@@ -41,19 +38,19 @@ function outcomeOf(context: RuleContext, { id, escapes }: HorizonVerdict): LateO
   }
   if ((value(escapes) ?? 0) === 0) return { text: '', figures: [] };
   const mean = id === 'replay' && value('escape.replayMean') !== undefined;
-  // New messages arrive during a replay and make what is still to come later; how much, only a drain rate tells.
+  // New traffic delays the rest of a replay by an amount that depends on the drain rate.
   const grows = id === 'replay' && !mean && value('drain.rate') === undefined;
   return {
     text: `, and ${grows ? 'at least ' : ''}{${escapes}} would be applied twice${mean ? ' at worst, {escape.replayMean} on average' : ''}`,
-    figures: [...[escapes].filter(isValueId), ...(mean ? (['escape.replayMean'] as const) : [])],
+    figures: [escapes, ...(mean ? (['escape.replayMean'] as const) : [])],
   };
 }
 
-/** Rules about the window and the horizons. */
 export const windowRules: readonly Rule[] = [
   {
     id: 'window.not-covered',
     level: 'failure',
+    concerns: 'window',
     when: 'A duplicate can arrive after its key has expired.',
     why: 'The store treats the late duplicate as a new message. This happens in bursts, after outages and replays.',
     check: (context) => {
@@ -67,9 +64,8 @@ export const windowRules: readonly Rule[] = [
         message: bounded
           ? `The window of {window.effective} is too short: ${longest.label} after {${longest.figure}}${others} is not covered${outcome.text}.`
           : `The window of {window.effective} is too short: ${longest.label} has no maximum delay${others} and is not covered.`,
-        figures: bounded
-          ? ['window.effective', longest.figure, ...outcome.figures].filter(isValueId)
-          : ['window.effective'],
+        figures: ['window.effective'],
+        related: bounded ? [longest.figure, ...outcome.figures] : [],
         advice: bounded
           ? `Lengthen the window to at least {${longest.figure}}, or limit that delay.`
           : 'Raise the drain rate above the throughput, so that the backlog ends.',
@@ -79,6 +75,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.no-horizon',
     level: 'warning',
+    concerns: 'window',
     when: 'No duplicate delay is set, so the window cannot be checked.',
     why: 'A window that is too short misses duplicates, and one that is too long wastes storage.',
     check: ({ horizons }) =>
@@ -95,6 +92,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.far-too-long',
     level: 'warning',
+    concerns: 'window',
     when: `The window is more than ${farTooLong} times the longest duplicate delay, and the outage, replay and dead-letter delays are all set.`,
     why: 'The extra rows take storage and never match a duplicate.',
     check: ({ profile, value }) =>
@@ -110,6 +108,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.count-limit-first',
     level: 'warning',
+    concerns: 'window',
     when: 'The store reaches its count limit before the window ends.',
     why: 'At a high rate, a fixed number of keys covers only a short time.',
     check: ({ profile, value }) => {
@@ -130,6 +129,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.retention-first',
     level: 'warning',
+    concerns: 'window',
     when: 'Rows are deleted before the window ends.',
     why: 'Cleanup removes keys that are still needed to detect duplicates.',
     check: ({ profile }) => {
@@ -153,8 +153,8 @@ export const windowRules: readonly Rule[] = [
     check: (context) => {
       const { profile, value } = context;
       const span = value('horizon.producerRetry') ?? 0;
-      const remembered = value('broker.window');
-      if (flag(profile, 'producer.resendsOnPurpose') !== true || remembered === undefined || span >= remembered) {
+      const retained = value('broker.window');
+      if (flag(profile, 'producer.resendsOnPurpose') !== true || retained === undefined || span >= retained) {
         return undefined;
       }
       const after = clause(
@@ -173,6 +173,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.partition-far-longer',
     level: 'warning',
+    concerns: 'window',
     when: `A partition is more than ${farTooLong} times as long as the window.`,
     why: 'A partition is dropped only when its newest row has expired, so most stored rows are no longer needed.',
     check: (context) => {
@@ -182,7 +183,6 @@ export const windowRules: readonly Rule[] = [
         isPartitioned(context)
         ? {
             message: `A partition of {inbox.retention.partition} is retained in full for a window of {window.requested}${value('inbox.partitionedPeakRows') === undefined ? '' : ': {inbox.partitionedPeakRows} are stored at peak where {inbox.rows} are needed'}.`,
-            figures: [],
             advice: 'Use partitions between a tenth of the window and the whole window.',
           }
         : undefined;
@@ -211,21 +211,15 @@ export const windowRules: readonly Rule[] = [
     level: 'failure',
     when: 'The backlog of an outage is never drained.',
     why: 'With unbounded lag, a duplicate can arrive after any window.',
-    check: ({ profile }) => {
-      const drain = quantity(profile, 'consumer.drainRate');
-      const throughput = quantity(profile, 'workload.throughput');
-      return isLong(quantity(profile, 'horizons.outage')) &&
-        drain !== undefined &&
-        throughput !== undefined &&
-        drain <= throughput
+    check: (context) =>
+      failsCheck(context, 'drain.never-ends')
         ? {
             message:
               'After an outage of {horizons.outage} the backlog never drains: {consumer.drainRate} is not above the {workload.throughput} that still arrive.',
             figures: ['traffic.perSecond'],
             advice: 'Plan a drain rate well above the throughput; until then no window is long enough.',
           }
-        : undefined;
-    },
+        : undefined,
   },
   {
     id: 'drain.unknown',

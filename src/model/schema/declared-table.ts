@@ -1,7 +1,7 @@
 import { parseQuantity, type Unit } from '../../units/index.ts';
-import { type InputValue, type Profile, type ResolvedInput, precedenceOf } from '../inputs/profile.ts';
+import type { InputPath } from '../inputs/index.ts';
+import { type InputValue, memoize, precedenceOf, type Profile, type TableSection } from '../inputs/profile.ts';
 import { isNamedLike } from './column-names.ts';
-import { isVariable, parseSqlType, type SqlType } from './sql-types.ts';
 import { findMessageKey } from './message-key.ts';
 import {
   columnDefaults,
@@ -12,19 +12,17 @@ import {
   type ValuePattern,
   valuePatterns,
 } from './shape.ts';
+import { isVariable, parseSqlType, type SqlType } from './sql-types.ts';
 
-export type TableRole = 'inbox' | 'outbox';
 export type Fields = Readonly<Record<string, string>>;
 
-/** The inputs that `findTable` reads. */
-export const tablePaths = [
-  'inbox.table.columns',
-  'inbox.table.indexes',
-  'inbox.table.overrides',
-  'inbox.table.key',
-  'inbox.key.length',
-  'inbox.key.order',
-] as const;
+/** The inputs that `findDeclaredTable` reads. */
+export const listDeclaredPaths = (section: TableSection): readonly InputPath[] => [
+  ...(['columns', 'indexes', 'overrides', 'key'] as const).map((name) => `${section}.table.${name}` as const),
+  `${section}.key.length`,
+  `${section}.key.order`,
+  ...(section === 'outbox' ? (['outbox.payload'] as const) : []),
+];
 
 const isFields = (item: unknown): item is Fields => typeof item === 'object' && item !== null && !Array.isArray(item);
 
@@ -109,38 +107,30 @@ export function resolveTable(
   return { columns, indexes, ...findMessageKey(columns, indexes, keyName), arrival };
 }
 
-/** A plan asks for its table hundreds of times. The last answer for a column list is valid while its sources are the same. */
-const lastTables = new WeakMap<
-  ResolvedInput,
-  { readonly sources: readonly unknown[]; readonly table: DeclaredTable }
->();
+const readers = {
+  inbox: memoize(listDeclaredPaths('inbox'), (profile) => completeTable(profile, 'inbox')),
+  outbox: memoize(listDeclaredPaths('outbox'), (profile) => completeTable(profile, 'outbox')),
+};
 
 /** The table that the profile declares, with overrides and the stated key length, key order and payload applied. */
-export function findTable(profile: Profile, role: TableRole = 'inbox'): DeclaredTable | undefined {
-  const listed = profile.inputs.get(role === 'inbox' ? 'inbox.table.columns' : 'outbox.table.columns');
-  if (listed === undefined) return undefined;
-  const paths = [...tablePaths.map((path) => path.replace('inbox', role)), 'outbox.payload'];
-  const sources = paths.map((path) => profile.inputs.get(path));
-  const last = lastTables.get(listed);
-  if (last?.sources.every((source, at) => source === sources[at]) === true) return last.table;
-  const table = completeTable(profile, role, listed);
-  lastTables.set(listed, { sources, table });
-  return table;
-}
+export const findDeclaredTable = (profile: Profile, section: TableSection = 'inbox'): DeclaredTable | undefined =>
+  profile.inputs.has(section === 'inbox' ? 'inbox.table.columns' : 'outbox.table.columns')
+    ? readers[section](profile)
+    : undefined;
 
 export const findPayload = ({ columns }: DeclaredTable): TableColumn | undefined =>
   columns.find((column) => isVariable(column) && isNamedLike('payload', column) && !/meta/i.test(column.name));
 
-function completeTable(profile: Profile, role: TableRole, listed: ResolvedInput): DeclaredTable {
+function completeTable(profile: Profile, role: TableSection): DeclaredTable {
   const { inputs } = profile;
-  const columns = listRecords(listed.value);
+  const columns = listRecords(inputs.get(`${role}.table.columns`)?.value);
   const indexes = listRecords(inputs.get(`${role}.table.indexes`)?.value);
   const overrides = listRecords(inputs.get(`${role}.table.overrides`)?.value);
   const table = resolveTable(columns, indexes, inputs.get(`${role}.table.key`)?.value);
-  const stated = (path: `${TableRole}.key.${'length' | 'order'}` | 'outbox.payload'): InputValue | undefined =>
+  const stated = (path: `${TableSection}.key.${'length' | 'order'}` | 'outbox.payload'): InputValue | undefined =>
     precedenceOf(profile, path) >= precedenceOf(profile, `${role}.table.columns`) ? inputs.get(path)?.value : undefined;
   const [length, order, size] = [stated(`${role}.key.length`), stated(`${role}.key.order`), stated('outbox.payload')];
-  const payload = listed.path.startsWith('outbox.') ? findPayload(table) : undefined;
+  const payload = role === 'outbox' ? findPayload(table) : undefined;
   const completed = columns.map((column): Fields => {
     const isKey = column['name'] === table.key?.name;
     return {

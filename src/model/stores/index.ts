@@ -1,53 +1,64 @@
-import { capabilitiesOf } from './capabilities.ts';
-import { choice, type DerivedInput, type Profile, precedenceOf } from '../inputs/profile.ts';
+import { choice, flag, type Profile, type TableSection, text } from '../inputs/profile.ts';
 import { dynamodb } from './dynamodb.ts';
-import { orderInputs } from './key-order.ts';
 import { mysql } from './mysql.ts';
-import type { StoreModel } from './store-model.ts';
-import { derivedOfOutbox } from './outbox.ts';
 import { postgres } from './postgres.ts';
 import { redis } from './redis.ts';
 import { rocksdb } from './rocksdb.ts';
 import { sqlite } from './sqlite.ts';
+import { relational, type Store } from './store.ts';
 
-/** Every engine with a model. A new one is a file beside this and a line here. */
-export const stores = {
+const expiring = { medium: 'disk', timePartitions: false, itemSizeLimit: 16 * 2 ** 20 } as const;
+
+/** Every known engine. One without a size model needs only its capabilities. */
+export const stores: readonly Store[] = [
   postgres,
   mysql,
   redis,
   sqlite,
   rocksdb,
   dynamodb,
-} as const satisfies Record<string, StoreModel>;
+  { ...relational, id: 'sqlserver', name: 'SQL Server', aliases: ['sql-server', 'mssql'] },
+  { ...expiring, id: 'mongodb', name: 'MongoDB', aliases: ['mongo'], transactions: true, ttl: { lag: 60 } },
+  // A conditional batch cannot span partitions, and expired cells remain as tombstones for gc_grace_seconds.
+  { ...expiring, id: 'cassandra', name: 'Cassandra', aliases: [], transactions: false, ttl: { lag: 10 * 86_400 } },
+];
 
-const models: readonly StoreModel[] = Object.values(stores);
+export const modelledStores: readonly Store[] = stores.filter(({ model }) => model !== undefined);
 
-/** The words of `inbox.store` for a store, its own first. */
-export const storeNames = ({ id, aliases }: StoreModel): readonly string[] => [id, ...aliases];
+export const storeNames = ({ id, aliases }: Store): readonly string[] => [id, ...aliases];
 
-/** The model of the engine that a word of `inbox.store` means; undefined when it names none, or one without a model. */
-export const storeNamed = (word: unknown): StoreModel | undefined =>
-  models.find((model) => storeNames(model).some((name) => name === word));
+const byName = new Map(stores.flatMap((store) => storeNames(store).map((name) => [name, store] as const)));
 
-/** The model of the engine that a profile names for a table. */
-export const storeOf = (profile: Profile, table: 'inbox' | 'outbox' = 'inbox'): StoreModel | undefined =>
-  storeNamed(profile.inputs.get(`${table}.store`)?.value);
+/** Finds a store by its id or an alias, in any letter case. */
+export const findStore = (name: unknown): Store | undefined =>
+  typeof name === 'string' ? (byName.get(name) ?? byName.get(name.toLowerCase())) : undefined;
 
-/** How old rows are removed: as stated if the store can do that, otherwise by TTL where there is one, or by deletes. */
-export function rowsLeaveBy(profile: Profile): 'delete' | 'drop-partitions' | 'ttl' {
-  const { timePartitions, ttl } = capabilitiesOf(profile);
-  const kind = choice(profile, 'inbox.retention.kind');
-  if (kind === 'drop-partitions' && timePartitions) return kind;
-  const asksForDeletes = kind === 'delete' && precedenceOf(profile, 'inbox.retention.kind') > 0;
-  return ttl === undefined || asksForDeletes ? 'delete' : 'ttl';
+export const unnamedStore: Store = { ...relational, id: '', name: 'the dedup store', aliases: [] };
+const unlisted: Store = { ...unnamedStore, timePartitions: false };
+const unlistedWithTtl: Store = { ...unlisted, ttl: { lag: 0 } };
+
+/** An unnamed store is assumed to be relational. An unlisted one has only the cleanup method that the profile states. */
+export function storeOf(profile: Profile, section: TableSection = 'inbox'): Store {
+  const name = text(profile, section === 'inbox' ? 'inbox.store' : 'outbox.store');
+  const known = findStore(name);
+  if (known !== undefined) return known;
+  const cleanup = choice(profile, `${section}.retention.kind`);
+  if (cleanup === 'ttl') return unlistedWithTtl;
+  return name === undefined || cleanup === 'drop-partitions' ? unnamedStore : unlisted;
 }
 
-const order = orderInputs(rowsLeaveBy);
+/** A template with the name of the dedup store. */
+export function storeName(profile: Profile): string {
+  const { id, name } = storeOf(profile);
+  return id === '' && profile.inputs.has('inbox.store') ? '{inbox.store}' : name;
+}
 
-/** The numbers that the formulas of the stores read and no profile key holds as such. */
-export const storeInputs: Readonly<Record<string, DerivedInput>> = {
-  ...order,
-  ...derivedOfOutbox(order),
-  ...Object.fromEntries(models.flatMap(({ derived }) => Object.entries(derived))),
-  ...Object.fromEntries(models.flatMap(({ id, derived }) => Object.entries(derivedOfOutbox(derived, id)))),
-};
+/** Whether the profile names a dedup store whose writes cannot commit together with the effect. */
+export function keysAreSeparate(profile: Profile): boolean {
+  const name = text(profile, 'inbox.store');
+  if (name === undefined) return false;
+  const keys = findStore(name);
+  if (keys?.transactions === false || flag(profile, 'effect.transactional') === false) return true;
+  const effect = findStore(text(profile, 'effect.system'));
+  return (effect !== undefined && effect !== keys) || choice(profile, 'effect.kind') === 'external-call';
+}

@@ -1,68 +1,7 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Column } from '../inputs/input.ts';
-import { choice, type DerivedInput, type Profile, quantity, text } from '../inputs/profile.ts';
-import { findInsertOrder, findTable, tablePaths } from '../schema/declared-table.ts';
-import { findClusteredIndex } from './mysql-layout.ts';
-import { findUniqueIndex } from './postgres-layout.ts';
-import { impliesTimeIndex } from './store-model.ts';
 
-/** Numbers about the order of keys and the leaving of rows that the formulas of every store read. */
-export const orderInputs = (rowsLeaveBy: (profile: Profile) => string) =>
-  ({
-    'inbox.key.isRandom': {
-      label: 'keys arrive in random order',
-      unit: '1',
-      note: '1 if inbox.key.order is random, otherwise 0.',
-      from: [...tablePaths, 'inbox.store'],
-      value: (profile) => Number(hasRandomKeys(profile)),
-    },
-    'inbox.expires': {
-      label: 'rows expire by TTL',
-      unit: '1',
-      note: '1 if inbox.retention.kind is ttl, which is the default for stores that support it. Otherwise 0.',
-      from: ['inbox.retention.kind', 'inbox.store'],
-      value: (profile) => (rowsLeaveBy(profile) === 'ttl' ? 1 : 0),
-    },
-    'inbox.lacksTimeIndex': {
-      label: 'cleanup needs its own index',
-      unit: '1',
-      note: '1 if rows are deleted and inbox.indexes has no timestamp index, otherwise 0.',
-      from: ['inbox.retention.kind', 'inbox.store', 'inbox.indexes', 'inbox.table.columns'],
-      value: (profile) => (rowsLeaveBy(profile) === 'delete' && impliesTimeIndex(profile) ? 1 : 0),
-    },
-    'inbox.retention.waitsForVacuum': {
-      label: 'dead rows wait for autovacuum',
-      unit: '1',
-      note: '0 with a vacuum after each batch, otherwise 1.',
-      from: ['inbox.retention.vacuum'],
-      value: (profile) => (choice(profile, 'inbox.retention.vacuum') === 'after-batch' ? 0 : 1),
-    },
-    'inbox.retention.vacuumLag': {
-      label: 'dead row fraction that triggers a vacuum',
-      unit: 'share',
-      note: 'inbox.retention.vacuumScaleFactor, or 0 with a vacuum after each batch.',
-      from: ['inbox.retention.vacuum', 'inbox.retention.vacuumScaleFactor'],
-      value: (profile) =>
-        choice(profile, 'inbox.retention.vacuum') === 'after-batch'
-          ? 0
-          : (quantity(profile, 'inbox.retention.vacuumScaleFactor') ?? Number.NaN),
-    },
-  }) as const satisfies Record<string, DerivedInput>;
-
-/** Orders in which a key is larger than those before it. */
-const ordered = ['ascending', 'time-ordered'];
-
-/** In a declared InnoDB table, the order of the clustered index counts, which may be a surrogate key. */
-function hasRandomKeys(profile: Profile): boolean {
-  const table = findTable(profile);
-  if (table === undefined) return !ordered.some((word) => word === profile.inputs.get('inbox.key.order')?.value);
-  const isClustered = /^(?:mysql|mariadb|innodb)$/i.test(text(profile, 'inbox.store') ?? '');
-  const index = isClustered ? findClusteredIndex(table) : findUniqueIndex(table);
-  return findInsertOrder(index?.columns ?? []) === 'random';
-}
-
-/** How full pages are by the distance between arrival order and key order. */
 export interface JitterFill {
   readonly none: string;
   readonly at200: string;
@@ -70,9 +9,9 @@ export interface JitterFill {
   readonly at100000: string;
 }
 
-/** Between two measured distances the fill lies on a line over their logarithms. */
+/** Page fill by key jitter, interpolated between measured points on a logarithmic scale. */
 export function jitterFill({ none, at200, at5000, at100000 }: JitterFill): string {
-  const jitter = 'either(inbox.key.jitter, 0 * oneRow)';
+  const jitter = 'either(table.key.jitter, 0 * oneRow)';
   const between = (low: string, high: string, from: number, to: number): string =>
     `${low} + (${high} - ${low}) * log(${jitter} / (${from} * oneRow)) / log(${to / from})`;
   return [
@@ -84,87 +23,99 @@ export function jitterFill({ none, at200, at5000, at100000 }: JitterFill): strin
   ].join(' : ');
 }
 
-/** Rows that are due and still stand, as a share of the window. */
 export const deletedShare = {
-  'inbox.dueShare': {
+  'table.dueShare': {
     label: 'fraction of rows awaiting cleanup',
     unit: 'share',
-    expression: 'either(inbox.retention.interval / window.requested, inbox.retention.batch / inbox.rows, 0)',
+    expression:
+      'either(table.retention.interval / either(table.rows / table.insertsPerSecond, table.window), table.retention.batch / table.rows, 0)',
     note: 'The rows that expire between two cleanup runs, relative to the live rows.',
     source: sections.cleanup,
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** The tree that each insert has to find its place in. */
+/** The B-tree that each insert searches, as expressions. */
 export interface InsertTree {
-  /** The figure with its bytes a row. */
   readonly bytesPerRow: string;
-  /** The constant with its page size. */
   readonly pageBytes: string;
   /** An expression that is positive if inserts land on random pages. */
   readonly isRandom?: string;
 }
 
-/** The insert rate that is lost, by the measured rate of an index that misses most of its reads. */
-const slowed = (rate: string): string => `1 - 1 / (1 + (1 / ${rate} - 1) / missesMeasured * inbox.missShare)`;
+/** The insert rate lost, scaled from a measurement in which most reads missed the cache. */
+const slowed = (rate: string): string => `1 - 1 / (1 + (1 / ${rate} - 1) / missesMeasured * table.missShare)`;
 
-/** Will it keep up? The pages that inserts fall on against the memory that holds them. */
+/** The pages that inserts touch, compared with the cache. */
 export function pageReads({
   bytesPerRow,
   pageBytes,
-  isRandom = 'inbox.key.isRandom',
+  isRandom = 'table.hasRandomKeys',
 }: InsertTree): Record<string, FigureDeclaration> {
   return {
-    'inbox.treeBytesPerRow': {
+    'table.treeBytesPerRow': {
       label: 'key index bytes per row',
       unit: 'B/row',
       expression: bytesPerRow,
       note: 'The size per row of the B-tree that each insert searches.',
       source: sections.cache,
     },
-    'inbox.leafPages': {
+    'table.leafPages': {
       label: 'leaf pages of the key index',
       unit: 'page',
-      expression: `inbox.insertsPerSecond * shortest(window.requested, inbox.droppedPartition) * ${bytesPerRow} / ${pageBytes}`,
+      expression: `shortest(table.rows, table.insertsPerSecond * table.droppedPartition) * ${bytesPerRow} / ${pageBytes}`,
       note: 'The pages that a random key can land on. With partitions, only the current one counts.',
       source: sections.cache,
     },
-    'inbox.touchedPages': {
+    'table.touchedPages': {
       label: 'leaf pages that inserts touch',
       unit: 'page',
-      expression: `${isRandom} > 0 ? inbox.leafPages : shortest(inbox.leafPages, longest(1, either(inbox.key.streams, 1)) * onePage + either(inbox.key.jitter, 0 * oneRow) * ${bytesPerRow} / ${pageBytes})`,
+      expression: `${isRandom} > 0 ? table.leafPages : shortest(table.leafPages, longest(1, either(table.key.streams, 1)) * onePage + either(table.key.jitter, 0 * oneRow) * ${bytesPerRow} / ${pageBytes})`,
       note: 'All leaf pages for random keys, or the last page of each stream for ascending keys.',
       source: sections.cache,
     },
-    'inbox.touchedBytes': {
+    'table.touchedBytes': {
       label: 'insert working set',
       unit: 'B',
-      expression: `inbox.touchedPages * ${pageBytes}`,
+      expression: `table.touchedPages * ${pageBytes}`,
       note: 'The part of the index that must be cached for inserts to avoid reads.',
       source: sections.cache,
     },
-    'inbox.missShare': {
+    'table.hotBytes': {
+      label: 'RAM for the hot index',
+      unit: 'B',
+      expression: 'given(table.leafPages) * shortest(table.touchedBytes, table.maxBytes)',
+      note: 'The insert working set. With a stated row size, it is at most the whole table.',
+      source: sections.cache,
+    },
+    'table.missShare': {
       label: 'cache miss rate of inserts',
       unit: 'share',
-      expression: 'positive(1 - inbox.memory / inbox.touchedBytes)',
+      expression: 'positive(1 - table.memory / table.hotBytes)',
       note: 'The fraction of inserts that must read an index page first.',
       source: sections.cache,
     },
-    'inbox.readsPerSecond': {
+    'table.pagesPerInsert': {
+      label: 'page reads per insert',
+      unit: 'page/row',
+      expression: 'table.missShare * pagePerRow',
+      note: 'Zero while the hot index fits in memory.',
+      source: sections.cache,
+    },
+    'table.readsPerSecond': {
       label: 'page reads',
       unit: 'page/s',
-      expression: 'inbox.insertsPerSecond * inbox.missShare * pagePerRow',
+      expression: 'table.insertsPerSecond * table.pagesPerInsert',
       note: 'The random reads that inserts cause at the mean rate.',
       source: sections.cache,
     },
-    'inbox.insertLossLow': {
+    'table.insertLossLow': {
       label: 'insert rate lost, at least',
       unit: 'share',
       expression: slowed('rateFromCache'),
       note: 'Assumes that the page cache of the operating system serves the misses.',
       source: sections.cache,
     },
-    'inbox.insertLossHigh': {
+    'table.insertLossHigh': {
       label: 'insert rate lost, at most',
       unit: 'share',
       expression: slowed('rateFromDisk'),
@@ -174,13 +125,12 @@ export function pageReads({
   };
 }
 
-/** The key that keeps interleaved streams apart: the number of the stream and the position in it. */
+/** A partition number and an offset. */
 export const integerPair: readonly Column[] = [{ type: 'int' }, { type: 'bigint' }];
 
 /**
- * Whether PostgreSQL splits the pages of a key where a new entry falls. It does for two columns in entries of one
- * size up to 16 bytes, so for two integers; never for a key of one column (measured: a single bigint with 24 streams
- * fills pages to 0.51).
+ * PostgreSQL splits a page at the new entry only for two fixed-size columns of up to 16 bytes. A single bigint with 24
+ * streams was measured at 51% fill.
  */
 export const isIntegerPair = (key: readonly Column[]): boolean =>
   key.length === 2 && key.every(({ type }) => type === 'int' || type === 'bigint' || type === 'timestamp');
@@ -192,36 +142,36 @@ interface Formulas {
   readonly churn: string;
 }
 
-/** What the same inbox takes with an (int, bigint) key, to hold against a key that interleaves streams. */
+/** The size with an (int, bigint) key, for comparison with a key that interleaves streams. */
 export const integerKeyFigures = ({ heap, index, churn }: Formulas): Record<string, FigureDeclaration> => ({
-  'integerKey.heapBytesPerRow': {
+  'table.integerKey.heapBytesPerRow': {
     label: 'heap bytes per row with an (int, bigint) key',
     unit: 'B/row',
     expression: heap(
-      '(align8((tupleHeaderBytes + postgres.integerKeyRowData) / oneByte) * oneByte + linePointerBytes)',
+      '(align8((tupleHeaderBytes + table.postgres.integerKeyRowData) / oneByte) * oneByte + linePointerBytes)',
     ),
     note: 'The row size with a partition number and an offset as the key.',
     source: sections.postgres,
   },
-  'integerKey.indexBytesPerRow': {
+  'table.integerKey.indexBytesPerRow': {
     label: 'index bytes per row with an (int, bigint) key',
     unit: 'B/row',
     expression: index('(indexTupleHeaderBytes + integerPairBytes + linePointerBytes)'),
     note: 'With this key, interleaved streams fill index pages to 90%.',
     source: sections.postgres,
   },
-  'integerKey.savedPerRow': {
+  'table.integerKey.savedPerRow': {
     label: 'bytes per row saved by an (int, bigint) key',
     unit: 'B/row',
     expression:
-      'inbox.freshHeapBytesPerRow + inbox.freshUniqueIndexBytesPerRow - integerKey.heapBytesPerRow - integerKey.indexBytesPerRow',
+      'table.freshHeapBytesPerRow + table.freshUniqueIndexBytesPerRow - table.integerKey.heapBytesPerRow - table.integerKey.indexBytesPerRow',
     note: 'The saving in the heap and the unique index, before any deletes.',
     source: sections.postgres,
   },
-  'integerKey.saved': {
+  'table.integerKey.saved': {
     label: 'storage saved by an (int, bigint) key',
     unit: 'B',
-    expression: `inbox.rows * (inbox.heapBytesPerRow + inbox.uniqueIndexBytesPerRow - integerKey.heapBytesPerRow * inbox.heapBytesPerRow / inbox.freshHeapBytesPerRow - integerKey.indexBytesPerRow * (inbox.deletesRows > 0 ? ${churn} : 1))`,
+    expression: `table.rows * (table.heapBytesPerRow + table.uniqueIndexBytesPerRow - table.integerKey.heapBytesPerRow * table.heapBytesPerRow / table.freshHeapBytesPerRow - table.integerKey.indexBytesPerRow * (table.deletesRows > 0 ? ${churn} : 1))`,
     note: 'The saving over all rows in the steady state.',
     source: sections.postgres,
   },

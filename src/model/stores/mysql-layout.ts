@@ -1,9 +1,17 @@
 import { storeConstants } from '../formula/store-constants.ts';
 import type { Column } from '../inputs/input.ts';
 import { findInsertOrder } from '../schema/declared-table.ts';
-import type { DeclaredTable, TableColumn, TableIndex } from '../schema/shape.ts';
+import {
+  contentLength,
+  findCleanupIndex,
+  findSizedShape,
+  perLayout,
+  type Shape,
+  sumOf,
+  sumOverIndexes,
+} from '../schema/layout.ts';
+import type { TableColumn, TableIndex } from '../schema/shape.ts';
 import { isVariable } from '../schema/sql-types.ts';
-import { contentLength, sumOf } from './store-model.ts';
 
 /** Content up to this length stores its length in one byte, longer content in two. */
 const shortContent = 255;
@@ -11,7 +19,7 @@ const shortContent = 255;
 const rowIdBytes = 6;
 
 /** Bytes of a column, including its length bytes. InnoDB pads nothing. */
-export function storedBytes(column: Column): number {
+function storedBytes(column: Column): number {
   if (isVariable(column)) return contentLength(column) + (contentLength(column) > shortContent ? 2 : 1);
   return { uuid: 16, boolean: 1, smallint: 2, int: 4, bigint: 8, timestamp: 8, text: 0, bytes: 0, jsonb: 0 }[
     column.type
@@ -38,12 +46,15 @@ const sizeRecord = (columns: readonly TableColumn[]): number =>
   sumOf(columns, sizeColumn) + Math.ceil(columns.filter(({ nulls }) => nulls !== undefined).length / 8);
 
 /** The index that holds the rows: the primary key, or else the first unique index without nullable columns. */
-export const findClusteredIndex = ({ indexes }: DeclaredTable): TableIndex | undefined =>
+export const findClusteredIndex = ({ indexes }: Shape): TableIndex | undefined =>
   indexes.find(({ kind }) => kind === 'primary') ??
   indexes.find(({ kind, columns }) => kind === 'unique' && columns.every(({ nulls }) => nulls === undefined));
 
-/** The numbers that the InnoDB formulas read, for a declared table. */
-export function layOutMysql(table: DeclaredTable) {
+/** The numbers that the InnoDB formulas read. */
+export const layOutMysql = perLayout((layout) => {
+  const table = findSizedShape(layout);
+  // 0, or absent if the table has no secondary index.
+  const none = sumOverIndexes(layout, () => 0);
   const clustered = findClusteredIndex(table);
   const key = clustered?.columns ?? [];
   const rowId = clustered === undefined ? rowIdBytes : 0;
@@ -58,12 +69,10 @@ export function layOutMysql(table: DeclaredTable) {
     keyData,
     // The formulas add the key and an 8-byte received_at themselves.
     furtherData: rowId + sizeRecord(table.columns) - keyData - storeConstants.timeBytes.value,
-    timestampIndexes: 0,
-    otherIndexes: random.length,
+    cleanupIndexData: sizeRecord(findCleanupIndex(layout)?.columns ?? []),
+    otherIndexes: none + random.length,
     otherIndexData: sumOf(random, (columns) => rowId + sizeRecord(columns) - keyData),
-    orderedIndexRecords: sumOf(
-      ordered,
-      (columns) => storeConstants.innodbRecordBytes.value + rowId + sizeRecord(columns),
-    ),
+    orderedIndexRecords:
+      none + sumOf(ordered, (columns) => storeConstants.innodbRecordBytes.value + rowId + sizeRecord(columns)),
   };
-}
+});

@@ -1,173 +1,168 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
-import type { Column } from '../inputs/input.ts';
-import { type DerivedInput, text } from '../inputs/profile.ts';
+import { text } from '../inputs/profile.ts';
 import { jitterFill, pageReads } from './key-order.ts';
-import { layOutMysql, storedBytes } from './mysql-layout.ts';
-import { cleanupIndex, filePeak, modelledWithCleanup, rowBytes } from './row-bytes.ts';
-import { furtherColumns, growsWithTime, ofIndexes, type StoreModel, sumOf, withDeclaredTable } from './store-model.ts';
-import { primaryKeyColumns, primaryKeyPaths } from './table-layout.ts';
-import { withTableVariants } from './table-variants.ts';
-
-const others = (columns: readonly Column[]): readonly Column[] => columns.filter((column) => !growsWithTime(column));
+import { layOutMysql } from './mysql-layout.ts';
+import { cleanupIndex, rowBytes } from './row-bytes.ts';
+import { type LayoutInput, relational, type SizeModel, type Store } from './store.ts';
 
 const derived = {
-  'mysql.isMariadb': {
+  'table.mysql.isMariadb': {
     label: 'the server is MariaDB',
     unit: '1',
     note: '1 if inbox.store is mariadb, otherwise 0.',
-    from: ['inbox.store'],
-    value: (profile) => Number(text(profile, 'inbox.store') === 'mariadb'),
+    value: (_layout, profile, section) => Number(text(profile, `${section}.store`)?.toLowerCase() === 'mariadb'),
   },
-  'mysql.keyData': {
+  'table.mysql.keyData': {
     label: 'primary key size',
     unit: 'B/row',
     note: 'The columns of the primary key with their length bytes.',
-    from: primaryKeyPaths,
-    value: (profile) => sumOf(primaryKeyColumns(profile), storedBytes),
+    value: (layout) => layOutMysql(layout).keyData,
   },
-  'mysql.furtherData': {
+  'table.mysql.furtherData': {
     label: 'size of extra columns',
     unit: 'B/row',
     note: 'All columns except the key and received_at, with their length bytes.',
-    from: ['inbox.columns'],
-    value: (profile) => sumOf(furtherColumns(profile), storedBytes),
+    value: (layout) => layOutMysql(layout).furtherData,
   },
-  'mysql.timestampIndexes': {
-    label: 'indexes on a timestamp',
-    unit: '1',
-    note: 'How many of inbox.indexes are on a timestamp.',
-    from: ['inbox.indexes'],
-    value: (profile) => ofIndexes(profile, (columns) => columns.filter(growsWithTime).length),
+  'table.mysql.cleanupIndexData': {
+    label: 'size of the cleanup index columns',
+    unit: 'B/row',
+    note: 'The columns by which cleanup finds expired rows.',
+    value: (layout) => layOutMysql(layout).cleanupIndexData,
   },
-  'mysql.otherIndexes': {
+  'table.mysql.otherIndexes': {
     label: 'indexes on another column',
     unit: '1',
     note: 'How many of inbox.indexes are not on a timestamp; their keys are assumed to be random.',
-    from: ['inbox.indexes'],
-    value: (profile) => ofIndexes(profile, (columns) => others(columns).length),
+    value: (layout) => layOutMysql(layout).otherIndexes,
   },
-  'mysql.otherIndexData': {
+  'table.mysql.otherIndexData': {
     label: 'size of other indexed columns',
     unit: 'B/row',
     note: 'The indexed columns other than timestamps, with their length bytes.',
-    from: ['inbox.indexes'],
-    value: (profile) => ofIndexes(profile, (columns) => sumOf(others(columns), storedBytes)),
+    value: (layout) => layOutMysql(layout).otherIndexData,
   },
-  'mysql.orderedIndexRecords': {
+  'table.mysql.orderedIndexRecords': {
     label: 'record size of ascending indexes',
     unit: 'B/row',
-    note: 'Entries of inbox.table.indexes that are appended in order, including the primary key.',
-    from: [],
-    value: () => 0,
+    note: 'Secondary index entries that are appended in order, including the primary key.',
+    value: (layout) => layOutMysql(layout).orderedIndexRecords,
   },
-} as const satisfies Record<string, DerivedInput>;
+} as const satisfies Record<string, LayoutInput>;
 
 const page = 'innodbPageBytes / innodbPageUsable';
 const layout = 'InnoDB page layout; compared with MySQL 9.6 and MariaDB 10.11';
 
 /** A fill measured on MariaDB, adjusted to the pages that this server reserves. */
-const withReserve = (fill: string): string => `${fill} * innodbReserved / mysql.reserved`;
+const withReserve = (fill: string): string => `${fill} * innodbReserved / table.mysql.reserved`;
 
 const bytes = {
-  'mysql.reserved': {
+  'table.mysql.reserved': {
     label: 'allocated ÷ used pages with unordered keys',
     unit: '1',
-    expression: 'mysql.isMariadb > 0 ? innodbReserved : 1 / (1 - innodbSegmentReserve)',
+    expression: 'table.mysql.isMariadb > 0 ? innodbReserved : 1 / (1 - innodbSegmentReserve)',
     note: 'InnoDB keeps free pages in each index for page splits.',
     source: 'measured on MySQL 9.6 and MariaDB 10.11',
   },
-  'mysql.pageFill': {
+  'table.mysql.pageFill': {
     label: 'page fill of the primary key',
     unit: 'share',
-    expression: `inbox.key.isRandom > 0 ? innodbFillRandom / mysql.reserved : shortest(either(inbox.key.streams, 1) > 2 ? ${withReserve('innodbFillInterleaved')} : innodbFillAscending, ${jitterFill({ none: 'innodbFillAscending', at200: withReserve('0.52'), at5000: withReserve('0.69'), at100000: 'innodbFillRandom / mysql.reserved' })})`,
+    expression: `table.hasRandomKeys > 0 ? innodbFillRandom / table.mysql.reserved : shortest(either(table.key.streams, 1) > 2 ? ${withReserve('innodbFillInterleaved')} : innodbFillAscending, ${jitterFill({ none: 'innodbFillAscending', at200: withReserve('0.52'), at5000: withReserve('0.69'), at100000: 'innodbFillRandom / table.mysql.reserved' })})`,
     note: 'Depends on key order. Interleaved streams add little, because InnoDB splits a page at the insert point. Reserved pages count as empty.',
     source: 'measured on MariaDB 10.11 and MySQL 9.6 with random, ascending, interleaved and out-of-order keys',
   },
-  'mysql.pageBytesPerRow': {
+  'table.mysql.pageBytesPerRow': {
     label: 'bytes per row in primary key pages',
     unit: 'B/row',
-    expression: `(innodbRecordBytes + innodbSystemBytes + mysql.keyData + timeBytes + mysql.furtherData) / mysql.pageFill * (${page})`,
+    expression: `(innodbRecordBytes + innodbSystemBytes + table.mysql.keyData + timeBytes + table.mysql.furtherData) / table.mysql.pageFill * (${page})`,
     note: 'The record, including its part of the free space in pages.',
     source: layout,
   },
-  'mysql.extentBytesPerRow': {
+  'table.mysql.extentBytesPerRow': {
     label: 'bytes per row in the unused end of the last extent',
     unit: 'B/row',
     expression:
-      'inbox.rows * mysql.pageBytesPerRow > innodbExtentBytes / 2 ? innodbExtentBytes / 2 / inbox.rows : 0 * oneByte',
+      'table.sizedRows * table.mysql.pageBytesPerRow > innodbExtentBytes / 2 ? innodbExtentBytes / 2 / table.sizedRows : 0 * oneByte',
     note: 'Beyond 32 pages an index grows by whole extents, and the last one is half empty on average.',
     source: layout,
   },
-  'inbox.freshHeapBytesPerRow': {
+  'table.freshHeapBytesPerRow': {
     label: 'bytes per row: primary key and row, before deletes',
     unit: 'B/row',
-    expression: 'mysql.pageBytesPerRow + either(mysql.extentBytesPerRow, 0 * oneByte)',
+    expression: 'table.mysql.pageBytesPerRow + either(table.mysql.extentBytesPerRow, 0 * oneByte)',
     note: 'InnoDB keeps the row in its primary key, which is the unique index as well.',
     source: layout,
   },
-  'mysql.timestampIndexBytesPerRow': {
+  'table.mysql.timestampIndexBytesPerRow': {
     label: 'bytes per row: indexes on a timestamp, before deletes',
     unit: 'B/row',
-    expression: `(mysql.timestampIndexes * (innodbRecordBytes + timeBytes + mysql.keyData) + mysql.orderedIndexRecords) / innodbFillSecondary * (${page})`,
+    expression: `table.mysql.orderedIndexRecords / innodbFillSecondary * (${page})`,
     note: 'Each entry repeats the primary key.',
     source: layout,
   },
-  'mysql.otherIndexBytesPerRow': {
+  'table.mysql.otherIndexBytesPerRow': {
     label: 'bytes per row: indexes on another column, before deletes',
     unit: 'B/row',
-    expression: `(mysql.otherIndexes * (innodbRecordBytes + mysql.keyData) + mysql.otherIndexData) / innodbFillRandom * mysql.reserved * (${page})`,
+    expression: `(table.mysql.otherIndexes * (innodbRecordBytes + table.mysql.keyData) + table.mysql.otherIndexData) / innodbFillRandom * table.mysql.reserved * (${page})`,
     note: 'Each entry repeats the primary key; their keys are assumed to be random.',
     source: layout,
   },
-  'inbox.freshSecondaryIndexBytesPerRow': {
+  'table.freshSecondaryIndexBytesPerRow': {
     label: 'bytes per row: secondary indexes, before deletes',
     unit: 'B/row',
-    expression: 'mysql.timestampIndexBytesPerRow + mysql.otherIndexBytesPerRow',
+    expression: 'table.mysql.timestampIndexBytesPerRow + table.mysql.otherIndexBytesPerRow',
     note: 'The entries of all secondary indexes.',
     source: layout,
   },
-  'mysql.churn': {
+  'table.mysql.churn': {
     label: 'growth factor from deletes',
     unit: '1',
-    expression: 'inbox.deletesRows > 0 ? innodbChurn : 1',
+    expression: 'table.deletesRows > 0 ? innodbChurn : 1',
     note: 'InnoDB merges pages that deletes left half empty.',
     source: 'measured on MariaDB 10.11: 1.04 to 1.05',
   },
-  'inbox.heapBytesPerRow': {
+  'table.heapBytesPerRow': {
     label: 'bytes per row: primary key and row',
     unit: 'B/row',
-    expression: 'inbox.freshHeapBytesPerRow * mysql.churn',
+    expression: 'table.freshHeapBytesPerRow * table.mysql.churn',
     note: 'Includes the free space that deletes leave in pages.',
     source: layout,
   },
-  'inbox.secondaryIndexBytesPerRow': {
+  'table.secondaryIndexBytesPerRow': {
     label: 'bytes per row: secondary indexes',
     unit: 'B/row',
-    expression: 'inbox.freshSecondaryIndexBytesPerRow * mysql.churn',
+    expression: 'table.freshSecondaryIndexBytesPerRow * table.mysql.churn',
     note: 'Includes the free space that deletes leave in pages.',
     source: layout,
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** MySQL and MariaDB with InnoDB: the row lies in the primary key. */
-export const mysql: StoreModel = withTableVariants({
-  id: 'mysql',
-  name: 'MySQL or MariaDB with InnoDB',
-  aliases: ['mariadb', 'innodb'],
-  // Of the row formats DYNAMIC and COMPRESSED.
-  longestKey: 3072,
+const model: SizeModel = {
   figures: {
     ...bytes,
-    ...cleanupIndex(`(innodbRecordBytes + timeBytes + mysql.keyData) / innodbFillSecondary * (${page}) * mysql.churn`),
-    ...rowBytes(['SecondaryIndex'], ['inbox.cleanupIndexBytesPerRow']),
+    ...cleanupIndex(
+      `(innodbRecordBytes + table.mysql.cleanupIndexData + table.mysql.keyData) / innodbFillSecondary * (${page}) * table.mysql.churn`,
+    ),
+    ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
     // With an ascending primary key, such as an auto-increment id, the random secondary indexes are what must be cached.
     ...pageReads({
-      isRandom: 'total(inbox.key.isRandom, mysql.otherIndexes)',
+      isRandom: 'total(table.hasRandomKeys, table.mysql.otherIndexes)',
       bytesPerRow:
-        '((1 - inbox.key.isRandom) * either(mysql.otherIndexes, 0) > 0 ? mysql.otherIndexBytesPerRow * mysql.churn : inbox.heapBytesPerRow)',
+        '((1 - table.hasRandomKeys) * either(table.mysql.otherIndexes, 0) > 0 ? table.mysql.otherIndexBytesPerRow * table.mysql.churn : table.heapBytesPerRow)',
       pageBytes: 'innodbPageBytes',
     }),
   },
-  replaces: { ...modelledWithCleanup, ...filePeak },
-  derived: withDeclaredTable(derived, layOutMysql),
-});
+  derived,
+};
+
+/** MySQL and MariaDB with InnoDB. */
+export const mysql: Store = {
+  ...relational,
+  id: 'mysql',
+  name: 'MySQL',
+  aliases: ['mariadb', 'innodb'],
+  isClustered: true,
+  // For the row formats DYNAMIC and COMPRESSED.
+  longestKey: 3072,
+  model,
+};

@@ -1,8 +1,8 @@
 import type { Column } from '../inputs/input.ts';
 import { findInsertOrder } from '../schema/declared-table.ts';
-import { type DeclaredTable, isUnique, type TableColumn, type TableIndex } from '../schema/shape.ts';
+import { contentLength, findSizedShape, perLayout, type Shape, sumOf, sumOverIndexes } from '../schema/layout.ts';
+import { isUnique, type TableColumn, type TableIndex } from '../schema/shape.ts';
 import { isVariable } from '../schema/sql-types.ts';
-import { contentLength, sumOf } from './store-model.ts';
 
 /** Content up to this length has a one-byte header and no alignment. */
 const shortContent = 126;
@@ -27,7 +27,7 @@ export const laidOut = (columns: readonly (Column & { readonly nulls?: number | 
   }, 0);
 
 /** An index entry with its header and line pointer. */
-export const indexTuple = (columns: readonly Column[]): number => align(8 + laidOut(columns), 8) + 4;
+const indexTuple = (columns: readonly Column[]): number => align(8 + laidOut(columns), 8) + 4;
 
 const usuallyHasNull = (columns: readonly TableColumn[]): boolean =>
   columns.reduce((none, { nulls = 0 }) => none * (1 - nulls), 1) <= 0.5;
@@ -43,7 +43,7 @@ function sizeEntry(index: TableIndex): number {
 }
 
 /** The index that the formulas call the unique index. */
-export const findUniqueIndex = ({ keyIndex, indexes }: DeclaredTable): TableIndex | undefined =>
+export const findUniqueIndex = ({ keyIndex, indexes }: Shape): TableIndex | undefined =>
   keyIndex ?? indexes.find(isUnique);
 
 const isPlainTimestamp = ({ columns: [first, ...others], included }: TableIndex): boolean =>
@@ -52,8 +52,11 @@ const isPlainTimestamp = ({ columns: [first, ...others], included }: TableIndex)
   first.nulls !== 1 &&
   others.length + included.length === 0;
 
-/** The numbers that the PostgreSQL formulas read, for a declared table. */
-export function layOutPostgres(table: DeclaredTable) {
+/** The numbers that the PostgreSQL formulas read. */
+export const layOutPostgres = perLayout((layout) => {
+  const table = findSizedShape(layout);
+  // 0, or absent if the table has no secondary index.
+  const none = sumOverIndexes(layout, () => 0);
   const unique = findUniqueIndex(table);
   const secondary = table.indexes.filter((index) => index !== unique && index.kind !== 'brin');
   const others = secondary.filter((index) => !isPlainTimestamp(index));
@@ -64,9 +67,9 @@ export function layOutPostgres(table: DeclaredTable) {
     rowData: bitmap + laidOut(table.columns),
     keyData: unique === undefined ? 0 : laidOut([...unique.columns, ...unique.included]),
     uniqueIndexes: unique?.rows ?? 0,
-    timestampIndexes: sumOf(secondary.filter(isPlainTimestamp), ({ rows }) => rows),
+    timestampIndexes: none + sumOf(secondary.filter(isPlainTimestamp), ({ rows }) => rows),
     otherIndexes: sumOf(others, ({ rows }) => rows),
-    otherIndexTuples: sumOf(random, sizeEntry),
+    otherIndexTuples: none + sumOf(random, sizeEntry),
     orderedIndexTuples: sumOf(others, sizeEntry) - sumOf(random, sizeEntry),
   };
-}
+});

@@ -1,106 +1,107 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
-/** The write-ahead log of PostgreSQL, full-page images included. */
 export const writeAhead = {
-  'inbox.walPerInsert': {
+  'table.walPerInsert': {
     label: 'WAL per insert',
     unit: 'B/row',
     expression:
-      'total(walCommitBytes / either(inbox.messagesPerTransaction, 1) + walRecordBytes + postgres.rowData + align8((indexTupleHeaderBytes + postgres.keyData) / oneByte) * oneByte, postgres.timestampIndexes * (walIndexRecordBytes + indexTupleHeaderBytes + timeBytes) + postgres.otherIndexes * walIndexRecordBytes + postgres.otherIndexTuples + postgres.orderedIndexTuples)',
+      'total(walCommitBytes / either(table.messagesPerTransaction, 1) + walRecordBytes + table.postgres.rowData + align8((indexTupleHeaderBytes + table.postgres.keyData) / oneByte) * oneByte, table.postgres.timestampIndexes * (walIndexRecordBytes + indexTupleHeaderBytes + timeBytes) + table.postgres.otherIndexes * walIndexRecordBytes + table.postgres.otherIndexTuples + table.postgres.orderedIndexTuples)',
     note: 'The row, index and commit records of INSERT … ON CONFLICT DO NOTHING.',
     source: sections.wal,
   },
-  'inbox.walPerPlainInsert': {
+  'table.walPerPlainInsert': {
     label: 'WAL per plain insert',
     unit: 'B/row',
-    expression: 'inbox.walPerInsert - walConflictBytes',
+    expression: 'table.walPerInsert - walConflictBytes',
     note: 'Without ON CONFLICT. A duplicate then raises an error and leaves 112 B of WAL and a dead row.',
     source: sections.wal,
   },
-  'inbox.walPerDelete': {
+  'table.walPerDelete': {
     label: 'WAL per delete',
     unit: 'B/row',
-    expression: 'inbox.deletesRows * walDeleteBytes',
+    expression: 'table.deletesRows * walDeleteBytes',
     note: 'The delete and its vacuum. Zero if partitions are dropped.',
     source: sections.wal,
   },
-  'inbox.fullPageImagesPerRow': {
+  'table.fullPageImagesPerRow': {
     label: 'full-page images per insert',
     unit: 'B/row',
     expression:
-      'inbox.touchedPages * (1 - exp(-inbox.insertsPerSecond * inbox.checkpointInterval * pagePerRow / inbox.touchedPages)) / (inbox.insertsPerSecond * inbox.checkpointInterval) * postgres.leafFill * heapPageBytes',
+      'table.touchedPages * (1 - exp(-table.insertsPerSecond * table.checkpointInterval * pagePerRow / table.touchedPages)) / (table.insertsPerSecond * table.checkpointInterval) * table.postgres.leafFill * heapPageBytes',
     note: 'The first change to a page after a checkpoint logs the whole page. Random keys cause far more of these than ascending keys.',
     source: sections.wal,
   },
-  'inbox.walPerRow': {
+  'table.walPerRow': {
     label: 'WAL per row',
     unit: 'B/row',
-    expression: 'inbox.walPerInsert + inbox.walPerDelete + inbox.fullPageImagesPerRow',
+    expression: 'table.walPerInsert + table.walPerDelete + table.fullPageImagesPerRow',
     note: 'The insert, the delete and full-page images of the unique index.',
     source: sections.wal,
   },
-  'inbox.walPerSecond': {
-    label: 'inbox WAL rate',
+  'table.walPerSecond': {
+    label: '<table> WAL rate',
     unit: 'B/s',
-    expression: 'inbox.insertsPerSecond * inbox.walPerRow',
-    note: 'The extra volume for replicas, archives and backups.',
-    source: sections.wal,
-  },
-  'position.walPerSecond': {
-    label: 'WAL rate of stored offsets',
-    unit: 'B/s',
-    expression: 'position.updatesPerSecond * walPositionBytes',
-    note: 'One HOT update per transaction. An index on the offset column would double it.',
+    expression: 'table.insertsPerSecond * table.walPerRow + table.updatesPerSecond * table.walPerPlainInsert',
+    note: 'The extra volume for replicas, archives and backups. An update logs the whole row again.',
     source: sections.wal,
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
+export const postgresOffsets: Declarations = {
+  'table.walPerSecond': {
+    label: 'WAL rate',
+    unit: 'B/s',
+    expression: 'table.updatesPerSecond * walPositionBytes',
+    note: 'One HOT update per transaction. An index on the offset column would double it.',
+    source: sections.wal,
+  },
+};
+
 const openFor = 'either(outbox.longestTransaction, effect.longestTransaction)';
 
-/** What PostgreSQL makes of rows that are marked and deleted, beside what an inbox does. */
 export const postgresOutbox = {
-  'outbox.vacuumDelay': {
-    label: 'time between outbox vacuums',
+  'table.vacuumDelay': {
+    label: 'time between <table> vacuums',
     unit: 's',
     expression:
-      'longest(vacuumNaptime, (either(outbox.retention.vacuumThreshold, 0 * oneRow) + outbox.retention.vacuumLag * outbox.rows) / (outbox.updatesPerSecond + outbox.deletesPerSecond))',
+      'longest(vacuumNaptime, (either(outbox.retention.vacuumThreshold, 0 * oneRow) + outbox.vacuumLag * outbox.rows) / (outbox.updatesPerSecond + outbox.deletesPerSecond))',
     note: 'Autovacuum checks once per minute and starts at the threshold plus the scale factor. PostgreSQL 18 also starts at 100 million dead rows.',
     source: sections.outbox,
   },
-  'outbox.deadRows': {
-    label: 'dead outbox rows',
+  'table.deadRows': {
+    label: 'dead <table> rows',
     unit: 'row',
-    expression: `(outbox.updatesPerSecond + outbox.deletesPerSecond) * total(${openFor}, outbox.vacuumDelay)`,
+    expression: `(outbox.updatesPerSecond + outbox.deletesPerSecond) * total(${openFor}, table.vacuumDelay)`,
     note: 'Updated and deleted row versions that wait for the longest transaction and the next vacuum.',
     source: sections.outbox,
   },
-  'outbox.deadEntries': {
-    label: 'dead entries per outbox index',
+  'table.deadEntries': {
+    label: 'dead entries per <table> index',
     unit: 'row',
-    expression: `((1 - outbox.heapOnlyUpdates) * outbox.updatesPerSecond + outbox.deletesPerSecond) * total(${openFor}, outbox.vacuumDelay)`,
+    expression: `((1 - outbox.heapOnlyUpdates) * outbox.updatesPerSecond + outbox.deletesPerSecond) * total(${openFor}, table.vacuumDelay)`,
     note: 'Deletes and non-HOT updates leave a dead entry in every index, including the primary key.',
     source: sections.outbox,
   },
-  'outbox.walPerMessage': {
+  'table.walPerMessage': {
     label: 'WAL per event',
     unit: 'B/row',
     expression:
-      'total(outbox.walPerPlainInsert + outbox.marksRows * (outbox.heapOnlyUpdates > 0 ? walPositionBytes : outbox.walPerPlainInsert) + outbox.deletesRows * walDeleteBytes, outbox.fullPageImagesPerRow)',
+      'total(table.walPerPlainInsert + outbox.updatesPerRow * (outbox.heapOnlyUpdates > 0 ? walPositionBytes : table.walPerPlainInsert) + outbox.deletesRows * walDeleteBytes, table.fullPageImagesPerRow)',
     note: 'The insert, update and delete, including the payload. A non-HOT update logs the whole row again.',
     source: sections.wal,
   },
-  'outbox.walPerSecond': {
-    label: 'outbox WAL rate',
+  'table.walPerSecond': {
+    label: '<table> WAL rate',
     unit: 'B/s',
-    expression: 'outbox.insertsPerSecond * outbox.walPerMessage',
+    expression: 'outbox.insertsPerSecond * table.walPerMessage',
     note: 'The extra volume for replicas, archives, backups and connectors.',
     source: sections.wal,
   },
-  'outbox.slot.walPerSecond': {
+  'table.slot.walPerSecond': {
     label: 'WAL rate behind the replication slot',
     unit: 'B/s',
-    expression: 'outbox.slotted * total(outbox.walPerSecond, outbox.databaseWal)',
+    expression: 'outbox.slotted * total(table.walPerSecond, outbox.databaseWal)',
     note: 'A slot retains the WAL of the whole database, not only of the outbox.',
     source: sections.outbox,
   },

@@ -1,7 +1,6 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { choice, type DerivedInput } from '../inputs/profile.ts';
 
-/** Which allocator Redis was built with, as a number. */
 export const allocatorInputs = {
   'redis.bundledAllocator': {
     label: 'the bundled allocator is used',
@@ -14,7 +13,7 @@ export const allocatorInputs = {
 
 /** The step of jemalloc for a size: the least that it was built with, and an eighth of the power of two above the size. */
 export const stepFor = (size: string): string =>
-  `longest(redis.leastStep, powerOfTwoAbove(${size} / oneByte) / 8 * oneByte)`;
+  `longest(table.redis.leastStep, powerOfTwoAbove(${size} / oneByte) / 8 * oneByte)`;
 
 /** A size rounded up to its jemalloc size class. */
 export const allocated = (size: string): string => `ceil(${size} / ${stepFor(size)}) * ${stepFor(size)}`;
@@ -28,16 +27,15 @@ export const steps =
 
 export const memory = 'measured on Redis 7.0 and 7.4 with both allocators, within 1%';
 
-/** What an allocator makes of the sizes that it is asked for. */
 export const allocation = {
-  'redis.leastStep': {
+  'table.redis.leastStep': {
     label: 'smallest step between size classes',
     unit: 'B/row',
     expression: 'redis.bundledAllocator > 0 ? redisStepBundled : redisStepSystem',
     note: 'The jemalloc bundled with Redis has finer size classes than a system build.',
     source: 'the Redis makefile (--with-lg-quantum=3) since 3.2.1; the jemalloc default is 16 bytes',
   },
-  'redis.entry': {
+  'table.redis.entry': {
     label: 'hash table entry',
     unit: 'B/row',
     expression: 'redis.bundledAllocator > 0 ? redisEntryBundled : redisEntrySystem',

@@ -12,69 +12,70 @@ function poissonTail(mean: string, count: number): string {
 
 /** Redis 8.2+ and Valkey 8.1+ store the key, its expiry time and a short value in one allocation. */
 export const embeddedBytes = {
-  'redis.objectSize': {
+  'table.redis.objectSize': {
     label: 'object with embedded key, before rounding',
     unit: 'B/row',
     expression:
-      'redisObjectBytes + oneByte + redis.keySize + (redis.keyLength >= 128 * oneByte ? 1 : inbox.expires) * 8 * oneByte',
+      'redisObjectBytes + oneByte + table.redis.keySize + (table.redis.keyLength >= 128 * oneByte ? 1 : table.expires) * 8 * oneByte',
     note: 'Redis 8.2+ and Valkey 8.1+: header, key and expiry time. Long keys always reserve space for the expiry time.',
     source,
   },
-  'redis.objectWithValueSize': {
+  'table.redis.objectWithValueSize': {
     label: 'object with embedded key and value, before rounding',
     unit: 'B/row',
-    expression: 'redis.objectSize + redis.valueLength + (4 - 8 * redis.reusesPointer) * oneByte',
+    expression: 'table.redis.objectSize + table.redis.valueLength + (4 - 8 * redis.reusesPointer) * oneByte',
     note: 'Adds the value with its string header and terminator.',
     source,
   },
-  'redis.embedsValue': {
+  'table.redis.embedsValue': {
     label: 'the value fits into the object',
     unit: '1',
     expression:
-      'redis.usesBuckets > 0 ? (redis.objectWithValueSize <= (64 + 64 * redis.reusesPointer) * oneByte ? 1 : 0) : (redis.keyLength + redis.valueLength <= 41 * oneByte ? 1 : 0)',
+      'redis.usesBuckets > 0 ? (table.redis.objectWithValueSize <= (64 + 64 * redis.reusesPointer) * oneByte ? 1 : 0) : (table.redis.keyLength + table.redis.valueLength <= 41 * oneByte ? 1 : 0)',
     note: 'Valkey limits the object to 64 B, or 128 B from 9.1. Redis 8.2+ limits key and value to 41 characters together.',
     source,
   },
-  'redis.separateValueSize': {
+  'table.redis.separateValueSize': {
     label: 'separate value string, before rounding',
     unit: 'B/row',
-    expression: stringSize('redis.valueLength'),
+    expression: stringSize('table.redis.valueLength'),
     note: 'A value that does not fit into the object has its own allocation.',
     source,
   },
-  'redis.keyObject': {
+  'table.redis.keyObject': {
     label: 'object with embedded key',
     unit: 'B/row',
-    expression: allocated('redis.objectSize'),
+    expression: allocated('table.redis.objectSize'),
     note: 'Rounded up to an allocator size class. An integer value needs no extra space.',
     source,
   },
-  'redis.embeddedBytes': {
+  'table.redis.embeddedBytes': {
     label: 'key and value, with embedded keys',
     unit: 'B/row',
-    expression: `redis.valueLength > 0 * oneByte ? (redis.embedsValue > 0 ? ${allocated('redis.objectWithValueSize')} : redis.keyObject + ${allocated('redis.separateValueSize')}) : redis.keyObject`,
+    expression: `table.redis.valueLength > 0 * oneByte ? (table.redis.embedsValue > 0 ? ${allocated('table.redis.objectWithValueSize')} : table.redis.keyObject + ${allocated('table.redis.separateValueSize')}) : table.redis.keyObject`,
     note: 'All allocations of one key in Redis 8.2+ and Valkey 8.1+, excluding the hash tables.',
     source,
   },
-  'redis.loadFactor': {
+  'table.redis.loadFactor': {
     label: 'keys per hash table bucket',
     unit: '1',
-    expression: 'inbox.rows / oneRow / powerOfTwoAbove(inbox.rows / oneRow / (redis.usesBuckets > 0 ? 7 : 1))',
+    expression:
+      'table.sizedRows / oneRow / powerOfTwoAbove(table.sizedRows / oneRow / (redis.usesBuckets > 0 ? 7 : 1))',
     note: 'A table doubles at one key per bucket, or at seven in Valkey 8.1+.',
     source,
   },
-  'redis.chainedTableBytes': {
+  'table.redis.chainedTableBytes': {
     label: 'hash table bytes per key in Redis 8.2+',
     unit: 'B/row',
     expression:
-      'redisSlotBytes / redis.loadFactor + 2 * redisSlotBytes * (1 - (1 - 1 / exp(redis.loadFactor)) / redis.loadFactor)',
+      'redisSlotBytes / table.redis.loadFactor + 2 * redisSlotBytes * (1 - (1 - 1 / exp(table.redis.loadFactor)) / table.redis.loadFactor)',
     note: 'One pointer per bucket, plus a two-pointer entry for each key that collides with an earlier one.',
     source,
   },
-  'redis.bucketTableBytes': {
+  'table.redis.bucketTableBytes': {
     label: 'hash table bytes per key in Valkey 8.1+',
     unit: 'B/row',
-    expression: `64 * oneByte * (1 + ${poissonTail('redis.loadFactor', 7)}) / redis.loadFactor`,
+    expression: `64 * oneByte * (1 + ${poissonTail('table.redis.loadFactor', 7)}) / table.redis.loadFactor`,
     note: 'A 64-byte bucket holds seven keys. The series is the Poisson probability that it needs an overflow bucket.',
     source,
   },

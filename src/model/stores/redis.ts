@@ -1,55 +1,51 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
-import type { Column } from '../inputs/input.ts';
-import { type DerivedInput, chosen, type Profile, quantity } from '../inputs/profile.ts';
-import { isVariable } from '../schema/sql-types.ts';
+import { sections } from '../formula/sections.ts';
+import { storeConstants } from '../formula/store-constants.ts';
+import { type DerivedInput, chosen, quantity } from '../inputs/profile.ts';
+import { countCharacters, type Layout, listKeyColumns, listValueColumns, sumOverIndexes } from '../schema/layout.ts';
 import { allocation, allocatorInputs, memory, stepFor, steps, stringSize } from './redis-allocator.ts';
 import { embeddedBytes } from './redis-embedded.ts';
 import { groupBytes, groupInputs } from './redis-groups.ts';
 import { layoutInputs } from './redis-layout.ts';
-import { modelledBytes, rowBytes } from './row-bytes.ts';
-import { contentLength, furtherColumns, keyColumns, type StoreModel, sumOf } from './store-model.ts';
+import { rowBytes, withoutBloat } from './row-bytes.ts';
+import type { LayoutInput, Store } from './store.ts';
 
-/** Characters of a column in a key or a value: Redis knows text only. */
-function characters(column: Column): number {
-  if (isVariable(column)) return contentLength(column);
-  return { uuid: 36, int: 10, bigint: 19, timestamp: 13, smallint: 5, boolean: 1, text: 0, bytes: 0, jsonb: 0 }[
-    column.type
-  ];
-}
-
-/** Columns joined by a separator of one character. */
-const joined = (columns: readonly Column[]): number => sumOf(columns, characters) + Math.max(0, columns.length - 1);
-
-/** One whole number is kept as such and not as text. */
-const isOneNumber = (profile: Profile): boolean => {
-  const columns = furtherColumns(profile);
+/** Redis stores a single integer as a number, not as text. */
+const isOneNumber = (layout: Layout): boolean => {
+  const columns = listValueColumns(layout);
   return (
     columns.length === 1 && columns.every(({ type }) => type === 'int' || type === 'bigint' || type === 'timestamp')
   );
 };
 
 const derived = {
-  'redis.keyLength': {
+  'table.redis.keyLength': {
     label: 'key length',
     unit: 'B/row',
     note: 'The columns of the key as text, joined by a separator.',
-    from: ['inbox.key.type', 'inbox.key.length', 'inbox.key.columns'],
-    value: (profile) => joined(keyColumns(profile)),
+    value: (layout) => countCharacters(listKeyColumns(layout)),
   },
-  'redis.valueLength': {
+  'table.redis.valueLength': {
     label: 'value length',
     unit: 'B/row',
     note: 'The extra columns as text, joined by a separator. 0 if the value is an integer.',
-    from: ['inbox.columns'],
-    value: (profile) => (isOneNumber(profile) ? 0 : joined(furtherColumns(profile))),
+    value: (layout) => (isOneNumber(layout) ? 0 : countCharacters(listValueColumns(layout))),
   },
-  'redis.numberValue': {
+  'table.redis.numberValue': {
     label: 'the value is a number',
     unit: '1',
     note: '1 if the only extra column is a number, otherwise 0.',
-    from: ['inbox.columns'],
-    value: (profile) => (isOneNumber(profile) ? 1 : 0),
+    value: (layout) => Number(isOneNumber(layout)),
   },
+  'table.redis.indexes': {
+    label: 'secondary indexes',
+    unit: '1',
+    note: 'Redis has no secondary indexes, so each is sized as a sorted set of the keys.',
+    value: (layout) => sumOverIndexes(layout, () => 1),
+  },
+} as const satisfies Record<string, LayoutInput>;
+
+const settings = {
   'redis.ownNumbers': {
     label: 'small numbers are not shared',
     unit: '1',
@@ -70,106 +66,102 @@ const bytes = {
   ...groupBytes,
   ...allocation,
   ...embeddedBytes,
-  'redis.tables': {
+  'table.redis.tables': {
     label: 'hash tables per key',
     unit: '1',
-    expression: '1 + inbox.expires',
+    expression: '1 + table.expires',
     note: 'A key with a TTL is also in the expiry table.',
     source: 'the keyspace, and the table of expiry times',
   },
-  'redis.keySize': {
+  'table.redis.keySize': {
     label: 'key string, before rounding',
     unit: 'B/row',
-    expression: stringSize('redis.keyLength'),
+    expression: stringSize('table.redis.keyLength'),
     note: 'The characters, a header and a terminator.',
     source: memory,
   },
-  'redis.keyStep': {
+  'table.redis.keyStep': {
     label: 'allocation step of the key string',
     unit: 'B/row',
-    expression: stepFor('redis.keySize'),
+    expression: stepFor('table.redis.keySize'),
     note: 'Sizes are rounded up to a multiple of it.',
     source: steps,
   },
-  'redis.keyString': {
+  'table.redis.keyString': {
     label: 'key string',
     unit: 'B/row',
-    expression: 'ceil(redis.keySize / redis.keyStep) * redis.keyStep',
+    expression: 'ceil(table.redis.keySize / table.redis.keyStep) * table.redis.keyStep',
     note: 'Rounded up to an allocator size class.',
     source: memory,
   },
-  'redis.valueSize': {
+  'table.redis.valueSize': {
     label: 'value, before rounding',
     unit: 'B/row',
     expression:
-      'redis.valueLength <= 44 * oneByte ? redisObjectBytes + redis.valueLength + 4 * oneByte : redis.valueLength + (redis.valueLength < 256 * oneByte ? 4 : 6) * oneByte',
+      'table.redis.valueLength <= 44 * oneByte ? redisObjectBytes + table.redis.valueLength + 4 * oneByte : table.redis.valueLength + (table.redis.valueLength < 256 * oneByte ? 4 : 6) * oneByte',
     note: 'Without embedded keys, a string of up to 44 characters shares an allocation with its object.',
     source: 'the string formats of Redis',
   },
-  'redis.valueStep': {
+  'table.redis.valueStep': {
     label: 'allocation step of the value',
     unit: 'B/row',
-    expression: stepFor('redis.valueSize'),
+    expression: stepFor('table.redis.valueSize'),
     note: 'Sizes are rounded up to a multiple of it.',
     source: steps,
   },
-  'redis.value': {
+  'table.redis.value': {
     label: 'value',
     unit: 'B/row',
     expression:
-      'redis.valueLength > 0 * oneByte ? ceil(redis.valueSize / redis.valueStep) * redis.valueStep + (redis.valueLength > 44 * oneByte ? redisObjectBytes : 0 * oneByte) : longest(redis.numberValue, redis.ownNumbers) * redisObjectBytes',
+      'table.redis.valueLength > 0 * oneByte ? ceil(table.redis.valueSize / table.redis.valueStep) * table.redis.valueStep + (table.redis.valueLength > 44 * oneByte ? redisObjectBytes : 0 * oneByte) : longest(table.redis.numberValue, redis.ownNumbers) * redisObjectBytes',
     note: 'Without embedded keys, small integers such as 1 are shared and free, unless the eviction policy tracks key usage.',
     source:
       'measured on Redis 7: a 13-digit number adds 16 B, as does the value 1 under volatile-lru with a memory limit',
   },
-  'inbox.freshHeapBytesPerRow': {
+  'table.freshHeapBytesPerRow': {
     label: 'bytes per key: entries and strings',
     unit: 'B/row',
     expression:
-      'inbox.key.groups > 0 * oneRow ? redis.groupBytes / redis.idsPerGroup + redis.memberBytes : redis.embedsKeys > 0 ? redis.embeddedBytes : redis.tables * redis.entry + redis.keyString + redis.value',
+      'table.key.groups > 0 * oneRow ? table.redis.groupBytes / table.redis.idsPerGroup + table.redis.memberBytes : redis.embedsKeys > 0 ? table.redis.embeddedBytes : table.redis.tables * table.redis.entry + table.redis.keyString + table.redis.value',
     note: 'Memory per key, excluding hash table buckets. For grouped ids, one member and its part of the group overhead.',
     source: 'measured on Redis 7.0, 7.4 and 8.8, and on Valkey 9.0 and 9.1',
   },
-  'inbox.freshUniqueIndexBytesPerRow': {
+  'table.freshUniqueIndexBytesPerRow': {
     label: 'bytes per key: hash tables',
     unit: 'B/row',
     expression:
-      'inbox.key.groups > 0 * oneRow ? 0 * oneByte : redis.embedsKeys > 0 ? redis.tables * (redis.usesBuckets > 0 ? redis.bucketTableBytes : redis.chainedTableBytes) : redis.tables * redisSlotBytes * powerOfTwoAbove(inbox.rows / oneRow) * oneRow / inbox.rows',
+      'table.key.groups > 0 * oneRow ? 0 * oneByte : redis.embedsKeys > 0 ? table.redis.tables * (redis.usesBuckets > 0 ? table.redis.bucketTableBytes : table.redis.chainedTableBytes) : table.redis.tables * redisSlotBytes * powerOfTwoAbove(table.sizedRows / oneRow) * oneRow / table.sizedRows',
     note: 'Hash tables grow in powers of two. For grouped ids they are part of the group overhead.',
     source: 'measured on Redis 7.0, 7.4 and 8.8, and on Valkey 9.0 and 9.1',
   },
-  'inbox.heapBytesPerRow': {
-    label: 'bytes per key: entries and strings, steady state',
+  'table.freshSecondaryIndexBytesPerRow': {
+    label: 'bytes per key: sorted sets',
     unit: 'B/row',
-    expression: 'inbox.freshHeapBytesPerRow',
-    note: 'The memory of expired keys is reused.',
-    source: memory,
-  },
-  'inbox.uniqueIndexBytesPerRow': {
-    label: 'bytes per key: hash tables, steady state',
-    unit: 'B/row',
-    expression: 'inbox.freshUniqueIndexBytesPerRow',
-    note: 'The tables keep their size.',
-    source: memory,
-  },
-} as const satisfies Record<string, FigureDeclaration>;
-
-const peak = {
-  'inbox.peakBytes': {
-    label: 'peak inbox size',
-    unit: 'B',
-    expression: 'inbox.bytes * redisGrowth',
-    note: 'The old and new hash tables both exist during a resize. A snapshot can double memory use.',
-    source: 'measured on Redis 7: 1.28 times',
+    expression:
+      'table.redis.indexes * (table.redis.entry + table.redis.keyString + (redis.bundledAllocator > 0 ? redisNodeBundled : redisNodeSystem) + redisSlotBytes * powerOfTwoAbove(table.sizedRows / oneRow) * oneRow / table.sizedRows)',
+    note: 'One member of a sorted set per secondary index.',
+    source: sections.otherStores,
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
 /** Redis and Valkey: a key for each message, `SET key 1 NX EX seconds`. */
-export const redis: StoreModel = {
+export const redis: Store = {
   id: 'redis',
   name: 'Redis',
-  aliases: ['valkey'],
-  figures: { ...bytes, ...rowBytes(['UniqueIndex']) },
-  replaces: { ...modelledBytes, ...peak },
-  derived,
+  aliases: ['valkey', 'redis-set-nx', 'redis-set'],
+  medium: 'memory',
+  transactions: false,
+  timePartitions: false,
+  ttl: { lag: 0 },
+  itemSizeLimit: 512 * 2 ** 20,
+  model: {
+    figures: {
+      ...bytes,
+      ...withoutBloat(['UniqueIndex', 'SecondaryIndex']),
+      ...rowBytes(['UniqueIndex', 'SecondaryIndex']),
+    },
+    derived,
+    settings,
+    spaceFactor: storeConstants.redisGrowth.value,
+  },
 };

@@ -1,10 +1,18 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
+import { storeConstants } from '../formula/store-constants.ts';
 import type { Column } from '../inputs/input.ts';
-import type { DerivedInput } from '../inputs/profile.ts';
+import {
+  contentLength,
+  type Layout,
+  listKeyColumns,
+  listValueColumns,
+  sumOf,
+  sumOverIndexes,
+} from '../schema/layout.ts';
 import { isVariable } from '../schema/sql-types.ts';
-import { modelledBytes, rowBytes } from './row-bytes.ts';
-import { contentLength, furtherColumns, keyColumns, type StoreModel, sumOf } from './store-model.ts';
+import { rowBytes } from './row-bytes.ts';
+import type { LayoutInput, Store } from './store.ts';
 
 function storedBytes(column: Column): number {
   if (isVariable(column)) return contentLength(column);
@@ -13,50 +21,47 @@ function storedBytes(column: Column): number {
   ];
 }
 
+/** RocksDB has no secondary indexes. The application writes one more entry, which repeats the key. */
+const sizeIndexes = (layout: Layout): number =>
+  sumOverIndexes(
+    layout,
+    (columns) => storeConstants.rocksdbEntryBytes.value + sumOf([...columns, ...listKeyColumns(layout)], storedBytes),
+  );
+
 const derived = {
-  'rocksdb.rowData': {
+  'table.rocksdb.rowData': {
     label: 'key and extra columns',
     unit: 'B/row',
-    note: 'The size before compression.',
-    from: ['inbox.key.type', 'inbox.key.length', 'inbox.key.columns', 'inbox.columns'],
-    value: (profile) => sumOf([...keyColumns(profile), ...furtherColumns(profile)], storedBytes),
+    note: 'The size before compression, with one more entry per secondary index.',
+    value: (layout) =>
+      sumOf([...listKeyColumns(layout), ...listValueColumns(layout)], storedBytes) + (sizeIndexes(layout) || 0),
   },
-} as const satisfies Record<string, DerivedInput>;
+} as const satisfies Record<string, LayoutInput>;
 
 const bytes = {
-  'inbox.freshHeapBytesPerRow': {
+  'table.freshHeapBytesPerRow': {
     label: 'bytes per row, fresh',
     unit: 'B/row',
     expression:
-      '(rocksdb.rowData + rocksdbEntryBytes) * (inbox.key.isRandom > 0 ? rocksdbKeptRandom : rocksdbKeptAscending)',
+      '(table.rocksdb.rowData + rocksdbEntryBytes) * (table.hasRandomKeys > 0 ? rocksdbKeptRandom : rocksdbKeptAscending)',
     note: 'The size after compression. Ascending keys compress well because they share prefixes.',
     source: sections.otherStores,
   },
-  'inbox.heapBytesPerRow': {
+  'table.heapBytesPerRow': {
     label: 'bytes per row',
     unit: 'B/row',
-    expression: 'inbox.freshHeapBytesPerRow * rocksdbLevels',
+    expression: 'table.freshHeapBytesPerRow * rocksdbLevels',
     note: 'Includes the space amplification of levelled compaction.',
     source: sections.otherStores,
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-const peak = {
-  'inbox.peakBytes': {
-    label: 'peak inbox size',
-    unit: 'B',
-    expression: 'inbox.bytes * rocksdbCompaction',
-    note: 'A full compaction writes the new files before it deletes the old ones.',
-    source: sections.otherStores,
-  },
-} as const satisfies Record<string, FigureDeclaration>;
-
-/** RocksDB, and stores built on it. */
-export const rocksdb: StoreModel = {
+export const rocksdb: Store = {
   id: 'rocksdb',
   name: 'RocksDB',
   aliases: [],
-  figures: { ...bytes, ...rowBytes([]) },
-  replaces: { ...modelledBytes, ...peak },
-  derived,
+  medium: 'disk',
+  transactions: true,
+  timePartitions: false,
+  model: { figures: { ...bytes, ...rowBytes([]) }, derived, spaceFactor: storeConstants.rocksdbCompaction.value },
 };

@@ -1,13 +1,11 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Column } from '../inputs/input.ts';
-import type { DerivedInput } from '../inputs/profile.ts';
+import { contentLength, listValueColumns, sumOf, sumOverIndexes } from '../schema/layout.ts';
 import { isVariable } from '../schema/sql-types.ts';
 import { deletedShare, pageReads } from './key-order.ts';
-import { cleanupIndex, filePeak, modelledWithCleanup, rowBytes } from './row-bytes.ts';
-import { contentLength, furtherColumns, ofIndexes, type StoreModel, sumOf } from './store-model.ts';
-import { primaryKeyColumns, primaryKeyPaths } from './table-layout.ts';
-import { withTableVariants } from './table-variants.ts';
+import { cleanupIndex, rowBytes } from './row-bytes.ts';
+import { type LayoutInput, relational, type SizeModel, type Store } from './store.ts';
 
 /** Content from this length on needs a type number of two bytes. */
 const longContent = 58;
@@ -21,97 +19,99 @@ function storedBytes(column: Column): number {
 }
 
 const derived = {
-  'sqlite.keyData': {
+  'table.sqlite.keyData': {
     label: 'primary key data',
     unit: 'B/row',
     note: 'The key columns and their serial types.',
-    from: primaryKeyPaths,
-    value: (profile) => sumOf(primaryKeyColumns(profile), storedBytes),
+    value: (layout) => sumOf(layout.primaryKey, storedBytes),
   },
-  'sqlite.furtherData': {
+  'table.sqlite.furtherData': {
     label: 'extra columns',
     unit: 'B/row',
     note: 'The columns in inbox.columns and their serial types.',
-    from: ['inbox.columns'],
-    value: (profile) => sumOf(furtherColumns(profile), storedBytes),
+    value: (layout) => sumOf(listValueColumns(layout), storedBytes),
   },
-  'sqlite.indexes': {
+  'table.sqlite.indexes': {
     label: 'secondary indexes',
     unit: '1',
     note: 'The number of entries in inbox.indexes.',
-    from: ['inbox.indexes'],
-    value: (profile) => ofIndexes(profile, (columns) => columns.length),
+    value: (layout) => sumOverIndexes(layout, () => 1),
   },
-  'sqlite.indexData': {
+  'table.sqlite.indexData': {
     label: 'secondary index columns',
     unit: 'B/row',
     note: 'The indexed columns and their serial types.',
-    from: ['inbox.indexes'],
-    value: (profile) => ofIndexes(profile, (columns) => sumOf(columns, storedBytes)),
+    value: (layout) => sumOverIndexes(layout, (columns) => sumOf(columns, storedBytes)),
   },
-} as const satisfies Record<string, DerivedInput>;
+} as const satisfies Record<string, LayoutInput>;
 
 const page = 'sqlitePageBytes / sqlitePageUsable';
 
 const bytes = {
-  'sqlite.pageFill': {
+  'table.sqlite.pageFill': {
     label: 'page fill',
     unit: 'share',
-    expression: 'inbox.key.isRandom > 0 ? sqliteFillRandom : sqliteFillAscending',
+    expression: 'table.hasRandomKeys > 0 ? sqliteFillRandom : sqliteFillAscending',
     note: 'SQLite balances entries across neighbouring pages, so even random keys fill them well.',
     source: sections.otherStores,
   },
-  'inbox.freshHeapBytesPerRow': {
+  'table.freshHeapBytesPerRow': {
     label: 'bytes per row, WITHOUT ROWID, fresh',
     unit: 'B/row',
-    expression: `(sqliteCellBytes + sqlite.keyData + sqliteTimeBytes + sqlite.furtherData) / sqlite.pageFill * (${page})`,
+    expression: `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData) / table.sqlite.pageFill * (${page})`,
     note: 'The row is stored in the primary key index.',
     source: sections.otherStores,
   },
-  'sqlite.rowidBytesPerRow': {
+  'table.sqlite.rowidBytesPerRow': {
     label: 'bytes per row in a rowid table, fresh',
     unit: 'B/row',
-    expression: `(sqliteCellBytes + sqliteRowidBytes + sqlite.keyData + sqliteTimeBytes + sqlite.furtherData + (sqliteCellBytes + sqlite.keyData + sqliteRowidBytes) / sqlite.pageFill) * (${page})`,
+    expression: `(sqliteCellBytes + sqliteRowidBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData + (sqliteCellBytes + table.sqlite.keyData + sqliteRowidBytes) / table.sqlite.pageFill) * (${page})`,
     note: 'An ordinary rowid table stores the key twice.',
     source: sections.otherStores,
   },
-  'inbox.freshSecondaryIndexBytesPerRow': {
+  'table.freshSecondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row, fresh',
     unit: 'B/row',
-    expression: `(sqlite.indexes * (sqliteCellBytes + sqlite.keyData) + sqlite.indexData) / sqliteFillAscending * (${page})`,
+    expression: `(table.sqlite.indexes * (sqliteCellBytes + table.sqlite.keyData) + table.sqlite.indexData) / sqliteFillAscending * (${page})`,
     note: 'Each entry repeats the primary key.',
     source: sections.otherStores,
   },
-  'inbox.heapBytesPerRow': {
+  'table.heapBytesPerRow': {
     label: 'bytes per row, WITHOUT ROWID',
     unit: 'B/row',
-    expression: 'inbox.freshHeapBytesPerRow * (inbox.deletesRows > 0 ? 1 + inbox.dueShare : 1)',
+    expression: 'table.freshHeapBytesPerRow * (table.deletesRows > 0 ? 1 + table.dueShare : 1)',
     note: 'Includes expired rows that await cleanup.',
     source: sections.otherStores,
   },
-  'inbox.secondaryIndexBytesPerRow': {
+  'table.secondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row',
     unit: 'B/row',
-    expression: 'inbox.freshSecondaryIndexBytesPerRow * (inbox.deletesRows > 0 ? 1 + inbox.dueShare : 1)',
+    expression: 'table.freshSecondaryIndexBytesPerRow * (table.deletesRows > 0 ? 1 + table.dueShare : 1)',
     note: 'Includes expired rows that await cleanup.',
     source: sections.otherStores,
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** SQLite, with a table WITHOUT ROWID. */
-export const sqlite: StoreModel = withTableVariants({
-  id: 'sqlite',
-  name: 'SQLite',
-  aliases: [],
+const model: SizeModel = {
   figures: {
     ...deletedShare,
     ...bytes,
     ...cleanupIndex(
-      `(sqliteCellBytes + sqlite.keyData + sqliteTimeBytes) / sqliteFillAscending * (${page}) * (1 + inbox.dueShare)`,
+      `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes) / sqliteFillAscending * (${page}) * (1 + table.dueShare)`,
     ),
-    ...rowBytes(['SecondaryIndex'], ['inbox.cleanupIndexBytesPerRow']),
-    ...pageReads({ bytesPerRow: 'inbox.heapBytesPerRow', pageBytes: 'sqlitePageBytes' }),
+    ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
+    ...pageReads({ bytesPerRow: 'table.heapBytesPerRow', pageBytes: 'sqlitePageBytes' }),
   },
-  replaces: { ...modelledWithCleanup, ...filePeak },
   derived,
-});
+};
+
+/** SQLite, with a table WITHOUT ROWID. */
+export const sqlite: Store = {
+  ...relational,
+  id: 'sqlite',
+  name: 'SQLite',
+  aliases: [],
+  timePartitions: false,
+  itemSizeLimit: 1e9,
+  model,
+};

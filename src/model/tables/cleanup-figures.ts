@@ -1,52 +1,9 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
+import { applies, type DerivedInput, type Profile } from '../inputs/profile.ts';
 
 /** Cleanup: will the deletes keep up? */
-export const cleanup = {
-  'cleanup.rowsPerRun': {
-    label: 'rows due per run',
-    unit: 'row',
-    expression: 'inbox.insertsPerSecond * inbox.retention.interval',
-    note: 'The rows that expire between two cleanup runs.',
-    source: sections.cleanup,
-  },
-  'cleanup.batchesPerRun': {
-    label: 'maximum batches per run',
-    unit: '1',
-    expression:
-      'shortest(inbox.retention.batchesPerRun, 1 + positive(inbox.retention.timeBudget / inbox.retention.batchTime - 1))',
-    note: 'Limited by the batch count and the time budget. At least one batch runs.',
-    source: sections.cleanup,
-  },
-  'cleanup.fullRunTime': {
-    label: 'duration of a full run',
-    unit: 's',
-    expression: 'cleanup.batchesPerRun * inbox.retention.batchTime',
-    note: 'The next run cannot start until this one ends.',
-    source: sections.cleanup,
-  },
-  'cleanup.ceilingBackToBack': {
-    label: 'continuous delete rate',
-    unit: 'row/s',
-    expression: 'inbox.retention.workers * inbox.retention.batch / inbox.retention.batchTime',
-    note: 'The delete rate with no pause between batches.',
-    source: sections.cleanup,
-  },
-  'cleanup.ceiling': {
-    label: 'cleanup capacity',
-    unit: 'row/s',
-    expression:
-      'either(inbox.retention.workers * inbox.retention.batch * cleanup.batchesPerRun / longest(inbox.retention.interval, cleanup.fullRunTime), cleanup.ceilingBackToBack)',
-    note: 'The highest sustained delete rate. It must exceed the insert rate.',
-    source: sections.cleanup,
-  },
-  'cleanup.utilisation': {
-    label: 'cleanup utilisation',
-    unit: 'share',
-    expression: 'inbox.insertsPerSecond / cleanup.ceiling',
-    note: 'The insert rate divided by the cleanup capacity. Above 100% the table grows without limit.',
-    source: sections.cleanup,
-  },
+export const cleanupFigures = {
   'cleanup.cycleTime': {
     label: 'duration of a normal run',
     unit: 's',
@@ -144,3 +101,38 @@ export const cleanupRuns = {
     source: sections.cleanup,
   },
 } as const satisfies Record<string, FigureDeclaration>;
+
+const deletedRows = 'inbox.retention.deletedPerRun';
+
+/** Numbers about the rows that the last runs of the cleanup deleted. */
+export const cleanupInputs = {
+  'inbox.retention.deletedTotal': {
+    label: 'rows deleted by all runs',
+    unit: 'row',
+    note: 'The sum of inbox.retention.deletedPerRun.',
+    from: [deletedRows],
+    value: (profile) => {
+      const runs = deletedPerRun(profile);
+      return runs.length === 0 ? Number.NaN : runs.reduce((all, rows) => all + rows, 0);
+    },
+  },
+  'inbox.retention.deletedBefore': {
+    label: 'rows deleted by the previous run',
+    unit: 'row',
+    note: 'The second-to-last entry of inbox.retention.deletedPerRun.',
+    from: [deletedRows],
+    value: (profile) => deletedPerRun(profile).at(-2) ?? Number.NaN,
+  },
+  'inbox.retention.deletedLast': {
+    label: 'rows deleted by the last run',
+    unit: 'row',
+    note: 'The last entry of inbox.retention.deletedPerRun.',
+    from: [deletedRows],
+    value: (profile) => deletedPerRun(profile).at(-1) ?? Number.NaN,
+  },
+} as const satisfies Record<string, DerivedInput>;
+
+function deletedPerRun(profile: Profile): readonly number[] {
+  const value = applies(profile, deletedRows) ? profile.inputs.get(deletedRows)?.value : undefined;
+  return typeof value === 'object' ? value.filter((item) => typeof item === 'number') : [];
+}

@@ -1,10 +1,10 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
-/** Each generation is asked, and each may be wrong by itself. */
+/** Every generation is queried, and each can give a false positive. */
 const inEach = (errorRate: string): string => `capped(either(memory.generations, 1) * ${errorRate}) * traffic.perDay`;
 
-/** Filters in place of keys: small, and wrong for some new messages, whose effect then never happens. */
+/** Probabilistic filters are small, but drop some new messages. */
 export const filters = {
   'bloom.bitsPerItem': {
     label: 'Bloom filter bits per key',

@@ -1,34 +1,13 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
-/** The keyed inbox. */
-export const inbox = {
-  'inbox.bytesPerRow': {
-    label: 'bytes per row',
-    unit: 'B/row',
-    expression: 'inbox.rowSize',
-    note: 'The size of one row, including its index entries.',
-    source: sections.inbox,
-  },
-  'inbox.itemSize': {
-    label: 'item size',
-    unit: 'B/row',
-    expression: 'inbox.rowSize',
-    note: 'The size of one row, for comparison with the item size limit of the store.',
-    source: sections.rowSize,
-  },
+/** One row per message and handler, in any layout. */
+export const inboxFigures = {
   'inbox.rows': {
     label: 'inbox rows',
     unit: 'row',
     expression: 'workload.throughput * window.requested * workload.handlers * rowPerMessage',
     note: 'One row per message and handler, retained for the dedup window.',
-    source: sections.inbox,
-  },
-  'inbox.bytes': {
-    label: 'inbox size',
-    unit: 'B',
-    expression: 'inbox.rows * inbox.bytesPerRow',
-    note: 'The size in the steady state.',
     source: sections.inbox,
   },
   'inbox.dayRows': {
@@ -57,91 +36,6 @@ export const inbox = {
     unit: 'row/s',
     expression: 'inbox.insertsPerSecond * workload.peakFactor',
     note: 'Inserts at the peak rate.',
-    source: sections.inbox,
-  },
-  'inbox.updatesPerSecond': {
-    label: 'inbox updates',
-    unit: 'row/s',
-    expression: 'inbox.usesClaims * inbox.insertsPerSecond',
-    note: 'A claim is inserted before the effect and updated after it. Without claims there are no updates.',
-    source: sections.inbox,
-  },
-  'inbox.deletesPerSecond': {
-    label: 'inbox deletes',
-    unit: 'row/s',
-    expression: 'inbox.deletesRows * inbox.insertsPerSecond',
-    note: 'One delete per insert, or none with partitions or TTL.',
-    source: sections.inbox,
-  },
-  'inbox.peakRows': {
-    label: 'peak inbox rows',
-    unit: 'row',
-    expression:
-      'workload.throughput * (window.requested + either(inbox.droppedPartition, inbox.retention.interval)) * workload.handlers * rowPerMessage',
-    note: 'Expired rows remain until the next cleanup, or until their whole partition has expired.',
-    source: sections.inbox,
-  },
-  'inbox.peakBytes': {
-    label: 'peak inbox size',
-    unit: 'B',
-    expression: 'inbox.peakRows * inbox.bytesPerRow',
-    note: 'The storage that the inbox needs.',
-    source: sections.inbox,
-  },
-  'inbox.plainBytes': {
-    label: 'inbox size with batched deletes',
-    unit: 'B',
-    expression: 'inbox.bytes',
-    note: 'The size of an unpartitioned inbox table.',
-    source: sections.inbox,
-  },
-  'inbox.expiringPeakRows': {
-    label: 'peak rows of an inbox with TTL',
-    unit: 'row',
-    expression: 'inbox.rows + inbox.insertsPerSecond * inbox.ttlLag',
-    note: 'Includes expired rows that the store has not removed yet.',
-    source: sections.inbox,
-  },
-  'inbox.expiringPeakBytes': {
-    label: 'peak size of an inbox with TTL',
-    unit: 'B',
-    expression: 'inbox.expiringPeakRows * inbox.bytesPerRow',
-    note: 'Includes expired rows that the store has not removed yet.',
-    source: sections.inbox,
-  },
-  'inbox.partitionedPeakRows': {
-    label: 'peak rows of a time-partitioned inbox',
-    unit: 'row',
-    expression: 'workload.throughput * (window.requested + inbox.partitionLength) * workload.handlers * rowPerMessage',
-    note: 'The rows of the window plus one partition.',
-    source: sections.inbox,
-  },
-  'inbox.partitionedPeakBytes': {
-    label: 'peak size of a time-partitioned inbox',
-    unit: 'B',
-    expression: 'inbox.partitionedPeakRows * inbox.bytesPerRow',
-    note: 'The size just before the oldest partition is dropped.',
-    source: sections.inbox,
-  },
-  'inbox.growthPerSecond': {
-    label: 'growth while the window fills',
-    unit: 'B/s',
-    expression: 'inbox.insertsPerSecond * inbox.bytesPerRow',
-    note: 'No rows are removed until the first one expires.',
-    source: sections.inbox,
-  },
-  'inbox.timeToFull': {
-    label: 'time to a full disk',
-    unit: 's',
-    expression: 'inbox.freeDisk / inbox.growthPerSecond',
-    note: 'The disk fills only if this is shorter than the window.',
-    source: sections.inbox,
-  },
-  'inbox.deadRows': {
-    label: 'dead rows held by the longest transaction',
-    unit: 'row',
-    expression: 'inbox.deletesPerSecond * effect.longestTransaction',
-    note: 'Deleted rows that cannot be reclaimed while the longest transaction is open.',
     source: sections.inbox,
   },
   'inbox.straddlingDuplicates': {

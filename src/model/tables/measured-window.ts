@@ -1,6 +1,6 @@
 import { constants } from '../formula/constants.ts';
 import { chosen, type Profile, quantity } from '../inputs/profile.ts';
-import { partitionLength } from '../stores/table-layout.ts';
+import { inboxCleanup, partitionLength } from './inbox.ts';
 
 /** The input with the window of the table that runs today. */
 export const findWindowInput = (profile: Profile): 'inbox.window' | 'inbox.shortWindow.length' =>
@@ -18,7 +18,7 @@ export function judgeCleanup(profile: Profile): 'behind' | 'keeps-up' | 'shorter
   const window = quantity(profile, 'inbox.rowRetention') ?? stated;
   if (window === undefined) return undefined;
   const period =
-    chosen(profile, 'inbox.retention.kind') === 'drop-partitions'
+    inboxCleanup(profile) === 'drop-partitions'
       ? partitionLength(profile)
       : (quantity(profile, 'inbox.retention.interval') ?? 0);
   const slack = path === 'inbox.window' ? period : window * constants.narrowPartition.value;

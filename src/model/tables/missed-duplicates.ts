@@ -4,7 +4,7 @@ import { brokerRetention, logRetention, replayedBeyond, warehouseRetention } fro
 import { filters } from './filters.ts';
 import { claims, retentionLimits } from './retention-limits.ts';
 
-/** A partition by event time that was dropped takes no old row: what comes that late is refused, not applied. */
+/** A message whose event-time partition was dropped is rejected, not applied twice. */
 const applied = 'either(0 * given(inbox.refusingPartition), 1)';
 
 function retries(horizon: string, duplicates: string, words: string): FigureDeclaration {
@@ -108,8 +108,7 @@ const escapes = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** Everything that remembers ids, what ends it, and what becomes of a repeat that comes later. */
-export const memories = {
+export const retentionFigures = {
   ...retentionLimits,
   ...filters,
   ...escapes,

@@ -1,20 +1,18 @@
+import type { Unit } from '../../units/index.ts';
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
+import { choice } from '../inputs/profile.ts';
+import { defineColumn, type Layout, type LayoutColumn } from '../schema/layout.ts';
+import { defineInsertTime } from './stated-columns.ts';
+import type { TableContext, TableSpec } from './table.ts';
 
 /** Offsets stored in the transaction of the effect. */
-export const position = {
+export const offsetFigures = {
   'position.rows': {
     label: 'offset rows',
     unit: 'row',
     expression: 'source.partitions * workload.handlers * rowPerPartition',
     note: 'One row per partition and handler. The rows never expire.',
-    source: sections.offsets,
-  },
-  'position.bytes': {
-    label: 'offset storage',
-    unit: 'B',
-    expression: 'position.rows * inbox.bytesPerRow',
-    note: 'Estimated with the row size of the inbox.',
     source: sections.offsets,
   },
   'position.rowsPerPartition': {
@@ -27,8 +25,8 @@ export const position = {
   'position.bytesPerPartition': {
     label: 'offset storage per partition',
     unit: 'B',
-    expression: 'position.rowsPerPartition * inbox.bytesPerRow',
-    note: 'Estimated with the row size of the inbox.',
+    expression: 'position.rowsPerPartition * either(offsetsTable.bytesPerRow, inbox.bytesPerRow)',
+    note: 'The storage that each further partition adds.',
     source: sections.offsets,
   },
   'position.updatesPerSecond': {
@@ -63,7 +61,7 @@ export const position = {
     source: sections.offsets,
   },
   'position.busyShare': {
-    label: 'partition utilisation',
+    label: 'partition utilization',
     unit: 'share',
     expression: 'traffic.peakPerSecond / position.ceiling',
     note: 'The fraction of time that a partition spends in transactions at the peak rate. Above 100% lag grows.',
@@ -77,7 +75,7 @@ export const position = {
     source: sections.offsets,
   },
   'position.batchedBusyShare': {
-    label: 'partition utilisation with one transaction per commit',
+    label: 'partition utilization with one transaction per commit',
     unit: 'share',
     expression: 'longest(traffic.peakPerSecond / position.batchedCeiling, effect.transactionTime / commit.interval)',
     note: 'A lower bound at the peak rate. It assumes that batching does not lengthen the transaction.',
@@ -98,3 +96,55 @@ export const position = {
     source: sections.offsets,
   },
 } as const satisfies Record<string, FigureDeclaration>;
+
+/** The longest Kinesis sequence number. MySQL has no numeric type that holds it. */
+export const sequenceDigits = 129;
+
+const defineName = (name: string, length: number, maxLength: number): LayoutColumn =>
+  defineColumn(name, 'text', { use: 'name', length, maxLength });
+
+/** The average lengths of the names are assumed. */
+function layOutOffsets({ profile }: TableContext): Layout {
+  const hasShards = profile.systems?.source?.id === 'kinesis';
+  const primaryKey = [
+    defineName('consumer_group', 16, 200),
+    defineName('topic', 12, 249),
+    hasShards ? defineName('shard_id', 20, 128) : defineColumn('partition_number', 'int'),
+  ];
+  const columns = [
+    ...primaryKey,
+    defineName('log_id', 22, 255),
+    hasShards ? defineName('applied_offset', 56, sequenceDigits) : defineColumn('applied_offset', 'bigint'),
+    defineInsertTime('updated_at'),
+    defineColumn('consumed_until', 'timestamp', { use: 'progress', nulls: 0 }),
+  ];
+  return { columns, primaryKey, indexes: [] };
+}
+
+const declareFixed = (label: string, unit: Unit, value: string): FigureDeclaration => ({
+  label,
+  unit,
+  expression: `given(table.rows) * ${value}`,
+  note: 'Offset rows are updated in place. They are never inserted or removed, and stay in the cache.',
+  source: sections.offsets,
+});
+
+export const offsetsTable: TableSpec = {
+  key: 'offsetsTable',
+  name: 'consumer_position',
+  label: 'stored offsets',
+  role: 'offsets',
+  from: ['source.system'],
+  cleanup: () => 'never',
+  steps: () => ['advance-offset'],
+  layOut: layOutOffsets,
+  bindings: { rows: 'position.rows', peakRows: 'position.rows', updatesPerSecond: 'position.updatesPerSecond' },
+  figures: {
+    'table.insertsPerSecond': declareFixed('inserts', 'row/s', '0 * oneRow / oneMinute'),
+    'table.dueShare': declareFixed('fraction of rows awaiting cleanup', 'share', '0'),
+    'table.pagesPerInsert': declareFixed('page reads per write', 'page/row', '0 * pagePerRow'),
+    'table.throughputLow': declareFixed('relative throughput, low estimate', 'share', 'overhead.offsetLow'),
+    'table.throughputHigh': declareFixed('relative throughput, high estimate', 'share', 'overhead.offsetHigh'),
+  },
+  appliesTo: (profile) => choice(profile, 'source.kind') === 'log',
+};

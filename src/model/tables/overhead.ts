@@ -1,11 +1,11 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
-import { type DerivedInput, type Profile, text } from '../inputs/profile.ts';
+import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { storeNamed } from '../stores/index.ts';
+import { type DerivedInput, type Profile, text } from '../inputs/profile.ts';
+import { findStore } from '../stores/index.ts';
 
 function runsOnPostgres(profile: Profile): boolean {
   const named = [profile.systems?.effect?.id, text(profile, 'inbox.store')].filter((name) => name !== undefined);
-  return named.length > 0 && named.every((name) => storeNamed(name)?.id === 'postgres');
+  return named.length > 0 && named.every((name) => findStore(name)?.id === 'postgres');
 }
 
 export const overheadInputs = {
@@ -43,3 +43,17 @@ export const overhead = {
   'overhead.offsetLow': relativeThroughput('stored offsets, low', 'slowStatement + busyHostDelay', 'positionRateLow'),
   'overhead.offsetHigh': relativeThroughput('stored offsets, high', 'fastStatement', 'positionRateHigh'),
 } as const satisfies Record<string, FigureDeclaration>;
+
+const slowDown = (end: 'Low' | 'High', factor: string): FigureDeclaration => ({
+  label: `relative throughput, ${end.toLowerCase()} estimate`,
+  unit: 'share',
+  expression: `overhead.inbox${end} / (overhead.inbox${end} + either(table.insertsPerSecond / inbox.insertsPerSecond, 1) * (1 - overhead.inbox${end})${factor})`,
+  note: 'The overhead of an insert, for the fraction of messages that have one. Cache misses increase it.',
+  source: sections.overhead,
+});
+
+/** @param hasCacheModel whether the store model estimates cache misses */
+export const declareThroughput = (hasCacheModel: boolean): Declarations => ({
+  'table.throughputLow': slowDown('Low', hasCacheModel ? ' / either(1 - table.insertLossHigh, 1)' : ''),
+  'table.throughputHigh': slowDown('High', hasCacheModel ? ' / either(1 - table.insertLossLow, 1)' : ''),
+});

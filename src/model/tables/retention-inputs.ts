@@ -1,10 +1,11 @@
+import { retentionInputs, warehouseInputs } from '../delivery/broker-retention.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { choice, chosen, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
-import { rowsLeaveBy, storeOf } from '../stores/index.ts';
-import { retentionInputs, warehouseInputs } from '../delivery/broker-retention.ts';
+import { storeOf } from '../stores/index.ts';
+import { inboxCleanup } from './inbox.ts';
 import { claimInputs } from './retention-limits.ts';
 
-/** How much of what fits a sampled eviction keeps for sure: 63 to 74 % were measured on Redis 7. */
+/** The fraction of capacity that sampled eviction reliably retains; 63% to 74% was measured on Redis 7. */
 const sampledLeast = 0.6;
 
 /** What an eviction policy does to keys that are written once and read once, in the order in which they came. */
@@ -12,12 +13,12 @@ function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random'
   const policy = chosen(profile, 'inbox.eviction');
   if (policy === undefined) return 'none';
   // A volatile policy finds nothing to evict among keys without an expiry.
-  const keepsAll = policy.startsWith('volatile') && storeOf(profile)?.id === 'redis' && rowsLeaveBy(profile) !== 'ttl';
+  const keepsAll =
+    policy.startsWith('volatile') && storeOf(profile).medium === 'memory' && inboxCleanup(profile) !== 'ttl';
   if (policy === 'noeviction' || keepsAll) return 'refuses';
   return /-(?:lru|lrm|ttl)$/.test(policy) ? 'sampled' : 'random';
 }
 
-/** Whether the set goes as a whole, by its own expiry. */
 const expiresWhole = (profile: Profile): boolean => chosen(profile, 'practices.expiry') === 'whole-set';
 
 const forgets = (profile: Profile): 'oldest' | 'half' | 'all' => choice(profile, 'inbox.forgets');
@@ -31,7 +32,7 @@ const generations = (profile: Profile): number =>
   quantity(profile, 'inbox.generations') ?? (expiresWhole(profile) ? 1 : Number.NaN);
 
 /** Choices about what ends a memory, as numbers. */
-const memoryInputs = {
+const limitInputs = {
   'memory.generations': {
     label: 'generations',
     unit: '1',
@@ -80,9 +81,8 @@ const memoryInputs = {
   },
 } as const satisfies Record<string, DerivedInput>;
 
-/** Choices and lists that the figures of memories read as numbers. */
 export const retentionLimitInputs = {
-  ...memoryInputs,
+  ...limitInputs,
   ...warehouseInputs,
   ...retentionInputs,
   ...claimInputs,

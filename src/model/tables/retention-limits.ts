@@ -2,11 +2,10 @@ import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
 
-/** Names that people give to the column that tells one handler from another. */
 const handlerColumn =
   /handler|consumer|group|subscri|listener|endpoint|destination|receiver|service|application|module|queue|worker/i;
 
-/** How long a claim has to hold: the work, and the wait of the last message of a buffer where it is claimed before. */
+/** The processing time, plus the wait in a full buffer if the key is claimed on receipt. */
 function heldFor(profile: Profile): number {
   if (quantity(profile, 'inbox.claim.expiry') === undefined) return Number.NaN;
   const work = quantity(profile, 'consumer.workTime');
@@ -18,7 +17,6 @@ function heldFor(profile: Profile): number {
   return longest + (Math.max(0, buffered - handlers) / handlers) * (work ?? longest);
 }
 
-/** The columns of the unique constraint that the profile names. */
 export function uniqueColumns(profile: Profile): readonly string[] {
   const value = profile.inputs.get('inbox.uniqueColumns')?.value;
   return typeof value === 'object' ? value.filter((item) => typeof item === 'string') : [];
@@ -79,13 +77,10 @@ export const claims = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** The age at which a key goes by itself, where keys do. */
+/** The TTL of a key, if keys expire individually. */
 const ownAge = 'inbox.window * memory.expiresKeys';
 
-/**
- * What the consumer's side remembers, and what ends it: each end as a window of its own, the shortest of which counts.
- * A database table, a set in Redis, a filter and the state of a stream processor are all of this shape.
- */
+/** The limits on the retention of a dedup store, each as a window. The shortest one applies. */
 export const retentionLimits = {
   'window.byCount': {
     label: 'window allowed by the count limit',

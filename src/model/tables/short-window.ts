@@ -1,10 +1,14 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
+import { choice, flag, quantity } from '../inputs/profile.ts';
+import { layOutKeys } from './inbox.ts';
+import { backlogFigures } from './table-figures.ts';
+import { chooseRowCleanup, type TableSpec } from './table.ts';
 
 const withMargin = (delay: string): string => `${delay} + longest(windowMargin * ${delay}, oneMinute)`;
 
 /** The table next to stored offsets that detects messages published twice. */
-export const shortWindow = {
+export const shortWindowFigures = {
   'narrowCheck.relayDelay': {
     label: 'short-window dedup table: delay by a relay outage',
     unit: 's',
@@ -17,7 +21,7 @@ export const shortWindow = {
     label: 'short-window dedup table: delay of any message',
     unit: 's',
     expression:
-      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? horizon.producerRetry : noTime) + total(noTime, narrowCheck.relayDelay, given(narrowCheck.ttlLag) * horizons.outage))',
+      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? horizon.producerRetry : noTime) + total(noTime, narrowCheck.relayDelay, given(shortTable.ttlLag) * horizons.outage))',
     note: 'Retries without an idempotent producer, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage.',
     source: sections.shortWindow,
   },
@@ -57,33 +61,26 @@ export const shortWindow = {
     note: 'One key per handler for each message that can still be published again.',
     source: sections.shortWindow,
   },
+  'shortTable.sizedRows': {
+    label: 'short-window dedup table: rows assumed for its row size',
+    unit: 'row',
+    expression: 'narrowCheck.rows > 0 * oneRow ? narrowCheck.rows : inbox.rows',
+    note: 'The rows of the inbox stand in while the window is unknown.',
+    source: sections.shortWindow,
+  },
   'narrowCheck.bytesPerRow': {
     label: 'short-window dedup table: bytes per row',
     unit: 'B/row',
-    expression: 'given(source.partitions) * inbox.bytesPerRow',
-    note: 'The same row size as the inbox.',
-    source: sections.shortWindow,
-  },
-  'narrowCheck.bytes': {
-    label: 'short-window dedup table: size',
-    unit: 'B',
-    expression: 'narrowCheck.rows * narrowCheck.bytesPerRow',
-    note: 'The size right after a cleanup.',
+    expression: 'given(source.partitions) * shortTable.bytesPerRow',
+    note: 'One row and its index entries.',
     source: sections.shortWindow,
   },
   'narrowCheck.peakRows': {
     label: 'short-window dedup table: peak rows',
     unit: 'row',
     expression:
-      'narrowCheck.rows + either(narrowCheck.insertsPerSecond * narrowCheck.ttlLag, narrowCheck.rows * narrowPartition)',
+      'narrowCheck.rows + either(narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
     note: 'Includes keys that wait for TTL removal or for the cleanup, which runs ten times per window.',
-    source: sections.shortWindow,
-  },
-  'narrowCheck.peakBytes': {
-    label: 'short-window dedup table: peak size',
-    unit: 'B',
-    expression: 'narrowCheck.peakRows * narrowCheck.bytesPerRow',
-    note: 'The storage needed while consumers keep up.',
     source: sections.shortWindow,
   },
   'narrowCheck.backlogRows': {
@@ -92,14 +89,6 @@ export const shortWindow = {
     expression:
       'narrowCheck.insertsPerSecond * (horizons.outage + (drain.rate > workload.throughput ? outage.drainTime : noTime))',
     note: 'Cleanup waits for the slowest partition, so keys accumulate during an outage and while its backlog drains.',
-    source: sections.shortWindow,
-  },
-  'narrowCheck.outageBytes': {
-    label: 'short-window dedup table: size after an outage',
-    unit: 'B',
-    expression:
-      'either(narrowCheck.peakBytes + narrowCheck.backlogRows * narrowCheck.bytesPerRow, narrowCheck.peakBytes)',
-    note: 'The storage to provision. It equals the peak size if horizons.outage is not set.',
     source: sections.shortWindow,
   },
   'narrowCheck.rowsPerMinute': {
@@ -130,18 +119,53 @@ export const shortWindow = {
     note: 'One insert per checked message and handler.',
     source: sections.shortWindow,
   },
-  'narrowCheck.deletesPerSecond': {
-    label: 'short-window dedup table: deletes',
-    unit: 'row/s',
-    expression: 'narrowCheck.deletesRows * narrowCheck.insertsPerSecond',
-    note: 'One delete per insert, or none with partitions or TTL.',
-    source: sections.shortWindow,
-  },
-  'narrowCheck.writesPerSecond': {
-    label: 'short-window dedup table: writes',
-    unit: 'row/s',
-    expression: 'narrowCheck.insertsPerSecond + narrowCheck.deletesPerSecond',
-    note: 'Inserts plus deletes.',
-    source: sections.shortWindow,
-  },
 } as const satisfies Record<string, FigureDeclaration>;
+
+const ownMetrics = ['window', 'insertsPerSecond', 'rows', 'peakRows', 'backlogRows'];
+
+export const shortTable: TableSpec = {
+  key: 'shortTable',
+  name: 'inbox',
+  label: 'short-window dedup table',
+  heading: 'dedup table',
+  role: 'short-window',
+  from: [
+    'inbox.shortWindow.retention',
+    'inbox.shortWindow.length',
+    'inbox.retention.partitionBy',
+    'producer.stableEventTime',
+  ],
+  // A plain table is the default, because only there is the business key alone unique.
+  cleanup: (profile, store) =>
+    store.timePartitions &&
+    choice(profile, 'inbox.shortWindow.retention') === 'drop-partitions' &&
+    choice(profile, 'inbox.retention.partitionBy') === 'event-time' &&
+    flag(profile, 'producer.stableEventTime') !== false
+      ? 'drop-partitions'
+      : chooseRowCleanup(profile, store),
+  partitionLength: (profile) => (quantity(profile, 'inbox.shortWindow.length') ?? Number.NaN) / 10,
+  steps: () => ['insert-key'],
+  layOut: layOutKeys,
+  bindings: {
+    ...Object.fromEntries(ownMetrics.map((name) => [name, `narrowCheck.${name}`])),
+    sizedRows: 'shortTable.sizedRows',
+  },
+  figures: {
+    ...backlogFigures,
+    'table.dueShare': {
+      label: 'expired rows in the row size',
+      unit: 'share',
+      expression: '0 * given(table.sizedRows)',
+      note: 'None, because the peak rows include them.',
+      source: sections.shortWindow,
+    },
+    'table.droppedPartition': {
+      label: 'partition length',
+      unit: 's',
+      expression: 'table.window * (table.deletesRows + table.expires > 0 ? 0 / 0 : narrowPartition)',
+      note: 'A tenth of the window. Absent without partitions.',
+      source: sections.shortWindow,
+    },
+  },
+  isComparedAtPeak: true,
+};

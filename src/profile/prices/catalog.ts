@@ -1,6 +1,6 @@
 import { InputError } from '../../errors/input-error.ts';
 import { listPriceFiles } from '../../generated/prices.ts';
-import { findCapabilities } from '../../model/index.ts';
+import { findStore } from '../../model/index.ts';
 import { type BillingModel, GiB, type Instance, type Price, type Service } from '../../model/inputs.ts';
 import { nearest } from '../../units/index.ts';
 import type { PriceSource } from './read.ts';
@@ -101,7 +101,7 @@ function mergeService(first: Layer, stack: readonly Layer[], own: PriceSource | 
 }
 
 function canBill(billing: BillingModel, store: string): boolean {
-  if (findCapabilities(store)?.inMemory === true) return billing.startsWith('cache-');
+  if (findStore(store)?.medium === 'memory') return billing.startsWith('cache-');
   return (store === 'dynamodb' ? ['requests', 'provisioned'] : ['instance', 'shared-storage']).includes(billing);
 }
 

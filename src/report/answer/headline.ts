@@ -1,4 +1,4 @@
-import type { DesignVerdict, Plan } from '../../model/index.ts';
+import { designOf, type DesignVerdict, hasShortWindow, hasTable, type Plan } from '../../model/index.ts';
 import { amountOf, type Inline, joinedByCommas, type Text } from '../content.ts';
 import { recommendedName } from '../sections/recommendation.ts';
 import { present, templateText } from '../template.ts';
@@ -30,9 +30,10 @@ function describeOverhead(plan: Plan, design: DesignVerdict): Text | undefined {
 }
 
 /** The storage of a design, as a rate where its window or partition count is unknown. */
-export function describeSize(plan: Plan, { id, figures, parts }: DesignVerdict): Text | undefined {
-  const outbox = parts.includes('outbox') ? amountOf(plan, 'outbox.bytes') : undefined;
-  const hasKeys = parts.includes('narrow-key-check');
+export function describeSize(plan: Plan, { id, key, figures }: DesignVerdict): Text | undefined {
+  const design = designOf({ key });
+  const outbox = hasTable(design, 'outbox') ? amountOf(plan, 'outbox.bytes') : undefined;
+  const hasKeys = hasShortWindow(design);
   if (hasKeys && !plan.figures.has('narrowCheck.rows')) {
     const rate = amountOf(plan, 'narrowCheck.bytesPerMinute');
     return rate && [rate, ' per minute of dedup window', ...(outbox ? [', ', outbox, ' in the outbox'] : [])];

@@ -114,7 +114,8 @@ function budgetsLine({ budgets }: Gate): Section | undefined {
   if (budgets.length === 0) return undefined;
   const text = broken === undefined ? `✓ ${budgets.length} passed` : `✗ ${budgetSentence(broken)}`;
   const more = others.length === 0 ? '' : `; ${others.length} more failed`;
-  return { title: 'Budgets', blocks: [paragraph(text + more)] };
+  const note = broken === undefined ? budgets.find((budget) => budget.note !== undefined)?.note : undefined;
+  return { title: 'Budgets', blocks: [paragraph(present([text + more, note]).join('. '))] };
 }
 
 /** How far the ranges of the inputs reach: the figures that a review asks for first, and how sure the answer is. */

@@ -19,10 +19,8 @@ export function summarizeAlternatives(plan: Plan, most: number): Section | undef
   // The outbox is the producer's choice, so the same design without it is no alternative.
   const consumerParts = recommendation.parts.filter((part) => part !== 'outbox').join();
   const rejected = plan.designs.filter(
-    ({ id, parts, name, rejected: reason }) =>
-      reason !== undefined &&
-      name !== review?.name &&
-      !(id === recommendation.design && parts.join() === consumerParts),
+    ({ id, parts, key, rejected: reason }) =>
+      reason !== undefined && key !== review?.key && !(id === recommendation.design && parts.join() === consumerParts),
   );
   const isVariant = ({ id, parts, rejection }: DesignVerdict): boolean =>
     rejected.some(

@@ -1,22 +1,24 @@
-import { capabilitiesOf, type DesignVerdict, type Plan, rowSizeBasis } from '../../model/index.ts';
+import {
+  allTables,
+  designOf,
+  type DesignVerdict,
+  expiringTable,
+  listTables,
+  listTerms,
+  metricOf,
+  offsetsTable,
+  plainTable,
+  type Plan,
+  rowSizeBasis,
+  shortTable,
+  storeOf,
+  type TableSpec,
+} from '../../model/index.ts';
 import { amountOf, type Cell, type Section, type TableColumn } from '../content.ts';
-import { present, tableOf } from '../template.ts';
+import { tableOf } from '../template.ts';
 import { isAssumed } from './workload.ts';
 
 const labels = ['rows', 'size', 'inserts/s', 'updates/s', 'deletes/s'] as const;
-
-/** One table of dedup state. */
-interface Column {
-  readonly head: string;
-  readonly isRecommended: boolean;
-  readonly cells: Readonly<Partial<Record<(typeof labels)[number], Cell | undefined>>>;
-}
-
-const inboxes = [
-  { head: 'inbox table', name: 'keyedInbox' },
-  { head: 'time-partitioned', name: 'keyedInboxPartitioned' },
-  { head: 'inbox with TTL', name: 'keyedInboxExpiring' },
-] as const;
 
 const rowSizeNotes = {
   assumed: ' (row size assumed)',
@@ -25,18 +27,73 @@ const rowSizeNotes = {
   stated: '',
 } as const;
 
-/** The tables that these systems allow, side by side. An arrow marks those of the recommended design. */
+type Cells = Readonly<Record<(typeof labels)[number], Cell | undefined>>;
+
+/** The tables that these systems allow, side by side. An arrow marks those of the selected design. */
 export function summarizeStorage(plan: Plan): Section | undefined {
-  const columns = [...inboxColumns(plan), ...offsetColumns(plan)];
-  const heads = columns.map(({ head, isRecommended }): TableColumn => ({
-    head: isRecommended ? `→ ${head}` : head,
-    align: 'right',
-  }));
+  const selected = listTables(plan.profile, designOf(plan.assessment));
+  const columns = listCompared(plan, selected)
+    .map((table) => ({ table, cells: describeTable(plan, table) }))
+    .filter(({ cells }) => labels.some((label) => cells[label] !== undefined));
+  const heads = columns.map(({ table }): TableColumn => {
+    const head =
+      table === expiringTable && storeOf(plan.profile).medium === 'memory'
+        ? 'dedup keys'
+        : (table.heading ?? table.label);
+    return { head: selected.includes(table) ? `→ ${head}` : head, align: 'right' };
+  });
   const rows = labels
     .filter((label) => columns.some(({ cells }) => cells[label] !== undefined))
     .map((label) => [label, ...columns.map(({ cells }) => cells[label] ?? '–')]);
   const table = tableOf([{ head: '', align: 'left' }, ...heads], rows);
   return table && { title: `Storage and writes${rowSizeNotes[rowSizeBasis(plan.profile)]}`, blocks: [table] };
+}
+
+/** More do not fit in 80 columns. */
+const mostTables = 4;
+
+/** The selected and recommended tables, and those of the other possible designs while there is room. */
+function listCompared(plan: Plan, selected: readonly TableSpec[]): readonly TableSpec[] {
+  const possible = plan.designs
+    .filter((verdict) => verdict.rejection?.step !== 'possible' && !isNeedlessCleanup(plan, verdict))
+    .flatMap((verdict) => designOf(verdict).tables);
+  const needsNoKeys = selected.includes(offsetsTable) && !selected.includes(shortTable);
+  const others = allTables.filter((table) => possible.includes(table) && !(needsNoKeys && table === shortTable));
+  const shown = [...new Set([...selected, ...designOf(plan.recommendation).tables, ...others])].slice(
+    0,
+    Math.max(mostTables, selected.length),
+  );
+  return allTables
+    .filter((table) => shown.includes(table))
+    .toSorted((a, b) => Number(a.role === 'outbox') - Number(b.role === 'outbox'));
+}
+
+function describeTable(plan: Plan, table: TableSpec): Cells {
+  const rate = (name: string): Cell | undefined => cellOf(plan, metricOf(table, `${name}PerSecond`));
+  return {
+    ...describeSize(plan, table),
+    'inserts/s': rate('inserts'),
+    'updates/s': rate('updates'),
+    'deletes/s': rate('deletes'),
+  };
+}
+
+/** Given as a rate where the partition count or the window is unknown. */
+function describeSize(plan: Plan, table: TableSpec): Pick<Cells, 'rows' | 'size'> {
+  const { rows = '', bytes = '' } = listTerms(table);
+  if (table === offsetsTable && isAssumed(plan, 'source.partitions')) {
+    return {
+      rows: cellOf(plan, 'position.rowsPerPartition', ' per partition'),
+      size: cellOf(plan, 'position.bytesPerPartition', '/partition'),
+    };
+  }
+  if (table === shortTable && !plan.figures.has(rows)) {
+    return {
+      rows: cellOf(plan, 'narrowCheck.rowsPerMinute', '/min'),
+      size: cellOf(plan, 'narrowCheck.bytesPerMinute', '/min'),
+    };
+  }
+  return { rows: cellOf(plan, rows), size: cellOf(plan, bytes) };
 }
 
 function cellOf(plan: Plan, id: string, suffix = ''): Cell | undefined {
@@ -45,69 +102,7 @@ function cellOf(plan: Plan, id: string, suffix = ''): Cell | undefined {
 }
 
 /** Whether a design deletes rows in batches on a store that has a TTL, although neither plan nor user chose that. */
-export function isNeedlessCleanup({ profile, review }: Plan, { id, parts, name, rejected }: DesignVerdict): boolean {
-  const isUnchosen = rejected !== undefined && name !== review?.name;
-  return id === 'keyed-inbox' && parts.length === 0 && isUnchosen && capabilitiesOf(profile).ttl !== undefined;
-}
-
-/** The design with this figure name, unless the systems rule it out. */
-const findPossible = ({ designs }: Plan, name: string): DesignVerdict | undefined =>
-  designs.find(({ figures, rejection }) => figures.rows === `design.${name}.rows` && rejection?.step !== 'possible');
-
-function inboxColumns(plan: Plan): readonly Column[] {
-  const { design, parts } = plan.recommendation;
-  const possible = inboxes.flatMap((inbox) => {
-    const verdict = findPossible(plan, inbox.name);
-    return verdict === undefined || isNeedlessCleanup(plan, verdict)
-      ? []
-      : [{ ...inbox, isPart: verdict.parts.every((part) => parts.includes(part)) }];
-  });
-  // The plain inbox has no parts and always matches, so a later match wins.
-  const recommended = design === 'keyed-inbox' ? possible.findLast(({ isPart }) => isPart) : undefined;
-  const inserts = cellOf(plan, 'inbox.insertsPerSecond');
-  return possible.map(({ head, name }) => ({
-    head: name === 'keyedInboxExpiring' && capabilitiesOf(plan.profile).inMemory ? 'dedup keys' : head,
-    isRecommended: name === recommended?.name,
-    cells: {
-      rows: cellOf(plan, `design.${name}.rows`),
-      size: cellOf(plan, `design.${name}.bytes`),
-      'inserts/s': inserts,
-      'updates/s': cellOf(plan, 'inbox.updatesPerSecond'),
-      'deletes/s': name === 'keyedInbox' ? inserts : undefined,
-    },
-  }));
-}
-
-function offsetColumns(plan: Plan): readonly Column[] {
-  if (findPossible(plan, 'storedPosition') === undefined) return [];
-  const { design, parts } = plan.recommendation;
-  const isRecommended = design === 'stored-position';
-  const size = isAssumed(plan, 'source.partitions')
-    ? {
-        rows: cellOf(plan, 'position.rowsPerPartition', ' per partition'),
-        size: cellOf(plan, 'position.bytesPerPartition', '/partition'),
-      }
-    : { rows: cellOf(plan, 'position.rows'), size: cellOf(plan, 'position.bytes') };
-  const cells = { ...size, 'updates/s': cellOf(plan, 'position.updatesPerSecond') };
-  const needsKeys = !isRecommended || parts.includes('narrow-key-check');
-  return present([
-    { head: 'stored offsets', isRecommended, cells },
-    needsKeys ? dedupTableColumn(plan, isRecommended) : undefined,
-  ]);
-}
-
-/** The short-window dedup table; given as a rate if its window is unknown. */
-function dedupTableColumn(plan: Plan, isRecommended: boolean): Column | undefined {
-  const size = plan.figures.has('narrowCheck.rows')
-    ? { rows: cellOf(plan, 'narrowCheck.peakRows'), size: cellOf(plan, 'narrowCheck.peakBytes') }
-    : {
-        rows: cellOf(plan, 'narrowCheck.rowsPerMinute', '/min'),
-        size: cellOf(plan, 'narrowCheck.bytesPerMinute', '/min'),
-      };
-  if (size.rows === undefined) return undefined;
-  const writes = {
-    'inserts/s': cellOf(plan, 'narrowCheck.insertsPerSecond'),
-    'deletes/s': cellOf(plan, 'narrowCheck.deletesPerSecond'),
-  };
-  return { head: 'dedup table', isRecommended, cells: { ...size, ...writes } };
+export function isNeedlessCleanup({ profile, review }: Plan, { key, rejected }: DesignVerdict): boolean {
+  const isUnchosen = rejected !== undefined && key !== review?.key;
+  return designOf({ key }).tables.includes(plainTable) && isUnchosen && storeOf(profile).ttl !== undefined;
 }

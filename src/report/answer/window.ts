@@ -1,21 +1,27 @@
-import { findWindowInput, type HorizonVerdict, isRelayOutageUnknown, type Plan } from '../../model/index.ts';
+import {
+  designOf,
+  findStatedLayout,
+  hasShortWindow,
+  type HorizonVerdict,
+  isRelayOutageUnknown,
+  partitionedTable,
+  type Plan,
+} from '../../model/index.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
 import { describeMargin, describeShortWindow } from '../sections/short-window.ts';
 import { fillRounded } from '../template.ts';
 import { isAssumed } from './workload.ts';
 
-/** The window of the design to build, and that of an inbox which runs today. */
+/** The dedup window of the selected design. */
 export function describeWindow(plan: Plan): Text | undefined {
-  const own = plan.shortWindow && describeShortWindow(plan, plan.shortWindow);
-  const inbox = usesInboxWindow(plan) ? describeInboxWindow(plan) : undefined;
-  return own && inbox ? [...own, ' ', ...inbox] : (own ?? inbox);
+  if (usesInboxWindow(plan)) return describeInboxWindow(plan);
+  return plan.shortWindow && hasShortWindow(designOf(plan.assessment))
+    ? describeShortWindow(plan, plan.shortWindow)
+    : undefined;
 }
 
 /** A window that only an alternative has gets no verdict here. A finding reports it if it is too short. */
-export const usesInboxWindow = ({ windowDesign, selected, review, profile }: Plan): boolean =>
-  (profile.inputs.has('inbox.measured.retention') && findWindowInput(profile) === 'inbox.window') ||
-  windowDesign.name === selected.name ||
-  windowDesign.name === review?.name;
+export const usesInboxWindow = ({ windowDesign, assessment }: Plan): boolean => windowDesign.key === assessment.key;
 
 function describeInboxWindow(plan: Plan): readonly Inline[] | undefined {
   const window = describeLength(plan);
@@ -50,7 +56,11 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
   const delay = [`the longest duplicate delay (${label}, `, length ?? 'unbounded', ...margin, ')'];
   const stating = (path: string): string => fillRounded(`${path} is {${path}}`, plan);
   if (!covered) {
-    const twice = amountOf(plan, escapes);
+    // The metric describes the stated layout, and a dropped partition rejects what a plain table would apply.
+    const rejects =
+      designOf(plan.windowDesign).tables.includes(partitionedTable) &&
+      findStatedLayout(plan.profile) !== partitionedTable;
+    const twice = rejects ? undefined : amountOf(plan, escapes);
     return [
       { strong: '✗ ', tone: 'failure' },
       ...window,

@@ -1,6 +1,7 @@
 import {
+  designOf,
   type DesignVerdict,
-  findDesign,
+  hasTable,
   listKnownFigures,
   type Passage,
   type Plan,
@@ -42,7 +43,10 @@ export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] 
     {
       id: 'producer',
       title: 'Producer',
-      details: present([amountOf(plan, 'traffic.perSecond'), verdict.parts.includes('outbox') ? 'outbox' : undefined]),
+      details: present([
+        amountOf(plan, 'traffic.perSecond'),
+        hasTable(designOf(verdict), 'outbox') ? 'outbox' : undefined,
+      ]),
       hop: describeSide(plan, verdict, 'hop1'),
     },
     {
@@ -101,13 +105,13 @@ function describeRemoval(plan: Plan, verdict: DesignVerdict, figure: string): Ho
   if (verdict.id === 'at-most-once' && cause === 'redelivery') {
     return { tone: 'warning', text: 'Messages are lost instead of redelivered' };
   }
-  const design = findDesign(verdict.name);
+  const design = designOf(verdict);
   const removers = present(
-    (design?.components ?? present([design])).map(({ name, passes }) => nameRemover(plan, name, passes?.[cause])),
+    (design.components ?? [design]).map(({ name, passes }) => nameRemover(plan, name, passes?.[cause])),
   );
   if (removers.length === 0) return { tone: verdict.guarantee === 'full' ? 'info' : 'failure', text: 'Not removed' };
   const missed = amountOf(plan, (cause === 'redelivery' ? verdict.figures.hop2Left : verdict.figures.hop1Left) ?? '');
-  const mayExpire = design?.passes?.[cause] !== 'none' && (missed?.value ?? 0) > 0;
+  const mayExpire = design.passes?.[cause] !== 'none' && (missed?.value ?? 0) > 0;
   const verb = verdict.id === 'natural-idempotence' ? 'Made harmless by ' : 'Removed by ';
   return {
     tone: mayExpire || hasUnmetCondition(verdict) ? 'warning' : 'good',

@@ -14,7 +14,7 @@ export const findRecommended = ({ designs }: Plan): DesignVerdict | undefined =>
 /** The user's design, unless it is the recommended one or cannot run on these systems. */
 export function findReviewed({ designs, review }: Plan): DesignVerdict | undefined {
   if (review?.rejection === undefined || review.verdict === 'impossible') return undefined;
-  return designs.find(({ name }) => name === review.name);
+  return designs.find(({ key }) => key === review.key);
 }
 
 export const labelRecommendation = ({ recommendation }: Plan): string =>

@@ -34,10 +34,10 @@ function readMissed(plan: Plan, design: DesignVerdict): Reading {
   return toReading(missed, 'unknown');
 }
 
-function readCost({ provisioning }: Plan, { name }: DesignVerdict): Reading {
-  const priced = provisioning?.designs.find((design) => design.name === name);
+function readCost({ provisioning }: Plan, { key }: DesignVerdict): Reading {
+  const priced = provisioning?.designs.find((design) => design.key === key);
   if (priced?.monthly === undefined) return { value: 0, text: '–' };
-  return { value: priced.monthly ?? 0, text: printCost(priced.monthly, priced.isLowerBound) };
+  return { value: priced.monthly ?? 0, text: printCost(priced.monthly) };
 }
 
 const allMetrics: readonly Metric[] = [
@@ -83,9 +83,9 @@ export function renderComparison(plan: Plan): Html {
     ${rows} ${renderRejections(plan)}`;
 }
 
-function renderBadges(plan: Plan, { name, rejection }: DesignVerdict): Html {
+function renderBadges(plan: Plan, { key, rejection }: DesignVerdict): Html {
   const verdict = rejection === undefined ? labelRecommendation(plan) : rejectionLabels[rejection.step];
-  const own = name === plan.review?.name ? html`<span class="badge own">Your design</span>` : undefined;
+  const own = key === plan.review?.key ? html`<span class="badge own">Your design</span>` : undefined;
   return html`<span class="badge">${verdict}</span> ${own}`;
 }
 

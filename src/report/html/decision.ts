@@ -20,7 +20,7 @@ const labelled = (label: string, text: Text | undefined): HeadlineNumber | undef
   text === undefined ? undefined : { label, text };
 
 const describeCost = ({ cost }: Plan): Text | undefined =>
-  cost && { stated: printCost(cost.monthly, cost.isLowerBound), path: 'cost.monthly' };
+  cost && { stated: printCost(cost.monthly), path: 'cost.monthly' };
 
 /** The size of the problem and the overhead of the recommended design. */
 function listHeadlineNumbers(plan: Plan): readonly HeadlineNumber[] {
@@ -28,7 +28,7 @@ function listHeadlineNumbers(plan: Plan): readonly HeadlineNumber[] {
   const duplicates = amountOf(plan, 'duplicates.total');
   const isUnknown = duplicates === undefined || (duplicates.value === 0 && duplicates.bound !== undefined);
   const writes = amountOf(plan, design?.figures.writesPerSecond ?? '');
-  const isOwnCost = plan.selected.name !== plan.recommendation.name;
+  const isOwnCost = plan.assessment.key !== plan.recommendation.key;
   return present([
     labelled('Duplicates per day', isUnknown ? 'unknown' : { ...duplicates, bare: true }),
     labelled('Dedup storage', design && describeSize(plan, design)),

@@ -38,7 +38,7 @@ export function renderTimeline(plan: Plan): Html {
       : listCheckedDelays(plan, short);
   const spans = [...listWindows(plan, inboxWindow), ...delays.toSorted((a, b) => a.seconds - b.seconds)];
   const offsets =
-    plan.selected.design === 'stored-position' ? ' Stored offsets need no window for redeliveries or replays.' : '';
+    plan.assessment.design === 'stored-position' ? ' Stored offsets need no window for redeliveries or replays.' : '';
   const summary = html`<p>
     ${textHtml(plan, verdict ?? 'The selected design does not use an inbox window.')}${offsets}
   </p>`;

@@ -44,7 +44,7 @@ export function budgetSentence(verdict: BudgetVerdict): string {
     ...(limit === undefined ? [] : [`limit ${most}`]),
     ...(baseline === undefined ? [] : [`baseline ${before}`]),
   ];
-  const why = [reason ?? numbers.join(', '), message].filter((text) => text !== undefined && text !== '');
+  const why = [reason ?? numbers.join(', '), message, verdict.note].filter((text) => text !== undefined && text !== '');
   return `${expression}: ${why.join('. ')}`;
 }
 
@@ -68,6 +68,6 @@ function verdictWords({ outcome, level }: BudgetVerdict): string {
 function noteOf(verdict: BudgetVerdict): ListItem[] {
   const { expression, message, reason } = verdict;
   const said = isBroken(verdict) ? message : undefined;
-  const text = [reason, said].filter((part) => part !== undefined).join('. ');
+  const text = [reason, said, verdict.note].filter((part) => part !== undefined).join('. ');
   return text === '' ? [] : [{ mark: '•', about: { code: expression }, text }];
 }

@@ -16,7 +16,6 @@ export function costSection({ cost }: Plan): Section | undefined {
   const remarks = present([
     cost.problem,
     cost.weaker ? "Weaker guarantee: this store cannot join the effect's transaction." : undefined,
-    cost.isLowerBound ? 'Set producer.upstreamHorizon to include the size of the dedup table.' : undefined,
     instance && `Instance: ${instance.name}. ${instance.reason}`,
     instance?.nearStep && `Near a step: ${instance.nearStep}`,
     saving &&
@@ -26,7 +25,7 @@ export function costSection({ cost }: Plan): Section | undefined {
   return {
     title: 'Monthly cost',
     blocks: [
-      paragraph([{ strong: printCost(cost.monthly, cost.isLowerBound) }, ` for ${cost.design} on ${cost.serviceName}`]),
+      paragraph([{ strong: printCost(cost.monthly) }, ` for ${cost.design} on ${cost.serviceName}`]),
       paragraph(`Based on ${cost.basis}.`),
       ...(cost.lines.length === 0 ? [] : [tabulateBill(cost)]),
       ...remarks.map((remark) => paragraph(remark)),
@@ -34,7 +33,7 @@ export function costSection({ cost }: Plan): Section | undefined {
   };
 }
 
-function tabulateBill({ lines, monthly, isLowerBound }: CostEstimate): Table {
+function tabulateBill({ lines, monthly }: CostEstimate): Table {
   const own = lines.filter(({ component }) => component !== 'effectSurcharge');
   return {
     kind: 'table',
@@ -44,7 +43,7 @@ function tabulateBill({ lines, monthly, isLowerBound }: CostEstimate): Table {
     ],
     rows: [
       ...own.map(printLine),
-      ['Dedup total', '', '', printCost(monthly, isLowerBound)],
+      ['Dedup total', '', '', printCost(monthly)],
       ...lines.filter((line) => !own.includes(line)).map(printLine),
     ],
   };
@@ -74,9 +73,9 @@ export function servicesSection({ cost }: Plan): Section | undefined {
       { head: 'guarantee', align: 'left' },
       { head: 'design', align: 'left' },
     ],
-    rows: cost.services.map(({ service, design, monthly, isLowerBound, weaker }) => [
+    rows: cost.services.map(({ service, design, monthly, weaker }) => [
       { code: service },
-      printCost(monthly, isLowerBound),
+      printCost(monthly),
       weaker ? 'weaker' : 'strongest',
       `(${designs.indexOf(design) + 1})`,
     ]),

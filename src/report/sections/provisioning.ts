@@ -1,4 +1,4 @@
-import type { DesignResources, Growth, Plan, Resources } from '../../model/index.ts';
+import { type DesignResources, type Growth, type Plan, type Resources, usesOutbox } from '../../model/index.ts';
 import { printQuantity, type Unit } from '../../units/index.ts';
 import {
   type Amount,
@@ -23,20 +23,19 @@ function toAmount(value: number | undefined, unit: Unit, isLowerBound = false): 
 }
 
 const needs: readonly ResourceColumn[] = [
-  { head: 'disk', read: ({ diskBytes, isLowerBound }) => toAmount(diskBytes, 'B', isLowerBound) },
+  { head: 'disk', read: ({ diskBytes }) => toAmount(diskBytes, 'B') },
   {
     head: 'storage',
-    read: ({ dataBytes, peakWriteUnits, isLowerBound }) =>
-      peakWriteUnits === undefined ? undefined : toAmount(dataBytes, 'B', isLowerBound),
+    read: ({ dataBytes, peakWriteUnits }) => (peakWriteUnits === undefined ? undefined : toAmount(dataBytes, 'B')),
   },
-  { head: 'RAM', read: ({ memoryBytes, isLowerBound }) => toAmount(memoryBytes, 'B', isLowerBound) },
+  { head: 'RAM', read: ({ memoryBytes }) => toAmount(memoryBytes, 'B') },
   { head: 'WAL', read: ({ walPerSecond, isLowerBound }) => toAmount(walPerSecond, 'B/s', isLowerBound) },
   { head: 'write units/s at peak', read: ({ peakWriteUnits: units }) => toAmount(units && Math.ceil(units), '1') },
 ];
 
 const price: ResourceColumn = {
   head: 'per month',
-  read: ({ monthly, isLowerBound }) => (monthly === undefined ? undefined : printCost(monthly, isLowerBound)),
+  read: ({ monthly }) => (monthly === undefined ? undefined : printCost(monthly)),
 };
 
 const costHint = 'Add --cost aws for prices.';
@@ -54,7 +53,7 @@ function tabulate(head: string, rows: readonly (readonly [Cell, Resources])[]): 
 }
 
 const listSized = ({ provisioning }: Plan): readonly DesignResources[] =>
-  provisioning.designs.filter(({ dataBytes }) => dataBytes !== undefined);
+  provisioning.designs.filter(({ dataBytes, isLowerBound }) => dataBytes !== undefined || isLowerBound);
 
 const countReplicas = (replicas: number): string => `${replicas} ${replicas === 1 ? 'replica' : 'replicas'}`;
 
@@ -64,7 +63,7 @@ export function provisioningSection(plan: Plan): Section | undefined {
   const [first] = designs;
   if (first === undefined) return undefined;
   const notes: string[] = [];
-  if (first.diskBytes !== undefined) {
+  if (designs.some(({ diskBytes }) => diskBytes !== undefined)) {
     notes.push(
       `Disk is the peak plus ${printQuantity(plan.provisioning.headroom, 'share')} headroom.`,
       designs.some(({ memoryBytes = 0 }) => memoryBytes > 0)
@@ -94,7 +93,8 @@ export function summarizeProvisioning(plan: Plan): Section | undefined {
     return typeof amount === 'object' && amount.value > 0 ? [[amount, ` ${head}`]] : [];
   });
   if (design.replicas !== undefined) clauses.push(countReplicas(design.replicas));
-  return { title: 'Provisioning', blocks: [paragraph([...joinedByCommas(clauses), `. ${costHint}`])] };
+  const scope = usesOutbox(plan.profile) ? ', excluding the outbox' : '';
+  return { title: 'Provisioning', blocks: [paragraph([...joinedByCommas(clauses), `${scope}. ${costHint}`])] };
 }
 
 function describeLimit({ firstLimit }: Growth): string {

@@ -1,5 +1,12 @@
-import { inputAt, type InputValue, listRecords, type Profile, quantity } from '../../model/inputs.ts';
-import { schemaRules, type TableRole } from '../../model/index.ts';
+import {
+  inputAt,
+  type InputValue,
+  listRecords,
+  type Profile,
+  quantity,
+  type TableSection,
+} from '../../model/inputs.ts';
+import { schemaRules } from '../../model/index.ts';
 import type { SettingsValue } from '../../profile/index.ts';
 import { printExact } from '../../units/index.ts';
 import type { SettingsFinding, SettingsReading, SettingsVariant } from '../index.ts';
@@ -39,7 +46,7 @@ function isOtherModule({ layer }: SettingsVariant, file: string): boolean {
 /** Adds the inputs and findings of a table to what configuration files say. */
 export function addTable(
   reading: SettingsReading,
-  role: TableRole,
+  role: TableSection,
   source: TableReading,
   isRequested: boolean,
 ): SettingsReading {

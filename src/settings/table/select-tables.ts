@@ -1,6 +1,5 @@
 import { InputError } from '../../errors/input-error.ts';
-import { toSnakeCase } from '../../model/inputs.ts';
-import type { TableRole } from '../../model/index.ts';
+import { type TableSection, toSnakeCase } from '../../model/inputs.ts';
 import { nearest } from '../../units/index.ts';
 import type { Place } from '../tree.ts';
 import { qualifyName, type TableName } from './definition.ts';
@@ -8,7 +7,7 @@ import { qualifyName, type TableName } from './definition.ts';
 type Candidate = TableName & { readonly place?: Place };
 
 /** The role that a table's name suggests. */
-export function guessRole(name: string): TableRole | undefined {
+export function guessRole(name: string): TableSection | undefined {
   const words = toSnakeCase(name);
   if (/_(?:archive|history|old|backup|locks?|seq|watermark|partitions?)$|outbox_state/.test(words)) return undefined;
   if (/outbox|outgoing_(?:env|mes|ev)|event_publication|(?:^|[._])published$/.test(words)) return 'outbox';
@@ -30,7 +29,7 @@ function reject(message: string, candidates: readonly Candidate[], suggestion?: 
   ]);
 }
 
-function findRequested<Table extends Candidate>(tables: readonly Table[], request: string): [TableRole, Table] {
+function findRequested<Table extends Candidate>(tables: readonly Table[], request: string): [TableSection, Table] {
   const name = request.replace(/^(?:in|out)box=/, '').replaceAll(/["`]/g, '');
   const match = (fold: (text: string) => string): Table[] =>
     tables.filter((table) => [table.name, `${table.schema ?? 'public'}.${table.name}`].map(fold).includes(fold(name)));
@@ -58,7 +57,7 @@ function findRequested<Table extends Candidate>(tables: readonly Table[], reques
 export function selectTables<Table extends Candidate>(
   tables: readonly Table[],
   requests: readonly string[],
-): ReadonlyMap<TableRole, Table> {
+): ReadonlyMap<TableSection, Table> {
   const requested = requests.map((request) => findRequested(tables, request));
   const selected = new Map(requested);
   if (selected.size < requested.length) {
@@ -79,3 +78,8 @@ export function selectTables<Table extends Candidate>(
   if (selected.size === 0) throw reject('no table is named like an inbox or an outbox. Tables found', tables);
   return selected;
 }
+
+/** Whether a table is the short-window dedup table that `ddl` prints next to stored offsets. */
+export const isNextToOffsets = (table: TableName, all: readonly TableName[]): boolean =>
+  /^(?:retried_)?inbox$/.test(table.name) &&
+  all.some(({ schema, name }) => schema === table.schema && name === 'consumer_position');

@@ -5,8 +5,9 @@ import {
   isVariable,
   parseSqlType,
   resolveTable,
+  type TableSection,
 } from '../../model/inputs.ts';
-import type { DeclaredTable, Fields, TableRole } from '../../model/index.ts';
+import type { DeclaredTable, Fields } from '../../model/index.ts';
 import type { Place } from '../tree.ts';
 import type { ColumnDefinition, IndexDefinition, TableDefinition, TableReading } from './definition.ts';
 
@@ -94,7 +95,7 @@ const roundTime = (seconds = 0): number | undefined =>
 
 /** The profile inputs that a table determines. */
 export function listInputs(
-  role: TableRole,
+  role: TableSection,
   { table, statistics = {}, followsOffsets }: TableReading,
 ): [InputPath, InputValue][] {
   const indexes = describeIndexes(table);

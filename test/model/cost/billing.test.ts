@@ -86,7 +86,8 @@ describe.each(buildCatalog())('$id', ({ id }) => {
       scope.set(name, quantity(figures.get(name)?.value ?? inputNumber(profile, name), unit));
     }
     expect(figures.has('cost.total')).toBe(true);
-    for (const { expression, unit, value } of own) {
+    // A value that is looked up, such as the size of a row, has no formula.
+    for (const { expression, unit, value } of own.filter(({ reads }) => reads.length > 0)) {
       expect(withUnits(expression, unit)(scope), expression).toBeCloseTo(value, 2);
     }
   });

@@ -4,6 +4,7 @@ import { plan } from '../../../src/model/plan/plan.ts';
 import { Variation } from '../../../src/model/evaluation/variation.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { flatInbox, type Given, inbox, loadExample, planOn, valueOf } from './priced.ts';
+import { selectedSheetFor } from '../../../src/model/explore/selected-sheet.ts';
 
 describe('the recommendation', () => {
   test('prefers the inbox on DynamoDB, where offsets and a dedup table write twice as much', () => {
@@ -75,7 +76,11 @@ test('has no cost if nothing is large enough', () => {
 test.each(['aws-rds', 'aws-dynamodb', 'aws-elasticache'])(
   'a variation on %s selects design and size anew',
   (service) => {
-    const variation = new Variation(loadExample({ 'cost.service': service }), ['workload.throughput']);
+    const variation = new Variation(
+      loadExample({ 'cost.service': service }),
+      ['workload.throughput'],
+      selectedSheetFor,
+    );
     const evaluate = variation.evaluatorOf(['cost.monthly']);
     for (const rate of [1, 300, 500_000, 2]) {
       variation.set(0, rate);

@@ -59,7 +59,16 @@ describe('what each design leaves of 8,640 + 864 + 200 publish and 2,500 deliver
     ],
     [
       'stored offsets',
-      { hop1Left: 9704, hop2Left: 0, lost: 0, rows: 12, bytes: 1200, writesPerSecond: 100, ...withUpdate },
+      {
+        hop1Left: 9704,
+        hop2Left: 0,
+        lost: 0,
+        rows: 12,
+        bytes: 1200,
+        writesPerSecond: 100,
+        pagesPerInsert: 0,
+        ...withUpdate,
+      },
     ],
     ['naturally idempotent effect', { hop1Left: 0, hop2Left: 0, lost: 0, ...undisturbed }],
     ['idempotency key at the provider', { hop1Left: 9704, hop2Left: 2500, lost: 0 }],
@@ -117,7 +126,7 @@ describe('the external call', () => {
       hop1Left: 0,
       hop2Left: 2500,
       rows: 60_480_000,
-      writesPerSecond: 100,
+      writesPerSecond: 300,
     });
   });
 });

@@ -1,4 +1,14 @@
-import { atLeastZero, firstGiven, longestOf, read, roundedUp, shortestOf, sumOf, type Inputs } from '../absence.ts';
+import {
+  atLeastZero,
+  firstGiven,
+  longestOf,
+  onlyWith,
+  read,
+  roundedUp,
+  shortestOf,
+  sumOf,
+  type Inputs,
+} from '../absence.ts';
 
 /**
  * What remembers ids and what ends it, once more, written from the tables of docs/model.md. Guaranteed windows take the peak rate, means the mean rate.
@@ -25,14 +35,13 @@ interface Forgetting {
 }
 
 const present = (value: number): boolean => !Number.isNaN(value);
-const onlyWith = (condition: number, value: number): number => (present(condition) ? value : Number.NaN);
 
 function inboxMemoryOf(inputs: Inputs, known: Inputs) {
   const rate = read(known, 'traffic.perSecond');
   const peak = read(known, 'traffic.peakPerSecond');
   const peakFactor = read(inputs, 'workload.peakFactor');
   const handlers = read(inputs, 'workload.handlers');
-  const bytesPerRow = read(inputs, 'inbox.rowSize');
+  const bytesPerRow = read(known, 'inbox.bytesPerRow');
   const window = read(inputs, 'inbox.window');
   const asked = read(known, 'window.requested');
   const ownAge = onlyWith(read(inputs, 'memory.expiresKeys'), window);
@@ -163,7 +172,7 @@ function filtersOf(inputs: Inputs, known: Inputs, memory: Inputs) {
     'cuckoo.bytes': cuckooBytes,
     'cuckoo.lostPerDay': perDay * Math.min(1, turns * cuckooWrong),
     'observed.falsePositiveRatio': counted / Math.min(1, turns * firstGiven(wrong, cuckooWrong)),
-    'memory.bytes': firstGiven(bloomBytes, cuckooBytes, rows * read(inputs, 'inbox.rowSize')),
+    'memory.bytes': firstGiven(bloomBytes, cuckooBytes, rows * read(known, 'inbox.bytesPerRow')),
   };
 }
 

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withQuantity } from '../../../src/model/evaluation/evaluation.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { Plan } from '../../../src/model/results/plan.ts';
 import { findSystem, type Role, systemIds } from '../../../src/systems/index.ts';
 import { type Given, withoutKind } from '../given.ts';
+import { withValues } from '../../../src/model/inputs/profile.ts';
 
 // Listed here independently of the capability table that is under test.
 const withPartitions = ['postgres', 'mysql', 'sqlserver'];
@@ -54,7 +54,7 @@ function violations(given: Given): readonly string[] {
   const again = plan(withoutKind({ ...given, design }), quick);
   const failures = again.findings.filter(({ rule, level }) => level === 'failure' && capacityRule.test(rule));
   const useless = changes.filter(({ input, value, limit }) =>
-    plan(withQuantity(first.profile, input, value), quick).recommendation.limits.some(({ rule }) => rule === limit),
+    plan(withValues(first.profile, { [input]: value }), quick).recommendation.limits.some(({ rule }) => rule === limit),
   );
   return [
     ...missingCapabilities(first),

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { evaluateProfile, withQuantity } from '../../../src/model/evaluation/evaluation.ts';
+import { evaluateProfile } from '../../../src/model/evaluation/evaluation.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { FlipPoint, Plan } from '../../../src/model/results/plan.ts';
 import { type Given, log, profileOf } from '../given.ts';
+import { withValues } from '../../../src/model/inputs/profile.ts';
 
 const call: Given = { 'effect.kind': 'external-call', 'effect.transactional': 'false' };
 const topics: Given = { ...log, 'effect.kind': 'broker-write', 'effect.transactional': 'false' };
@@ -94,11 +95,9 @@ const every = Object.entries(profiles).flatMap(([about, given]) =>
 describe.each(every)('%s: %s', (_about, _name, given, crossing) => {
   const side = (direction: 'above' | 'below'): Plan =>
     plan(
-      withQuantity(
-        profileOf(given),
-        crossing.input,
-        crossing.value * (direction === 'above' ? 1 + beside : 1 - beside),
-      ),
+      withValues(profileOf(given), {
+        [crossing.input]: crossing.value * (direction === 'above' ? 1 + beside : 1 - beside),
+      }),
     );
   const beyond = side(crossing.side);
   const before = side(crossing.side === 'above' ? 'below' : 'above');

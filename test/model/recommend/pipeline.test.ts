@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { storeCapabilities } from '../../../src/model/stores/capabilities.ts';
 import type { Given } from '../given.ts';
 import { failuresOf, findingOf, planned, rejectionOf } from './planned.ts';
+import { stores } from '../../../src/model/stores/index.ts';
 
 const offsets = 'stored offsets + idempotent producer + short-window dedup table';
 const queue: Given = {
@@ -84,7 +84,8 @@ describe('capacity', () => {
       { input: 'inbox.window', value: 120 },
     ]);
     expect(planned({ ...tight, 'horizons.replay': '1 h' }).recommendation.changes).toMatchObject([
-      { input: 'inbox.freeDisk', value: 360e6 },
+      // One hour, plus the partition of one minute that is about to be dropped.
+      { input: 'inbox.freeDisk', value: 366e6 },
     ]);
   });
 });
@@ -97,13 +98,10 @@ describe('stores', () => {
     expect(findingOf(plan, 'cleanup.drop-partitions-instead')).toBeUndefined();
   });
 
-  test.each(storeCapabilities)(
-    'a small inbox in $name makes the declared writes',
-    ({ ids: [id = ''], writesPerMessage }) => {
-      const { designs } = planned({ 'workload.throughput': '1/s', 'source.kind': 'queue', 'inbox.store': id });
-      expect(designs[0]?.writes).toBe(writesPerMessage);
-    },
-  );
+  test.each(stores)('a small inbox in $name makes one insert, and one delete unless it has a TTL', ({ id }) => {
+    const { designs } = planned({ 'workload.throughput': '1/s', 'source.kind': 'queue', 'inbox.store': id });
+    expect(designs[0]?.writes).toBe(['redis', 'dynamodb', 'mongodb', 'cassandra'].includes(id) ? 1 : 2);
+  });
 
   test.each(['redis', 'valkey', 'cassandra', 'mysql'])(
     'keys in %s next to PostgreSQL are a weaker guarantee',

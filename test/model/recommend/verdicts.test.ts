@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { designs } from '../../../src/model/designs/index.ts';
-import { type Design, designFigure, rowsAndBytes } from '../../../src/model/designs/design.ts';
+import { type Design, rowsAndBytes } from '../../../src/model/designs/design.ts';
+import { designFigure } from '../../../src/model/designs/design-figures.ts';
 import type { DesignPart } from '../../../src/model/results/design.ts';
 import { judgeDesigns } from '../../../src/model/recommend/verdicts.ts';
 import { profileOf } from '../given.ts';

@@ -520,6 +520,12 @@ const practices: readonly RuleCase[] = [
     says: 'Up to 2 relays publish each event',
   },
   {
+    rule: 'outbox.disk-fills-first',
+    speaks: { 'outbox.rowRetention': '7 d', 'outbox.freeDisk': '1 GB' },
+    silent: { 'outbox.rowRetention': '7 d', 'outbox.freeDisk': '1 TB' },
+    says: 'the outbox needs',
+  },
+  {
     rule: 'outbox.cleanup-cannot-keep-up',
     speaks: {
       'outbox.retention.interval': '1 min',

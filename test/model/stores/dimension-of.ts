@@ -20,8 +20,23 @@ export function dimensionOf(expression: string, unitOf: (name: string) => string
   return written(read(parse(expression), (name) => powersOf(unitOf(name))));
 }
 
+/** Whether a formula is consistent and comes out in the unit. An empty sum, written as 0, fits any unit. */
+export function hasUnit(tree: MathNode, unit: string, unitOf: (name: string) => string): boolean {
+  try {
+    return isZero(tree) || written(read(tree, (name) => powersOf(unitOf(name)))) === canonical(unit);
+  } catch {
+    return false;
+  }
+}
+
+function isZero(node: MathNode): boolean {
+  if (isParenthesisNode(node)) return isZero(node.content);
+  if (isOperatorNode(node)) return node.op === '/' && node.args.slice(0, 1).every(isZero);
+  return isConstantNode(node) && node.value === 0;
+}
+
 /** A unit with its parts in order, so that two ways to write it are one. */
-export const canonical = (unit: string): string => written(powersOf(unit));
+const canonical = (unit: string): string => written(powersOf(unit));
 
 function powersOf(unit: string): Dimension {
   const [top = '', bottom = ''] = unit.split('/');

@@ -1,34 +1,49 @@
-import { describe, expect, test } from 'vitest';
-import { derivedInputs } from '../../../src/model/evaluation/derived.ts';
+import { type MathNode, parse } from 'mathjs/number';
+import { expect, test } from 'vitest';
+import type { Sheet } from '../../../src/model/formula/compile.ts';
 import { constants } from '../../../src/model/formula/constants.ts';
-import type { FigureDeclaration } from '../../../src/model/formula/figure.ts';
-import { inputAt } from '../../../src/model/inputs/index.ts';
-import { costsIn, declarationsWith } from '../../../src/model/evaluation/sheet.ts';
-import { stores } from '../../../src/model/stores/index.ts';
-import { outboxIn } from '../../../src/model/stores/outbox.ts';
-import { canonical, dimensionOf } from './dimension-of.ts';
+import { bills, demands, unitOfCostInput } from '../cost/worksheets.ts';
+import { unitOfInput } from '../random-inputs.ts';
+import { sheets } from '../tables/scopes.ts';
+import { dimensionOf, hasUnit } from './dimension-of.ts';
 
-const derived: ReadonlyMap<string, { readonly unit: string }> = new Map(Object.entries(derivedInputs));
-const fixed: ReadonlyMap<string, { readonly unit: string }> = new Map(Object.entries(constants));
+/** Most formulas are in every sheet, and parsing takes longer than the check. */
+const trees = new Map<string, MathNode>();
 
-function unitOfInput(name: string): string {
-  const declaration = inputAt(name);
-  return declaration !== undefined && 'unit' in declaration ? declaration.unit : '1';
+function parseOnce(expression: string): MathNode {
+  const tree = trees.get(expression) ?? parse(expression);
+  trees.set(expression, tree);
+  return tree;
 }
 
-describe.each(Object.values(stores))('$id', (store) => {
-  const ofOutbox = outboxIn(store);
-  const declarations = new Map([...declarationsWith(store, false), ...Object.entries(ofOutbox)]);
-  const ofDesigns = Object.fromEntries(costsIn(declarations));
-  const unitOf = (name: string): string =>
-    declarations.get(name)?.unit ?? fixed.get(name)?.unit ?? derived.get(name)?.unit ?? unitOfInput(name);
+function listWrongUnits({ figures }: Sheet, unitOfOther: (name: string) => string): readonly string[] {
+  const units = new Map<string, string>([
+    ...Object.entries(constants).map(([name, { unit }]) => [name, unit] as const),
+    ...figures.map(({ id, unit }) => [id, unit] as const),
+  ]);
+  return figures
+    .filter(
+      ({ expression, unit }) => !hasUnit(parseOnce(expression), unit, (name) => units.get(name) ?? unitOfOther(name)),
+    )
+    .map(({ id, expression, unit }) => `${id} in ${unit}: ${expression}`);
+}
 
-  test.each([store.figures, store.replaces, ofOutbox, ofDesigns].flatMap(Object.entries<FigureDeclaration>))(
-    '%s has its unit',
-    (id, figure) => {
-      expect(dimensionOf(figure.expression, unitOf), id).toBe(canonical(figure.unit));
-    },
-  );
+test.each(sheets)('$name: the formulas of every table have their units', ({ sheet }) => {
+  expect(listWrongUnits(sheet, unitOfInput)).toEqual([]);
+});
+
+test.each([...demands, ...bills])('$name: the provisioning or billing formulas have their units', ({ sheet }) => {
+  expect(listWrongUnits(sheet, unitOfCostInput)).toEqual([]);
+});
+
+test.each([
+  ['rows / 2', 'row', true],
+  ['rows / 2', 'B', false],
+  ['rows + 1', 'row', false],
+  ['0', 'B', true],
+  ['0 * rows', 'B', false],
+])('%s is in %s: %s', (expression, unit, expected) => {
+  expect(hasUnit(parse(expression), unit, () => 'row')).toBe(expected);
 });
 
 test.each([

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { stores } from '../../../src/model/stores/index.ts';
 import { type Given, planOf } from '../given.ts';
+import { modelledStores } from '../../../src/model/stores/index.ts';
 
 const figure = (given: Given, id: string): number => planOf(given).figures.get(id)?.value ?? Number.NaN;
 
@@ -14,7 +14,7 @@ const asTable = (table: 'inbox' | 'outbox', store: string): Given => ({
   [`${table}.retention.interval`]: '1 min',
 });
 
-test.each(Object.keys(stores).filter((store) => store !== 'redis'))(
+test.each(modelledStores.map(({ id }) => id).filter((store) => store !== 'redis'))(
   '%s sizes an outbox as it sizes an inbox with the same columns',
   (store) => {
     const inbox = {
@@ -25,8 +25,13 @@ test.each(Object.keys(stores).filter((store) => store !== 'redis'))(
       ...(store === 'mysql' && { 'inbox.indexes': '[{type: timestamp}, {type: timestamp}]' }),
     };
     const outbox = { ...asTable('outbox', store), 'outbox.rowRetention': '1 d', 'outbox.payload': '600 B' };
-    expect(figure(outbox, 'outbox.bytesPerRow')).toBeCloseTo(figure(inbox, 'inbox.bytesPerRow'), 6);
-    expect(figure(outbox, 'outbox.bytes')).toBeCloseTo(figure(inbox, 'inbox.bytes'), 0);
+    // In MySQL, the index on published_at also holds the 8-byte sequence number.
+    const wider = store === 'mysql' ? (8 / 0.99) * (16_384 / 16_256) * 1.045 : 0;
+    expect(figure(outbox, 'outbox.bytesPerRow')).toBeCloseTo(figure(inbox, 'inbox.bytesPerRow') + wider, 6);
+    expect(figure(outbox, 'outbox.bytes')).toBeCloseTo(
+      figure(inbox, 'inbox.bytes') + wider * figure(inbox, 'inbox.rows'),
+      0,
+    );
   },
 );
 

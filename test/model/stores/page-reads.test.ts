@@ -43,7 +43,9 @@ describe('index against memory', () => {
   });
 
   test('the finding speaks when memory is too small, and not when it is large enough', () => {
-    expect(findingOf(memory(postgres), 'store.index-exceeds-memory')?.figures).toContain('inbox.readsPerSecond');
+    expect(findingOf({ ...memory(postgres), design: 'inbox-table' }, 'store.index-exceeds-memory')?.figures).toContain(
+      'plainTable.readsPerSecond',
+    );
     expect(findingOf({ ...postgres, 'inbox.memory': '1 TB' }, 'store.index-exceeds-memory')).toBeUndefined();
     expect(findingOf(postgres, 'store.index-exceeds-memory')).toBeUndefined();
   });

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
-import { declarations, declarationsWith, sheetFor } from '../../../src/model/evaluation/sheet.ts';
-import { storeNamed, storeNames, stores } from '../../../src/model/stores/index.ts';
+import { allTables } from '../../../src/model/designs/index.ts';
+import { commonFigures, sheetFor, sheetWith } from '../../../src/model/evaluation/sheet.ts';
+import { findStore, modelledStores, storeNames } from '../../../src/model/stores/index.ts';
+import { declareTable } from '../../../src/model/tables/scope.ts';
+import { statedSheet } from '../random-inputs.ts';
 import { figuresWith, profileWith } from './inbox-of.ts';
 
-const models = Object.values(stores);
+const models = modelledStores;
 
 test.each(models)('$id has the figures that every store has', ({ id }) => {
   const value = figuresWith({ 'inbox.store': id });
@@ -32,19 +35,29 @@ test.each(models)('$id splits a row into parts that add up', ({ id }) => {
   );
 });
 
-test.each(models)('$id replaces figures of the sheet only, and adds none that it has', ({ figures, replaces }) => {
-  expect(Object.keys(replaces).filter((id) => !declarations.has(id))).toEqual([]);
-  expect(Object.keys(figures).filter((id) => declarations.has(id))).toEqual(
-    // What stands in a table beside its living rows is known of an engine only.
-    Object.keys(figures).filter((id) => id === 'inbox.peakRows' || id === 'inbox.deadRows'),
-  );
+test.each(models)('$id gives no two metrics the same id', (store) => {
+  const ids = [
+    ...Object.keys(commonFigures),
+    ...allTables.flatMap((table) => [...declareTable(table, store, 'model').keys()]),
+  ];
+  expect(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);
+});
+
+test.each(models)('$id keeps every metric, and replaces only those that depend on the engine', (store) => {
+  const { figures } = sheetWith(() => [store, 'model']);
+  const expressions = new Map(figures.map(({ id, expression }) => [id, expression]));
+  const ofEngine =
+    /\.(?:bytesPerRow|itemSize|growthPerSecond|dead(?:Rows|Entries)|throughput(?:Low|High)|slot\.walPerSecond)$/;
+  const changed = statedSheet.figures.filter(({ id, expression }) => expressions.get(id) !== expression);
+  expect(changed.filter(({ id }) => !expressions.has(id) || !ofEngine.test(id))).toEqual([]);
 });
 
 test('every store answers to its names, and no two to the same', () => {
   const words = models.flatMap((store) => storeNames(store).map((word) => [word, store.id]));
-  expect(words.map(([word]) => [word, storeNamed(word)?.id])).toEqual(words);
+  expect(words.map(([word]) => [word, findStore(word)?.id])).toEqual(words);
   expect(words).toContainEqual(['mariadb', 'mysql']);
-  expect(storeNamed('cassandra')).toBeUndefined();
+  expect(findStore('cassandra')).not.toHaveProperty('model');
+  expect(findStore('no-such-store')).toBeUndefined();
 });
 
 test('a sheet is compiled once for a store', () => {
@@ -56,7 +69,7 @@ test('a sheet is compiled once for a store', () => {
 
 test('every figure of a store says what it means and where it comes from', () => {
   for (const store of models) {
-    for (const [id, { label, note, source }] of declarationsWith(store, false)) {
+    for (const { id, label, note, source } of sheetWith(() => [store, 'model']).figures) {
       expect(
         [label, note, source].every((words) => words.trim().length > 3),
         `${store.id} ${id}`,

@@ -4,10 +4,12 @@ import { inputNumber } from '../../../src/model/evaluation/input-values.ts';
 import type { Column } from '../../../src/model/inputs/input.ts';
 import type { InputValue, Profile } from '../../../src/model/inputs/profile.ts';
 import { sheetFor } from '../../../src/model/evaluation/sheet.ts';
-import { stores } from '../../../src/model/stores/index.ts';
 import { profileWith } from './inbox-of.ts';
+import { modelledStores } from '../../../src/model/stores/index.ts';
 
-const baseOf = new Map(Object.keys(stores).map((store) => [store, profileWith({ 'inbox.store': store })]));
+const baseOf = new Map(
+  modelledStores.map(({ id }) => id).map((store) => [store, profileWith({ 'inbox.store': store })]),
+);
 
 function withValues(store: string, values: Readonly<Record<string, InputValue>>): Profile {
   const base = baseOf.get(store);
@@ -57,7 +59,7 @@ const rate = fc.integer({ min: 1, max: 1_000_000 });
 /** Sums of products of the same numbers in another order differ in the last digits. */
 const noMore = (one: number, other: number): boolean => one <= other * (1 + 1e-12);
 
-describe.each(Object.keys(stores))('%s', (store) => {
+describe.each(modelledStores.map(({ id }) => id))('%s', (store) => {
   test('more rows never take fewer bytes', () => {
     fc.assert(
       fc.property(shape, key, rate, rate, (form, keyed, one, other) => {

@@ -2,9 +2,9 @@ import { defaultLimits } from '../../../connections/driver.ts';
 import { connectMysql } from '../../../connections/mysql.ts';
 import { connectPostgres } from '../../../connections/postgres.ts';
 import type { StoreAddress } from '../../../connections/store-url.ts';
-import type { TableRole } from '../../../model/index.ts';
+import type { TableSection } from '../../../model/inputs.ts';
 import type { TableReading } from '../definition.ts';
-import { selectTables } from '../select-tables.ts';
+import { isNextToOffsets, selectTables } from '../select-tables.ts';
 import { readText, timeoutMilliseconds } from './catalog.ts';
 import { mysqlCatalog } from './mysql.ts';
 import { postgresCatalog } from './postgres.ts';
@@ -13,7 +13,7 @@ import { postgresCatalog } from './postgres.ts';
 export async function readDatabase(
   address: StoreAddress,
   requests: readonly string[],
-): Promise<ReadonlyMap<TableRole, TableReading>> {
+): Promise<ReadonlyMap<TableSection, TableReading>> {
   const [connect, catalog] =
     address.kind === 'mysql' ? [connectMysql, mysqlCatalog] : [connectPostgres, postgresCatalog];
   const connection = await connect(address, {
@@ -24,14 +24,11 @@ export async function readDatabase(
       async (query) => {
         const { rows } = await query(catalog.tablesQuery);
         const names = rows.map((row) => ({ schema: readText(row, 'table_schema'), name: readText(row, 'name') }));
-        const readings = new Map<TableRole, TableReading>();
+        const readings = new Map<TableSection, TableReading>();
         for (const [role, name] of selectTables(names, requests)) {
-          const followsOffsets =
-            /^(?:retried_)?inbox$/.test(name.name) &&
-            names.some((other) => other.schema === name.schema && other.name === 'consumer_position');
           readings.set(role, {
             ...(await catalog.readTable(query, name, { file: address.label, line: 1 })),
-            followsOffsets,
+            followsOffsets: isNextToOffsets(name, names),
           });
         }
         return readings;

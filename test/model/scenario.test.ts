@@ -1,27 +1,23 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { derivedInputs } from '../../src/model/evaluation/derived.ts';
-import { withQuantity } from '../../src/model/evaluation/evaluation.ts';
 import { inputAt, inputPaths } from '../../src/model/inputs/index.ts';
 import { plan } from '../../src/model/plan/plan.ts';
-import type { Profile } from '../../src/model/inputs/profile.ts';
+import { type Profile, withValues } from '../../src/model/inputs/profile.ts';
 import { Scenario } from '../../src/model/explore/scenario.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { presets, presetSources } from '../profile/presets.ts';
+import { selectedSheetFor } from '../../src/model/explore/selected-sheet.ts';
 
 const profiles = presets.map(({ name }) => ({ name, profile: loadProfile({ preset: name }, presetSources) }));
 
 /** The preset with three numbers given, so that nothing hangs on whether they were. */
 const given = (profile: Profile): Profile =>
-  withQuantity(
-    withQuantity(withQuantity(profile, 'inbox.window', 1), 'workload.throughput', 1),
-    'inbox.retention.partition',
-    1,
-  );
+  withValues(profile, { 'inbox.window': 1, 'workload.throughput': 1, 'inbox.retention.partition': 1 });
 
 describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
   const paths = ['inbox.window', 'workload.throughput', 'inbox.retention.partition'];
-  const scenario = new Scenario(given(profile), paths);
+  const scenario = new Scenario(given(profile), paths, selectedSheetFor);
 
   it('have the figures, the answer and the findings of a plan of the same numbers', () => {
     const numbers = fc.tuple(
@@ -33,7 +29,7 @@ describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
       fc.property(numbers, (values) => {
         let changed = given(profile);
         for (const [index, value] of values.entries()) {
-          changed = withQuantity(changed, paths[index] ?? '', value);
+          changed = withValues(changed, { [paths[index] ?? '']: value });
           scenario.set(index, value);
         }
         scenario.evaluate();
@@ -70,7 +66,7 @@ describe('a derived input', () => {
   const quantities = inputPaths.filter((path) => inputAt(path)?.kind === 'quantity');
   const cases = profiles.map(({ profile }) => ({
     profile,
-    changes: quantities.map((path) => ({ path, changed: withQuantity(profile, path, 3) })),
+    changes: quantities.map((path) => ({ path, changed: withValues(profile, { [path]: 3 }) })),
   }));
 
   it.each(Object.entries(derivedInputs))(

@@ -1,0 +1,165 @@
+import type { FigureId } from '../generated/ids.ts';
+import { choice, quantity } from '../model/inputs.ts';
+import {
+  inputNumber,
+  type Layout,
+  type LayoutColumn,
+  metricOf,
+  type Plan,
+  type TableContext,
+  type TableSpec,
+} from '../model/index.ts';
+
+export const dayInSeconds = 86_400;
+
+/** Retention by dropping event-time partitions. */
+export interface PartitionedBy {
+  readonly kind: 'partitions';
+  /** `event_date` for partitions of whole days. */
+  readonly column: string;
+  readonly lengthSeconds: number;
+  readonly intervalSeconds: number;
+  /** Partitions that maintenance creates before and after the current one. Consumers create any others on demand. */
+  readonly behind: number;
+  readonly ahead: number;
+}
+
+/** Retention by batched deletes. */
+export interface DeletedBy {
+  readonly kind: 'deletes';
+  readonly batch: number;
+  readonly intervalSeconds: number;
+  /** Rows that expire between two runs. */
+  readonly rowsDue: number;
+  readonly batchesNeeded: number;
+  readonly batchesAllowed: number;
+  /** The profile's limit on batches per run, if it is too low to keep up. */
+  readonly tooFewAllowed?: number;
+}
+
+/** A table of the design, laid out for one database. */
+export interface SqlTable {
+  readonly table: string;
+  readonly spec: TableSpec;
+  readonly context: TableContext;
+  readonly layout: Layout;
+}
+
+/** A table of dedup keys. */
+export interface KeyTable extends SqlTable {
+  /** The primary key without the partition column. With several handlers, the handler comes first. */
+  readonly keyColumns: readonly LayoutColumn[];
+  readonly windowSeconds: number;
+  /** The input that would determine the window, if the window had to be assumed. */
+  readonly missingInput?: string;
+  /** The plan counts on other messages skipping the table. */
+  readonly resendableOnly?: boolean;
+  readonly insertsPerSecond: number;
+  readonly cleanup: PartitionedBy | DeletedBy;
+  /** Keys expire by the progress that is stored with the offsets. */
+  readonly followsOffsets: boolean;
+}
+
+export const readMetric = ({ figures, profile }: Plan, spec: TableSpec, name: string): number | undefined => {
+  const id = metricOf(spec, name);
+  const value = figures.get(id)?.value ?? inputNumber(profile, id);
+  return Number.isNaN(value) ? undefined : value;
+};
+
+/** A table of keys with its window and cleanup schedule. */
+export function scheduleKeys(plan: Plan, table: SqlTable): KeyTable {
+  const [window = 7 * dayInSeconds, rate = 0] = ['window', 'insertsPerSecond'].map((name) =>
+    readMetric(plan, table.spec, name),
+  );
+  return schedule(table, window, rate);
+}
+
+/** Keys that upstream cannot resend may expire sooner. They then get a second table of the same layout. */
+export function scheduleShortWindow(plan: Plan, table: SqlTable): readonly KeyTable[] {
+  const { profile, figures, shortWindow } = plan;
+  const figure = (id: FigureId): number | undefined => figures.get(id)?.value;
+  const perSecond = readMetric(plan, table.spec, 'insertsPerSecond') ?? 0;
+  const share = quantity(profile, 'producer.upstreamShare') ?? 1;
+  const [planned, other] = [readMetric(plan, table.spec, 'window'), figure('narrowCheck.otherWindow')];
+  const known =
+    (figure('horizon.upstream') ?? 0) +
+    (other ?? figure('narrowCheck.transitDelay') ?? figure('narrowCheck.relayDelay') ?? 0);
+  const window = planned ?? dayInSeconds + known;
+  const open = [...(shortWindow?.missing ?? []), ...(shortWindow?.assumed ?? [])];
+  const retain = (seconds: number, rate: number): KeyTable => ({
+    ...schedule(table, seconds, rate),
+    ...(open.length > 0 && { missingInput: open.join(' and ') }),
+  });
+  if (planned === undefined || other === undefined || other >= window || share === 1) {
+    return [{ ...retain(window, perSecond), resendableOnly: (figure('narrowCheck.share') ?? 1) < 1 }];
+  }
+  return [retain(window, share * perSecond), { ...retain(other, (1 - share) * perSecond), table: 'retried_inbox' }];
+}
+
+function schedule(table: SqlTable, window: number, insertsPerSecond: number): KeyTable {
+  const { spec, context, layout } = table;
+  const windowSeconds = Math.ceil(window);
+  const followsOffsets = spec.role === 'short-window';
+  // Such a key may outlive its window by a tenth. It waits for a progress report and then for a cleanup run.
+  const slack = windowSeconds / 10;
+  const partition = layout.primaryKey.find(({ use }) => use === 'partition');
+  const cleanup = partition
+    ? partitions(
+        partition.name,
+        followsOffsets ? Math.max(1, Math.ceil(slack)) : context.partitionLength,
+        windowSeconds,
+      )
+    : deletes(context, insertsPerSecond, followsOffsets ? roundInterval(slack / 2) : undefined);
+  const keyColumns = layout.primaryKey.filter((column) => column !== partition);
+  return { ...table, keyColumns, windowSeconds, insertsPerSecond, cleanup, followsOffsets };
+}
+
+/** Whole seconds, from one second to one minute. */
+const roundInterval = (seconds: number): number => Math.min(60, Math.max(1, Math.floor(seconds)));
+
+/** How long a stalled consumer may hold its locks. */
+export interface PauseLimit {
+  readonly seconds: number;
+}
+
+/** Half of a queue's visibility timeout, so that the redelivery finds the lock free; at most 5 s. */
+export function pauseLimit({ profile }: Plan): PauseLimit {
+  const lease = choice(profile, 'source.kind') === 'queue' ? quantity(profile, 'source.lease') : undefined;
+  return { seconds: Math.min(5, (lease ?? Infinity) / 2) };
+}
+
+function partitions(column: string, lengthSeconds: number, windowSeconds: number): PartitionedBy {
+  return {
+    kind: 'partitions',
+    column,
+    lengthSeconds,
+    intervalSeconds: roundInterval(lengthSeconds / 10),
+    // PostgreSQL creates them in one transaction, and thousands would exhaust its lock table.
+    behind: Math.min(31, Math.ceil(windowSeconds / lengthSeconds)),
+    ahead: 2,
+  };
+}
+
+/** Sizes the batches so that cleanup keeps up with the inserts. */
+export function deletes(
+  { profile, section }: TableContext,
+  insertsPerSecond: number,
+  intervalSeconds = quantity(profile, `${section}.retention.interval`) ?? 60,
+): DeletedBy {
+  const batch = Math.max(1, Math.round(quantity(profile, `${section}.retention.batch`) ?? 5000));
+  const rowsDue = insertsPerSecond * intervalSeconds;
+  const batchesNeeded = Math.max(1, Math.ceil(rowsDue / batch));
+  const given = quantity(profile, `${section}.retention.batchesPerRun`);
+  // A scheduler with a resolution of one minute must still keep up.
+  const batchesPerMinute = Math.ceil((insertsPerSecond * 60) / batch);
+  return {
+    kind: 'deletes',
+    batch,
+    intervalSeconds,
+    rowsDue,
+    batchesNeeded,
+    // With twice the need, a backlog drains as fast as it grew.
+    batchesAllowed: Math.max(2 * batchesNeeded, 2 * batchesPerMinute, Math.round(given ?? 0)),
+    ...(given !== undefined && given < batchesNeeded && { tooFewAllowed: given }),
+  };
+}

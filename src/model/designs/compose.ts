@@ -1,0 +1,59 @@
+import { both, letsThrough } from './coverage.ts';
+import { designFigure } from './design-figures.ts';
+import { type Design, type DesignContext, isPossible, type Mechanism, rowsAndBytes } from './design.ts';
+
+/** Adds mechanisms to a design. Unless `when` is given, it is a candidate if it is possible and removes more. */
+export function compose(
+  key: string,
+  design: Design,
+  mechanisms: readonly Mechanism[],
+  when?: (context: DesignContext) => boolean,
+): Design {
+  const first = mechanisms.filter(({ comesFirst }) => comesFirst === true);
+  const beside = mechanisms.filter(({ comesFirst }) => comesFirst !== true);
+  const leaves = mechanisms.at(-1)?.leaves;
+  const remains = leaves === undefined ? '' : `; it misses ${leaves}`;
+  const composed: Design = {
+    ...design,
+    parts: [...mechanisms.map(({ id }) => id), ...design.parts],
+    components: [...mechanisms, design],
+    key,
+    name: [...first, design, ...beside].map(({ name }) => name).join(' + '),
+    summary: [...first, design, ...beside].map(({ summary }) => summary).join(' '),
+    passes: mechanisms.reduce(
+      (sofar, { passes }) => both(sofar, passes ?? letsThrough({})),
+      design.passes ?? letsThrough({}),
+    ),
+    tables: [design, ...beside, ...first].flatMap(({ tables }) => tables),
+    otherState: [design, ...mechanisms].flatMap(({ otherState = [] }) => otherState),
+    where: worded([design, ...mechanisms].map(({ where }) => where)),
+    window: worded([design, ...mechanisms].map(({ window }) => window)),
+    missedResends: 'none',
+    uncovered: worded([leaves ?? 'none', design.uncovered]),
+    conditions: (context) => [design, ...mechanisms].flatMap(({ conditions }) => conditions(context)).filter(isFirst),
+    crossings: (context) => [design, ...mechanisms].flatMap(({ crossings }) => crossings?.(context) ?? []),
+    drawback: (context) => {
+      const [rows, bytes, writes] = (['rows', 'bytes', 'writesPerSecond'] as const).map((part) =>
+        designFigure(composed, part),
+      );
+      return context.value(writes ?? '') === undefined || context.value(rows ?? '') === undefined
+        ? design.drawback(context)
+        : `Stores ${rowsAndBytes(context, rows ?? '', bytes ?? '')}, and writes {${writes}}${remains}.`;
+    },
+    combinesWhen:
+      when ??
+      ((context) =>
+        (design.combinesWhen?.(context) ?? true) &&
+        countMissedResends(composed, context) < countMissedResends(design, context) &&
+        mechanisms.every(({ conditions }) => isPossible(conditions(context)))),
+  };
+  return composed;
+}
+
+const isFirst = ({ id }: { readonly id: string }, index: number, all: readonly { readonly id: string }[]): boolean =>
+  all.findIndex((other) => other.id === id) === index;
+
+const worded = (words: readonly string[]): string => [...new Set(words.filter((text) => text !== 'none'))].join('; ');
+
+const countMissedResends = (design: Design, { value }: DesignContext): number =>
+  value(designFigure(design, 'hop1Left')) ?? 0;

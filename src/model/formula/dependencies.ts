@@ -1,0 +1,48 @@
+import type { Figure } from './figure.ts';
+
+/** Sorts ids so that each follows those it reads. Throws for an unknown name or a cycle. */
+export function inOrder(reads: ReadonlyMap<string, readonly string[]>, isInput: (path: string) => boolean): string[] {
+  const order: string[] = [];
+  const state = new Map<string, 'open' | 'done'>();
+  const visit = (id: string, from: string): void => {
+    const names = reads.get(id);
+    if (names === undefined) {
+      if (!isInput(id)) throw new Error(`${from} reads ${id}, which is neither a figure nor an input`);
+      return;
+    }
+    if (state.get(id) === 'done') return;
+    if (state.get(id) === 'open') throw new Error(`${id} reads itself through ${from}`);
+    state.set(id, 'open');
+    for (const name of names) visit(name, id);
+    state.set(id, 'done');
+    order.push(id);
+  };
+  for (const id of reads.keys()) visit(id, id);
+  return order;
+}
+
+type Node = Pick<Figure, 'id' | 'reads'>;
+
+/** Every plan asks the same few questions of the same sheet, so the answers are kept. */
+function defineWalk(extend: (figures: readonly Node[], names: Set<string>) => void) {
+  const answers = new WeakMap<readonly Node[], Map<string, ReadonlySet<string>>>();
+  return (figures: readonly Node[], start: readonly string[]): ReadonlySet<string> => {
+    const [known, key] = [answers.get(figures) ?? new Map<string, ReadonlySet<string>>(), start.join()];
+    const answer = known.get(key);
+    if (answer !== undefined) return answer;
+    const names = new Set(start);
+    extend(figures, names);
+    answers.set(figures, known.set(key, names));
+    return names;
+  };
+}
+
+/** These names and every metric that reads one, directly or not. The metrics are in dependency order. */
+export const findDependents = defineWalk((figures, names) => {
+  for (const { id, reads } of figures) if (reads.some((name) => names.has(name))) names.add(id);
+});
+
+/** These metrics and every name that they read, directly or not. */
+export const findDependencies = defineWalk((figures, names) => {
+  for (const { id, reads } of figures.toReversed()) if (names.has(id)) for (const name of reads) names.add(name);
+});

@@ -1,0 +1,111 @@
+import { storeOf } from '../stores/index.ts';
+import { type Excess, reportCheck } from './report-check.ts';
+import type { Found, Rule, RuleContext } from './rule.ts';
+
+function describeFullDisk({ problem, metric }: Excess, { value }: RuleContext): Found {
+  const time = metric('timeToFull');
+  return {
+    message: `The disk is full${value(time) === undefined ? '' : ` after {${time}}`}: ${problem}.`,
+    related: [time],
+    advice: 'Add disk, retain rows for less time, or store less per row.',
+  };
+}
+
+export const tableCapacityRules: readonly Rule[] = [
+  reportCheck({
+    id: 'cleanup.cannot-keep-up',
+    level: 'failure',
+    concerns: 'deletes',
+    when: 'Rows expire faster than cleanup can delete them.',
+    why: 'The table grows until the disk is full.',
+    hasCapacity: ({ inputs }) => inputs.has('inbox.retention.batch'),
+    describe: ({ problem }) => ({
+      message: `The table grows without limit: ${problem}, which is {cleanup.utilisation} of its capacity.`,
+      figures: ['cleanup.ceiling', 'inbox.insertsPerSecond', 'cleanup.utilisation'],
+      advice: 'Run more batches, shorten the interval, add workers, or drop partitions.',
+    }),
+  }),
+  reportCheck({
+    id: 'outbox.cleanup-cannot-keep-up',
+    level: 'failure',
+    when: 'Outbox rows expire faster than cleanup can delete them.',
+    why: 'The table grows until the disk is full, and relay queries slow down.',
+    hasCapacity: ({ inputs }) => inputs.has('outbox.retention.batch'),
+    describe: ({ problem }) => ({
+      message: `The outbox grows without limit: ${problem}.`,
+      figures: ['outbox.cleanup.ceiling', 'outbox.insertsPerSecond', 'outbox.cleanup.utilisation'],
+      advice: 'Run more batches, shorten the interval, delete rows as they are published, or drop partitions.',
+    }),
+  }),
+  reportCheck({
+    id: 'inbox.disk-fills-first',
+    level: 'failure',
+    concerns: 'window',
+    when: 'The dedup table needs more disk than is free.',
+    why: 'The disk fills before cleanup can remove any rows.',
+    hasCapacity: ({ inputs }) => inputs.has('inbox.freeDisk'),
+    describe: describeFullDisk,
+  }),
+  reportCheck({
+    id: 'outbox.disk-fills-first',
+    level: 'failure',
+    when: 'The outbox needs more disk than is free.',
+    why: "The producer's database stops accepting writes.",
+    hasCapacity: ({ inputs }) => inputs.has('outbox.freeDisk'),
+    describe: describeFullDisk,
+  }),
+  reportCheck({
+    id: 'store.index-exceeds-memory',
+    level: 'warning',
+    concerns: 'window',
+    when: 'The index pages that inserts touch do not fit in memory.',
+    hasCapacity: ({ inputs }) => inputs.has('inbox.memory'),
+    describe: ({ problem, metric }) => {
+      const related = ['missShare', 'readsPerSecond', 'insertLossLow', 'insertLossHigh'].map(metric);
+      const [misses, reads, low, high] = related;
+      return {
+        message: `The hot index does not fit: ${problem}, so {${misses}} of inserts must read a page ({${reads}}). The insert rate drops by between {${low}} (OS cache reads) and {${high}} (disk reads).`,
+        related,
+        advice: `Use a time-ordered key, partition the table by time, or increase memory to {${metric('hotBytes')}}.`,
+      };
+    },
+  }),
+  reportCheck({
+    id: 'store.exceeds-memory',
+    level: 'failure',
+    concerns: 'window',
+    when: 'The keys do not fit in an in-memory store.',
+    hasCapacity: ({ inputs }) => inputs.has('inbox.memory'),
+    describe: ({ problem }, { value }) =>
+      // With a known eviction policy, inbox.refuses-writes or window.eviction-first says what happens.
+      (value('memory.refusedShare') ?? 0) > 0 || value('window.byEviction') !== undefined
+        ? undefined
+        : {
+            message: `The store runs out of memory: ${problem}. It will reject writes or evict keys before the dedup window ends.`,
+            advice: 'Add memory, shorten the window, or use shorter keys. Do not rely on eviction.',
+          },
+  }),
+  reportCheck({
+    id: 'design.table-exceeds-memory',
+    level: 'failure',
+    concerns: 'design',
+    when: 'The short-window dedup table does not fit in an in-memory store.',
+    why: 'The store rejects new keys or evicts recent ones, so resends are applied again.',
+    hasCapacity: ({ inputs }) => inputs.has('inbox.memory'),
+    describe: ({ problem }) => ({
+      message: `The short-window dedup table does not fit: ${problem}.`,
+      advice: "Add memory, or keep the table in the effect's database.",
+    }),
+  }),
+  reportCheck({
+    id: 'inbox.item-too-large',
+    level: 'failure',
+    when: 'A row exceeds the item size limit of the dedup store.',
+    why: 'The store rejects the write, so the message can never be recorded as processed.',
+    hasCapacity: (profile) => storeOf(profile).itemSizeLimit !== undefined,
+    describe: ({ problem }) => ({
+      message: `The store rejects the write: ${problem}.`,
+      advice: 'Store the payload or response elsewhere and keep only a reference to it in the item.',
+    }),
+  }),
+];

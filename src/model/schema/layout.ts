@@ -1,0 +1,109 @@
+import type { Column } from '../inputs/input.ts';
+import type { DeclaredTable, TableColumn, TableIndex } from './shape.ts';
+import { parseSqlType } from './sql-types.ts';
+
+export type CleanupMethod = 'delete' | 'drop-partitions' | 'ttl' | 'never';
+
+export interface LayoutColumn extends TableColumn {
+  /** An `extra` column comes from the profile. A `name` is compared byte by byte, and a `label` is read as text. */
+  readonly use: 'partition' | 'handler' | 'key' | 'time' | 'extra' | 'name' | 'label' | 'progress' | 'value';
+  /** The most bytes that it must accept, where `length` is the average. */
+  readonly maxLength?: number;
+  /** Its name in the user's own table. */
+  readonly declaredAs?: string | undefined;
+}
+
+export interface LayoutIndex extends TableIndex {
+  readonly name: string;
+  readonly columns: readonly LayoutColumn[];
+  /** It exists only for cleanup. Store models report its size separately. */
+  readonly isForCleanup?: boolean;
+}
+
+/** The columns and indexes of a table in one store. */
+export interface Layout {
+  readonly columns: readonly LayoutColumn[];
+  readonly primaryKey: readonly LayoutColumn[];
+  /** The secondary indexes. */
+  readonly indexes: readonly LayoutIndex[];
+  /** The user's own table, if the profile has one. PostgreSQL and MySQL size it as it is. */
+  readonly existing?: DeclaredTable | undefined;
+}
+
+export type Shape = Pick<DeclaredTable, 'columns' | 'indexes' | 'keyIndex'>;
+
+/** The default of `inbox.key.length`. */
+const defaultLength = 30;
+
+/** The average bytes in a text or binary column. */
+export const contentLength = ({ length }: Column): number => length ?? defaultLength;
+
+export const sumOf = <Item>(items: readonly Item[], each: (item: Item) => number): number =>
+  items.reduce((sum, item) => sum + each(item), 0);
+
+/** A NOT NULL column of a SQL type. With `nulls: 0` it is nullable, and sized as filled. */
+export function defineColumn(name: string, type: string, traits: Partial<LayoutColumn> = {}): LayoutColumn {
+  const sqlType = parseSqlType(type === 'timestamp' ? 'datetime(6)' : type);
+  if (sqlType === undefined) throw new Error(`unknown column type ${type}`);
+  const values = sqlType.isTime ? 'ascending' : 'random';
+  return { name, type: sqlType.base, sqlType, use: 'value', values, ...columnTraits, ...traits };
+}
+
+const columnTraits = { isLengthAssumed: false, nulls: undefined, default: undefined, at: undefined };
+const indexTraits = { kind: 'index', included: [], rows: 1, where: undefined, equalNulls: [], at: undefined } as const;
+
+export function defineIndex(columns: readonly LayoutColumn[], traits: Partial<LayoutIndex> = {}): LayoutIndex {
+  return { name: columns.map(({ name }) => name).join('_'), columns, ...indexTraits, ...traits };
+}
+
+/** The columns that identify a message, without the partition and the handler. */
+export const listKeyColumns = ({ primaryKey }: Layout): readonly LayoutColumn[] =>
+  primaryKey.filter(({ use }) => use !== 'partition' && use !== 'handler');
+
+/** The columns other than the primary key and the time of the insert. */
+export const listValueColumns = ({ columns, primaryKey }: Layout): readonly LayoutColumn[] =>
+  columns.filter((column) => column.use !== 'time' && !primaryKey.includes(column));
+
+export const listSecondaryIndexes = ({ indexes }: Layout): readonly LayoutIndex[] =>
+  indexes.filter(({ isForCleanup, rows }) => isForCleanup !== true && rows > 0);
+
+/** The model adds no index to the user's own table. */
+export const findCleanupIndex = ({ indexes, existing }: Layout): LayoutIndex | undefined =>
+  existing === undefined ? indexes.find(({ isForCleanup }) => isForCleanup === true) : undefined;
+
+/** The table that a SQL store model sizes, without the cleanup index. */
+export function findSizedShape(layout: Layout): Shape {
+  if (layout.existing !== undefined) return layout.existing;
+  const keyIndex = defineIndex(layout.primaryKey, { kind: 'primary' });
+  return { columns: layout.columns, indexes: [keyIndex, ...listSecondaryIndexes(layout)], keyIndex };
+}
+
+/** A sum over the secondary indexes; absent if there are none. */
+export function sumOverIndexes(layout: Layout, each: (columns: readonly LayoutColumn[]) => number): number {
+  const indexes = listSecondaryIndexes(layout);
+  if (indexes.length === 0 && layout.existing === undefined) return Number.NaN;
+  return sumOf(indexes, ({ columns, rows }) => rows * each(columns));
+}
+
+/** Computes a result once per layout. */
+export function perLayout<Result>(compute: (layout: Layout) => Result): (layout: Layout) => Result {
+  const results = new WeakMap<Layout, Result>();
+  return (layout) => {
+    const result = results.get(layout) ?? compute(layout);
+    results.set(layout, result);
+    return result;
+  };
+}
+
+const digits: Readonly<Record<string, number>> = {
+  uuid: 36,
+  int: 10,
+  bigint: 19,
+  timestamp: 13,
+  smallint: 5,
+  boolean: 1,
+};
+
+/** The length of these columns as text, joined by a separator. */
+export const countCharacters = (columns: readonly Column[]): number =>
+  sumOf(columns, (column) => digits[column.type] ?? contentLength(column)) + Math.max(0, columns.length - 1);

@@ -1,0 +1,50 @@
+import type { Declarations } from '../formula/figure.ts';
+import type { DerivedInput, Profile, TableSection } from '../inputs/profile.ts';
+import type { Layout } from '../schema/layout.ts';
+
+export type TableRole = 'keys' | 'short-window' | 'offsets' | 'call-results' | 'outbox';
+
+/** A number that the formulas of a store read from the layout of a table. */
+export interface LayoutInput extends Omit<DerivedInput, 'from' | 'value'> {
+  readonly value: (layout: Layout, profile: Profile, section: TableSection) => number;
+}
+
+/** The size of a table in one engine. Its formulas are written once, over `table.*`, and serve every table. */
+export interface SizeModel {
+  readonly figures: Declarations;
+  readonly derived: Readonly<Record<string, LayoutInput>>;
+  /** Settings of the server, which are the same for all its tables. */
+  readonly settings?: Readonly<Record<string, DerivedInput>>;
+  /** Further formulas for tables that are not written like a table of keys. */
+  readonly roles?: Readonly<Partial<Record<TableRole, Declarations>>>;
+  /** The space needed during a rehash or compaction, relative to the data. */
+  readonly spaceFactor?: number;
+}
+
+/** One engine at its default settings. Designs are matched against these capabilities, never against a name. */
+export interface Store {
+  /** Its value of `inbox.store`; empty for a store that is not listed. */
+  readonly id: string;
+  readonly name: string;
+  readonly aliases: readonly string[];
+  /** What is provisioned: a disk, memory for all keys, or write units for items. */
+  readonly medium: (typeof media)[number];
+  /** A dedup key can commit atomically with an effect in the same store. */
+  readonly transactions: boolean;
+  /** The most items that one transaction may write. */
+  readonly transactionItems?: number;
+  /** A table can be partitioned by time, and a whole partition dropped. */
+  readonly timePartitions: boolean;
+  /** Present if the store expires keys itself. `lag` is how long an expired key typically still takes space, in seconds. */
+  readonly ttl?: { readonly lag: number };
+  /** Rows are stored in the primary key, and there are no partial indexes. */
+  readonly isClustered?: true;
+  /** The largest row or item, and the longest key, in bytes. */
+  readonly itemSizeLimit?: number;
+  readonly longestKey?: number;
+  readonly model?: SizeModel;
+}
+
+export const media = ['disk', 'memory', 'items'] as const;
+
+export const relational = { medium: 'disk', transactions: true, timePartitions: true } as const;

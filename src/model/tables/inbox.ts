@@ -1,0 +1,128 @@
+import { choice, chosen, type DerivedInput, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
+import { type CleanupMethod, defineColumn, defineIndex, type Layout } from '../schema/layout.ts';
+import { storeOf } from '../stores/index.ts';
+import { addStated, defineInsertTime, nameKey, readColumns } from './stated-columns.ts';
+import { chooseRowCleanup, cleanupOf, placeTable, type TableContext, type TableSpec } from './table.ts';
+
+const day = 86_400;
+
+const minute = 60;
+
+const usualPartitionLengths = [day, 60 * minute, 10 * minute];
+
+/** Seconds per inbox partition. A partition outlives the window by its length, so the default follows the window. */
+export function partitionLength(profile: Profile): number {
+  const stated = quantity(profile, 'inbox.retention.partition');
+  if (stated !== undefined && precedenceOf(profile, 'inbox.retention.partition') > 0) return stated;
+  const window = quantity(profile, 'inbox.window') ?? Infinity;
+  return usualPartitionLengths.find((length) => 3 * length <= window) ?? minute;
+}
+
+/** A unique message key with the time of its insert, and whatever the cleanup method and the profile add. */
+export function layOutKeys(context: TableContext): Layout {
+  const { profile, store, cleanup, steps } = context;
+  const stated = readColumns(context);
+  const [name, type] = context.partitionLength % day === 0 ? ['event_date', 'date'] : ['event_slot', 'datetime'];
+  const partition =
+    cleanup === 'drop-partitions' ? [defineColumn(name, type, { use: 'partition', values: 'few' })] : [];
+  // Profiles do not name their handlers, so the length of a name is assumed.
+  const handler = defineColumn('handler', 'text', { use: 'handler', values: 'few', length: 12, maxLength: 60 });
+  const key = [
+    ...((quantity(profile, 'workload.handlers') ?? 1) > 1 ? [handler] : []),
+    ...nameKey(stated.key, 'message_key', 'key'),
+  ];
+  const time = defineInsertTime('received_at');
+  // With a TTL, completing a claim extends the expiry and needs no column.
+  const hasCompletion = steps.includes('complete-claim') && store.ttl === undefined;
+  return addStated(context, stated, {
+    columns: [
+      ...partition,
+      ...key,
+      time,
+      ...(hasCompletion ? [defineColumn('completed_at', 'timestamp', { nulls: 0 })] : []),
+    ],
+    primaryKey: store.isClustered ? [...key, ...partition] : [...partition, ...key],
+    indexes: cleanup === 'delete' ? [defineIndex([time], { isForCleanup: true })] : [],
+  });
+}
+
+/** One row per message and handler, deleted in batches after the dedup window. */
+export const plainTable: TableSpec = {
+  key: 'plainTable',
+  name: 'inbox',
+  label: 'inbox table',
+  role: 'keys',
+  from: ['inbox.claim.expiry'],
+  cleanup: () => 'delete',
+  steps: ({ inputs }) => (inputs.has('inbox.claim.expiry') ? ['claim-key', 'complete-claim'] : ['insert-key']),
+  layOut: layOutKeys,
+  bindings: { window: 'window.requested', insertsPerSecond: 'inbox.insertsPerSecond', rows: 'inbox.rows' },
+  // Keys without a TTL take less memory, but nothing could find them by age. That must not count as a saving.
+  appliesTo: (profile) => storeOf(profile).medium !== 'memory' || inboxCleanup(profile) === 'delete',
+};
+
+export const partitionedTable: TableSpec = {
+  ...plainTable,
+  key: 'partitionedTable',
+  label: 'time-partitioned inbox',
+  heading: 'time-partitioned',
+  from: [...plainTable.from, 'inbox.retention.partition', 'inbox.window'],
+  cleanup: () => 'drop-partitions',
+  partitionLength,
+  isComparedAtPeak: true,
+  appliesTo: (profile) => storeOf(profile).ttl === undefined,
+};
+
+export const expiringTable: TableSpec = {
+  ...plainTable,
+  key: 'expiringTable',
+  label: 'inbox with TTL',
+  cleanup: () => 'ttl',
+  isComparedAtPeak: true,
+  appliesTo: (profile) => storeOf(profile).ttl !== undefined,
+};
+
+/** The inbox in the layout that the profile states. The `inbox.*` metrics describe it, whatever is recommended. */
+export const statedInbox: TableSpec = {
+  ...plainTable,
+  key: 'inbox',
+  label: 'inbox',
+  appliesTo: () => true,
+  from: [...partitionedTable.from, 'design'],
+  cleanup: (profile, store) => {
+    const design = chosen(profile, 'design');
+    // A preset does not partition the user's own table.
+    const isPlain =
+      design === 'inbox-table' ||
+      precedenceOf(profile, 'inbox.table.columns') > precedenceOf(profile, 'inbox.retention.kind');
+    const asksForPartitions =
+      design === 'time-partitioned-inbox' ||
+      (!isPlain && choice(profile, 'inbox.retention.kind') === 'drop-partitions');
+    return asksForPartitions && store.timePartitions ? 'drop-partitions' : chooseRowCleanup(profile, store);
+  },
+  partitionLength,
+};
+
+export const inboxCleanup = (profile: Profile): CleanupMethod => cleanupOf(profile, statedInbox);
+
+const declarePartitionBy = (time: 'event-time' | 'arrival-time'): DerivedInput => ({
+  label: `length of an ${time} partition`,
+  unit: 's',
+  note: `The partition length if inbox.retention.partitionBy is ${time}, otherwise absent.`,
+  from: ['inbox.retention.kind', 'inbox.retention.partitionBy', 'inbox.retention.partition', 'inbox.window', 'design'],
+  value: (profile) =>
+    choice(profile, 'inbox.retention.partitionBy') === time
+      ? placeTable(profile, statedInbox).partitionLength
+      : Number.NaN,
+});
+
+export const partitionInputs = {
+  'inbox.arrivalPartition': declarePartitionBy('arrival-time'),
+  'inbox.refusingPartition': declarePartitionBy('event-time'),
+};
+
+/** The table of a design that has the layout of `statedInbox`. */
+export function findStatedLayout(profile: Profile): TableSpec {
+  const cleanup = inboxCleanup(profile);
+  return [plainTable, partitionedTable].find((table) => cleanupOf(profile, table) === cleanup) ?? expiringTable;
+}

@@ -1,0 +1,167 @@
+import { leasesRows, markedBy, markFrom } from '../delivery/relay.ts';
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import { choice, quantity } from '../inputs/profile.ts';
+import { findPayload } from '../schema/declared-table.ts';
+import { defineColumn, defineIndex, type Layout, type LayoutIndex } from '../schema/layout.ts';
+import { addStated, defineInsertTime, nameKey, readColumns } from './stated-columns.ts';
+import { backlogFigures } from './table-figures.ts';
+import { chooseRowCleanup, type TableContext, type TableSpec } from './table.ts';
+
+const waits = 'longest(outbox.oldestUnpublished, outbox.restartTime, outbox.outage)';
+
+const openFor = 'either(outbox.longestTransaction, effect.longestTransaction)';
+
+/** The rows of the outbox. */
+export const outboxFigures = {
+  'outbox.insertsPerSecond': {
+    label: 'outbox inserts',
+    unit: 'row/s',
+    expression: 'outbox.present * workload.throughput * rowPerMessage',
+    note: 'One row per event, written in the business transaction.',
+    source: sections.outbox,
+  },
+  'outbox.backlog': {
+    label: 'unpublished events',
+    unit: 'msg',
+    expression: 'workload.throughput * outbox.oldestUnpublished',
+    note: 'The events that the relay has yet to publish.',
+    source: sections.outbox,
+  },
+  'outbox.restartBacklog': {
+    label: 'unpublished events after a relay restart',
+    unit: 'msg',
+    expression: 'workload.throughput * outbox.restartTime',
+    note: 'The events written while the relay is down.',
+    source: sections.outbox,
+  },
+  'outbox.rows': {
+    label: 'outbox rows',
+    unit: 'row',
+    expression: `workload.throughput * total(outbox.keptFor, ${waits}) * rowPerMessage`,
+    note: 'Retained published rows plus unpublished rows.',
+    source: sections.outbox,
+  },
+  'outbox.statedBytesPerRow': {
+    label: 'outbox bytes per row without a store model',
+    unit: 'B/row',
+    expression: 'outbox.present * total(outbox.rowSize, outbox.payload)',
+    note: 'One row, including its index entries and payload.',
+    source: sections.outbox,
+  },
+  'outbox.cleanup.rowsAfterRestart': {
+    label: 'outbox: rows due after a relay restart',
+    unit: 'row',
+    expression: 'outbox.insertsPerSecond * total(outbox.retention.interval, outbox.restartTime)',
+    note: 'The backlog is published at once, so it also expires in a single cleanup run.',
+    source: sections.outbox,
+  },
+} as const satisfies Record<string, FigureDeclaration>;
+
+const sequence = defineColumn('sequence_number', 'bigint', { values: 'sequence' });
+const claimed = defineColumn('claimed_until', 'timestamp', { nulls: 0 });
+const published = defineColumn('published_at', 'timestamp', { nulls: 0 });
+const created = defineInsertTime('created_at');
+/** The lengths of the topic and the record key are assumed. */
+const routing = [
+  defineColumn('topic', 'text', { use: 'label', length: 12 }),
+  defineColumn('record_key', 'text', { use: 'label', length: 36, nulls: 0 }),
+];
+
+function listIndexes({ profile, store, cleanup }: TableContext): readonly LayoutIndex[] {
+  const mark = markedBy(profile);
+  if (cleanup !== 'delete') return [];
+  if (mark === undefined) return [defineIndex([created], { isForCleanup: true })];
+  const bySequence = defineIndex([sequence], { name: 'sequence', isForCleanup: mark === 'delete' });
+  if (mark === 'delete') return [bySequence];
+  // Unpublished rows have no published_at, so they are adjacent in the second index, oldest first.
+  if (store.isClustered)
+    return [bySequence, defineIndex([published, sequence], { name: published.name, isForCleanup: true })];
+  return [
+    defineIndex([sequence], { name: 'waiting', where: 'published_at IS NULL', rows: 0 }),
+    defineIndex([published], { where: 'published_at IS NOT NULL', isForCleanup: true }),
+  ];
+}
+
+function layOutOutbox(context: TableContext): Layout {
+  const { profile, steps } = context;
+  const stated = readColumns(context);
+  const key = nameKey(stated.key, 'event_id', 'event_key');
+  const payload = stated.existing && findPayload(stated.existing);
+  const marksRows = steps.includes('mark-event');
+  // Under another name, the time of publishing is assumed to be the last time column of the user's table.
+  const mark =
+    stated.extra.find(({ name }) => name === published.name) ??
+    stated.extra.findLast(({ type }) => marksRows && type === 'timestamp');
+  const replaced = new Set([sequence, claimed, ...routing, payload, mark].map((column) => column?.name));
+  const extra = stated.extra.filter(({ name }) => name === undefined || !replaced.has(name));
+  const columns = [
+    ...key,
+    created,
+    // A connector reads events in commit order, so it needs no sequence.
+    ...(markedBy(profile) === undefined ? [] : [sequence]),
+    ...(steps.includes('lease-event') ? [claimed] : []),
+    ...(marksRows ? [published] : []),
+    ...routing,
+    defineColumn('payload', 'bytes', { length: payload?.length ?? quantity(profile, 'outbox.payload') ?? 0 }),
+  ];
+  return addStated(context, { ...stated, extra }, { columns, primaryKey: key, indexes: listIndexes(context) });
+}
+
+/** Events that wait in the producer's database for a relay or connector. */
+export const outboxTable: TableSpec = {
+  key: 'outbox',
+  name: 'outbox',
+  label: 'outbox',
+  role: 'outbox',
+  from: [...markFrom, 'outbox.claim', 'outbox.claimLease', 'outbox.retention.partition'],
+  cleanup: (profile, store) => {
+    if (markedBy(profile) === 'delete') return 'delete';
+    const isPartitioned = store.timePartitions && choice(profile, 'outbox.retention.kind') === 'drop-partitions';
+    return isPartitioned ? 'drop-partitions' : chooseRowCleanup(profile, store, 'outbox');
+  },
+  partitionLength: (profile) => quantity(profile, 'outbox.retention.partition') ?? Number.NaN,
+  steps: (profile) => [
+    'write-event',
+    ...(leasesRows(profile) ? (['lease-event'] as const) : []),
+    ...(markedBy(profile) === 'update' ? (['mark-event'] as const) : []),
+  ],
+  layOut: layOutOutbox,
+  bindings: {
+    window: 'outbox.rowRetention',
+    insertsPerSecond: 'outbox.insertsPerSecond',
+    rows: 'outbox.rows',
+    rowSize: 'outbox.statedBytesPerRow',
+  },
+  figures: {
+    ...backlogFigures,
+    'table.backlogRows': {
+      label: 'dead rows held by the longest transaction',
+      unit: 'row',
+      expression: `(table.updatesPerSecond + table.deletesPerSecond) * ${openFor}`,
+      note: 'Files do not shrink afterwards.',
+      source: sections.outbox,
+    },
+    'table.deadRows': {
+      label: 'dead <table> rows',
+      unit: 'row',
+      expression: `(outbox.updatesPerSecond + outbox.deletesPerSecond) * ${openFor}`,
+      note: 'Updated and deleted row versions that cannot be reclaimed while the longest transaction is open.',
+      source: sections.outbox,
+    },
+    'table.deadEntries': {
+      label: 'dead entries per <table> index',
+      unit: 'row',
+      expression: `((1 - outbox.heapOnlyUpdates) * outbox.updatesPerSecond + outbox.deletesPerSecond) * ${openFor}`,
+      note: 'Deletes and non-HOT updates leave a dead entry in every PostgreSQL index. InnoDB leaves them only in the affected secondary indexes.',
+      source: sections.outbox,
+    },
+    'table.slot.walPerSecond': {
+      label: 'WAL rate behind the replication slot',
+      unit: 'B/s',
+      expression: 'outbox.slotted * outbox.databaseWal',
+      note: 'A slot retains the WAL of the whole database, not only of the outbox.',
+      source: sections.outbox,
+    },
+  },
+};

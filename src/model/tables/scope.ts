@@ -1,0 +1,80 @@
+import { listReads } from '../formula/compile.ts';
+import type { Declarations, ScopedDeclaration } from '../formula/figure.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { storeOf } from '../stores/index.ts';
+import type { SizeModel, Store, TableRole } from '../stores/store.ts';
+import { metricOf } from './metric-ids.ts';
+import { declareThroughput } from './overhead.ts';
+import { hasFlatRowSize } from './row-size-basis.ts';
+import { comparisonFigures, statedSizeFigures, tableFigures } from './table-figures.ts';
+import { sectionOf, type TableSpec } from './table.ts';
+
+const everyTable = ['bytes', 'peakBytes', 'maxBytes', 'writesPerSecond', 'walPerSecond'];
+const rowParts = ['freshBytesPerRow', 'steadyBytesPerRow', 'cleanupIndexBytesPerRow', 'treeBytesPerRow'];
+const inDedupStore = [...everyTable, ...rowParts, 'itemSize', 'writeUnitsPerRow', 'readsPerSecond'];
+const slowdown = ['insertLossLow', 'insertLossHigh', 'throughputLow', 'throughputHigh'];
+
+/** What checks, cost and reports read. A plan has these metrics and the ones that they depend on. */
+const results: Readonly<Record<TableRole, readonly string[]>> = {
+  keys: [...inDedupStore, ...slowdown, 'timeToFull', 'shortfallBytes'],
+  'short-window': [...inDedupStore, ...slowdown],
+  'call-results': [...inDedupStore, 'insertLossLow', 'insertLossHigh', 'timeToFull'],
+  offsets: everyTable,
+  outbox: [...everyTable, 'walPerRow', 'timeToFull', 'cleanup.rowsPerRun', 'cleanup.utilisation'],
+};
+
+/** How a table gets its row size: from the store model, from `rowSize`, or from the inbox. */
+export type SizeBasis = 'model' | 'stated' | 'inbox';
+
+export function findSizeBasis(profile: Profile, table: TableSpec): SizeBasis {
+  if (table.appliesTo?.(profile) === false) return 'inbox';
+  const section = sectionOf(table);
+  return findModel(table, storeOf(profile, section)) === undefined || hasFlatRowSize(profile, section)
+    ? 'stated'
+    : 'model';
+}
+
+/** An outbox row and an offset commit with a business change, so a store without transactions cannot hold them. */
+const findModel = ({ role }: TableSpec, { model, transactions }: Store): SizeModel | undefined =>
+  transactions || (role !== 'outbox' && role !== 'offsets') ? model : undefined;
+
+/** The formulas over `table.*` that apply to one table. The more specific one of a name wins. */
+export function listTableFormulas(table: TableSpec, store: Store, basis: SizeBasis): Declarations {
+  const isModelled = basis === 'model' || (basis === 'stated' && table.role !== 'outbox');
+  const model = isModelled ? findModel(table, store) : undefined;
+  return {
+    ...tableFigures,
+    ...declareThroughput(model?.figures['table.missShare'] !== undefined),
+    ...model?.figures,
+    ...((basis !== 'model' || model === undefined) && statedSizeFigures),
+    ...(basis === 'inbox' && comparisonFigures),
+    ...table.figures,
+    ...model?.roles?.[table.role],
+  };
+}
+
+const prefix = 'table.';
+
+export const resolveName = (table: TableSpec, name: string): string =>
+  name.startsWith(prefix) ? metricOf(table, name.slice(prefix.length)) : name;
+
+export function labelFor({ key, label }: TableSpec, words: string): string {
+  if (words.includes('<table>') && !label.includes(' ')) return words.replace('<table>', label);
+  return key === 'inbox' ? words : `${label}: ${words.replace('<table> ', '')}`;
+}
+
+/** The metrics of one table, by id. The inbox of the profile has every formula. */
+export function declareTable(table: TableSpec, store: Store, basis: SizeBasis): Map<string, ScopedDeclaration> {
+  const formulas = listTableFormulas(table, store, basis);
+  const declared = new Map<string, ScopedDeclaration>();
+  const scope = (name: string): string => resolveName(table, name);
+  const declare = (name: string): void => {
+    const formula = formulas[name];
+    if (formula === undefined || name.slice(prefix.length) in table.bindings || declared.has(scope(name))) return;
+    declared.set(scope(name), { ...formula, label: labelFor(table, formula.label), scope });
+    for (const read of listReads(formula)) declare(read);
+  };
+  for (const name of results[table.role]) declare(prefix + name);
+  for (const name of Object.keys(table.key === 'inbox' ? formulas : (table.figures ?? {}))) declare(name);
+  return declared;
+}

@@ -1,0 +1,176 @@
+import type { Declarations } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+
+/** The formulas of any table in any store. */
+export const tableFigures: Declarations = {
+  'table.rows': {
+    label: '<table> rows',
+    unit: 'row',
+    expression: 'table.insertsPerSecond * table.window',
+    note: 'The rows within the retention.',
+    source: sections.inbox,
+  },
+  'table.bytes': {
+    label: '<table> size',
+    unit: 'B',
+    expression: 'table.rows * table.bytesPerRow',
+    note: 'The size in the steady state.',
+    source: sections.inbox,
+  },
+  'table.updatesPerSecond': {
+    label: '<table> updates',
+    unit: 'row/s',
+    expression: 'table.updatesPerRow * table.insertsPerSecond',
+    note: 'Updates that complete a claim, store a result, or lease or mark an event.',
+    source: sections.inbox,
+  },
+  'table.deletesPerSecond': {
+    label: '<table> deletes',
+    unit: 'row/s',
+    expression: 'table.deletesRows * table.insertsPerSecond',
+    note: 'One delete per insert, or none with partitions or TTL.',
+    source: sections.inbox,
+  },
+  'table.writesPerSecond': {
+    label: '<table> writes',
+    unit: 'row/s',
+    expression: 'table.insertsPerSecond + table.updatesPerSecond + table.deletesPerSecond',
+    note: 'Inserts, updates and deletes at the mean rate.',
+    source: sections.inbox,
+  },
+  'table.peakRows': {
+    label: 'peak <table> rows',
+    unit: 'row',
+    expression:
+      'table.rows + table.insertsPerSecond * either(table.droppedPartition, table.ttlLag, table.retention.interval, noTime)',
+    note: 'Expired rows remain until their partition is dropped, the TTL removes them or cleanup runs.',
+    source: sections.inbox,
+  },
+  'table.peakBytes': {
+    label: '<table> size before cleanup',
+    unit: 'B',
+    expression: '(table.rowSizeIncludesExpired > 0 ? table.rows : table.peakRows) * table.bytesPerRow',
+    note: 'Expired rows are counted once: in the row size or in the row count.',
+    source: sections.inbox,
+  },
+  'table.maxBytes': {
+    label: 'peak <table> size',
+    unit: 'B',
+    expression: 'table.peakBytes * table.spaceFactor',
+    note: 'The storage that the table needs, including room for a rehash or compaction.',
+    source: sections.inbox,
+  },
+  'table.shortfallBytes': {
+    label: 'storage added by covering every delay',
+    unit: 'B',
+    expression:
+      'positive(window.required - table.window) * table.insertsPerSecond * table.bytesPerRow * table.spaceFactor',
+    note: 'A table whose window is too short has to fit at the required window.',
+    source: sections.inbox,
+  },
+  'table.timeToFull': {
+    label: 'time to a full disk',
+    unit: 's',
+    expression: 'table.freeDisk / table.growthPerSecond',
+    note: 'The disk fills only if this is shorter than the window.',
+    source: sections.inbox,
+  },
+  'table.deadRows': {
+    label: 'dead rows held by the longest transaction',
+    unit: 'row',
+    expression: 'table.deletesPerSecond * effect.longestTransaction',
+    note: 'Deleted rows that cannot be reclaimed while the longest transaction is open.',
+    source: sections.inbox,
+  },
+  'table.cleanup.rowsPerRun': {
+    label: 'rows due per run',
+    unit: 'row',
+    expression: 'table.insertsPerSecond * table.retention.interval',
+    note: 'The rows that expire between two cleanup runs.',
+    source: sections.cleanup,
+  },
+  'table.cleanup.batchesPerRun': {
+    label: 'maximum batches per run',
+    unit: '1',
+    expression:
+      'shortest(table.retention.batchesPerRun, 1 + positive(table.retention.timeBudget / table.retention.batchTime - 1))',
+    note: 'Limited by the batch count and the time budget. At least one batch runs.',
+    source: sections.cleanup,
+  },
+  'table.cleanup.fullRunTime': {
+    label: 'duration of a full run',
+    unit: 's',
+    expression: 'table.cleanup.batchesPerRun * table.retention.batchTime',
+    note: 'The next run cannot start until this one ends.',
+    source: sections.cleanup,
+  },
+  'table.cleanup.ceilingBackToBack': {
+    label: 'continuous delete rate',
+    unit: 'row/s',
+    expression: 'table.retention.workers * table.retention.batch / table.retention.batchTime',
+    note: 'The delete rate with no pause between batches.',
+    source: sections.cleanup,
+  },
+  'table.cleanup.ceiling': {
+    label: 'cleanup capacity',
+    unit: 'row/s',
+    expression:
+      'either(table.retention.workers * table.retention.batch * table.cleanup.batchesPerRun / longest(table.retention.interval, table.cleanup.fullRunTime), table.cleanup.ceilingBackToBack)',
+    note: 'The highest sustained delete rate. It must exceed the insert rate.',
+    source: sections.cleanup,
+  },
+  'table.cleanup.utilisation': {
+    label: 'cleanup utilization',
+    unit: 'share',
+    expression: 'table.insertsPerSecond / table.cleanup.ceiling',
+    note: 'The insert rate divided by the cleanup capacity. Above 100% the table grows without limit.',
+    source: sections.cleanup,
+  },
+};
+
+/** For a table that grows by `table.backlogRows` while its cleanup is held up. */
+export const backlogFigures: Declarations = {
+  'table.maxBytes': {
+    label: 'peak <table> size',
+    unit: 'B',
+    expression: '(table.peakBytes + either(table.backlogRows, 0 * oneRow) * table.bytesPerRow) * table.spaceFactor',
+    note: 'The storage that the table needs, including the rows that accumulate while cleanup is held up.',
+    source: sections.inbox,
+  },
+};
+
+/** For a stated row size, or a store without a size model. */
+export const statedSizeFigures: Declarations = {
+  'table.bytesPerRow': {
+    label: 'bytes per row',
+    unit: 'B/row',
+    expression: 'table.rowSize',
+    note: 'The size of one row, including its index entries.',
+    source: sections.inbox,
+  },
+  'table.itemSize': {
+    label: 'item size',
+    unit: 'B/row',
+    expression: 'table.bytesPerRow',
+    note: 'The size of one row, for comparison with the item size limit of the store.',
+    source: sections.rowSize,
+  },
+  'table.growthPerSecond': {
+    label: 'growth while the window fills',
+    unit: 'B/s',
+    expression: 'table.insertsPerSecond * table.bytesPerRow',
+    note: 'No rows are removed until the first one expires.',
+    source: sections.inbox,
+  },
+};
+
+/** For a table that cannot exist in this profile, and is sized only for comparison. */
+export const comparisonFigures: Declarations = {
+  'table.bytesPerRow': {
+    label: 'bytes per row',
+    unit: 'B/row',
+    expression: 'given(table.insertsPerSecond) * inbox.bytesPerRow',
+    note: 'The row size of the inbox.',
+    source: sections.inbox,
+  },
+};

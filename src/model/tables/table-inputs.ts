@@ -1,0 +1,130 @@
+import { isInputPath } from '../inputs/ids.ts';
+import type { InputPath } from '../inputs/index.ts';
+import { choice, type DerivedInput, memoize, type Profile, quantity } from '../inputs/profile.ts';
+import { findInsertOrder, listDeclaredPaths } from '../schema/declared-table.ts';
+import { findCleanupIndex, findSizedShape } from '../schema/layout.ts';
+import { storeOf, stores } from '../stores/index.ts';
+import { findClusteredIndex } from '../stores/mysql-layout.ts';
+import { findUniqueIndex } from '../stores/postgres-layout.ts';
+import type { LayoutInput, SizeModel } from '../stores/store.ts';
+import { hasFlatRowSize } from './row-size-basis.ts';
+import { labelFor, resolveName } from './scope.ts';
+import { placeTable, sectionOf, stepWrites, type TableContext, type TableSpec } from './table.ts';
+
+interface TableInput extends Omit<DerivedInput, 'from' | 'value'> {
+  /** Further inputs that it reads, without their section. */
+  readonly keys?: readonly string[];
+  readonly value: (context: TableContext, table: TableSpec) => number;
+}
+
+const findUsedModel = ({ profile, store, section }: TableContext): SizeModel | undefined =>
+  hasFlatRowSize(profile, section) ? undefined : store.model;
+
+const tableInputs: Readonly<Record<string, TableInput>> = {
+  'table.updatesPerRow': {
+    label: 'updates per row',
+    unit: '1',
+    note: 'The number of steps that update the row.',
+    value: ({ steps }) => steps.filter((step) => stepWrites[step] === 'update').length,
+  },
+  'table.deletesRows': {
+    label: 'rows are deleted',
+    unit: '1',
+    note: '1 if rows are deleted, 0 with partitions or TTL.',
+    value: ({ cleanup }) => Number(cleanup === 'delete'),
+  },
+  'table.expires': {
+    label: 'rows expire by TTL',
+    unit: '1',
+    note: '1 if the store expires the rows, otherwise 0.',
+    value: ({ cleanup }) => Number(cleanup === 'ttl'),
+  },
+  'table.ttlLag': {
+    label: 'TTL lag',
+    unit: 's',
+    note: 'inbox.retention.expiryLag, or the typical time that the store takes to remove an expired row. Absent without a TTL.',
+    keys: ['retention.expiryLag'],
+    value: ({ profile, section, store, cleanup }) => {
+      const stated = section === 'inbox' ? quantity(profile, 'inbox.retention.expiryLag') : undefined;
+      return cleanup === 'ttl' ? (stated ?? store.ttl?.lag ?? 0) : Number.NaN;
+    },
+  },
+  'table.droppedPartition': {
+    label: 'partition length',
+    unit: 's',
+    note: 'As stated, or the longest of 1 d, 1 h, 10 min and 1 min that fits three times in the window. Absent without partitions.',
+    value: (context) => context.partitionLength,
+  },
+  'table.waitsForVacuum': {
+    label: 'dead rows wait for autovacuum',
+    unit: '1',
+    note: '0 with a vacuum after each batch, otherwise 1.',
+    keys: ['retention.vacuum'],
+    value: ({ profile, section }) => Number(choice(profile, `${section}.retention.vacuum`) !== 'after-batch'),
+  },
+  'table.vacuumLag': {
+    label: 'dead row fraction that triggers a vacuum',
+    unit: 'share',
+    note: 'The vacuum scale factor, or 0 with a vacuum after each batch.',
+    keys: ['retention.vacuum', 'retention.vacuumScaleFactor'],
+    value: ({ profile, section }) => quantity(profile, `${section}.retention.vacuumScaleFactor`) ?? 0,
+  },
+  'table.rowSizeIncludesExpired': {
+    label: 'the row size includes expired rows',
+    unit: '1',
+    note: '1 if the store model spreads the rows that await deletion over the live rows, otherwise 0.',
+    keys: ['rowSize', 'key.length', 'key.groups'],
+    value: (context, table) => {
+      const modelled = findUsedModel(context)?.figures['table.dueShare'];
+      return Number(context.cleanup === 'delete' && modelled !== undefined && !table.figures?.['table.dueShare']);
+    },
+  },
+  'table.spaceFactor': {
+    label: 'space needed ÷ data',
+    unit: '1',
+    note: 'Room for a rehash in Redis or a compaction in RocksDB. It is 1 for other stores and for a stated row size.',
+    keys: ['rowSize', 'key.length', 'key.groups'],
+    value: (context) => findUsedModel(context)?.spaceFactor ?? 1,
+  },
+};
+
+const layoutInputs: Readonly<Record<string, LayoutInput>> = {
+  'table.hasRandomKeys': {
+    label: 'keys arrive in random order',
+    unit: '1',
+    note: '1 if inserts land on random pages of the unique or clustered index, otherwise 0.',
+    value: (layout, profile, section) => {
+      const find = storeOf(profile, section).isClustered ? findClusteredIndex : findUniqueIndex;
+      return Number(findInsertOrder(find(findSizedShape(layout))?.columns ?? []) === 'random');
+    },
+  },
+  'table.lacksTimeIndex': {
+    label: 'cleanup needs its own index',
+    unit: '1',
+    note: '1 if rows are deleted and the profile declares no timestamp index, otherwise 0.',
+    value: (layout) => Number(findCleanupIndex(layout) !== undefined),
+  },
+  ...Object.fromEntries(stores.flatMap(({ model }) => Object.entries(model?.derived ?? {}))),
+};
+
+/** The numbers that the formulas read from the declaration of a table, by id. */
+export function listTableInputs(table: TableSpec): readonly (readonly [string, DerivedInput])[] {
+  const section = sectionOf(table);
+  const toPaths = (keys: readonly string[] = []): InputPath[] =>
+    keys.map((key) => `${section}.${key}`).filter(isInputPath);
+  const own = [...toPaths(['store', 'retention.kind']), ...table.from];
+  const layoutKeys = toPaths(['key.type', 'key.columns', 'columns', 'indexes']);
+  const ofLayout = [...own, ...layoutKeys, ...listDeclaredPaths(section), 'workload.handlers' as const];
+  const layOut = memoize(ofLayout, (profile) => table.layOut(placeTable(profile, table)));
+  const inputs: [string, DerivedInput][] = [];
+  const add = (name: string, { label, unit, note, from, value }: DerivedInput): void =>
+    void inputs.push([resolveName(table, name), { label: labelFor(table, label), unit, note, from, value }]);
+  for (const [name, input] of Object.entries(tableInputs)) {
+    const value = (profile: Profile): number => input.value(placeTable(profile, table), table);
+    if (!table.figures?.[name]) add(name, { ...input, from: [...own, ...toPaths(input.keys)], value });
+  }
+  for (const [name, input] of Object.entries(layoutInputs)) {
+    add(name, { ...input, from: ofLayout, value: (profile) => input.value(layOut(profile), profile, section) });
+  }
+  return inputs;
+}

@@ -1,0 +1,91 @@
+import type { Declarations } from '../formula/figure.ts';
+import type { InputPath } from '../inputs/index.ts';
+import { choice, precedenceOf, type Profile, type TableSection } from '../inputs/profile.ts';
+import type { CleanupMethod, Layout } from '../schema/layout.ts';
+import { keysAreSeparate, storeOf } from '../stores/index.ts';
+import type { Store, TableRole } from '../stores/store.ts';
+
+/** What a handler or relay does to a table for each message, and the kind of write that it is. */
+export const stepWrites = {
+  'advance-offset': 'update',
+  'insert-key': 'insert',
+  'claim-key': 'insert',
+  'complete-claim': 'update',
+  'record-call': 'insert',
+  'store-result': 'update',
+  'write-event': 'insert',
+  'lease-event': 'update',
+  'mark-event': 'update',
+} as const;
+
+export type Step = keyof typeof stepWrites;
+
+/** A table in one profile and store. */
+export interface TableContext {
+  readonly profile: Profile;
+  readonly store: Store;
+  readonly section: TableSection;
+  readonly cleanup: CleanupMethod;
+  /** In seconds. NaN without partitions, or if a formula gives the length. */
+  readonly partitionLength: number;
+  readonly steps: readonly Step[];
+}
+
+/** A table of a design. Its size, checks, cost, reports and SQL all follow from this declaration. */
+export interface TableSpec {
+  /** The prefix of its metric ids. */
+  readonly key: string;
+  /** Its name in SQL. */
+  readonly name: string;
+  readonly label: string;
+  /** A shorter label for the summary. */
+  readonly heading?: string;
+  readonly role: TableRole;
+  /** The inputs that the functions below read, other than the store, key, columns, indexes and cleanup method. */
+  readonly from: readonly InputPath[];
+  readonly cleanup: (profile: Profile, store: Store) => CleanupMethod;
+  readonly partitionLength?: (profile: Profile) => number;
+  readonly steps: (profile: Profile) => readonly Step[];
+  readonly layOut: (context: TableContext) => Layout;
+  /** The metrics or inputs that stand for names of the table formulas. Most tables bind `window` and `insertsPerSecond`. */
+  readonly bindings: Readonly<Record<string, string>>;
+  /** Its own formulas over `table.*`. */
+  readonly figures?: Declarations;
+  /** Designs are compared by its size just before cleanup instead of its steady state. */
+  readonly isComparedAtPeak?: true;
+  /** Where it cannot exist, the store model is not run for it and it takes the row size of the inbox. */
+  readonly appliesTo?: (profile: Profile) => boolean;
+}
+
+export const sectionOf = ({ role }: TableSpec): TableSection => (role === 'outbox' ? 'outbox' : 'inbox');
+
+export const cleanupOf = (profile: Profile, table: TableSpec): CleanupMethod =>
+  table.cleanup(profile, storeOf(profile, sectionOf(table)));
+
+/** @param store another store than that of the profile, for `ddl --for` and `measure --store` */
+export function placeTable(
+  profile: Profile,
+  table: TableSpec,
+  store = storeOf(profile, sectionOf(table)),
+): TableContext {
+  const wanted = table.cleanup(profile, store);
+  const isForeign = store !== storeOf(profile, sectionOf(table));
+  const isMissing = wanted === 'ttl' ? store.ttl === undefined : wanted === 'drop-partitions' && !store.timePartitions;
+  const cleanup = isForeign && isMissing ? chooseRowCleanup(profile, store) : wanted;
+  const length = cleanup === 'drop-partitions' ? table.partitionLength?.(profile) : undefined;
+  const steps = table.steps(profile);
+  return { profile, store, section: sectionOf(table), cleanup, partitionLength: length ?? Number.NaN, steps };
+}
+
+/** Whether the writes to a table commit in the transaction of the effect. */
+export const commitsWithEffect = (profile: Profile, table: TableSpec): boolean =>
+  table
+    .steps(profile)
+    .some((step) => step === 'advance-offset' || (step === 'insert-key' && !keysAreSeparate(profile)));
+
+/** Removal row by row: by TTL where the store has one, unless the profile asks for deletes. */
+export function chooseRowCleanup(profile: Profile, { ttl }: Store, section: TableSection = 'inbox'): CleanupMethod {
+  if (ttl === undefined) return 'delete';
+  const path = `${section}.retention.kind` as const;
+  return choice(profile, path) === 'delete' && precedenceOf(profile, path) > 0 ? 'delete' : 'ttl';
+}

@@ -1,0 +1,41 @@
+import type { Store } from '../../../src/model/stores/store.ts';
+import { DAY, firstGiven, type Inputs, read } from '../absence.ts';
+import { idIn } from '../tables/derived-tables.ts';
+
+const sumOver = (tables: readonly string[], term: (table: string) => number): number =>
+  tables.reduce((sum, table) => sum + term(table), 0);
+
+/** What the tables of a design need from their store, from docs/cost.md. */
+export function deriveDemand(inputs: Inputs, tables: readonly string[], medium: Store['medium']): Inputs {
+  const of = (table: string, name: string): number => read(inputs, idIn(table, name));
+  const withKeys = tables.filter((table) => table !== 'offsetsTable');
+  const peak = sumOver(tables, (table) => of(table, 'maxBytes'));
+  const hotIndexes = sumOver(withKeys, (table) => of(table, 'hotBytes'));
+  // Stored offsets remove the redeliveries before they reach a short-window table.
+  const rejected = sumOver(withKeys, (table) => {
+    const perDay = read(inputs, table === 'shortTable' ? 'duplicates.hop1' : 'duplicates.total');
+    return (firstGiven(perDay, 0) * read(inputs, 'workload.handlers')) / DAY;
+  });
+  const writeUnits = sumOver(tables, (table) => {
+    // An offset is one small item, always written in a transaction.
+    if (table === 'offsetsTable') return of(table, 'updatesPerSecond') * 2;
+    const [units, indexes] = [of(table, 'writeUnitsPerRow'), firstGiven(of(table, 'dynamodb.indexes'), 0)];
+    const byHandler = units * 2 ** read(inputs, 'provision.inTransaction');
+    return (
+      of(table, 'insertsPerSecond') * (byHandler + indexes) +
+      (of(table, 'updatesPerSecond') + rejected) * byHandler +
+      of(table, 'deletesPerSecond') * (units + indexes)
+    );
+  });
+  const headroom = peak * firstGiven(read(inputs, 'provision.headroom'), 0.2);
+  return {
+    'provision.dataBytes': medium === 'memory' ? peak / read(inputs, 'provision.rehashFactor') : peak,
+    'provision.diskBytes': { disk: peak + headroom, memory: 0, items: peak }[medium],
+    'provision.memoryBytes': { disk: hotIndexes, memory: peak, items: 0 }[medium],
+    'provision.writesPerSecond': sumOver(tables, (table) => of(table, 'writesPerSecond')),
+    'provision.rejectedPerSecond': rejected,
+    'provision.nodes': firstGiven(read(inputs, 'provision.replicas') + 1, 2),
+    'provision.writeUnits': writeUnits,
+    'provision.peakWriteUnits': writeUnits * read(inputs, 'workload.peakFactor'),
+  };
+}

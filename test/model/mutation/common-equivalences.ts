@@ -1,0 +1,185 @@
+import type { Equivalence } from './judge.ts';
+
+export const commonEquivalences: readonly Equivalence[] = [
+  {
+    figures: /^memory\.evictsAfter$/,
+    change: /→ given\(memory\.leastKept\) \* memory\.fits \/ \(/,
+    because: 'the last factor is 1 or absent',
+  },
+  {
+    figures: /^design\..*\.hop[12]Left$/,
+    change:
+      /^either\((?<horizon>.+), (?<memory>.+)\) <= \k<memory> → longest\(\k<horizon>, \k<memory>\) <= \k<memory>$/,
+    because: 'a horizon is within a memory exactly when the longer of the two is',
+  },
+  {
+    figures: /^design\..*\.hop1Left$/,
+    change:
+      /^either\((?<horizon>.+), longest\((?<memories>.+)\)\) <= (?<both>.+) → either\(\k<horizon>, shortest\(\k<memories>\)\) <= \k<both>$/,
+    because: 'any one of the memories stands for a horizon that nobody gave: it is within the longest of them',
+  },
+  {
+    figures: /^window\.required$/,
+    change:
+      /→ longest\((?:horizon\.\w+, ){0,2}broker\.required, (?:horizon\.\w+, ){0,2}horizon\.redelivery, horizon\.outage, /,
+    because: 'broker.required is the longest of producerRetry, upstream and outbox, and two of them are still there',
+  },
+  {
+    figures: /^observed\.shareOf(?:Unique|Deliveries)$/,
+    change: /^(?<other>observed\.\w+ [-+]) observed\.duplicateCount → \k<other> observed\.duplicates$/,
+    because: 'this is read where the third count is absent, and then the duplicates were counted',
+  },
+  {
+    figures: /^(?:narrowCheck\.rows|horizon\.outbox)$/,
+    change: /^either\((?<time>[\w.]+), noTime\) → (?:total|longest)\(\k<time>, noTime\)$/,
+    because: 'a duration is never negative',
+  },
+  {
+    figures: /^design\..*\.hop[12]Left$/,
+    change: /→ either\((?:horizon\.\w+|longest\([^()]+\)), (?:noTime|longest\([^()]*noTime[^()]*\))\) <= /,
+    because: 'a delay that is not set counts as covered, and so does no delay',
+  },
+  {
+    figures: /^narrowCheck\.(?:relayDelay|otherWindow)$/,
+    change: /^(?<log>given\(source\.partitions\)) \* (?<one>[\w.]+) → \k<log> \/ \k<one>$/,
+    because: 'both factors are 1 or absent',
+  },
+  {
+    figures: /^narrowCheck\.relayDelay$/,
+    change: /^either\((?<outages>outbox\.outage, .+)\) → shortest\(\k<outages>\)$/,
+    because: 'horizon.outbox already includes a stated outage',
+  },
+  {
+    figures: /^narrowCheck\.share$/,
+    change: /^either\((?<one>narrowCheck\.checksAll), (?<share>.+)\) → longest\(\k<one>, \k<share>\)$/,
+    because: 'what is given is 1, and a share is never above it',
+  },
+  {
+    figures: /^outbox\.replayMean$/,
+    change: /^either\((?<interval>.+), outbox\.repeated\) → either\(\k<interval>, outbox\.replayWorst\)$/,
+    because: 'this is read where there is no interval, and then the worst is what is repeated at once',
+  },
+  {
+    figures: /^(?!narrowCheck)/,
+    change: /^(?<value>.+) \* (?<one>given\(.+\)|memory\.expiresKeys) → \k<value> \/ \k<one>$/,
+    because: 'what is given is 1 or absent',
+  },
+  {
+    figures: /^(?:escape|broker|keys)\./,
+    change: /^(?<window>.+) > producer\.keyLifetime → \k<window> >= producer\.keyLifetime$/,
+    because: 'of two equal windows either is the shorter one',
+  },
+  {
+    figures: /^memory\.evictsAfter$/,
+    change: /^memory\.fits < window\.requested \* workload\.peakFactor → memory\.fits <= /,
+    because: 'numbers that fit exactly do not come up',
+  },
+  {
+    figures: /^(?:escape|refused)\./,
+    change:
+      /^(?:0 \* given\(inbox\.refusingPartition\) → 0 \/|either\(0 \* given\(inbox\.refusingPartition\), 1\) → shortest)/,
+    because: 'what is given is 1 or absent, and nothing is less than all',
+  },
+  {
+    figures: /^(?:memory|bloom|cuckoo|observed|broker|effect|position|outbox|design)\./,
+    change:
+      /^either\((?<count>outbox\.relays|memory\.generations|producer\.sendBatch|source\.replicas|effect\.blocksPerInsert|inbox\.messagesPerTransaction), 1\) → longest\(\k<count>, 1\)$/,
+    because: 'there is one at least',
+  },
+  {
+    figures: /^(?:memory|window)\./,
+    change: /^either\((?<share>inbox\.memoryShare|memory\.keptByClear), 1\) → shortest\(\k<share>, 1\)$/,
+    because: 'a share is never above all',
+  },
+  {
+    figures: /^effect\.rowsPerDay$/,
+    change: /^effect\.keepsRepeats \* traffic\.perDay → effect\.keepsRepeats \/ traffic\.perDay$/,
+    because: 'it counts only whether both are there',
+  },
+  {
+    figures: /^outage\.unsettled$/,
+    change: /^given\(horizons\.outage\) → given\(horizon\.outage\)$/,
+    because: 'an outage that is given has an end',
+  },
+  {
+    figures: /^escape\.redelivery$/,
+    change: /^horizon\.redelivery > window\.effective → horizon\.redelivery >= window\.effective$/,
+    because: 'a horizon as long as the window is later than it by nothing',
+  },
+  {
+    figures: /^escape\.replayMean$/,
+    change: /^positive\((?<late>shortest\(memory\.replayWithin, memory\.longest\) - memory\.surest)\) → \k<late>$/,
+    because: 'the other factor is nothing where this one is below it',
+  },
+  {
+    figures: /^escape\.replayMean$/,
+    change: /^-?memory\.(?:replayWithin|evictsAfter) .+ → -?memory\.(?:replayWithin \/ memory\.fits|fits \* )/,
+    because: 'what fits is the mean age, where anything is evicted; the other mention of that age says whether it is',
+  },
+  {
+    figures: /^memory\.fits$/,
+    change:
+      /^either\((?<one>given\(memory\.leastKept\)), memory\.refuses\) → (?:either\(memory\.refuses, \k<one>|(?:longest|shortest)\(\k<one>, memory\.refuses)\)$/,
+    because: 'both are 1 or absent',
+  },
+  {
+    figures: /^keys\.escaping$/,
+    change: /^given\(keys\.window\) → given\(effect\.idempotencyKeyWindow\)$/,
+    because: 'a window is there where the memory of the provider is',
+  },
+  {
+    figures: /^(?:escape\.replay|keys\.escaping)$/,
+    change: /^either\((?<growth>1 \/ positive\(.+\)), 1\) → longest\(\k<growth>, 1\)$/,
+    because: 'a replay never gets shorter by what arrives meanwhile',
+  },
+  {
+    figures: /^consumer\.busyTime$/,
+    change: /^consumer\.workTime \* (?<copies>longest\(.+\)) → consumer\.meanWorkTime \* \k<copies>$/,
+    because: 'this is read where nothing is said to be slow, and then the mean is that of ordinary work',
+  },
+  {
+    figures: /^lease\.overlap$/,
+    change: /^either\(consumer\.slowTime, consumer\.workTime\) → either\(consumer\.slowTime, consumer\.meanWorkTime\)$/,
+    because: 'without a slow time the mean is that of ordinary work',
+  },
+  {
+    figures: /^commit\.fetched$/,
+    change: /^shortest\(commit\.fetch, (?<arrived>.+)\) → shortest\(rebalance\.replayWorst, \k<arrived>\)$/,
+    because: 'the worst replay is a whole fetch where each fetch is committed',
+  },
+  {
+    figures: /^commit\.fetched$/,
+    change: /^given\(commit\.fetch\) → given\(commit\.ofBacklog\)$/,
+    because: 'half of a fetch is given where the fetch is',
+  },
+  {
+    figures: /^lease\.bufferCopies$/,
+    change: /^lease\.refusesLate \* ceil\((?<leases>.+)\) > 1 → lease\.refusesLate \* \k<leases> > 1$/,
+    because: 'more than one lease is more than one when it is rounded up; the rounding is there for rounding errors',
+  },
+  {
+    figures: /^lease\.bufferCopiesLeast$/,
+    change: /^shortest\(lease\.bufferCopies, (?<part>.+)\) → shortest\(source\.deliveries, \k<part>\)$/,
+    because: 'a part of the buffer never takes longer than all of it',
+  },
+  {
+    figures: /^(?:comparison|design)\./,
+    change: /^(?<before>.*)position\.bytes(?<after>.*) → \k<before>offsetsTable\.peakBytes\k<after>$/,
+    because: 'offset rows never expire, so their peak is their steady size',
+  },
+  {
+    figures: /^shortTable\.sizedRows$/,
+    change: /→ narrowCheck\.peakRows > 0 \* oneRow$/,
+    because: 'a window is never zero, so only a table without inserts is empty, and it has no expired rows either',
+  },
+  {
+    figures: /^narrowCheck\.bytesPerMinute$/,
+    change: /→ narrowCheck\.rowsPerMinute \* inbox\.rowSize$/,
+    because: 'this is the stated row size of the table, and its rows already require partitions',
+  },
+  {
+    figures: /^design\..*\.pagesPerInsert$/,
+    change: /→ longest\(offsetsTable\.pagesPerInsert, shortTable\.pagesPerInsert\)$/,
+    because: 'offsets cause no page reads',
+  },
+];

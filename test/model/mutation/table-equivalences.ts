@@ -1,0 +1,137 @@
+import type { Equivalence } from './judge.ts';
+
+export const tableEquivalences: readonly Equivalence[] = [
+  {
+    figures: /cleanup\.ceiling$/,
+    change: /^either\((?<ceilings>.+)\) → shortest\(\k<ceilings>\)$/,
+    because: 'runs with pauses between them never delete more than runs without',
+  },
+  {
+    figures: /insertsPerSecond$/,
+    change: /→ given\(table\.rows\) \* 0 \* (?:table\.rows|oneRow \/ (?:oneDay|oneHour|\w+Statement|busyHostDelay))$/,
+    because: 'the other factors only give the zero a unit',
+  },
+  {
+    figures: /dueShare$/,
+    change: /→ 0 \/ given\(.*sizedRows\)$/,
+    because: 'what is given is 1 or absent',
+  },
+  {
+    figures: /./,
+    change:
+      /^(?<before>.*)either(?<rest>\([\w.]+, (?:0|0 \* one\w+|noTime)\).*) → \k<before>(?:total|longest)\k<rest>$/,
+    because: 'counts, sizes and durations are never negative',
+  },
+  {
+    figures: /./,
+    change: /^either(?<rest>\(table\.(?:key\.streams|messagesPerTransaction), 1\).*) → longest\k<rest>$/,
+    because: 'there is at least one',
+  },
+  {
+    figures: /(?:interleavedFill|touchedPages)$/,
+    change: /→ (?:either\(table\.key\.streams, 1\)|table\.key\.streams)$/,
+    because: 'there is at least one stream, and the formula applies that default twice',
+  },
+  {
+    figures: /(?:timestampTuple|pageFill|treeBytesPerRow)$/,
+    change:
+      /^(?<before>.*)either\((?<count>[\w.]+), [01]\)(?<limit> > \d) → \k<before>\k<count>\k<limit>$|→ either\(table\.key\.streams, 2\) > 2$/,
+    because: 'neither the default nor an absent value exceeds the limit',
+  },
+  {
+    figures: /Fill$/,
+    change: /^(?<jitter>either\(table\.key\.jitter, 0 \* oneRow\)) <= (?<limit>.+) → \k<jitter> < \k<limit>$/,
+    because: 'neighbouring segments meet at the measured point',
+  },
+  {
+    figures: /Fill$/,
+    change:
+      /→ (?:either\(table\.key\.jitter, (?:1 \* )?oneRow\) <= .+|table\.key\.jitter(?: <= (?!10 ).+)?)$|^0 \* oneRow → (?:1 \* )?oneRow$/,
+    because: 'a jitter that is not set, or of one row, takes the first branch and never reaches the others',
+  },
+  {
+    figures: /mysql\.pageFill$/,
+    change:
+      /→ .*[?:] (?:positionRateHigh|innodbFillSecondary)(?:$| : \(\(either\(table\.key\.jitter, 0 \* oneRow\) <= 200 )|<= 10 \* oneRow → either\(table\.key\.jitter, 0 \* oneRow\) <= oneRow$/,
+    because: 'the fill is the lower of two values, and the other one is at most 15/16',
+  },
+  {
+    figures: /timestampTuple$/,
+    change: /^indexTupleHeaderBytes \+ timeBytes → .*sqliteTimeBytes/,
+    isBroad: true,
+    because: 'a posting list has an even size, so its padding absorbs one byte less',
+  },
+  {
+    figures: /(?:timestampIndex|cleanupIndex|integerKey\.index)BytesPerRow$/,
+    change: /^longest\(1, (?<fanout>floor.+)\) → (?:\k<fanout>|longest\(2, \k<fanout>\))$/,
+    because: 'an inner page holds hundreds of these small entries',
+  },
+  {
+    figures: /throughput(?:Low|High)$/,
+    change: /→ shortest\(1 - table\.insertLoss\w+, 1\)$/,
+    because: 'a loss is never negative',
+  },
+  {
+    figures: /integerKey\.heapBytesPerRow$/,
+    change:
+      /→ (?:align8\(\(tupleHeaderBytes \+ table\.postgres\.integerKeyRowData\) \/ oneByte\) \* oneByte(?: \+ (?:oneByte|bitBytes))?|\(tupleHeaderBytes .+) > toastThreshold$/,
+    because: 'padded sizes are multiples of 8, so the limit stays between the same two of them',
+  },
+  {
+    figures: /walPerMessage$/,
+    change: /→ table\.deletesRows \* table\.walPerDelete$/,
+    because: 'a factor of 0 or 1 can be applied twice',
+  },
+  {
+    figures: /extentBytesPerRow$/,
+    change: />= innodbExtentBytes \/ 2$/,
+    because: 'the two differ only at exactly half an extent, where rounding decides',
+  },
+  {
+    figures: /freshHeapBytesPerRow$/,
+    change:
+      /^either\(table\.mysql\.extentBytesPerRow, 0 \* oneByte\) → table\.mysql\.extentBytesPerRow$|^0 \* oneByte → (?:1 \* )?oneByte$/,
+    because: 'the unused part of an extent is never absent, so its default is not read',
+  },
+  {
+    figures: /treeBytesPerRow$/,
+    change: /→ table\.mysql\.otherIndexBytesPerRow \* table\.steadyFactor$/,
+    because: 'in InnoDB, deletes enlarge every index by the same factor',
+  },
+  {
+    figures: /touchedPages$/,
+    change: /→ longest\(table\.hasRandomKeys, table\.mysql\.otherIndexes\) > 0$/,
+    because: 'a sum of counts is positive exactly when the larger one is',
+  },
+  {
+    figures: /touchedPages$/,
+    change: /\* table\.treeBytesPerRow → .+ \* table\.heapBytesPerRow$/,
+    because: 'this is read without random indexes, and then inserts search the primary key',
+  },
+  {
+    figures: /redis\.(?:keyObject|embeddedBytes)$/,
+    change:
+      /→ longest\(table\.redis\.(?:keyStep, powerOfTwoAbove\(table\.redis\.object|valueStep, powerOfTwoAbove\(table\.redis\.\w+ValueSize)/,
+    because: 'the size class of a string is no coarser than that of the allocation that holds it',
+  },
+  {
+    figures: /redis\.(?:valueStep|embeddedBytes)$/,
+    change: /^table\.redis\.(?:separateV|v)alueSize \/ oneByte → table\.redis\.(?:separateV|v)alueSize \/ oneByte$/,
+    because: 'the two sizes differ only up to 64 B, where the smallest step applies',
+  },
+  {
+    figures: /fresh\w+BytesPerRow$/,
+    change: /→ table\.key\.groups >= 0 \* oneRow$/,
+    because: 'a number of groups is positive or absent',
+  },
+  {
+    figures: /bucketTableBytes$/,
+    change: /^table\.redis\.loadFactor \/ 1 → table\.redis\.loadFactor(?: \* 1)?$/,
+    because: 'the first term of the series is divided by 1',
+  },
+  {
+    figures: /mysql\.pageFill$/,
+    change: /→ table\.key\.jitter <= 10 \* oneRow$/,
+    because: 'the second segment then has no finite value at a jitter of 0, and the fill of the streams applies',
+  },
+];

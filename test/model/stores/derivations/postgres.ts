@@ -1,0 +1,139 @@
+import { firstGiven, type Inputs, longestOf, onlyWith, read, shortestOf, sumOf } from '../../absence.ts';
+import type { StoreDerivation, Table } from '../../tables/derivation.ts';
+import { countStreams, deriveCache, interpolateFill } from './b-tree.ts';
+import { addUpRow, growBy } from './row-parts.ts';
+
+const page = 8192;
+const indexSpace = page - 24 - 16;
+const linePointer = 4;
+
+const pad = (bytes: number): number => 8 * Math.ceil(bytes / 8);
+const heapTuple = (data: number): number => 24 + pad(data) + linePointer;
+const indexTuple = (data: number): number => 8 + pad(data) + linePointer;
+
+/** Only whole tuples fit in a page. Above 2,032 bytes a tuple moves to TOAST chunks, which add 2.61%. */
+const sizeHeap = (tuple: number): number =>
+  tuple - linePointer > 2032 ? 1.0261 * tuple : page / Math.floor((page - 24) / tuple);
+
+const sizeLeaves = (tuples: number, fill: number): number => (page * tuples) / (fill * indexSpace);
+
+/** Each leaf has an entry in an inner page, and those are 70% full. */
+function sizeIndexes(tuples: number, fill: number, indexes = 1): number {
+  const fanout = Math.floor((0.7 * indexSpace) / (tuples / indexes)) || 1;
+  return sizeLeaves(tuples, fill) + sizeLeaves(tuples, fill) / fanout;
+}
+
+/** Autovacuum starts at its threshold plus the scale factor, and at most once per minute. */
+function countUnvacuumed({ of, deletes }: Table): number {
+  if (of('waitsForVacuum') !== 1) return onlyWith(of('sizedRows'), 0);
+  const trigger = of('retention.vacuumThreshold') + of('sizedRows') * of('vacuumLag');
+  return longestOf(trigger * of('deletesRows'), 60 * deletes);
+}
+
+function size(table: Table): Inputs {
+  const { of, rows, deletes, isDeleting, isRandom, expiredShare } = table;
+  const unvacuumed = countUnvacuumed(table);
+  const garbage = expiredShare + unvacuumed / of('sizedRows');
+  const withDeletes = { heap: 1 + garbage, ascending: 1 + 2.5 * garbage, random: 1.188 + 1.25 * garbage };
+  const bloat = isDeleting ? withDeletes : { heap: 1, ascending: 1, random: 1 };
+
+  // One stream fills its pages to 90%. The others leave theirs half full.
+  const last = 1 / countStreams(table);
+  const interleaved = of('postgres.keepsStreamsApart') === 1 ? 0.9 : 1 / (last / 0.9 + (1 - last) / 0.5);
+  const jittered = interpolateFill(table, [0.9, 0.54, 0.73, 0.69]);
+  const fill = isRandom ? 0.69 : shortestOf(interleaved, jittered);
+
+  const [row, key] = [heapTuple(of('postgres.rowData')), indexTuple(of('postgres.keyData'))];
+  const heap = growBy(sizeHeap(row), bloat.heap);
+  const unique = growBy(
+    sizeIndexes(key, fill) * of('postgres.uniqueIndexes'),
+    isRandom ? bloat.random : bloat.ascending,
+  );
+
+  // Up to 200 rows of a transaction share one timestamp entry, with a 6-byte address each.
+  const sharing = Math.min(200, of('messagesPerTransaction'));
+  const time = sharing > 1 ? indexTuple(8 + 6 * sharing) / sharing : indexTuple(8);
+  const ordered =
+    sizeIndexes(time, 0.9) * of('postgres.timestampIndexes') + sizeLeaves(of('postgres.orderedIndexTuples'), 0.9);
+  const unordered = sizeIndexes(of('postgres.otherIndexTuples'), 0.69, of('postgres.otherIndexes'));
+
+  const pairHeap = growBy(sizeHeap(heapTuple(of('postgres.integerKeyRowData'))), bloat.heap);
+  const pairIndex = growBy(sizeIndexes(indexTuple(16), 0.9), bloat.ascending);
+  const saved = (state: 0 | 1): number => heap[state] + unique[state] - pairHeap[state] - pairIndex[state];
+  return {
+    ...addUpRow(table, {
+      heap,
+      unique,
+      secondary: [ordered + unordered, ordered * bloat.ascending + unordered * bloat.random],
+      cleanup: sizeIndexes(time, 0.9) * withDeletes.ascending,
+    }),
+    dueShare: expiredShare,
+    deadRows: sumOf(unvacuumed, deletes * of('effect.longestTransaction')),
+    'postgres.deadUntilVacuum': unvacuumed,
+    'postgres.deadShare': unvacuumed / of('sizedRows'),
+    'postgres.heapTuple': row,
+    'postgres.indexTuple': key,
+    'postgres.timestampTuple': time,
+    'postgres.interleavedFill': interleaved,
+    'postgres.jitterFill': jittered,
+    'postgres.leafFill': fill,
+    'postgres.timestampIndexBytesPerRow': ordered,
+    'postgres.otherIndexBytesPerRow': unordered,
+    'integerKey.heapBytesPerRow': pairHeap[0],
+    'integerKey.indexBytesPerRow': pairIndex[0],
+    'integerKey.savedPerRow': saved(0),
+    'integerKey.saved': rows * saved(1),
+  };
+}
+
+const hotUpdate = 124;
+
+/** Scales the measured insert: 302 B with 40 B of columns and a 32-byte key, of which the commit is 37.4 B. */
+function deriveWal(table: Table, pages: number, fill: number): Inputs {
+  const { of, role, inserts, updates } = table;
+  const sharedCommit = 37.4 * (1 - 1 / firstGiven(of('messagesPerTransaction'), 1));
+  const entries =
+    16 * of('postgres.timestampIndexes') + of('postgres.otherIndexTuples') + of('postgres.orderedIndexTuples');
+  const insert = sumOf(
+    302 + (of('postgres.rowData') - 40) + (pad(of('postgres.keyData')) - 32) - sharedCommit,
+    entries + 48 * (of('postgres.timestampIndexes') + of('postgres.otherIndexes')),
+  );
+  const plain = insert - (302 - 253);
+  const removal = 85 * of('deletesRows');
+  const insertsPerPage = (inserts * of('checkpointInterval')) / pages;
+  const images = (page * fill * (1 - Math.exp(-insertsPerPage))) / insertsPerPage;
+  const perRow = insert + removal + images;
+  const mark = of('heapOnlyUpdates') === 1 ? hotUpdate : plain;
+  return {
+    walPerInsert: insert,
+    walPerPlainInsert: plain,
+    walPerDelete: removal,
+    fullPageImagesPerRow: images,
+    walPerRow: perRow,
+    walPerSecond: role === 'offsets' ? hotUpdate * updates : perRow * inserts + plain * updates,
+    ...(role === 'outbox' && deriveOutbox(table, sumOf(plain + mark * of('updatesPerRow') + removal, images))),
+  };
+}
+
+/** Dead row versions wait for the longest transaction, and then for the next vacuum. */
+function deriveOutbox({ of, rows, inserts, updates, deletes }: Table, walPerMessage: number): Inputs {
+  const trigger = rows * of('vacuumLag') + firstGiven(of('retention.vacuumThreshold'), 0);
+  const vacuumDelay = longestOf(60, trigger / (updates + deletes));
+  const lifetime = vacuumDelay + firstGiven(of('longestTransaction'), of('effect.longestTransaction'), 0);
+  return {
+    vacuumDelay,
+    deadRows: lifetime * (updates + deletes),
+    deadEntries: lifetime * (deletes + updates * (1 - of('heapOnlyUpdates'))),
+    walPerMessage,
+    walPerSecond: walPerMessage * inserts,
+    'slot.walPerSecond': sumOf(walPerMessage * inserts, of('databaseWal')) * of('slotted'),
+  };
+}
+
+export const postgres: StoreDerivation = {
+  size,
+  load(table, sizes, maxBytes) {
+    const cache = deriveCache(table, maxBytes, read(sizes, 'uniqueIndexBytesPerRow'), page);
+    return { ...cache, ...deriveWal(table, read(cache, 'touchedPages'), read(sizes, 'postgres.leafFill')) };
+  },
+};

@@ -1,0 +1,139 @@
+import type { SizeBasis } from '../../../src/model/tables/scope.ts';
+import type { TableRole } from '../../../src/model/stores/store.ts';
+import { atLeastZero, firstGiven, type Inputs, onlyWith, read, shortestOf } from '../absence.ts';
+
+/** Reads a number of the table by its name without `table.`, or any other number by its id. */
+export type Reader = (name: string) => number;
+
+/** What the derivation of a store knows about a table. */
+export type Table = ReturnType<typeof describeTable>;
+
+export interface StoreDerivation {
+  readonly size: (table: Table) => Inputs;
+  /** Page reads and WAL. They come second because the hot index cannot exceed the whole table. */
+  readonly load?: (table: Table, sizes: Inputs, maxBytes: number) => Inputs;
+}
+
+export interface Sizing {
+  readonly basis: SizeBasis;
+  readonly model?: StoreDerivation | undefined;
+}
+
+/** The metrics of any one table, by their names without `table.`, from docs/model.md and the notes. */
+export function deriveTable(of: Reader, role: TableRole, { basis, model }: Sizing): Inputs {
+  const table = describeTable(of, role);
+  const { rows, inserts, updates, deletes } = table;
+  // A stated row size of the outbox says nothing about its columns, so no part of the model applies.
+  const store = basis === 'inbox' || (basis === 'stated' && role === 'outbox') ? undefined : model;
+  const sizes = store?.size(table) ?? {};
+  const isModelled = basis === 'model' && store !== undefined;
+  const flat = basis === 'inbox' ? onlyWith(inserts, of('inbox.bytesPerRow')) : of('rowSize');
+  const size = (name: string): number => (isModelled ? read(sizes, name) : flat);
+  const bytesPerRow = size('bytesPerRow');
+  const growth = inserts * size('freshBytesPerRow');
+
+  const overdue = inserts * firstGiven(table.partition, of('ttlLag'), of('retention.interval'), 0);
+  const peakRows = role === 'offsets' || role === 'short-window' ? of('peakRows') : rows + overdue;
+  const counted = of('rowSizeIncludesExpired') === 1 ? rows : peakRows;
+  const special = deriveRole(table);
+  const held = role === 'short-window' ? of('backlogRows') : read(special, 'backlogRows');
+  const spacePerRow = bytesPerRow * of('spaceFactor');
+  const maxBytes = counted * spacePerRow + firstGiven(held, 0) * spacePerRow;
+  const allSizes = { ...sizes, bytesPerRow, itemSize: size('itemSize') };
+  const load = store?.load?.(table, allSizes, maxBytes) ?? {};
+  return {
+    bytes: rows * bytesPerRow,
+    peakRows,
+    peakBytes: counted * bytesPerRow,
+    maxBytes,
+    shortfallBytes: inserts * atLeastZero(of('window.required') - of('window')) * spacePerRow,
+    growthPerSecond: growth,
+    timeToFull: of('freeDisk') / growth,
+    updatesPerSecond: updates,
+    deletesPerSecond: deletes,
+    writesPerSecond: inserts + updates + deletes,
+    deadRows: deletes * of('effect.longestTransaction'),
+    throughputLow: slowDown(table, of('overhead.inboxLow'), read(load, 'insertLossHigh')),
+    throughputHigh: slowDown(table, of('overhead.inboxHigh'), read(load, 'insertLossLow')),
+    ...deriveCleanup(table),
+    ...allSizes,
+    ...special,
+    ...load,
+  };
+}
+
+function describeTable(of: Reader, role: TableRole) {
+  const rows = of('rows');
+  const inserts = role === 'offsets' ? onlyWith(rows, 0) : of('insertsPerSecond');
+  const removesSingleRows = of('deletesRows') + of('expires') >= 1;
+  const shortPartition = removesSingleRows ? Number.NaN : of('window') / 10;
+  return {
+    of,
+    role,
+    rows,
+    inserts,
+    updates: role === 'offsets' ? of('updatesPerSecond') : inserts * of('updatesPerRow'),
+    deletes: inserts * of('deletesRows'),
+    isDeleting: of('deletesRows') === 1,
+    isRandom: of('hasRandomKeys') === 1,
+    partition: role === 'short-window' ? shortPartition : of('droppedPartition'),
+    expiredShare: findExpiredShare(of, role),
+  };
+}
+
+/** Offsets never expire, and the short-window table counts its expired keys as rows. */
+function findExpiredShare(of: Reader, role: TableRole): number {
+  if (role === 'offsets') return onlyWith(of('rows'), 0);
+  if (role === 'short-window') return onlyWith(of('sizedRows'), 0);
+  const expired = of('retention.interval') * of('insertsPerSecond');
+  return firstGiven(
+    expired / of('rows'),
+    of('retention.interval') / of('window'),
+    of('retention.batch') / of('rows'),
+    0,
+  );
+}
+
+/** An insert lengthens only the transactions that have one, and cache misses lengthen the insert. */
+function slowDown({ of, inserts }: Table, withEveryInsert: number, lostToMisses: number): number {
+  const insertTime = (1 - withEveryInsert) / withEveryInsert / (1 - firstGiven(lostToMisses, 0));
+  return 1 / (1 + insertTime * firstGiven(inserts / of('inbox.insertsPerSecond'), 1));
+}
+
+/** Batches are not rounded. A run that exceeds its interval delays the next, so continuous deletes are the limit. */
+function deriveCleanup({ of, inserts }: Table): Inputs {
+  const [interval, batchTime] = [of('retention.interval'), of('retention.batchTime')];
+  const batches = shortestOf(of('retention.batchesPerRun'), Math.max(1, of('retention.timeBudget') / batchTime));
+  const rowsAtOnce = of('retention.workers') * of('retention.batch');
+  const capacity = shortestOf((rowsAtOnce * batches) / interval, rowsAtOnce / batchTime);
+  return {
+    'cleanup.rowsPerRun': inserts * interval,
+    'cleanup.batchesPerRun': batches,
+    'cleanup.fullRunTime': batches * batchTime,
+    'cleanup.ceilingBackToBack': rowsAtOnce / batchTime,
+    'cleanup.ceiling': capacity,
+    'cleanup.utilisation': inserts / capacity,
+  };
+}
+
+function deriveRole({ of, role, rows, inserts, updates, deletes, partition, expiredShare }: Table): Inputs {
+  if (role === 'short-window') return { dueShare: expiredShare, droppedPartition: partition };
+  if (role === 'offsets') {
+    return {
+      insertsPerSecond: inserts,
+      dueShare: expiredShare,
+      pagesPerInsert: onlyWith(rows, 0),
+      throughputLow: onlyWith(rows, of('overhead.offsetLow')),
+      throughputHigh: onlyWith(rows, of('overhead.offsetHigh')),
+    };
+  }
+  if (role !== 'outbox') return {};
+  // Nothing is reclaimed while a transaction is open. A HOT update leaves no entry in the indexes.
+  const open = firstGiven(of('longestTransaction'), of('effect.longestTransaction'));
+  return {
+    backlogRows: (updates + deletes) * open,
+    deadRows: (updates + deletes) * open,
+    deadEntries: (deletes + updates * (1 - of('heapOnlyUpdates'))) * open,
+    'slot.walPerSecond': of('slotted') * of('databaseWal'),
+  };
+}

@@ -1,0 +1,88 @@
+import type { TableRole } from '../../../src/model/stores/store.ts';
+import { type Inputs, read } from '../absence.ts';
+import { deriveTable, type Sizing } from './derivation.ts';
+
+interface Naming {
+  readonly role: TableRole;
+  /** The ids that are not `<table>.<name>`. They are written out so that a wrong binding in the model fails a test. */
+  readonly ids: Readonly<Record<string, string>>;
+}
+
+const perMessage = {
+  window: 'window.requested',
+  insertsPerSecond: 'inbox.insertsPerSecond',
+  rows: 'inbox.rows',
+  sizedRows: 'inbox.rows',
+};
+
+const under = (prefix: string, names: string): Record<string, string> =>
+  Object.fromEntries(names.split(' ').map((name) => [name, `${prefix}.${name}`]));
+
+/** The inbox comes first, because other tables can take its row size. */
+const tables: Readonly<Record<string, Naming>> = {
+  inbox: { role: 'keys', ids: { ...perMessage, peakBytes: 'inbox.bytesBeforeCleanup', maxBytes: 'inbox.peakBytes' } },
+  plainTable: { role: 'keys', ids: { ...perMessage, bytes: 'inbox.plainBytes' } },
+  partitionedTable: {
+    role: 'keys',
+    ids: { ...perMessage, peakRows: 'inbox.partitionedPeakRows', peakBytes: 'inbox.partitionedPeakBytes' },
+  },
+  expiringTable: {
+    role: 'keys',
+    ids: { ...perMessage, peakRows: 'inbox.expiringPeakRows', peakBytes: 'inbox.expiringPeakBytes' },
+  },
+  callsTable: { role: 'call-results', ids: perMessage },
+  shortTable: {
+    role: 'short-window',
+    ids: {
+      ...under('narrowCheck', 'window rows peakRows backlogRows bytes peakBytes'),
+      ...under('narrowCheck', 'insertsPerSecond deletesPerSecond writesPerSecond'),
+      maxBytes: 'narrowCheck.outageBytes',
+    },
+  },
+  offsetsTable: {
+    role: 'offsets',
+    ids: {
+      ...under('position', 'rows bytes updatesPerSecond walPerSecond'),
+      sizedRows: 'position.rows',
+      peakRows: 'position.rows',
+    },
+  },
+  outbox: {
+    role: 'outbox',
+    ids: {
+      window: 'outbox.rowRetention',
+      sizedRows: 'outbox.rows',
+      rowSize: 'outbox.statedBytesPerRow',
+      peakBytes: 'outbox.bytesBeforeCleanup',
+      maxBytes: 'outbox.peakBytes',
+    },
+  },
+};
+
+export const idIn = (key: string, name: string): string =>
+  tables[key]?.ids[name] ?? (key === 'inbox' && name.includes('.') ? name : `${key}.${name}`);
+
+export type SizingOf = (key: string, role: TableRole) => Sizing;
+
+/** Building the same ids again for every sample would take longer than the arithmetic. */
+function cached(build: (name: string) => string): (name: string) => string {
+  const ids: Record<string, string> = {};
+  return (name) => (ids[name] ??= build(name));
+}
+
+const scopes = Object.entries(tables).map(([key, { role }]) => ({
+  key,
+  role,
+  idOf: cached((name) => idIn(key, name)),
+  settingOf: cached((name) => `${role === 'outbox' ? 'outbox' : 'inbox'}.${name}`),
+}));
+
+/** Applies the derivation of a table to each table, and adds the results to `figures`. */
+export function addTables(figures: Record<string, number>, inputs: Inputs, sizingOf: SizingOf): void {
+  for (const { key, role, idOf, settingOf } of scopes) {
+    const of = (name: string): number =>
+      figures[idOf(name)] ?? inputs[idOf(name)] ?? inputs[settingOf(name)] ?? figures[name] ?? read(inputs, name);
+    const metrics = deriveTable(of, role, sizingOf(key, role));
+    for (const name of Object.keys(metrics)) figures[idOf(name)] = read(metrics, name);
+  }
+}
