@@ -1,12 +1,4 @@
-import {
-  type BudgetOutcome,
-  type BudgetVerdict,
-  type Figure,
-  findUnselectedTable,
-  type Gate,
-  type Measured,
-  type Plan,
-} from '../model/index.ts';
+import type { BudgetOutcome, BudgetVerdict, Figure, Gate, Measured } from '../model/index.ts';
 import { boundsOf } from './baseline-limit.ts';
 import type { Budget, Side } from './budget.ts';
 import type { Unit } from '../units/index.ts';
@@ -143,23 +135,4 @@ function compute(budget: Budget, figures: Figures, side: Side, plan: string): Co
 
 function printable(base: number, { unit }: Side): Measured {
   return unit === undefined ? { value: base } : { value: fromBase(base, unit), unit };
-}
-
-/** Judges the budgets of a plan, and notes each one that limits a table which is not selected. */
-export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Baseline): Gate {
-  const gate = judgeBudgets(budgets, plan.figures, baseline);
-  return { ...gate, budgets: gate.budgets.map((verdict) => withNote(plan, verdict)) };
-}
-
-function withNote(plan: Plan, verdict: BudgetVerdict): BudgetVerdict {
-  for (const id of verdict.figures) {
-    const table = findUnselectedTable(plan, id);
-    if (table === undefined) continue;
-    const instead = plan.figures.get(id)?.unit === 'B' ? 'provision.dataBytes' : 'the provision metrics';
-    return {
-      ...verdict,
-      note: `${id} describes the ${table.label}, but the selected design is ${plan.assessment.name}; use ${instead} for that`,
-    };
-  }
-  return verdict;
 }

@@ -1,6 +1,7 @@
 // Plans with changed inputs: solve, sweep and ranges.
 export { SplitMix64 } from './explore/draws.ts';
 export { drawsOf, type Sampling, usualSampling } from './explore/ranges.ts';
+export { sampleFigures } from './explore/sample.ts';
 export { selectedSheetFor } from './explore/selected-sheet.ts';
 export { type FigureSensitivity, type Influence, type Sensitivity, sensitivityOf } from './explore/sensitivity.ts';
 export { type Constraint, type Solution, solve, type SolvedPoint } from './explore/solve.ts';

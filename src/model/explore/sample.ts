@@ -1,4 +1,5 @@
-import type { Variation } from '../evaluation/variation.ts';
+import { Variation } from '../evaluation/variation.ts';
+import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { levels } from '../results/finding.ts';
 import type { DesignShare, FigureRange, FindingShare, Uncertainty } from '../results/uncertainty.ts';
@@ -34,6 +35,29 @@ export function sampleProfile(
     figures: spreads(scenario, evaluate, draws, { samples, seed }, isWanted),
     ...verdictShares(scenario, evaluate, draws, { samples: judged, seed }),
   };
+}
+
+/** The values of some metrics in each sample. A metric that is absent or unbounded in a sample is left out of it. */
+export function sampleFigures(
+  profile: Profile,
+  ids: readonly string[],
+  sampling: Sampling,
+): readonly ReadonlyMap<string, Pick<Figure, 'value'>>[] {
+  const draws = drawsOf(profile);
+  if (draws.length === 0 || ids.length === 0) return [];
+  const variation = new Variation(
+    profile,
+    draws.flat().map(({ path }) => path),
+    chooseSheet(profile, ids),
+  );
+  const evaluate = variation.evaluatorOf(ids);
+  const samples: Map<string, Pick<Figure, 'value'>>[] = [];
+  eachSample(variation, draws, sampling, () => {
+    evaluate();
+    const known = ids.filter((id) => Number.isFinite(variation.read(id)));
+    samples.push(new Map(known.map((id) => [id, { value: variation.read(id) }])));
+  });
+  return samples;
 }
 
 function spreads(
@@ -78,7 +102,7 @@ function verdictShares(
 
 /** The same seed gives the same sequence, whatever its length. */
 function eachSample(
-  scenario: Scenario,
+  variation: Variation,
   draws: readonly Draw[],
   { samples, seed }: Sampling,
   read: (sample: number) => void,
@@ -87,7 +111,7 @@ function eachSample(
   const uniforms = new Float64Array(draws.length);
   for (let sample = 0; sample < samples; sample++) {
     for (let draw = 0; draw < uniforms.length; draw++) uniforms[draw] = generator.next();
-    setDraws(scenario, draws, uniforms);
+    setDraws(variation, draws, uniforms);
     read(sample);
   }
 }

@@ -44,6 +44,7 @@ export function fleetReview(fleet: Fleet, extent: FleetExtent): Section[] {
     remarksSection('Invalid profiles', faultsOf(fleet.rows), extent.remarks),
     remarksSection('Failed budgets', budgetsOf(fleet.rows, isBroken), extent.remarks),
     remarksSection('Budgets without a baseline', budgetsOf(fleet.rows, isNew), extent.remarks),
+    remarksSection('Passed budgets with notes', budgetsOf(fleet.rows, isMetWithNote), extent.remarks),
     findingsSection(fleet.rows),
     remarksSection('Failures and warnings', listProblems(fleet.rows), extent.remarks),
   ]);
@@ -90,6 +91,8 @@ function listProblems(rows: readonly FleetRow[]): Remark[] {
 
 /** A budget against a baseline that does not have the profile: seen, so that a wrong folder does not pass for ever. */
 const isNew = ({ outcome }: FleetBudget): boolean => outcome === 'new';
+
+const isMetWithNote = ({ outcome, note }: FleetBudget): boolean => outcome === 'met' && note !== undefined;
 
 function budgetsOf(rows: readonly FleetRow[], which: (budget: FleetBudget) => boolean): Remark[] {
   return rows.flatMap(({ profile, budgets }) =>

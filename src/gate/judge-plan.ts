@@ -1,0 +1,44 @@
+import { sampleFigures, usualSampling } from '../model/explore.ts';
+import { type BudgetVerdict, findUnselectedTable, type Gate, type Plan } from '../model/index.ts';
+import { printSignificant } from '../units/index.ts';
+import type { Budget } from './budget.ts';
+import { type Baseline, type Figures, holds, judgeBudgets, noBaseline } from './judge.ts';
+
+/** Gives a frequency to about three percentage points, and is quick enough for a fleet. */
+const samples = 1000;
+
+/** Judges the budgets of a plan, with a note where the outcome alone would mislead. */
+export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Baseline): Gate {
+  const gate = judgeBudgets(budgets, plan.figures, baseline);
+  const ids = [...new Set(gate.budgets.flatMap(({ figures }) => figures))];
+  const { seed } = plan.uncertainty ?? usualSampling;
+  const sampled = sampleFigures(plan.profile, ids, { samples, seed });
+  const verdicts = gate.budgets.map((verdict, index) => {
+    const notes = [describeUnselected(plan, verdict), describeRange(budgets[index], verdict, sampled)].filter(Boolean);
+    return notes.length === 0 ? verdict : { ...verdict, note: notes.join('; ') };
+  });
+  return { ...gate, budgets: verdicts };
+}
+
+function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | undefined {
+  for (const id of figures) {
+    const table = findUnselectedTable(plan, id);
+    if (table === undefined) continue;
+    const instead = plan.figures.get(id)?.unit === 'B' ? 'provision.dataBytes' : 'the provision metrics';
+    return `${id} describes the ${table.label}, but the selected design is ${plan.assessment.name}; use ${instead} for that`;
+  }
+  return undefined;
+}
+
+/** A baseline has only its likely values, so a limit relative to it is not sampled. */
+function describeRange(
+  budget: Budget | undefined,
+  { outcome, expression }: BudgetVerdict,
+  sampled: readonly Figures[],
+): string | undefined {
+  if (budget?.rule.kind !== 'comparison' || outcome === 'unknown') return undefined;
+  const failed = sampled.filter((figures) => judgeBudgets([budget], figures, noBaseline).worst !== undefined).length;
+  if (failed === (holds(outcome) ? 0 : sampled.length)) return undefined;
+  const share = printSignificant(failed / sampled.length, 'share', 2);
+  return `${expression} is judged at the likely value of each range, and fails in ${share} of the samples`;
+}
