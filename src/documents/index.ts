@@ -29,6 +29,9 @@ export interface JsonSchema {
 
 /** The JSON Schema (draft 2020-12) of a document. Import this module only where a schema is asked for. */
 export function jsonSchemaOf(document: GenericSchema): JsonSchema {
-  const { $schema, title, description, ...rest } = toJsonSchema(document, { target: 'draft-2020-12' });
+  const { $schema, title, description, ...rest } = toJsonSchema(document, {
+    target: 'draft-2020-12',
+    typeMode: 'input',
+  });
   return { $schema, title, description, ...rest };
 }

@@ -25,7 +25,7 @@ export function explainInstance(quote: Quote): InstanceChoice | undefined {
   if (placement === undefined) return undefined;
   const usable =
     service.billing === 'cache-capacity'
-      ? ''
+      ? describeBand(quote, placement)
       : `; ${printBytes(placement.capacity)} is usable (${printPercent(usableFraction(service))} of memory)`;
   const baseName = base === placement.instance ? 'this size' : base?.name;
   const anyway =
@@ -36,6 +36,13 @@ export function explainInstance(quote: Quote): InstanceChoice | undefined {
     reason: `The ${describeDemand(quote)}${usable}.${anyway}`,
     ...(nearStep !== undefined && { nearStep }),
   };
+}
+
+function describeBand({ service, read }: Quote, { instance }: Placement): string {
+  const previous = service.instances[service.instances.indexOf(instance) - 1];
+  return previous !== undefined && read('provision.memoryBytes') <= previous.memory * usableFraction(service)
+    ? `, but ${read('billing.minimumGiB')} GiB in this band costs less than that size in ${previous.name}`
+    : '';
 }
 
 function describeStep({ service, base, read }: Quote, current: Placement): string | undefined {

@@ -1,5 +1,5 @@
+import { GiB, type Instance, isDatabaseServer, type Service } from '../inputs/prices.ts';
 import { type Profile, quantity, text } from '../inputs/profile.ts';
-import { type Instance, isDatabaseServer, type Service } from '../inputs/prices.ts';
 
 /** The machines that hold a given amount of memory. */
 export interface Placement {
@@ -35,9 +35,23 @@ export function placeMemory(service: Service, bytes: number, base?: Instance): P
       return { instance, shards, capacity: shards * usable };
     })
     .filter(({ shards }) => shards <= maxShards);
-  // A band follows from the size, and an existing instance that is large enough stays.
-  if (service.billing === 'cache-capacity') return fitting[0];
+  if (service.billing === 'cache-capacity') return chooseBand(service, bytes, fitting);
+  // An existing instance that is large enough stays.
   return fitting.find(({ instance }) => instance === base) ?? fitting.toSorted(byPrice)[0];
+}
+
+/** The fewest GiB that are billed. A band starts above the end of the previous one. */
+export function findMinimumGiB({ billing, instances, rules }: Service, band: Instance | undefined): number | undefined {
+  const previous = billing === 'cache-capacity' && band ? instances[instances.indexOf(band) - 1] : undefined;
+  return previous ? Math.max(Math.floor(previous.memory / GiB) + 1, rules.minimumGiB ?? 0) : rules.minimumGiB;
+}
+
+/** The rate falls from band to band, so the start of a larger band can cost less than the size needed. */
+function chooseBand(service: Service, bytes: number, fitting: readonly Placement[]): Placement | undefined {
+  const needed = Math.max(1, Math.ceil(bytes / usableFraction(service) / GiB));
+  const price = ({ instance }: Placement): number =>
+    Math.max(needed, findMinimumGiB(service, instance) ?? 0) * instance.hourly.amount;
+  return fitting.toSorted((one, other) => price(one) - price(other))[0];
 }
 
 /** Rounded, so that two shards at half the price tie with one. */

@@ -8,11 +8,11 @@ import {
   type FixedValues,
   type Worksheet,
 } from '../evaluation/worksheet.ts';
-import { GiB, type Instance, type Price, type Service } from '../inputs/prices.ts';
+import { GiB, type Instance, isDatabaseServer, type Price, type Service } from '../inputs/prices.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { declareBill } from './billing-figures.ts';
-import { findBaseInstance, type Placement, placeMemory, usableFraction } from './instances.ts';
+import { findBaseInstance, findMinimumGiB, placeMemory, type Placement, usableFraction } from './instances.ts';
 
 /** The bill of one design on one service. */
 export interface Quote extends Worksheet {
@@ -20,6 +20,8 @@ export interface Quote extends Worksheet {
   /** USD per month; NaN if unknown. */
   readonly monthly: number;
   readonly placement: Placement | undefined;
+  /** The storage needed, if it exceeds the limit of the service. */
+  readonly excessiveBytes: number | undefined;
   /** The instance that the effect needs anyway; undefined if the service is used only for dedup. */
   readonly base: Instance | undefined;
 }
@@ -33,9 +35,15 @@ function lookUpRule(label: string, value: number | undefined, unit: Unit = '1'):
   return { label, unit, value: value ?? Number.NaN, source: 'docs/cost.md#billing-rules' };
 }
 
+function findExcessiveSize(service: Service, read: Worksheet['read']): number | undefined {
+  const own = read(service.billing === 'instance' ? 'provision.diskBytes' : 'provision.dataBytes');
+  const bytes = own + (isDatabaseServer(service) ? read('cost.existing.storage') || 0 : 0);
+  return bytes > (service.rules.maximumGiB ?? Infinity) * GiB ? bytes : undefined;
+}
+
 export function quoteDesign(context: DesignContext, design: Design, service: Service): Quote {
   const { profile } = context;
-  const { prices, rules, billing } = service;
+  const { rules, billing } = service;
   const resources = sizeDemand(context, design);
   const tables = listStoredTables(profile, design);
   const written = findKeyTable(design) ?? tables[0];
@@ -44,7 +52,11 @@ export function quoteDesign(context: DesignContext, design: Design, service: Ser
   const sharesDatabase = written?.role === 'call-results' && storeOf(profile).medium === 'disk';
   const isDedicated = keysAreSeparate(profile) && tables.length > 0 && !sharesDatabase;
   const base = isDedicated ? undefined : findBaseInstance(profile, service);
-  const placement = placeMemory(service, resources.read('provision.memoryBytes'), base);
+  const excessiveBytes = findExcessiveSize(service, resources.read);
+  // What cannot be bought has no price.
+  const prices = excessiveBytes === undefined ? service.prices : {};
+  const placement =
+    excessiveBytes !== undefined ? undefined : placeMemory(service, resources.read('provision.memoryBytes'), base);
   const lookups: FixedValues = {
     'price.storage': lookUpPrice('price per GiB-month', prices.storage),
     'price.memory': lookUpPrice('price per GiB-hour', prices.memory),
@@ -62,7 +74,7 @@ export function quoteDesign(context: DesignContext, design: Design, service: Ser
     'billing.dedicated': lookUpRule('the service is used only for dedup', Number(isDedicated)),
     'billing.instanceMemory': lookUpRule('memory of the chosen size', placement?.instance.memory, 'B'),
     'billing.usableMemory': lookUpRule('usable memory', usableFraction(service), 'share'),
-    'billing.minimumGiB': lookUpRule('minimum size in GiB', rules.minimumGiB),
+    'billing.minimumGiB': lookUpRule('minimum size in GiB', findMinimumGiB(service, placement?.instance)),
     'billing.includedIops': lookUpRule('IOPS of a small volume', rules.includedIops),
     'billing.largeVolumeGiB': lookUpRule('minimum size of a large volume in GiB', rules.largeVolumeGiB),
     'billing.largeVolumeIops': lookUpRule('IOPS included with a large volume', rules.largeVolumeIops),
@@ -80,6 +92,7 @@ export function quoteDesign(context: DesignContext, design: Design, service: Ser
     service,
     monthly: read('cost.monthly'),
     placement,
+    excessiveBytes,
     base,
     read,
     listFigures: () => [...resources.listFigures(), ...listFigures()],

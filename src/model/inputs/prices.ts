@@ -21,6 +21,7 @@ export interface Price {
   readonly amount: number;
   readonly source: string;
   readonly date?: string;
+  readonly region?: string;
   /** False for a price from the user's file, or with a discount. */
   readonly isListPrice: boolean;
 }
@@ -37,6 +38,7 @@ export interface Instance {
 export interface BillingRules {
   readonly usableMemory?: number;
   readonly minimumGiB?: number;
+  readonly maximumGiB?: number;
   readonly includedIops?: number;
   readonly largeVolumeGiB?: number;
   readonly largeVolumeIops?: number;
@@ -71,6 +73,8 @@ export interface Pricing {
   readonly service: Service;
   /** Every service of the provider, if a provider was named. */
   readonly compared: readonly Service[];
+  /** The provider's other ways to bill the same store, such as provisioned instead of on demand. */
+  readonly otherModes?: readonly Service[];
   /** Where the service was named, for messages. */
   readonly place: string;
 }

@@ -1,3 +1,4 @@
+import { printSignificant } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { isUnsized, listStoredTables } from '../capacity/demand.ts';
 import { billing } from '../cost/billing-figures.ts';
@@ -10,7 +11,7 @@ import { listMissingDelays } from '../evaluation/resend-window.ts';
 import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
 import type { Figure } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
-import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
+import { GiB, isDatabaseServer, type Price, type Pricing } from '../inputs/prices.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
 import { components, type CostEstimate, type CostLine, knownOrNull } from '../results/cost.ts';
@@ -51,7 +52,9 @@ export function estimateCost(
     ...(!Number.isFinite(quote.monthly) && { problem: `${pricing.place}: ${explainUnknown(context, design, quote)}` }),
     ...(instance && { instance }),
     ...(saving && { saving }),
-    notes: hasState ? listNotes(quote) : ['This design stores nothing in this service.'],
+    notes: hasState
+      ? [...listNotes(quote), ...describeUnusedPrices(quote)]
+      : ['This design stores nothing in this service.'],
     notSized: [
       'CPU',
       ...(service.billing === 'instance' ? ['write IOPS'] : []),
@@ -101,13 +104,30 @@ function listNotes({ service, read, base }: Quote): readonly string[] {
 
 function describeBasis({ service, placement }: Quote): string {
   const prices = [...Object.values(service.prices), ...(placement ? [placement.instance.hourly] : [])];
+  const listRegions = (among: readonly Price[]): readonly string[] => [
+    ...new Set(among.flatMap(({ region = service.region }) => region ?? [])),
+  ];
+  const [region = service.region, otherRegion] = listRegions(prices);
   const parts = [true, false].flatMap((isList) => {
     const group = prices.filter(({ isListPrice }) => isListPrice === isList);
     const dates = group.flatMap(({ date }) => date ?? []).toSorted();
+    const where = otherRegion === undefined ? '' : ` for ${listRegions(group).join(' and ')}`;
     const asOf = dates.length === 0 ? '' : ` as of ${[...new Set([dates[0], dates.at(-1)])].join(' to ')}`;
-    return group.length === 0 ? [] : [`${isList ? 'list' : 'your'} prices${asOf}`];
+    return group.length === 0 ? [] : [`${isList ? 'list' : 'your'} prices${where}${asOf}`];
   });
-  return [parts.join(' and ') || 'no prices', service.region].filter(Boolean).join(', ');
+  return [parts.join(' and ') || 'no prices', otherRegion === undefined && region].filter(Boolean).join(', ');
+}
+
+/** A note and not an error, because a service can inherit prices from one with another billing model. */
+function describeUnusedPrices({ service, listFigures }: Quote): readonly string[] {
+  const used = new Set(listFigures().map(({ id }) => id));
+  if (used.has('price.instance')) used.add('price.vcpu').add('price.memory');
+  return Object.entries(service.prices)
+    .filter(([name, { isListPrice }]) => !isListPrice && !used.has(`price.${name}`))
+    .map(
+      ([name]) =>
+        `Your price for ${name} is not used: ${service.id} has "${service.billing}" billing, which has no such charge.`,
+    );
 }
 
 function explainUnknown(context: DesignContext, design: Design, quote: Quote): string {
@@ -116,6 +136,12 @@ function explainUnknown(context: DesignContext, design: Design, quote: Quote): s
   const { service, placement, read } = quote;
   if (!Number.isFinite(read('provision.dataBytes') + read('provision.writesPerSecond'))) {
     return 'the size of the design is unknown. Set workload.throughput and inbox.window, and source.partitions for stored offsets.';
+  }
+  if (quote.excessiveBytes !== undefined) {
+    const [needed, limit] = [quote.excessiveBytes, (service.rules.maximumGiB ?? 0) * GiB].map((bytes) =>
+      printSignificant(bytes, 'B', 3),
+    );
+    return `no size of ${service.id} is large enough. The data needs ${needed} of storage, and the limit is ${limit}. Shorten the window, or split the workload across several stores.`;
   }
   const largest = service.instances.at(-1);
   if (placement === undefined && largest !== undefined) {

@@ -64,6 +64,15 @@ function listChanges({ profile, value }: DesignContext, design: Design, { servic
 const countFailures = (context: DesignContext, design: Design): number =>
   design.conditions(context).filter(({ holds }) => holds === false).length + listFailedChecks(context, design).length;
 
+function listCheaperModes(context: DesignContext, design: Design, quote: Quote): readonly Saving[] {
+  return (context.profile.pricing?.otherModes ?? []).flatMap((service) => {
+    const monthly = quote.monthly - quoteDesign(context, design, service).monthly;
+    return monthly >= smallestSaving
+      ? [{ input: 'cost.service', value: service.id, text: `Use ${service.name}`, monthly }]
+      : [];
+  });
+}
+
 /** The single change that saves most without weakening the guarantee or exceeding a limit. */
 export function findSaving(current: DesignContext, selected: Design, quote: Quote): Saving | undefined {
   if (!(quote.monthly >= smallestSaving)) return undefined;
@@ -76,7 +85,9 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
     const advice = design === selected || 'design' in values ? change.text : `${change.text}, with ${design.name}`;
     return isSafe && monthly >= smallestSaving ? [{ ...change, text: advice, monthly }] : [];
   });
-  return savings.toSorted((one, other) => other.monthly - one.monthly)[0];
+  return [...savings, ...listCheaperModes(current, selected, quote)].toSorted(
+    (one, other) => other.monthly - one.monthly,
+  )[0];
 }
 
 /** Plans the keys on each service of a provider while the effect stays where it is. Safety orders before price. */

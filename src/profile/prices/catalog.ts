@@ -121,6 +121,7 @@ function toPrice(layer: Layer, path: readonly string[], entry: PriceEntry, disco
     amount: amount * exchangeRate * (1 - discount),
     source,
     ...(date !== undefined && { date }),
+    ...(content.region !== undefined && { region: content.region }),
     isListPrice: layer.isBuiltIn && discount === 0,
   };
 }

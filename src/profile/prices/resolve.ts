@@ -48,11 +48,20 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
   const service = matching ?? first;
   checkInstance(merged.get('cost.existing.instance'), service);
   return {
-    pricing: { service, compared, place: named.place },
+    pricing: { service, compared, otherModes: listOtherModes(service, catalog), place: named.place },
     ...(priceFile && { priceFile }),
     ...(matching === undefined && { store: defaultStoreOf(service) }),
   };
 }
+
+/** Another database service is a migration, so it does not count. */
+const listOtherModes = (service: Service, catalog: readonly Service[]): readonly Service[] =>
+  isDatabaseServer(service)
+    ? []
+    : catalog.filter(
+        ({ provider, billing, stores }) =>
+          provider === service.provider && billing !== service.billing && stores.join() === service.stores.join(),
+      );
 
 function loadPriceText(path: Statement, sources: ProfileSources, base: Profile | undefined): ProfileText {
   if (base?.priceFile !== undefined && base.inputs.get(path.path)?.value === path.value) return base.priceFile;
@@ -85,7 +94,9 @@ function defaultStoreOf({ stores: [store = ''] }: Service): Statement {
 function checkInstance(instance: Statement | undefined, service: Service): void {
   if (instance === undefined || !isDatabaseServer(service) || findInstance(service, instance.written)) return;
   const names = service.instances.map(({ name }) => name);
-  throw new InputError([unknownName(instance, `${service.id} instance`, names)]);
+  const entry = `services: {${service.id}: {instances: {${instance.written}: {memoryGiB: GIB, hourly: USD}}}}`;
+  const expected = `one of ${names.join(', ')}, or a size that you add with this line in a --prices file: ${entry}`;
+  throw new InputError([{ ...unknownName(instance, `${service.id} instance`, names), expected }]);
 }
 
 function unknownName(statement: Statement, kind: string, names: readonly string[]): Fault {

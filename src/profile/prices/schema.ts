@@ -9,7 +9,17 @@ export function createPriceSchema() {
   const number = v.pipe(v.number('must be a number'), v.maxValue(1e12, 'is too large'));
   const amount = v.pipe(number, v.minValue(0, 'must not be negative'));
   const positive = v.pipe(number, v.gtValue(0, 'must be greater than zero'));
-  const fraction = v.pipe(amount, v.maxValue(1, 'must be a fraction between 0 and 1, such as 0.2'));
+  const fractionFormat = 'must be a fraction between 0 and 1, such as 0.2 or 20%';
+  const percentage = v.pipe(
+    v.string(),
+    v.regex(/^(100(\.0+)?|\d{1,2}(\.\d+)?)\s?%$/, fractionFormat),
+    v.transform((written) => Number.parseFloat(written) / 100),
+  );
+  const fraction = v.union([v.pipe(amount, v.maxValue(1, fractionFormat)), percentage], fractionFormat);
+  const positiveFraction = v.union(
+    [v.pipe(positive, v.maxValue(1, fractionFormat)), v.pipe(percentage, positive)],
+    fractionFormat,
+  );
   const text = v.pipe(v.string('must be text'), v.maxLength(300, 'is longer than 300 characters'));
   const id = v.pipe(text, v.regex(/^[A-Za-z0-9][\w.-]*$/, 'must consist of letters, digits, dots and hyphens'));
   const currency = v.pipe(text, v.regex(/^[A-Z]{3}$/, 'must be a currency code, such as USD'));
@@ -30,8 +40,9 @@ export function createPriceSchema() {
     hourly: optional(price, 'Per node-hour; for a capacity band, per GiB-hour.'),
   });
   const rules = v.strictObject({
-    usableMemory: optional(v.pipe(fraction, v.gtValue(0, 'must be greater than zero')), 'Memory available for data.'),
+    usableMemory: optional(positiveFraction, 'Memory available for data.'),
     minimumGiB: optional(amount, 'The smallest billed volume or cache.'),
+    maximumGiB: optional(positive, 'The largest volume or serverless cache.'),
     includedIops: optional(amount, 'IOPS of a small volume.'),
     largeVolumeGiB: optional(amount, 'The volume size from which more IOPS are available.'),
     largeVolumeIops: optional(amount, 'IOPS included with a large volume.'),
@@ -58,7 +69,7 @@ export function createPriceSchema() {
       ...provenance,
       exchangeRate: optional(positive, 'USD per unit of the currency. Required for any currency but USD.'),
       hoursPerMonth: optional(v.pipe(positive, v.maxValue(744, 'must be at most 744')), '730 by default.'),
-      discount: optional(fraction, 'Taken off every price: 0.2 is 20%.'),
+      discount: optional(fraction, 'Taken off every price: 0.2 or 20%.'),
       services: optional(v.record(id, service), 'Overrides of built-in services, and new services, by id.'),
     }),
     v.title('dedup-planner price file'),

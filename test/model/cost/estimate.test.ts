@@ -56,7 +56,8 @@ test('names the instance and a nearby step', () => {
 test.each<[string, string, Given]>([
   ['inbox.key.order', 'aws-rds', inbox],
   ['design', 'aws-rds', { ...inbox, 'inbox.key.order': 'ascending', 'horizons.replay': '7 d' }],
-  ['inbox.messagesPerTransaction', 'aws-dynamodb', { design: 'stored-offsets' }],
+  ['cost.service', 'aws-dynamodb', { design: 'stored-offsets' }],
+  ['inbox.messagesPerTransaction', 'aws-dynamodb-provisioned', { design: 'stored-offsets' }],
   ['inbox.window', 'aws-elasticache', { ...inbox, 'horizons.replay': '1 d' }],
 ])('following the advice on %s saves the stated amount', (input, service, given) => {
   const workload = { 'horizons.replay': '7 d', ...given };

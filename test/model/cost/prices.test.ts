@@ -21,6 +21,7 @@ test.each([
   ['aws-rds-mysql', storageAt('{amount: 0.23, date: 2026-01}'), 2],
   ['aws-rds', `currency: EUR\nexchangeRate: 1.5\n${storageAt('0.23')}`, 3],
   ['aws-dynamodb', '{"discount": 0.25}', 0.75],
+  ['aws-dynamodb', 'discount: 12.5%', 0.875],
   ['aws-elasticache', 'hoursPerMonth: 744', 744 / 730],
 ])('%s follows the override %j', (service, prices, factor) => {
   expect(valueOf(planOn(service, flatInbox, prices))).toBeCloseTo(factor * valueOf(planOn(service, flatInbox)), 6);
@@ -54,6 +55,8 @@ test.each([
   ['discount: 20', 'discount: must be a fraction'],
   ['discont: 0.2', 'unknown key "discont"'],
   ['', 'prices.yaml'],
+  ['discount: 120%', 'such as 0.2 or 20%'],
+  ['services: {aws-rds: {rules: {usableMemory: 0%}}}', 'greater than zero'],
   ['services: {aws-rdz: {discount: 0.1}}', 'Did you mean aws-rds?'],
   ['services: {own: {extends: own}}', 'not a built-in or earlier service'],
   ['services: {own: {billing: requests, stores: [redis]}}', 'does not apply to redis'],
@@ -69,4 +72,28 @@ test.each<[string, Given, string]>([
   ['aws-rds', { 'cost.existing.instance': 'huge' }, 'unknown aws-rds instance'],
 ])('rejects %s with %j', (service, given, message) => {
   expect(() => planOn(service, given)).toThrow(message);
+});
+
+test.each([
+  [storageAt('0.137'), /^list prices for us-east-1 as of .* and your prices for eu-central-1$/],
+  ['services: {aws-rds: {discount: 10%}}', /, us-east-1$/],
+])('inherited prices keep their region with %j', (prices, basis) => {
+  expect(planOn('aws-rds', flatInbox, `region: eu-central-1\n${prices}`).cost?.basis).toMatch(basis);
+});
+
+test('names a price that the billing model does not use', () => {
+  const { cost } = planOn('aws-rds', flatInbox, 'services: {aws-rds: {prices: {writes: 5, iops: 1}}}');
+  expect(cost?.notes.filter((note) => note.includes('not used'))).toEqual([expect.stringContaining('for writes')]);
+});
+
+test.each(buildCatalog())('$id uses all of its discounted prices', ({ id }) => {
+  expect(planOn(id, flatInbox, 'discount: 10%').cost?.notes.join()).not.toContain('not used');
+});
+
+test('the entry that is suggested for an unknown instance works', () => {
+  const given = { ...flatInbox, 'cost.existing.instance': 'db.m6g.large' };
+  const entry = 'services: {aws-rds: {instances: {db.m6g.large: {memoryGiB: GIB, hourly: USD}}}}';
+  expect(() => planOn('aws-rds', given)).toThrow(entry);
+  const planned = planOn('aws-rds', given, entry.replace('GIB', '8').replace('USD', '0.15'));
+  expect(valueOf(planned, 'cost.totalInstance')).toBeCloseTo(2 * 730 * 0.15);
 });
