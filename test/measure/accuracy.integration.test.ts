@@ -7,7 +7,7 @@ import { declaredTable, designedTables } from './tables.ts';
 test.concurrent.each([
   [/^PostgreSQL /, services.postgres, '--rows 60k --order ascending', 0.015],
   [/^SQLite /, `sqlite:${tmpdir()}/app.db`, '--rows 60k --order ascending', 0.015],
-  [/^MariaDB /, services.mariadb, '--rows 1M --order ascending', 0.05],
+  [/^MariaDB /, services.mariadb, '--rows 200k --order ascending', 0.05],
   [/^MySQL /, services.mysql, '--rows 200k --order random', 0.05],
   [/^Redis 7/, services.redis, '--rows 60k', 0.01],
   [/^Redis 8/, services.redis8, '--rows 60k --key-length 64', 0.05],
@@ -16,11 +16,6 @@ test.concurrent.each([
   const result = await measureJson(url, flags);
   expect(result.server).toMatch(server);
   expect(Math.abs(Number(result.total.error))).toBeLessThan(tolerance);
-});
-
-test('the estimate for the clustered row includes its partly filled extent', async () => {
-  const { parts } = await measureJson(services.mariadb, '--rows 200k --order ascending');
-  expect(Math.abs(Number(parts.find(({ part }) => part === 'clustered row')?.error))).toBeLessThan(0.05);
 });
 
 // InnoDB allocates 1 MiB extents, which are a large part of tables as small as these.

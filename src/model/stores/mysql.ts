@@ -56,6 +56,12 @@ const layout = 'InnoDB page layout; compared with MySQL 9.6 and MariaDB 10.11';
 /** A fill measured on MariaDB, adjusted to the pages that this server reserves. */
 const withReserve = (fill: string): string => `${fill} * innodbReserved / table.mysql.reserved`;
 
+/** Bytes per row in the half-empty last extent of an index with this many bytes per row in its pages. */
+const unusedExtent = (inPages: string): string =>
+  `(table.sizedRows * ${inPages} > innodbExtentBytes / 2 ? innodbExtentBytes / 2 / table.sizedRows : 0 * oneByte)`;
+
+const withExtent = (inPages: string): string => `${inPages} + ${unusedExtent(inPages)}`;
+
 const bytes = {
   'table.mysql.reserved': {
     label: 'allocated ÷ used pages with unordered keys',
@@ -81,8 +87,7 @@ const bytes = {
   'table.mysql.extentBytesPerRow': {
     label: 'bytes per row in the unused end of the last extent',
     unit: 'B/row',
-    expression:
-      'table.sizedRows * table.mysql.pageBytesPerRow > innodbExtentBytes / 2 ? innodbExtentBytes / 2 / table.sizedRows : 0 * oneByte',
+    expression: unusedExtent('table.mysql.pageBytesPerRow'),
     note: 'Beyond 32 pages an index grows by whole extents, and the last one is half empty on average.',
     source: layout,
   },
@@ -110,8 +115,15 @@ const bytes = {
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'bytes per row: secondary indexes, before deletes',
     unit: 'B/row',
-    expression: 'table.mysql.timestampIndexBytesPerRow + table.mysql.otherIndexBytesPerRow',
-    note: 'The entries of all secondary indexes.',
+    expression: `${withExtent('table.mysql.timestampIndexBytesPerRow')} + ${withExtent('table.mysql.otherIndexBytesPerRow')}`,
+    note: 'The entries of all secondary indexes, with half an extent each for the ordered and the random ones.',
+    source: layout,
+  },
+  'table.mysql.cleanupPageBytesPerRow': {
+    label: 'bytes per row in cleanup index pages',
+    unit: 'B/row',
+    expression: `(innodbRecordBytes + table.mysql.cleanupIndexData + table.mysql.keyData) / innodbFillSecondary * (${page})`,
+    note: 'Each entry repeats the primary key.',
     source: layout,
   },
   'table.mysql.churn': {
@@ -140,9 +152,7 @@ const bytes = {
 const model: SizeModel = {
   figures: {
     ...bytes,
-    ...cleanupIndex(
-      `(innodbRecordBytes + table.mysql.cleanupIndexData + table.mysql.keyData) / innodbFillSecondary * (${page}) * table.mysql.churn`,
-    ),
+    ...cleanupIndex(`(${withExtent('table.mysql.cleanupPageBytesPerRow')}) * table.mysql.churn`),
     ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
     // With an ascending primary key, such as an auto-increment id, the random secondary indexes are what must be cached.
     ...pageReads({

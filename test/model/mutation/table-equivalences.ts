@@ -83,7 +83,7 @@ export const tableEquivalences: readonly Equivalence[] = [
     because: 'a factor of 0 or 1 can be applied twice',
   },
   {
-    figures: /extentBytesPerRow$/,
+    figures: /(?:extent|freshSecondaryIndex|cleanupIndex)BytesPerRow$/,
     change: />= innodbExtentBytes \/ 2$/,
     because: 'the two differ only at exactly half an extent, where rounding decides',
   },

@@ -20,15 +20,17 @@ export const mysql: StoreDerivation = {
     const fill = isRandom ? random : Math.min(jittered, countStreams(table) <= 2 ? 1 : 0.864 * relative);
     const entry = header + of('mysql.keyData');
     const clustered = inPages(entry + 13 + 8 + of('mysql.furtherData'), fill);
-    const unused = clustered * of('sizedRows') > halfExtent ? halfExtent / of('sizedRows') : 0;
+    const unusedBy = (index: number) => (index * of('sizedRows') > halfExtent ? halfExtent / of('sizedRows') : 0);
+    const unused = unusedBy(clustered);
+    const cleanup = inPages(entry + of('mysql.cleanupIndexData'), 0.99);
     const ordered = inPages(of('mysql.orderedIndexRecords'), 0.99);
     const unordered = inPages(entry * of('mysql.otherIndexes') + of('mysql.otherIndexData'), random);
     const churn = isDeleting ? (1.04 + 1.05) / 2 : 1;
     return {
       ...addUpRow(table, {
         heap: growBy(clustered + unused, churn),
-        secondary: growBy(ordered + unordered, churn),
-        cleanup: churn * inPages(entry + of('mysql.cleanupIndexData'), 0.99),
+        secondary: growBy(ordered + unordered + unusedBy(ordered) + unusedBy(unordered), churn),
+        cleanup: churn * (cleanup + unusedBy(cleanup)),
       }),
       'mysql.reserved': reserved,
       'mysql.pageFill': fill,
@@ -36,6 +38,7 @@ export const mysql: StoreDerivation = {
       'mysql.extentBytesPerRow': unused,
       'mysql.timestampIndexBytesPerRow': ordered,
       'mysql.otherIndexBytesPerRow': unordered,
+      'mysql.cleanupPageBytesPerRow': cleanup,
       'mysql.churn': churn,
     };
   },
