@@ -89,8 +89,8 @@ export const claimFigures = {
     label: 'claim expiry',
     unit: 's',
     expression:
-      'claim.applies * either(inbox.claim.expiry, given(inbox.claim.held) * longest((2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held), shortest(oneMinute, lease.waits / 2)), consumer.functionTimeout, consumer.timeLimit, lease.ofTheDead, oneMinute)',
-    note: 'inbox.claim.expiry, or twice the longest processing time in whole minutes, and at least a minute if the deliveries last that long. Without a processing time it is the time limit or visibility timeout of the handler.',
+      'claim.applies * either(inbox.claim.expiry, longest(either((2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held), consumer.functionTimeout, consumer.timeLimit), shortest(longest(oneMinute, 2 * lease.ofTheDead), lease.waits - either(lease.ofTheDead, lease.waits) / 2)))',
+    note: 'inbox.claim.expiry, or else a minute and at least twice the visibility timeout, but ending half a timeout before the last delivery. It is never below twice the longest processing time, or else the time limit of the handler.',
     source: sections.claims,
   },
   'claim.atOnce': {

@@ -58,6 +58,14 @@ const escapes = {
     note: 'Processed but unacknowledged messages that are redelivered after the window.',
     source: sections.missed,
   },
+  'escape.delayedResend': {
+    label: 'resends applied twice after an outage, at most',
+    unit: 'msg',
+    expression:
+      'duplicates.hop1 / secondsPerDay * capped(positive(horizon.delayedResend - window.effective) / broker.required) * broker.required',
+    note: 'The resends of messages whose keys were written before the outage and expire before it is drained.',
+    source: sections.missed,
+  },
   'escape.replay': {
     label: 'applied twice after a manual replay',
     unit: 'msg',

@@ -70,10 +70,25 @@ test('keys that a script sets next to their effect cost as much as any other key
 
 test.each<[string, Given, number]>([
   ['the stated value', { 'inbox.claim.expiry': '10 s' }, 10],
-  ['the visibility timeout without a processing time', { 'source.lease': '10 min' }, 600],
+  ['twice the visibility timeout', { 'source.lease': '10 min' }, 1200],
+  ['the same for quick calls, which can stall', { 'source.lease': '10 min', 'consumer.workTime': '1 s' }, 1200],
+  ['a minute on SQS, whose timeout is 30 s', {}, 60],
+  ['a minute on Slack, whose timeout is 3 s', { 'source.system': 'slack' }, 60],
+  ['a minute on Shopify, whose timeout is 5 s', { 'source.system': 'shopify' }, 60],
+  ['a minute on GitHub, which does not retry', { 'source.system': 'github' }, 60],
+  ['a minute if the last delivery comes after 90 s', { 'source.deliveries': '4' }, 60],
+  ['between the second and the last of three deliveries', { 'source.deliveries': '3' }, 45],
+  ['a longer time limit of the handler', { 'consumer.timeLimit': '4 min' }, 240],
   ['a minute for quick calls', { 'consumer.workTime': '100 ms' }, 60],
   ['less if the last retry comes sooner', { 'consumer.workTime': '100 ms', 'source.deliveries': '2' }, 15],
-  ['twice a long call, in whole minutes', { 'consumer.workTime': '100 s', 'source.lease': '10 min' }, 240],
+  ['twice a long call, in whole minutes', { 'consumer.workTime': '100 s', 'source.lease': '110 s' }, 240],
 ])('the claim expiry is %s', (_name, given, seconds) => {
   expect(valueOf({ ...email, ...given }, 'claim.expiry')).toBe(seconds);
+});
+
+test('the recommendation says whether the claim expiry is assumed', () => {
+  expect(planOf(email).recommendation.headline).toContain('after {claim.expiry} (assumed; set inbox.claim.expiry).');
+  expect(planOf({ ...email, 'inbox.claim.expiry': '2 min' }).recommendation.headline).toContain(
+    'after {claim.expiry}.',
+  );
 });

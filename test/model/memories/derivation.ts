@@ -319,14 +319,16 @@ export function retentionOf(inputs: Inputs, known: Inputs) {
   };
 }
 
-/** Twice the work, in whole minutes above one. A shorter claim is raised to a minute, or to half of the deliveries. */
+/** The claim outlasts the first redelivery and a minute, unless no delivery would follow. It always outlasts the work. */
 function defaultExpiryOf(inputs: Inputs): number {
+  const [timeout, waits] = [read(inputs, 'lease.ofTheDead'), read(inputs, 'lease.waits')];
+  const wanted = timeout > 30 ? 2 * timeout : 60;
+  const latest = present(timeout) ? waits - timeout / 2 : waits / 2;
   const twice = 2 * read(inputs, 'inbox.claim.held');
-  if (twice >= 60) return 60 * roundedUp(twice / 60);
-  const waits = read(inputs, 'lease.waits');
-  if (present(twice)) return waits < 120 ? Math.max(twice, waits / 2) : 60;
-  const limits = ['consumer.functionTimeout', 'consumer.timeLimit', 'lease.ofTheDead'];
-  return firstGiven(...limits.map((name) => read(inputs, name)), 60);
+  const work = twice >= 60 ? 60 * roundedUp(twice / 60) : twice;
+  const needed = firstGiven(work, read(inputs, 'consumer.functionTimeout'), read(inputs, 'consumer.timeLimit'));
+  const allowed = latest < wanted ? latest : wanted;
+  return needed > allowed ? needed : allowed;
 }
 
 /** "a claim with an end" and "many handlers, one table". */

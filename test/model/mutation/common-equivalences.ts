@@ -218,7 +218,7 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^claim\.expiry$/,
-    change: /→ claim\.lastRetry \/ 2$/,
+    change: /→ (?:claim\.lastRetry - .+|either\(lease\.ofTheDead, claim\.lastRetry\))$/,
     because: 'this is lease.waits wherever there are claims',
   },
   {
