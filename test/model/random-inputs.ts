@@ -53,6 +53,7 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['memory.windowSaid', [1]],
   ['memory.expiresKeys', [1]],
   ['memory.refuses', [1]],
+  ['memory.hasTtl', [1]],
   ['overhead.isMeasured', [1]],
   ['memory.keptByClear', [0, 0.5]],
   ['memory.leastKept', [0, 0.6]],

@@ -24,11 +24,6 @@ describe('the short dedup window', () => {
     expect(renderDdl(plan, 'postgres')).toContain(`interval '${seconds} seconds'`);
   });
 
-  test('outlasts a consumer outage if keys expire by TTL', () => {
-    const plan = ledger({ effect: { system: 'mongodb' }, inbox: { retention: { kind: 'ttl' } } });
-    expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo((600 + 7200) * 1.2);
-  });
-
   test('is unknown while one delay is', () => {
     const plan = behindRelay({}, { producer: { upstreamRetryRate: '1%' } });
     expect(plan.shortWindow?.covered).toBeUndefined();
@@ -103,4 +98,55 @@ test('read_uncommitted behind a transactional producer is a failure', () => {
 test('the SQL shows a window that is too short while another design runs today', () => {
   const plan = ledger({ practices: { reliesOn: 'keyed-inbox' }, inbox: { shortWindow: { length: '1 min' } } });
   expect(renderDdl(plan, 'postgres')).toContain('Failure (window.resend-not-covered)');
+});
+
+// The ledger is down for 2 h, and gains 4,000 msg/s on a backlog of 14,400,000 messages, which takes another hour.
+describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
+  const offsets = { effect: { system }, design: 'stored-offsets' };
+
+  test('makes the short window outlast the outage and its drain, in the plan and in the code', () => {
+    const plan = ledger(offsets);
+    expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(13_680);
+    expect(plan.figures.get('narrowCheck.rows')?.value).toBeCloseTo(2000 * 13_680);
+    expect(plan.figures.get('narrowCheck.backlogRows')?.value).toBe(14_400_000);
+    expect(plan.figures.get('narrowCheck.deletesPerSecond')?.value).toBe(0);
+    expect(summarize(plan)).toContain(
+      '✓ 3 h 48 min covers an upstream resend plus a consumer outage and its drain (3 h 10 min)',
+    );
+    expect(renderDdl(plan, system)).toContain('13680');
+  });
+
+  test.each(['12 min', '2.5 h'])('makes a stated short window of %s unsafe', (length) => {
+    const plan = ledger({ ...offsets, inbox: { shortWindow: { length } } });
+    expect([plan.shortWindow?.covered, levelOf(plan, 'window.resend-not-covered')]).toEqual([false, 'failure']);
+    expect(summarize(plan)).not.toContain('This design is correct');
+  });
+});
+
+describe('an inbox window of 4 h, with resends for 2 h and an outage of 2 h that drains in 1 h', () => {
+  const inbox = (store: string, more = {}): Plan =>
+    ledger({
+      effect: { system: store },
+      design: 'inbox-table',
+      producer: { upstreamHorizon: '2 h' },
+      horizons: { replay: 'none' },
+      inbox: { window: '4 h' },
+      ...more,
+    });
+
+  test.each([
+    ['MongoDB', inbox('mongodb')],
+    ['DynamoDB', inbox('dynamodb')],
+    ['Redis', inbox('redis')],
+    ['claims', inbox('redis', { design: 'claim' })],
+  ])('is too short with a TTL: %s', (_, plan) => {
+    expect(plan.figures.get('window.required')?.value).toBe(5 * 3600);
+    expect(levelOf(plan, 'window.not-covered')).toBe('failure');
+    // One producer retry per second, for the hour that is not covered.
+    expect(plan.figures.get('escape.delayedResend')?.value).toBeCloseTo(3600);
+  });
+
+  test('is enough in SQL, whose cleanup waits for the consumers', () => {
+    expect(levelOf(inbox('postgres'), 'window.not-covered')).toBeUndefined();
+  });
 });

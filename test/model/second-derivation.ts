@@ -180,12 +180,19 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
       read(inputs, 'deadLetter.before') + read(inputs, 'deadLetter.kept'),
     ),
   };
+  const lag = Number.isFinite(drain) ? outage + drain : outage;
+  // The resend is published just as the outage begins, and is read last.
+  const resend = longestOf(horizons['horizon.producerRetry'], horizons['horizon.upstream'], horizons['horizon.outbox']);
+  const waits = read(inputs, 'memory.hasTtl') === 1 && resend > 0 && horizons['horizon.outage'] > 0;
+  const delayed = waits ? resend + lag : Number.NaN;
   return {
     ...horizons,
+    'horizon.delayedResend': delayed,
+    'outage.recoveryTime': lag,
     'outage.drainTime': drain,
     'outage.atRisk': rate * read(inputs, 'producer.requestTimeout'),
     'window.requested': windowAsked(inputs, rate),
-    'window.required': longestOf(...Object.values(horizons)),
+    'window.required': longestOf(delayed, ...Object.values(horizons)),
   };
 }
 
@@ -365,7 +372,7 @@ function republishedAfter(inputs: Inputs, outage = read(inputs, 'outbox.outage')
 }
 
 /** The last resend leaves upstream, waits for the relay, is retried by the client, and waits for the consumer. */
-function shortWindowsOf(inputs: Inputs, retry: number) {
+function shortWindowsOf(inputs: Inputs, retry: number, lag: number) {
   const has = (name: string): boolean => !Number.isNaN(read(inputs, name));
   const onLog = (seconds: number): number => (has('source.partitions') ? seconds : Number.NaN);
   const outage = firstGiven(read(inputs, 'horizons.outage'), 0);
@@ -373,7 +380,7 @@ function shortWindowsOf(inputs: Inputs, retry: number) {
   const relay = has('outbox.present') ? republishedAfter(inputs, assumed) : Number.NaN;
   let transit = firstGiven(relay, 0);
   if (read(inputs, 'narrowCheck.checksRetries') === 1) transit += retry;
-  if (has('shortTable.ttlLag')) transit += outage;
+  if (has('memory.hasTtl')) transit += firstGiven(lag, 0);
   const longest = read(inputs, 'narrowCheck.upstreamDelay') + transit;
   const padded = (seconds: number): number => (seconds < 300 ? seconds + 60 : seconds * 1.2);
   const retained = (seconds: number): number =>
@@ -401,7 +408,8 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
   const rows = partitions * handlers;
   const updates = Number.isNaN(partitions) ? Number.NaN : rate * handlers;
   const share = read(inputs, 'producer.upstreamShare');
-  const windows = shortWindowsOf(inputs, read(horizons, 'horizon.producerRetry'));
+  const lag = read(horizons, 'outage.recoveryTime');
+  const windows = shortWindowsOf(inputs, read(horizons, 'horizon.producerRetry'), lag);
   const again = share * windows['narrowCheck.window'] + (1 - share) * firstGiven(windows['narrowCheck.otherWindow'], 0);
   const narrowRows = Number.isNaN(partitions) ? Number.NaN : updates * again;
   const checkedShare = Number.isNaN(partitions)
@@ -409,8 +417,8 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
     : Number.isNaN(read(inputs, 'narrowCheck.checksAll'))
       ? share
       : 1;
-  const [outage, drain] = [read(inputs, 'horizons.outage'), read(horizons, 'outage.drainTime')];
-  const backlog = updates * checkedShare * (Number.isFinite(drain) ? outage + drain : outage);
+  const backlog =
+    updates * checkedShare * (read(inputs, 'memory.hasTtl') === 1 ? read(inputs, 'horizons.outage') : lag);
   const expired = updates * checkedShare * read(inputs, 'shortTable.ttlLag');
   const peakRows = Number.isNaN(expired) ? (narrowRows * 11) / 10 : narrowRows + expired;
   const perCommit = firstGiven(read(inputs, 'inbox.messagesPerTransaction'), 1);

@@ -40,12 +40,27 @@ export const horizons = {
     note: 'The backlog shrinks at the drain rate minus the arrival rate. It never drains unless the drain rate is higher.',
     source: sections.window,
   },
+  'outage.recoveryTime': {
+    label: 'outage and drain',
+    unit: 's',
+    expression: 'horizons.outage + (drain.rate > workload.throughput ? outage.drainTime : noTime)',
+    note: 'How long consumers lag. A drain time that is unknown or unbounded is left out.',
+    source: sections.window,
+  },
   'horizon.outage': {
     label: 'redelivery after an outage',
     unit: 's',
     expression:
       'horizons.outage > 0 * oneDay ? either(horizons.outage + consumer.commitInterval, horizons.outage + source.partitions * consumer.commitEvery / workload.throughput, total(horizons.outage, outage.drainTime)) : horizons.outage',
     note: 'A log redelivers uncommitted messages first. An unordered queue can redeliver them at any time until the backlog is drained.',
+    source: sections.window,
+  },
+  'horizon.delayedResend': {
+    label: 'resend delayed by an outage',
+    unit: 's',
+    expression:
+      '(horizon.outage > noTime ? (broker.required > noTime ? memory.hasTtl : 0 / 0) : 0 / 0) * (broker.required + outage.recoveryTime)',
+    note: 'A TTL runs on while a resend waits for the consumer, so the two delays add up.',
     source: sections.window,
   },
   'horizon.replay': {
@@ -91,7 +106,7 @@ export const window = {
     label: 'required window',
     unit: 's',
     expression:
-      'longest(horizon.producerRetry, horizon.upstream, horizon.outbox, horizon.redelivery, horizon.outage, horizon.replay, horizon.deadLetter)',
+      'longest(horizon.producerRetry, horizon.upstream, horizon.outbox, horizon.redelivery, horizon.outage, horizon.delayedResend, horizon.replay, horizon.deadLetter)',
     note: 'The longest delay after which a duplicate can arrive.',
     source: sections.window,
   },

@@ -11,6 +11,7 @@ export const horizonWords = {
   outbox: 'a restart of the outbox relay',
   redelivery: 'a redelivery',
   outage: 'a redelivery after an outage',
+  delayedResend: 'a resend delayed by an outage',
   replay: 'a manual replay',
   deadLetter: 'a dead-letter resubmission',
 } as const;

@@ -157,7 +157,7 @@ export const retention = {
     kind: 'choice',
     choices: ['delete', 'drop-partitions'],
     label: 'short-window table cleanup',
-    note: 'How keys leave the short-window dedup table next to stored offsets. Partitions require an event time that is identical in every resend.',
+    note: 'How keys leave the short-window dedup table next to stored offsets. Partitions require an event time that is identical in every resend. A store with a TTL always uses it.',
     default: 'delete',
   },
 } as const satisfies Record<string, InputDeclaration>;

@@ -2,6 +2,7 @@ import { hasShortWindow } from '../designs/index.ts';
 import { checkShortWindow } from '../evaluation/resend-window.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
+import { storeOf } from '../stores/index.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 
 /** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
@@ -48,9 +49,10 @@ export const shortWindowRules: readonly Rule[] = [
           missing.length > 0
             ? ''
             : ` ({narrowCheck.required}${assumed.map((path) => `, with ${path} assumed`).join('')})`;
+        const lags = storeOf(context.profile).ttl !== undefined && (context.value('outage.recoveryTime') ?? 0) > 0;
         return {
           level: isFailure ? 'failure' : 'warning',
-          message: `The short dedup window of {narrowCheck.window} ${verdict} the longest resend delay${delay}.`,
+          message: `The short dedup window of {narrowCheck.window} ${verdict} the longest resend delay${delay}.${lags ? ' A TTL runs on while consumers lag after an outage ({outage.recoveryTime}).' : ''}`,
           figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
           inputs: ['inbox.shortWindow.length'],
           advice:

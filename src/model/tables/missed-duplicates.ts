@@ -111,7 +111,7 @@ const escapes = {
   'window.escaping': {
     label: 'applied twice by one replay or outage, at most',
     unit: 'msg',
-    expression: 'longest(escape.replay, escape.outage, escape.deadLetter)',
+    expression: 'longest(escape.replay, escape.outage, escape.delayedResend, escape.deadLetter)',
     note: 'The largest single burst of missed duplicates.',
     source: sections.missed,
   },

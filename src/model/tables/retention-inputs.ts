@@ -34,6 +34,13 @@ const generations = (profile: Profile): number =>
 
 /** The choices that limit retention, as numbers. */
 const limitInputs = {
+  'memory.hasTtl': {
+    label: 'keys expire by TTL',
+    unit: '1',
+    note: '1 if the dedup store has a TTL, which does not wait for consumers. Otherwise absent.',
+    from: ['inbox.store', 'inbox.retention.kind'],
+    value: (profile) => (storeOf(profile).ttl === undefined ? Number.NaN : 1),
+  },
   'memory.generations': {
     label: 'generations',
     unit: '1',

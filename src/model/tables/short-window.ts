@@ -1,9 +1,11 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, flag, quantity } from '../inputs/profile.ts';
+import type { CleanupMethod } from '../schema/layout.ts';
+import type { Store } from '../stores/store.ts';
 import { layOutKeys } from './inbox.ts';
 import { backlogFigures } from './table-figures.ts';
-import { chooseRowCleanup, type TableSpec } from './table.ts';
+import type { TableSpec } from './table.ts';
 
 const withMargin = (delay: string): string => `${delay} + longest(windowMargin * ${delay}, oneMinute)`;
 
@@ -21,8 +23,8 @@ export const shortWindowFigures = {
     label: 'short-window dedup table: delay of any message',
     unit: 's',
     expression:
-      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? horizon.producerRetry : noTime) + total(noTime, narrowCheck.relayDelay, given(shortTable.ttlLag) * horizons.outage))',
-    note: 'Retries without an idempotent producer, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage.',
+      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? horizon.producerRetry : noTime) + total(noTime, narrowCheck.relayDelay, memory.hasTtl * outage.recoveryTime))',
+    note: 'Retries without an idempotent producer, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage and its drain.',
     source: sections.shortWindow,
   },
   'narrowCheck.required': {
@@ -86,9 +88,8 @@ export const shortWindowFigures = {
   'narrowCheck.backlogRows': {
     label: 'short-window dedup table: rows added by an outage',
     unit: 'row',
-    expression:
-      'narrowCheck.insertsPerSecond * (horizons.outage + (drain.rate > workload.throughput ? outage.drainTime : noTime))',
-    note: 'Cleanup waits for the slowest partition, so keys accumulate during an outage and while its backlog drains.',
+    expression: 'narrowCheck.insertsPerSecond * either(memory.hasTtl * horizons.outage, outage.recoveryTime)',
+    note: 'Cleanup waits for the slowest partition, so keys accumulate until the backlog is drained. With a TTL, the keys of the backlog are inserted late and expire late.',
     source: sections.shortWindow,
   },
   'narrowCheck.rowsPerMinute': {
@@ -123,6 +124,9 @@ export const shortWindowFigures = {
 
 const ownMetrics = ['window', 'insertsPerSecond', 'rows', 'peakRows', 'backlogRows'];
 
+/** A cleanup that follows the consumers exists only in SQL, whatever the profile states for its inbox. */
+const chooseRemoval = ({ ttl }: Store): CleanupMethod => (ttl === undefined ? 'delete' : 'ttl');
+
 export const shortTable: TableSpec = {
   key: 'shortTable',
   name: 'inbox',
@@ -142,7 +146,7 @@ export const shortTable: TableSpec = {
     choice(profile, 'inbox.retention.partitionBy') === 'event-time' &&
     flag(profile, 'producer.stableEventTime') !== false
       ? 'drop-partitions'
-      : chooseRowCleanup(profile, store),
+      : chooseRemoval(store),
   partitionLength: (profile) => (quantity(profile, 'inbox.shortWindow.length') ?? Number.NaN) / 10,
   steps: () => ['insert-key'],
   layOut: layOutKeys,

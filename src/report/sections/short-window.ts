@@ -29,7 +29,9 @@ function describeCoverage(plan: Plan, { delays, covered, missing, assumed }: Sho
     (id) => plan.figures.get(id)?.value,
   );
   const isLagged = required > causes.reduce((sum, { figure }) => sum + (plan.figures.get(figure)?.value ?? 0), 1);
-  const delay = `${[...causes.map(({ label }) => label), ...(isLagged ? ['a consumer outage'] : [])].join(' plus ')} ({narrowCheck.required})`;
+  const isDrained = (plan.figures.get('outage.drainTime')?.value ?? 0) > 0;
+  const lag = `a consumer outage${isDrained ? ' and its drain' : ''}`;
+  const delay = `${[...causes.map(({ label }) => label), ...(isLagged ? [lag] : [])].join(' plus ')} ({narrowCheck.required})`;
   if (!covered) return `{narrowCheck.window} does not cover ${delay}.`;
   const proviso = assumed.map((path) => ` The relay outage is an assumption: set ${path}.`).join('');
   return `{narrowCheck.window} covers ${delay} with ${describeMargin(window, required)}.${proviso}`;

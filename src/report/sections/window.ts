@@ -47,6 +47,7 @@ const sameAs: readonly (readonly [id: string, other: string | number])[] = [
   ['window.mean', 'window.effective'],
   ['memory.rows', 'inbox.rows'],
   ['memory.bytes', 'inbox.bytes'],
+  ['outage.recoveryTime', 'horizon.outage'],
   ['refused.replayMost', 0],
   ['refused.replayLeast', 0],
   ['retention.lostByOutage', 0],

@@ -198,8 +198,14 @@ function escapesOf(inputs: Inputs, known: Inputs, memory: Inputs) {
   const dead = read(known, 'horizon.deadLetter');
   const usedUp = read(known, 'lease.copies') >= read(inputs, 'source.deliveries');
   const slow = read(inputs, 'consumer.slowShare') * rate * atLeastZero(dead - window);
+  // Only a message from the last stretch before the outage still has a resend to come, and only the oldest keys expire.
+  const exposed = Math.min(
+    longestOf(read(known, 'horizon.producerRetry'), read(known, 'horizon.upstream'), restart),
+    atLeastZero(read(known, 'horizon.delayedResend') - window),
+  );
 
   const escaping = {
+    'escape.delayedResend': (exposed * read(known, 'duplicates.hop1')) / 86_400,
     'escape.outage': twice(outage > window ? unsettled : onlyWith(unsettled, 0)),
     'escape.replay': twice(replayed(replay, window, rate, drain)),
     'escape.deadLetter': twice(usedUp ? slow : onlyWith(slow, 0)),

@@ -102,6 +102,17 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'an outage that is given has an end',
   },
   {
+    figures: /^(?:horizon\.(?:outage|delayedResend)|outage\.unsettled)$/,
+    change:
+      /^(?!broker).+ → (?:(?:outage\.recoveryTime|horizons\.outage) > (?:noTime|0 \* oneDay)|given\(outage\.recoveryTime\)|.+ : outage\.recoveryTime)$/,
+    because: 'an outage is absent or zero together with its drain',
+  },
+  {
+    figures: /^narrowCheck\.backlogRows$/,
+    change: /→ shortest\(memory\.hasTtl \* horizons\.outage, outage\.recoveryTime\)$/,
+    because: 'the recovery includes the outage',
+  },
+  {
     figures: /^escape\.redelivery$/,
     change: /^horizon\.redelivery > window\.effective → horizon\.redelivery >= window\.effective$/,
     because: 'a horizon as long as the window is later than it by nothing',
