@@ -1,10 +1,11 @@
-import { hasSeparateKeys } from '../designs/design.ts';
+import { offered } from '../designs/condition.ts';
+import { type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { choice, type Profile, text, precedenceOf } from '../inputs/profile.ts';
+import { choice, chosen, flag, type Profile, text, precedenceOf } from '../inputs/profile.ts';
 import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith } from '../recommend/review.ts';
-import { findStore, storeName, storeOf } from '../stores/index.ts';
+import { findStore, keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
 import { clause, isHarmful, type Rule } from './rule.ts';
 
 function lackedCleanup(profile: Profile): string | undefined {
@@ -13,6 +14,10 @@ function lackedCleanup(profile: Profile): string | undefined {
   if (cleanup === 'drop-partitions' && !timePartitions) return 'time partitions';
   return cleanup === 'ttl' && ttl === undefined ? 'TTL' : undefined;
 }
+
+/** Whether the effect's own database could commit a key with the effect. */
+const couldHoldKeys = (context: DesignContext): boolean =>
+  flag(context.profile, 'effect.transactional') === true && offered(context, 'effect', 'keyed-inbox') !== false;
 
 export const designRules: readonly Rule[] = [
   {
@@ -54,16 +59,25 @@ export const designRules: readonly Rule[] = [
       // Until the effect is rewritten as an upsert, the keys in the store that the profile names are all there is.
       const usesKeys = inUse === designs.idempotentUpsert && precedenceOf(profile, 'inbox.store') > 0;
       const about = usesKeys ? configuredInbox(context) : inUse;
-      if (!hasSeparateKeys(profile, about)) return undefined;
+      const isAvoidable = keysAreSeparate(profile) && couldHoldKeys(context);
+      const isClaimed = hasTable(about, 'claims');
+      if (!(isClaimed ? isAvoidable : hasSeparateKeys(profile, about))) return undefined;
       const effect = findStore(text(profile, 'effect.system'));
       const elsewhere = effect === undefined || effect === storeOf(profile) ? '' : ` in ${effect.name}`;
+      const despite =
+        chosen(profile, 'practices.marker') === 'same-transaction' ? ', although practices.marker says so' : '';
+      const risk = isClaimed ? 'applied twice' : 'lost or applied twice';
+      const inbox = isAvoidable
+        ? ` An inbox in ${effect?.name ?? "the effect's database"} leaves nothing at risk.`
+        : '';
       return {
         about,
-        message: `Keys in ${storeName(profile)} cannot commit with the effect${elsewhere}. Up to {inbox.atRiskPerCrash} per crash${clause(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')} are at risk of being lost or applied twice.`,
+        message: `Keys in ${storeName(profile)} cannot commit with the effect${elsewhere}${despite}. Up to {inbox.atRiskPerCrash} per crash${clause(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')} are at risk of being ${risk}.${inbox}`,
         figures: ['inbox.atRiskPerCrash', 'inbox.atRiskPerDay'],
         inputs: ['inbox.store', 'effect.system'],
-        advice:
-          'Write the keys in the same database and transaction as the effect, or make the effect idempotent. Otherwise claim each key and complete it afterwards.',
+        advice: isClaimed
+          ? "Write the keys in the effect's transaction, and remove inbox.store. Claims are for effects without a shared transaction."
+          : 'Write the keys in the same database and transaction as the effect, or make the effect idempotent. Otherwise claim each key and complete it afterwards.',
       };
     },
   },

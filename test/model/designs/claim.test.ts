@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { renderText } from '../../../src/index.ts';
 import { type Given, planOf } from '../given.ts';
 
 const email: Given = {
@@ -91,4 +92,31 @@ test('the recommendation says whether the claim expiry is assumed', () => {
   expect(planOf({ ...email, 'inbox.claim.expiry': '2 min' }).recommendation.headline).toContain(
     'after {claim.expiry}.',
   );
+});
+
+describe('keys in another store', () => {
+  const inRedis: Given = { 'source.system': 'sqs-standard', 'effect.system': 'postgres', 'inbox.store': 'redis' };
+  const warningOf = (given: Given) =>
+    planOf(given).findings.find(({ rule }) => rule === 'design.keys-in-another-store');
+
+  test.each<[Given, string]>([
+    [inRedis, 'PostgreSQL'],
+    [{ ...inRedis, 'practices.marker': 'same-transaction' }, 'PostgreSQL'],
+    [{ ...inRedis, design: 'claim' }, 'PostgreSQL'],
+    [{ ...inRedis, design: 'inbox-table' }, 'PostgreSQL'],
+    [{ ...inRedis, 'effect.system': 'mongodb', 'inbox.store': 'dynamodb' }, 'MongoDB'],
+    [{ 'inbox.store': 'redis' }, "the effect's database"],
+  ])("warn if the effect's database could hold them: %j", (given, database) => {
+    expect(warningOf(given)?.level).toBe('warning');
+    const summary = renderText(planOf(given)).replaceAll(/\s+/g, ' ');
+    expect(summary).toContain(`An inbox in ${database} leaves nothing at risk.`);
+  });
+
+  test.each<Given>([
+    { ...email, 'inbox.store': 'redis' },
+    { ...inRedis, 'effect.transactional': 'false' },
+    { ...inRedis, 'effect.system': 'cassandra' },
+  ])('do not warn about claims for an effect without a transaction: %j', (given) => {
+    expect(warningOf({ ...given, design: 'claim' })).toBeUndefined();
+  });
 });
