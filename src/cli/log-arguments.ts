@@ -18,6 +18,8 @@ export interface LogArguments {
   readonly timeout?: string | undefined;
   readonly sql?: string | undefined;
   readonly summary?: string | undefined;
+  readonly 'count-repeats'?: boolean | undefined;
+  readonly 'fail-on'?: string | undefined;
 }
 
 /** Whether an argument names a server and not a file. */
@@ -57,6 +59,18 @@ export function logsOf({
     ]);
   }
   return LOG;
+}
+
+/** @throws InputError for flags that act on a report. With --sql, a CI job would pass without checking anything. */
+export function rejectReportFlags(args: LogArguments): void {
+  const faults = (['count-repeats', 'fail-on'] as const)
+    .filter((flag) => args[flag] !== undefined)
+    .map((flag) => ({
+      place: `--${flag}`,
+      message: 'does not apply to --sql',
+      expected: `--${flag} with --summary, when the result is read`,
+    }));
+  if (faults.length > 0) throw new InputError(faults);
 }
 
 const noLog = (message: string): InputError =>

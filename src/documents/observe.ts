@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { count, described, type DocumentOf, documentSchema, number, text } from './document.ts';
+import { count, described, type DocumentOf, documentSchema, level, number, text } from './document.ts';
 
 /** Why input was not counted. `no-key-or-time` comes from summaries that do not distinguish the two. */
 export const skipReasons = [
@@ -13,6 +13,19 @@ export const skipReasons = [
   'filtered',
 ] as const;
 export type SkipReason = (typeof skipReasons)[number];
+
+/** Why the duplicate rate leaves something out. */
+const setAsideReasons = [
+  'whole-days',
+  'scheduled',
+  'stray-repeat',
+  'stray-time',
+  'unsampled',
+  ...skipReasons,
+  'file-copy',
+  'file-extension',
+] as const;
+export type SetAsideReason = (typeof setAsideReasons)[number];
 
 const band = v.object({ low: number, likely: number, high: number });
 const seconds = described(number, 'In seconds.');
@@ -42,6 +55,12 @@ export const observeSchema = documentSchema(
       described(
         v.array(v.object({ reason: v.picklist(skipReasons), count })),
         'Lines or records that were not read, by reason. With `events`, they add up to the input without headers and blank lines.',
+      ),
+    ),
+    setAside: v.optional(
+      described(
+        v.array(v.object({ reason: v.picklist(setAsideReasons), count, message: text })),
+        'Everything that the rates leave out, including `skipped`. Counts are of events, lines or files, and are not scaled by `sample`.',
       ),
     ),
     from: text,
@@ -78,7 +97,7 @@ export const observeSchema = documentSchema(
     ),
     reused: described(
       v.object({ likely: number }),
-      'Rate of keys reused on a schedule, such as daily job IDs. These do not count as duplicates.',
+      'Rate of keys reused on a schedule, such as daily job IDs. These are set aside; with --count-repeats the rate is 0.',
     ),
     throughput: v.object({
       mean: described(number, 'Messages per second, excluding duplicates.'),
@@ -104,10 +123,22 @@ export const observeSchema = documentSchema(
         isBurst: v.boolean(),
       }),
     ),
+    findings: v.optional(
+      described(
+        v.array(v.object({ rule: text, level, message: text, advice: text })),
+        'Problems with `window`, which --fail-on acts on. Empty without a window.',
+      ),
+    ),
     notes: described(v.array(text), 'Skipped input, assumptions and limits of the estimate.'),
   },
 );
 
-export type ObserveDocument = DocumentOf<typeof observeSchema>;
+/** The optional fields are absent only from the documents of earlier releases. */
+export type ObserveDocument = DocumentOf<typeof observeSchema> & {
+  readonly setAside: readonly SetAside[];
+  readonly findings: readonly ObserveFinding[];
+};
+export type SetAside = NonNullable<DocumentOf<typeof observeSchema>['setAside']>[number];
+export type ObserveFinding = NonNullable<DocumentOf<typeof observeSchema>['findings']>[number];
 /** A window with what it catches and what escapes it. */
 export type ObservedWindow = ObserveDocument['windows'][number];

@@ -1,10 +1,12 @@
 import type { ObserveDocument, ObservedWindow } from '../documents/observe.ts';
 import { sumOf } from './bursts.ts';
+import { listFindings } from './findings.ts';
 import { keyOrderOf } from './key-order.ts';
 import { doublings, LateCurve, laterThan } from './late-curve.ts';
 import { isWithin, listNotes } from './notes.ts';
-import { type LateKind, type Minute, type Summary, usualWindows } from './summary.ts';
-import { findActiveSpan } from './span.ts';
+import { type Repeats, splitRepeats } from './repeats.ts';
+import { listSetAside } from './set-aside.ts';
+import { countEvents, type Minute, type Summary, type UnreadFiles, usualWindows } from './summary.ts';
 
 const day = 86_400;
 
@@ -20,16 +22,22 @@ export interface EstimateOptions {
   readonly window?: number | undefined;
   /** What reading the log had to correct. */
   readonly notes?: readonly string[];
+  readonly unreadFiles?: UnreadFiles | undefined;
+  /** Counts every repeat of a key as a duplicate. */
+  readonly countsRepeats?: boolean | undefined;
 }
+
+/** The window that the query was generated for. A standard window cannot be told from the others. */
+export const findQueryWindow = ({ windows }: Summary): number | undefined =>
+  windows.find((counted) => !usualWindows.includes(counted));
 
 /** What a summary says about duplicates; the same from every engine, to the last digit. */
 export function observationOf(summary: Summary, options: EstimateOptions): ObserveDocument {
-  const { version, notes = [] } = options;
-  // The query was made for it, wherever its result is read.
-  const window = options.window ?? summary.windows.find((counted) => !usualWindows.includes(counted));
-  const span = findActiveSpan(summary);
-  const { from, to, minutes, late } = span;
-  const jobs = jobShareOf(late);
+  const { version, notes = [], countsRepeats = false } = options;
+  const window = options.window ?? findQueryWindow(summary);
+  const repeats = splitRepeats(summary, countsRepeats);
+  const { span } = repeats;
+  const { from, to, minutes } = span;
   const seconds = Math.max(to - from, 1);
   const asked = [
     ...new Set([
@@ -37,11 +45,8 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
       ...(window === undefined ? [] : [window]),
     ]),
   ].toSorted((one, other) => one - other);
-  const curve = new LateCurve(span, asked, (kind) => (kind === 'reused' ? 0 : kind === 'day' ? 1 - jobs : 1));
-  const reused = late.reduce(
-    (sum, { kind, events: count }) => sum + (kind === 'reused' ? count : kind === 'day' ? jobs * count : 0),
-    0,
-  );
+  const curve = new LateCurve(span, asked);
+  const reused = countEvents(repeats.setAside.filter(({ isStray }) => !isStray));
   const { messages } = curve.exposure;
   const events = sumOf(summary.traffic.map((minute) => minute.events)) || summary.events;
   // A sample can suggest more messages than the log has events.
@@ -53,11 +58,13 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
   const longestDelay = steps.at(-1)?.seconds ?? null;
   const perDay = (value: number): number => value * mean * day;
   const keys = summary.keys.reduce((sum, key) => sum + key.keys, 0);
+  const setAside = listSetAside(summary, repeats, events, options.unreadFiles);
   const found: Omit<ObserveDocument, 'notes'> = {
     schema: 'dedup-planner/observe/v1',
     version,
     events,
     skipped: summary.skipped,
+    setAside,
     from: iso(from),
     to: iso(to),
     sample: summary.sample,
@@ -96,7 +103,8 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
       ...orderOf(summary),
     },
     copies: summary.copies.map(({ copies, keys: count }) => ({ copies, keys: count * summary.sample })),
-    hours: hoursOf(summary, from, to),
+    hours: hoursOf(repeats, summary.sample),
+    findings: window === undefined ? [] : listFindings(window, setAside, summary, repeats),
   };
   return { ...found, notes: [...notes, ...listNotes(found, summary, span, curve.correction)] };
 }
@@ -123,19 +131,6 @@ function windowOf(curve: LateCurve, seconds: number): ObservedWindow {
   };
 }
 
-/**
- * Of keys with one copy after a whole number of days, the part that such a distance has beyond those that lie as near
- * to it by chance: copies 5 to 15 minutes off are twice as many as chance puts within 5.
- */
-function jobShareOf(late: readonly { readonly kind: LateKind; readonly events: number }[]): number {
-  const count = (kind: LateKind): number =>
-    late.reduce((sum, copies) => sum + (copies.kind === kind ? copies.events : 0), 0);
-  const near = count('day');
-  const chance = count('beside') / 2;
-  const excess = near - chance;
-  return excess > 3 * Math.sqrt(chance + 1) ? excess / near : 0;
-}
-
 function keyTypeOf({ keys, shapes }: Summary): ObserveDocument['key']['type'] {
   if (shapes.every((shape) => shape.startsWith('uuid'))) return 'uuid';
   if (shapes.some((shape) => shape !== 'integer')) return 'text';
@@ -155,15 +150,20 @@ function orderOf({
   return { ...found, order, jitter: found.jitter * sample };
 }
 
-function hoursOf({ minutes, sample }: Summary, from: number, to: number): ObserveDocument['hours'] {
+function hoursOf({ span: { from, to, minutes }, setAside }: Repeats, sample: number): ObserveDocument['hours'] {
   const length = 60 * Math.max(1, Math.ceil((to - from) / 3600 / mostHours));
   const first = Math.floor(from / 3600) * 60;
+  const last = minutes.at(-1)?.minute ?? first;
   const spans = new Map<number, { messages: number; duplicates: number }>();
-  for (const { minute, events, messages } of minutes) {
-    if (minute < first || minute * 60 > to) continue;
+  const add = (minute: number, messages: number, duplicates: number): void => {
     const span = Math.floor((minute - first) / length);
     const sum = spans.get(span) ?? { messages: 0, duplicates: 0 };
-    spans.set(span, { messages: sum.messages + messages, duplicates: sum.duplicates + events - messages });
+    spans.set(span, { messages: sum.messages + messages, duplicates: sum.duplicates + duplicates });
+  };
+  for (const { minute, events, messages } of minutes) add(minute, messages, events - messages);
+  for (const { hour, kind, events } of setAside) {
+    // The minutes already count scheduled repeats as messages.
+    if (kind !== 'reused' && hour * 60 >= first && hour * 60 <= last) add(hour * 60, 0, -events);
   }
   const counts = [...spans.values()].map(({ duplicates }) => duplicates).toSorted((one, other) => one - other);
   const usual = counts[Math.floor(counts.length / 2)] ?? 0;
@@ -174,7 +174,7 @@ function hoursOf({ minutes, sample }: Summary, from: number, to: number): Observ
     .map(([span, { messages, duplicates }]) => ({
       from: iso((first + span * length) * 60),
       messages: messages * sample,
-      duplicates: duplicates * sample,
+      duplicates: Math.max(0, Math.round(duplicates)) * sample,
       isBurst: duplicates > most,
     }));
 }

@@ -1,6 +1,6 @@
 import { type Band, bandOf, burstsOf, sumOf, varianceOf } from './bursts.ts';
 import type { Exposure } from './exposure.ts';
-import { type CountedCell, type LateCopies, type Minute, usualWindows } from './summary.ts';
+import { type CountedCell, type Minute, usualWindows } from './summary.ts';
 import { type Correction, type Span, type Weighted, weightedCopies } from './weighted-copies.ts';
 
 /** Fewer bursts do not tell how large the next one may be. */
@@ -44,14 +44,11 @@ export class LateCurve {
   /** What is told already, by the length of the window. */
   readonly #escaping = new Map<number, Band & { readonly bursts: number }>();
 
-  /**
-   * @param told the windows that are spoken of
-   * @param share the part of each kind of copies that are duplicates
-   */
-  constructor(span: Span, told: readonly number[], share: (kind: LateCopies['kind']) => number) {
+  /** @param told the windows that are spoken of */
+  constructor(span: Span, told: readonly number[]) {
     const { from, to, minutes } = span;
     const firstHour = Math.floor(from / 3600);
-    const { copies, exposure, correction } = weightedCopies(span, share);
+    const { copies, exposure, correction } = weightedCopies(span);
     this.exposure = exposure;
     this.correction = correction;
     this.#maxRate = span.maxRate;

@@ -1,9 +1,9 @@
-import type { ObserveDocument, SkipReason } from '../documents/observe.ts';
+import type { ObserveDocument } from '../documents/observe.ts';
 import { printQuantity, printSignificant } from '../units/index.ts';
 import { sumOf } from './bursts.ts';
 import { hasRepeatedLines, repeatedLinesWarning } from './repeated-lines.ts';
 import type { ActiveSpan } from './span.ts';
-import { Cells, type Summary } from './summary.ts';
+import { Cells, countEvents, type LateCopies, type Summary } from './summary.ts';
 import type { Correction } from './weighted-copies.ts';
 
 export const assumedUtcNote =
@@ -15,39 +15,20 @@ export const isWithin = (window: number, seconds: number): boolean => window <= 
 export const printCount = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
-const skipDescriptions: Readonly<Record<SkipReason, readonly [noun: string, reason: string]>> = {
-  preamble: ['line', 'text above the header'],
-  malformed: ['line', 'malformed or truncated'],
-  filtered: ['record', 'excluded by --where'],
-  'no-key': ['event', 'no key. Placeholders such as null and the nil UUID count as missing'],
-  'no-time': ['event', 'missing or unreadable timestamp'],
-  'no-zone': ['event', 'timestamp has no UTC offset although the others do (use --zone to include it)'],
-  'implausible-time': [
-    'event',
-    'implausible timestamp, before 2000 or after 2099 (a placeholder or a truncated number)',
-  ],
-  'no-key-or-time': ['event', 'no key or no timestamp'],
-};
-
-/** One sentence per reason. */
-export function describeSkipped(skipped: Summary['skipped'], events: number): readonly string[] {
-  const total = events + sumOf(skipped.map(({ count }) => count));
-  return skipped.map(({ reason, count }) => {
-    const [noun, text] = skipDescriptions[reason];
-    const fraction = count < total && count > 0.99 * total ? 'over 99%' : printSignificant(count / total, 'share', 2);
-    return `Skipped ${printCount(count, noun)} (${fraction}): ${text}.`;
-  });
+function listImmediate({ late, windows }: Summary): readonly LateCopies[] {
+  const cells = new Cells(windows);
+  return late.filter(({ gap }) => cells.at(gap).to === 0);
 }
 
-const countEvents = (late: Summary['late']): number => sumOf(late.map(({ events }) => events));
-
 /** A real resend rarely arrives within the same millisecond, so zero delays point to a problem with the export. */
-function describeZeroDelays({ late, windows, hasPosition }: Summary): string | undefined {
-  const cells = new Cells(windows);
-  const immediate = late.filter(({ gap }) => cells.at(gap).to === 0);
-  if (countEvents(immediate) <= 0.5 * countEvents(late)) return undefined;
+export const hasZeroDelays = (summary: Summary): boolean =>
+  countEvents(listImmediate(summary)) > 0.5 * countEvents(summary.late);
+
+function describeZeroDelays(summary: Summary): string | undefined {
+  if (!hasZeroDelays(summary)) return undefined;
+  const immediate = listImmediate(summary);
   const sameOffset = countEvents(immediate.filter(({ kind }) => kind === 'redelivered'));
-  return hasPosition && sameOffset < 0.5 * countEvents(immediate)
+  return summary.hasPosition && sameOffset < 0.5 * countEvents(immediate)
     ? 'Most duplicates have a new offset but the timestamp of the original, so this time column cannot show delays. Use the arrival time (LogAppendTime in Kafka) to size a window.'
     : 'Most duplicates have the same timestamp as the original. Either exports overlap and events are counted twice, or the time column is the creation time and cannot show delays.';
 }
@@ -84,9 +65,9 @@ const minBursts = 2;
 
 /** What was skipped or corrected, and what the log cannot show. */
 export function listNotes(
-  { copies, duplicates, events, largestBurst, window, windows }: Omit<ObserveDocument, 'notes'>,
+  { copies, duplicates, largestBurst, setAside, window, windows }: Omit<ObserveDocument, 'notes'>,
   summary: Summary,
-  { from, to, excluded, longestGap }: ActiveSpan,
+  { from, to, longestGap }: ActiveSpan,
   correction: Correction,
 ): readonly string[] {
   const { sample } = summary;
@@ -94,15 +75,13 @@ export function listNotes(
   const rare = windows.find(({ bursts, escaping }) => bursts < minBursts && escaping.likely > 0);
   return [
     hasRepeatedLines({ copies, duplicates }) && repeatedLinesWarning,
-    ...describeSkipped(summary.skipped, events),
+    ...setAside.map(({ message }) => message),
     describeCorrection(correction),
     summary.withoutOffset > 0 &&
       `The offset is missing in ${printCount(summary.withoutOffset * sample, 'event')}. Duplicates among them count as producer resends.`,
     describeZeroDelays(summary),
     hasHotKeys(summary) &&
       `Most duplicates belong to keys that occur ${hotKeyEvents} times or more. Check for a poison message, and that --key identifies a single message.`,
-    excluded > 0 &&
-      `Excluded ${printCount(excluded * sample, 'event')} from the rates: timestamps far from the rest of the log (stragglers or a wrong clock).`,
     longestGap > Math.max(day, seconds / 2) &&
       `The log has a gap of ${printSignificant(longestGap, 's', 2)} without events. Throughput and duplicates per day are averaged over that gap too.`,
     sample > 1 &&
@@ -112,9 +91,6 @@ export function listNotes(
     rare !== undefined &&
       `All duplicates later than ${printQuantity(rare.seconds, 's')} came in a single burst. The confidence interval assumes bursts of up to ${printCount(largestBurst, 'duplicate')}; a larger replay would exceed it.`,
     duplicates.redelivered === null && 'Add --partition and --offset to separate redeliveries from producer resends.',
-    window !== null &&
-      !isWithin(window, seconds) &&
-      'The window is longer than the log. Delays longer than the log cannot be observed.',
     window !== null &&
       !summary.windows.includes(window) &&
       'The query was generated without this --window, so its result is interpolated to within 10% of the window length.',

@@ -60,7 +60,9 @@ function selectRecords(table: string, { key, position, where }: Columns, time: s
 /**
  * The query that summarizes a table. The column `part` says what each result row describes:
  * - minute: `events` and distinct `messages` in minute `slot`
- * - late: `events` duplicates of a `kind` in hour `slot`, by delay since the previous (`gap`) and first (`age`) occurrence
+ * - late: `events` repeats of a `kind` in hour `slot`, by delay since the previous (`gap`) and first (`age`) occurrence;
+ *   `messages` of them have a key that recurs on a schedule
+ * - reused: `events` repeats in minute `slot` that follow a schedule, and that its `minute` row counts as messages
  * - copies: `events` keys that occur `slot` times
  * - key: `events` keys of `slot` bytes
  * - log: the first timestamp (`slot`) and the duration (`age`), in milliseconds
@@ -116,7 +118,7 @@ export function summaryQuery(
 
 /**
  * CTEs, ending with `classified`, that classify each event by its position among the events of its key. A key that recurs
- * at regular whole hours or days identifies a scheduled job, not a duplicate.
+ * at regular whole hours or days may identify a scheduled job, so its repeats get a kind of their own.
  * @param events a table with the columns k, t and b (bytes of the key), and p and o where positions are known
  */
 export function copies(
@@ -166,22 +168,23 @@ kinds AS (
     END AS sort
   FROM neighbours
 ),
-ages AS (
-  SELECT t, b, copy, copies, gap, sort,
-    CASE WHEN MAX(CASE WHEN sort = 'reused' THEN 1 ELSE 0 END) OVER (PARTITION BY k) = 1 THEN gap ELSE since_first END AS age
+schedules AS (
+  SELECT t, b, copy, copies, gap, since_first, sort,
+    MAX(CASE WHEN sort = 'reused' THEN 1 ELSE 0 END) OVER (PARTITION BY k) AS is_scheduled
   FROM kinds
 ),
 classified AS (
-  SELECT t,
+  SELECT t, is_scheduled,
     FLOOR(t / ${minute}) AS in_minute,
+    CASE WHEN sort = 'reused' THEN FLOOR(t / ${minute}) END AS reused_minute,
     CASE WHEN copy > 1 THEN FLOOR(t / ${hour}) END AS in_hour,
     CASE WHEN copy > 1 THEN sort END AS late_sort,
     CASE WHEN copy > 1 THEN ${cell('gap')} END AS gap_cell,
-    CASE WHEN copy > 1 THEN ${cell('age')} END AS age_cell,
+    CASE WHEN copy > 1 THEN ${cell('since_first')} END AS age_cell,
     CASE WHEN copy < copies THEN NULL WHEN copies > ${mostCopies} THEN ${mostCopies} ELSE copies END AS all_copies,
     CASE WHEN copy = 1 THEN b END AS key_bytes,
     CASE WHEN sort IN ('first', 'reused') THEN 1 ELSE 0 END AS is_message
-  FROM ages
+  FROM schedules
 )`;
 }
 
@@ -190,6 +193,7 @@ export const totals = `SELECT * FROM (SELECT
   CASE
     WHEN GROUPING(in_minute) = 0 THEN 'minute'
     WHEN GROUPING(in_hour) = 0 THEN 'late'
+    WHEN GROUPING(reused_minute) = 0 THEN 'reused'
     WHEN GROUPING(all_copies) = 0 THEN 'copies'
     WHEN GROUPING(key_bytes) = 0 THEN 'key'
     ELSE 'log'
@@ -197,17 +201,18 @@ export const totals = `SELECT * FROM (SELECT
   CASE
     WHEN GROUPING(in_minute) = 0 THEN in_minute
     WHEN GROUPING(in_hour) = 0 THEN in_hour
+    WHEN GROUPING(reused_minute) = 0 THEN reused_minute
     WHEN GROUPING(all_copies) = 0 THEN all_copies
     WHEN GROUPING(key_bytes) = 0 THEN key_bytes
     ELSE MIN(t)
   END AS slot,
   gap_cell AS gap,
-  CASE WHEN GROUPING(in_minute) + GROUPING(in_hour) + GROUPING(all_copies) + GROUPING(key_bytes) = 4 THEN MAX(t) - MIN(t) ELSE age_cell END AS age,
+  CASE WHEN GROUPING(in_minute) + GROUPING(in_hour) + GROUPING(reused_minute) + GROUPING(all_copies) + GROUPING(key_bytes) = 5 THEN MAX(t) - MIN(t) ELSE age_cell END AS age,
   late_sort AS kind,
   COUNT(*) AS events,
-  CASE WHEN GROUPING(in_minute) = 0 THEN SUM(is_message) END AS messages
+  CASE WHEN GROUPING(in_minute) = 0 THEN SUM(is_message) WHEN GROUPING(in_hour) = 0 THEN SUM(is_scheduled) END AS messages
 FROM classified
-GROUP BY GROUPING SETS ((in_minute), (in_hour, gap_cell, age_cell, late_sort), (all_copies), (key_bytes), ())
+GROUP BY GROUPING SETS ((in_minute), (in_hour, gap_cell, age_cell, late_sort), (reused_minute), (all_copies), (key_bytes), ())
 ) AS grouped WHERE slot IS NOT NULL OR part = 'log'`;
 
 /**

@@ -5,7 +5,7 @@ import { translateError } from './duckdb/errors.ts';
 import { listLiteral, openSession, type Session } from './duckdb/session.ts';
 import { type StagedGroup, stageGroup } from './duckdb/stage.ts';
 import { summarize } from './duckdb/summarize.ts';
-import { findFiles } from './files/find-files.ts';
+import { findFiles, findOtherFiles } from './files/find-files.ts';
 import { type FileGroup, prepareFiles } from './files/prepare-files.ts';
 import { openWorkspace } from './files/workspace.ts';
 import type { QueryOptions } from './query.ts';
@@ -38,6 +38,7 @@ export async function readFiles(request: FilesRequest): Promise<LogReading> {
   const { operands, columns, options, zone, memory, signal } = request;
   const inputs = operands.flatMap((operand) => (operand === '-' ? [] : findFiles(operand, request.cwd)));
   const paths = inputs.map(({ path }) => path);
+  const otherExtensions = findOtherFiles(operands, request.cwd, paths);
   for (const path of paths) request.filesRead.add(path);
   const workspace = openWorkspace(tmpdir(), signal);
   let session: Session | undefined;
@@ -45,7 +46,12 @@ export async function readFiles(request: FilesRequest): Promise<LogReading> {
     session = await openSession({ memory, paths, folder: workspace.folder, signal });
     if (operands.includes('-'))
       inputs.push({ name: 'standard input', path: await workspace.write(request.openStdin()) });
-    const { groups, notes: fileNotes, estimatedLines } = await prepareFiles(inputs, { columns, workspace, signal });
+    const {
+      groups,
+      notes: fileNotes,
+      estimatedLines,
+      copies,
+    } = await prepareFiles(inputs, { columns, workspace, signal });
     const estimatedEvents =
       groups[0]?.layout.format === 'parquet' ? await countRows(session, groups[0]) : estimatedLines;
     const onProgress = (fraction: number): void => request.onProgress(fraction, estimatedEvents);
@@ -73,7 +79,11 @@ export async function readFiles(request: FilesRequest): Promise<LogReading> {
       fileCount: inputs.length,
       onProgress: (fraction) => onProgress(parsingFraction + (1 - parsingFraction) * fraction),
     });
-    return { summary, notes: [...new Set([...fileNotes, ...notes, ...staged.flatMap((group) => group.notes)])] };
+    return {
+      summary,
+      notes: [...new Set([...fileNotes, ...notes, ...staged.flatMap((group) => group.notes)])],
+      unreadFiles: { copies, otherExtensions },
+    };
   } catch (error) {
     throw signal.aborted ? new Cancelled('observe was cancelled') : translateError(error);
   } finally {

@@ -1,11 +1,11 @@
 import { sumOf } from './bursts.ts';
-import { Cells, type Minute, mostCopies, type Summary } from './summary.ts';
+import { Cells, countEvents, type LateCopies, type Minute, mostCopies, type Summary } from './summary.ts';
 import type { Span } from './weighted-copies.ts';
 
 /** The part of a log that rates are computed from. */
 export interface ActiveSpan extends Span {
-  /** Events outside the span. */
-  readonly excluded: number;
+  /** First occurrences of keys outside the span. */
+  readonly strayMessages: number;
   /** The longest time without events inside the span, in seconds. */
   readonly longestGap: number;
 }
@@ -15,8 +15,6 @@ const nearlyEmpty = 0.01;
 
 /** Events that are further from the rest have wrong dates, however many there are. */
 const maxGapMinutes = 180 * 24 * 60;
-
-const countEvents = (minutes: readonly Minute[]): number => sumOf(minutes.map(({ events }) => events));
 
 function findLargestCluster(minutes: readonly Minute[]): readonly Minute[] {
   const starts = minutes.flatMap(({ minute }, index) =>
@@ -62,17 +60,17 @@ export function findActiveSpan(summary: Summary): ActiveSpan {
   const from = Math.max(start, (minutes[0]?.minute ?? 0) * 60);
   const cells = new Cells(summary.windows);
   const copies = summary.copies.at(-1)?.copies ?? mostCopies;
+  const isOutside = ({ hour }: LateCopies): boolean => hour < first || hour > last;
   return {
     from,
     to: Math.min(start + summary.length / 1000, ((minutes.at(-1)?.minute ?? 0) + 1) * 60),
     minutes,
-    // A duplicate whose original precedes the span counts as a first occurrence.
-    late: summary.late.filter(
-      ({ hour, age }) => hour >= first && hour <= last && cells.at(age).from <= (hour + 1) * 3600 - from,
+    late: summary.late.map((row) =>
+      isOutside(row) || cells.at(row.age).from > (row.hour + 1) * 3600 - from ? { ...row, isStray: true } : row,
     ),
     windows: summary.windows,
     maxRate: copies < mostCopies ? Math.max(copies - 1, 1) : Infinity,
-    excluded: summary.events - countEvents(minutes),
+    strayMessages: summary.events - countEvents(minutes) - countEvents(summary.late.filter(isOutside)),
     longestGap:
       60 *
       minutes.reduce((gap, { minute }, index) => Math.max(gap, minute - (minutes[index - 1]?.minute ?? minute)), 0),

@@ -18,8 +18,8 @@ export const mostCopies = 1000;
 /** A delay of 0 ms is log2(0 + 0.5) = -1, so the first cell has this number. */
 const firstCell = -cellsPerOctave;
 
-/** Longer than any log: 2^36 ms are two years. */
-const octaves = 36;
+/** Longer than the century of plausible timestamps: the last edge is 2^42 ms, or 139 years. */
+const octaves = 43;
 
 /**
  * The cells by which every engine counts delays. A delay of d whole milliseconds lies in the cell with the number
@@ -65,7 +65,14 @@ export interface LateCopies {
   readonly age: number;
   readonly kind: LateKind;
   readonly events: number;
+  /** The key recurs on a schedule, although this repeat may not follow it. */
+  readonly isScheduled: boolean;
+  /** The repeat or its original lies outside the active span of the log. */
+  readonly isStray?: true;
 }
+
+export const countEvents = (rows: readonly { readonly events: number }[]): number =>
+  rows.reduce((sum, { events }) => sum + events, 0);
 
 /** Minutes since 1970 with what came in them. */
 export interface Minute {
@@ -89,6 +96,10 @@ export interface Summary {
   readonly windows: readonly number[];
   readonly minutes: readonly Minute[];
   readonly late: readonly LateCopies[];
+  /** The repeats of kind `reused` by minute. `minutes` counts them as messages. */
+  readonly reused: readonly { readonly minute: number; readonly events: number }[];
+  /** False if an earlier release found scheduled keys: it kept neither `reused` nor their delay since the first occurrence. */
+  readonly hasScheduleDetail: boolean;
   readonly copies: readonly { readonly copies: number; readonly keys: number }[];
   readonly keys: readonly { readonly bytes: number; readonly keys: number }[];
   /** Places of the earliest keys in their own order, in the order of their coming, and what the keys look like. */
@@ -98,10 +109,18 @@ export interface Summary {
   readonly traffic: readonly { readonly minute: number; readonly events: number }[];
 }
 
+/** Files of the input that have content but were not read. */
+export interface UnreadFiles {
+  readonly copies: number;
+  /** The names of those that a directory does not contribute. */
+  readonly otherExtensions: readonly string[];
+}
+
 /** A summary with notes on how the log was read. */
 export interface LogReading {
   readonly summary: Summary;
   readonly notes: readonly string[];
+  readonly unreadFiles?: UnreadFiles | undefined;
 }
 
 /** Why rows are no summary. */
@@ -134,11 +153,17 @@ export function summaryOf(rows: Iterable<SummaryRow>): Summary {
     events: count,
     messages,
   }));
-  const counted = minutes.reduce((sum, minute) => sum + minute.events, 0);
-  if (counted !== events) {
-    throw new NoSummary(
-      `the result is truncated (it covers ${counted} of ${events} events); raise the client's row limit`,
-    );
+  const late = of('late').flatMap(lateCopies).toSorted(byCells);
+  const reused = added(of('reused')).map(({ slot, events: count }) => ({ minute: slot, events: count }));
+  const reusedLate = countEvents(late.filter(({ kind }) => kind === 'reused'));
+  const hasScheduleDetail = reusedLate === 0 || reused.length > 0 || late.some(({ isScheduled }) => isScheduled);
+  const messages = minutes.reduce((sum, minute) => sum + minute.messages, 0);
+  // Engines return rows in any order, so a row limit can cut off any part.
+  requireAll(countEvents(minutes), events, 'events');
+  requireAll(countEvents(late) - reusedLate, events - messages, 'repeats');
+  if (hasScheduleDetail) {
+    const counts = [reusedLate, countEvents(reused)];
+    requireAll(Math.min(...counts), Math.max(...counts), 'scheduled repeats');
   }
   const windows = of('window').map(({ slot }) => whole(slot) / 1000);
   const order = of('order')
@@ -154,7 +179,9 @@ export function summaryOf(rows: Iterable<SummaryRow>): Summary {
     hasPosition: of('position').some(({ slot }) => whole(slot) === 1),
     windows: (windows.length === 0 ? usualWindows : windows).toSorted((one, other) => one - other),
     minutes,
-    late: of('late').map(lateCopies).toSorted(byCells),
+    late,
+    reused,
+    hasScheduleDetail,
     copies: added(of('copies')).map(({ slot, events: keys }) => ({ copies: slot, keys })),
     keys: added(of('key')).map(({ slot, events: keys }) => ({ bytes: slot, keys })),
     order: order.map(({ rank }) => rank),
@@ -162,6 +189,15 @@ export function summaryOf(rows: Iterable<SummaryRow>): Summary {
     traffic: added(of('traffic')).map(({ slot, events: count }) => ({ minute: slot, events: count })),
   };
 }
+
+function requireAll(found: number, expected: number, noun: string): void {
+  if (found === expected) return;
+  throw new NoSummary(
+    `the result is truncated (it covers ${found} of ${expected} ${noun}); raise the client's row limit`,
+  );
+}
+
+const wholeOrZero = (value: unknown): number => (value === null || value === '' ? 0 : whole(value));
 
 const sumEvents = (rows: readonly SummaryRow[]): number => rows.reduce((sum, row) => sum + whole(row.events), 0);
 
@@ -178,16 +214,21 @@ function added(rows: readonly SummaryRow[]): readonly { slot: number; events: nu
     const slot = whole(row.slot);
     const sum = sums.get(slot) ?? { slot, events: 0, messages: 0 };
     sum.events += whole(row.events);
-    sum.messages += row.messages === null || row.messages === '' ? 0 : whole(row.messages);
+    sum.messages += wholeOrZero(row.messages);
     sums.set(slot, sum);
   }
   return [...sums.values()].filter(({ events }) => events !== 0).toSorted((one, other) => one.slot - other.slot);
 }
 
-function lateCopies({ slot, gap, age, kind, events }: SummaryRow): LateCopies {
+function lateCopies({ slot, gap, age, kind, events, messages }: SummaryRow): readonly LateCopies[] {
   const known = kinds.find((name) => name === kind);
   if (known === undefined) throw new NoSummary('a "late" row has an unknown kind');
-  return { hour: whole(slot), gap: whole(gap), age: whole(age), kind: known, events: whole(events) };
+  const cells = { hour: whole(slot), gap: whole(gap), age: whole(age), kind: known };
+  const scheduled = wholeOrZero(messages);
+  return [
+    { events: whole(events) - scheduled, isScheduled: false, ...cells },
+    { events: scheduled, isScheduled: true, ...cells },
+  ].filter((row) => row.events > 0);
 }
 
 /** Sums of rounded numbers depend on their order, and engines return rows in any. */

@@ -21,8 +21,8 @@ interface Placed {
   readonly gap: CountedCell;
   readonly age: CountedCell;
   readonly kind: LateCopies['kind'];
-  /** Those that are duplicates. */
   readonly events: number;
+  readonly isStray: boolean;
 }
 
 /** What one of these copies counts, in duplicates a message, where its copy before or its first one had to be in the log. */
@@ -55,24 +55,24 @@ export interface Correction {
 /**
  * The copies that are duplicates, with what each of them stands for, and the messages of the log. A late copy looks like a
  * first where the copy before came ahead of the log; how many do is read off the delays themselves, twice over.
- * @param share the part of each kind of copies that are duplicates
  */
-export function weightedCopies(
-  span: Span,
-  share: (kind: LateCopies['kind']) => number,
-): { readonly copies: readonly Weighted[]; readonly exposure: Exposure; readonly correction: Correction } {
-  const { from, minutes, late, windows, maxRate } = span;
+export function weightedCopies(span: Span): {
+  readonly copies: readonly Weighted[];
+  readonly exposure: Exposure;
+  readonly correction: Correction;
+} {
+  const { from, to, minutes, late, windows, maxRate } = span;
   const cells = new Cells(windows);
   const firstHour = Math.floor(from / 3600);
-  const placed = late
-    .map(({ hour, gap, age, kind, events }) => ({
-      hour: hour - firstHour,
-      gap: cells.at(gap),
-      age: cells.at(age),
-      kind,
-      events: events * share(kind),
-    }))
-    .filter(({ events }) => events > 0);
+  const lastHour = Math.floor(to / 3600);
+  const placed = late.map(({ hour, gap, age, kind, events, isStray = false }) => ({
+    hour: Math.min(Math.max(hour, firstHour), lastHour) - firstHour,
+    gap: cells.at(gap),
+    age: cells.at(age),
+    kind,
+    events,
+    isStray,
+  }));
   const counted = new Exposure(minutes, span);
   let exposure = counted;
   let copies = weighed(placed, exposure);
@@ -98,9 +98,11 @@ const middleOf = ({ from, to }: CountedCell): number => (Math.max(from, 0) + to)
 
 function weighed(copies: readonly Placed[], exposure: Exposure): readonly Weighted[] {
   const least = Math.max(leastExposed * exposure.messages, 1);
-  const weight = (delay: CountedCell): number => 1 / Math.max(exposure.over(delay), least);
+  // The span did not limit which stray repeats could be seen, so they need no correction for its ends.
+  const weight = ({ isStray }: Placed, delay: CountedCell): number =>
+    1 / Math.max(isStray ? exposure.messages : exposure.over(delay), least);
   // With a leading spread, these objects are slow to create and to read on Node 20.
-  return copies.map((copy) => ({ byGap: weight(copy.gap), byAge: weight(copy.age), ...copy }));
+  return copies.map((copy) => ({ byGap: weight(copy, copy.gap), byAge: weight(copy, copy.age), ...copy }));
 }
 
 function withoutFalseFirsts(
@@ -110,7 +112,7 @@ function withoutFalseFirsts(
   copies: readonly Weighted[],
 ): readonly Pick<Minute, 'minute' | 'messages'>[] {
   const last = minutes.at(-1)?.minute ?? 0;
-  const delays = copies.toSorted((one, other) => one.gap.to - other.gap.to);
+  const delays = copies.filter(({ isStray }) => !isStray).toSorted((one, other) => one.gap.to - other.gap.to);
   // If all delays are shorter than a minute, only that part of the first minute can hold false firsts.
   const affected = Math.min((delays.at(-1)?.gap.to ?? 0) / 60, 1);
   const perMinute = (affected * messages) / Math.max(last - from / 60 + 1, 1);

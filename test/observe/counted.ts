@@ -6,12 +6,13 @@ const windows = [60, 300, 600, 3600, 21_600, 86_400, 259_200];
 
 /** The summary of a generated log, counted event by event: what the SQL of the engines must come to as well. */
 export function countedSummary({ repeated, jobs, single, seconds }: GeneratedLog, position = true): SummaryRow[] {
-  const rows = new Map<string, SummaryRow & { events: number }>();
+  const rows = new Map<string, SummaryRow & { events: number; messages: number }>();
   const late = (time: number, gap: number, age: number, kind: string): void => {
     const cells = { part: 'late', slot: Math.floor(time / 3_600_000), gap: cellOf(gap), age: cellOf(age), kind };
     const name = Object.values(cells).join();
-    const row = rows.get(name) ?? { events: 0, messages: null, ...cells };
+    const row = rows.get(name) ?? { events: 0, messages: 0, ...cells };
     row.events += 1;
+    if (kind === 'reused') row.messages += 1;
     rows.set(name, row);
   };
   let [first, last, events] = [Infinity, -Infinity, 0];
@@ -47,12 +48,15 @@ export function countedSummary({ repeated, jobs, single, seconds }: GeneratedLog
       late(time, time - before.time, time - start.time, kind);
     }
   }
+  const reused: number[] = [];
   for (const runs of jobs) {
     const times = runs.filter(inLog).map(milliseconds);
     for (const [index, time] of times.entries()) {
       see(time, true);
       const gap = time - (times[index - 1] ?? 0);
-      if (index > 0) late(time, gap, gap, 'reused');
+      if (index === 0) continue;
+      late(time, gap, time - (times[0] ?? 0), 'reused');
+      reused.push(Math.floor(time / 60_000));
     }
   }
   const fact = (part: string, slot: number, age: number | null = null, number: number | null = null) => ({
@@ -77,6 +81,7 @@ export function countedSummary({ repeated, jobs, single, seconds }: GeneratedLog
         messages: minute.messages,
       }))
       .filter((minute) => minute.events > 0),
+    ...reused.map((minute) => fact('reused', minute, null, 1)),
     ...[...keys].map(([copies, count]) => fact('copies', copies, null, count)),
     fact('log', first, last - first, events),
     fact('position', position ? 1 : 0),

@@ -26,13 +26,14 @@ async function readDirectory(cwd: string, sample = 1, key = columns.key): Promis
 }
 
 test('the query agrees with an independent count, event by event', async () => {
-  const { start, length, events, minutes, late } = summaryOf(countedSummary(log));
+  const { start, length, events, minutes, late, reused } = summaryOf(countedSummary(log));
   expect(await summarizeReference()).toMatchObject({
     start,
     length,
     events,
     minutes,
     late,
+    reused,
     shapes: ['uuid'],
     skipped: [
       { reason: 'no-key', count: 1 },

@@ -63,6 +63,20 @@ test.each([
   expect(JSON.parse(stdout)).toMatchObject(reference);
 });
 
+test('sets scheduled keys aside, and counts them with --count-repeats', async () => {
+  // One key a day for 31 days, of which the first six recur after 5 d and 10 d.
+  await database.query(`CREATE TABLE recurring AS SELECT 'k' || i AS k, 1761955200 + 86400 * (i + delay) AS t
+    FROM generate_series(0, 30) AS i, unnest(ARRAY[0, 5, 10]) AS delay WHERE delay = 0 OR i < 6`);
+  const flags = '--table recurring --key k --time t --window 7d --fail-on failure';
+  const usual = await observe(flags);
+  expect(usual.code).toBe(1);
+  expect(JSON.parse(usual.stdout)).toMatchObject({ setAside: [{ reason: 'scheduled', count: 12 }] });
+  expect(JSON.parse((await observe(`${flags} --count-repeats`)).stdout)).toMatchObject({
+    setAside: [],
+    findings: [{ rule: 'missed-duplicates', message: expect.stringMatching(/^6 duplicates/) }],
+  });
+});
+
 test('filters rows by a literal text', async () => {
   const text = String.raw`a\');SELECT(1);--`;
   await database.query(`CREATE TABLE lines AS SELECT 'a' AS k, 1793520000 AS t, unnest($1::text[]) AS msg`, [

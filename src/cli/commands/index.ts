@@ -59,6 +59,7 @@ export const commands = {
     group: 'Collect inputs',
     summary: 'Measure the duplicate rate and delay in an event log',
     exitCodes: {
+      1: 'A finding reached the --fail-on level',
       3: 'A driver is missing, the query failed, or the output could not be written',
       130: 'Cancelled by a signal',
     },

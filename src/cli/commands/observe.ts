@@ -1,24 +1,35 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { dateOrders, splitColumnLists } from '../../observe/columns.ts';
-import { describeSkipped } from '../../observe/notes.ts';
+import { printCount } from '../../observe/notes.ts';
+import { countRepeatsSetAside, listSkipped } from '../../observe/set-aside.ts';
 import { type LogReading, usualWindows } from '../../observe/summary.ts';
 import { dialectNamed, dialectNames } from '../../observe/dialects.ts';
-import { observationOf } from '../../observe/estimate.ts';
+import { findQueryWindow, observationOf } from '../../observe/estimate.ts';
 import { profileValues } from '../../observe/profile-values.ts';
 import { summaryQuery } from '../../observe/query.ts';
 import { hasRepeatedLines, repeatedLinesWarning } from '../../observe/repeated-lines.ts';
 import type { ObserveDocument } from '../../documents/observe.ts';
-import { InputError } from '../../errors/input-error.ts';
+import { type Fault, InputError } from '../../errors/input-error.ts';
+import { type FailOn, refusedFindingLevels } from '../../gate/fail-on.ts';
 import { writeValue } from '../../profile/written-value.ts';
 import { unicodeText } from '../../settings/unicode.ts';
 import { version } from '../../version.ts';
 import { command, type Flag } from '../command.ts';
 import { boundedBytes } from '../../files/bounded-bytes.ts';
 import { boundedText, noteRead, readProfile, reasonOf } from '../../files/profile-files.ts';
-import { reportFlags } from '../flags.ts';
+import { failOnFlag, reportFlags } from '../flags.ts';
 import type { Io } from '../io.ts';
-import { columnsOf, isServer, type LogArguments, logsOf, needed, sampleOf, zoneOf } from '../log-arguments.ts';
+import {
+  columnsOf,
+  isServer,
+  type LogArguments,
+  logsOf,
+  needed,
+  rejectReportFlags,
+  sampleOf,
+  zoneOf,
+} from '../log-arguments.ts';
 import { readQuantity } from '../numbers.ts';
 import { openOutput } from '../output.ts';
 import { cancelSignal, ProgressBar } from '../progress.ts';
@@ -67,6 +78,12 @@ export const observe = command({
       array: true,
     },
     window: column('Dedup window to evaluate in addition to the standard ones.', '24h'),
+    'count-repeats': {
+      type: 'boolean',
+      group: 'Log',
+      describe:
+        'Count every repeat of a key as a duplicate. By default, repeats that look like scheduled jobs or lie far from the rest of the log are set aside.',
+    },
     table: column('Table name for postgres://… and --sql, optionally schema-qualified.', 'events'),
     zone: column('Time zone for timestamps without a UTC offset (default: UTC).', 'Europe/Berlin'),
     'date-order': {
@@ -91,11 +108,17 @@ export const observe = command({
       example: 'service.yaml',
     },
     ...reportFlags('observe'),
+    'fail-on': {
+      ...failOnFlag['fail-on'],
+      describe:
+        'Exit with 1 on a finding of this level or above. Requires --window. A duplicate or set-aside repeat later than the window is a failure.',
+    },
   },
   examples: [
     ["observe 'events/*.parquet' --key event_id --time received_at", 'read Parquet files'],
     ['observe topic.json --key headers.ce_id --time ts', 'read kcat -J output, keyed by a header'],
     ['observe events.ndjson.gz --key id --time ts --window 24h --write service.yaml', 'save the result to a profile'],
+    ['observe events/ --key id --time ts --window 7d --fail-on failure', 'exit with 1 if the window misses duplicates'],
     ['observe postgres://app@localhost/shop --table inbox_log --key key --time at', 'query a table, read-only'],
     ['observe --sql trino --table events --key id --time ts > query.sql', 'print the query for a data warehouse'],
     ['observe --summary summary.csv', 'read the result of that query'],
@@ -117,6 +140,7 @@ export const observe = command({
     );
     const options = { windows, sample };
     if (args.sql !== undefined) {
+      rejectReportFlags(args);
       const dialect = dialectNamed(args.sql);
       if (dialect === undefined) throw new Error(`unknown SQL engine ${args.sql}`);
       const table = needed('table', args.table, 'the table that holds the log', 'events');
@@ -126,15 +150,21 @@ export const observe = command({
       output.write(`${summaryQuery(table, splitColumnLists(columnsOf(args, false)), options, dialect)}\n`);
       return exitCodes.fine;
     }
+    const { 'count-repeats': countsRepeats, 'fail-on': failOn } = args;
+    if (args.summary === undefined) requireWindow(window, failOn);
     return report(
       {
         document: 'observe',
         read: async () => {
           const write = args.write === undefined ? undefined : writerOf(args.write, io);
-          return { write, ...checkReading(await readingOf(logs, args, options, io)) };
+          const reading = checkReading(await readingOf(logs, args, options, io));
+          requireWindow(window ?? findQueryWindow(reading.summary), failOn);
+          if (countsRepeats === true && !reading.summary.hasScheduleDetail) throw new InputError([outdatedSummary]);
+          return { write, ...reading };
         },
-        compute: ({ summary, notes }) => observationOf(summary, { version, window, notes }),
-        verdict: (document, { write }) => write?.(document) ?? { code: exitCodes.fine },
+        compute: ({ summary, notes, unreadFiles }) =>
+          observationOf(summary, { version, window, notes, unreadFiles, countsRepeats }),
+        verdict: (document, { write }) => judge(document, failOn, write?.(document) ?? []),
       },
       args,
       io,
@@ -142,11 +172,36 @@ export const observe = command({
   },
 });
 
+/** @throws InputError if --fail-on has no window to check, and would therefore always pass. */
+function requireWindow(window: number | undefined, failOn: FailOn | undefined): void {
+  if (window !== undefined || refusedFindingLevels(failOn).length === 0) return;
+  throw new InputError([
+    { place: '--fail-on', message: 'requires --window', expected: 'the dedup window to check', example: '--window 7d' },
+  ]);
+}
+
+const outdatedSummary: Fault = {
+  place: '--count-repeats',
+  message: 'this summary is from an earlier release, and lacks the delays of keys that recur on a schedule',
+  expected: 'a new summary: print the query again with --sql, and run it',
+};
+
+function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, written: readonly string[]): Verdict {
+  const rules = findings.filter(({ level }) => refusedFindingLevels(failOn).includes(level)).map(({ rule }) => rule);
+  return rules.length === 0
+    ? { code: exitCodes.fine, says: written }
+    : {
+        code: exitCodes.limitBroken,
+        says: [...written, `Findings at or above --fail-on ${failOn}: ${rules.join(', ')}`],
+      };
+}
+
 /** @throws InputError if no event was usable, with the reasons. */
-function checkReading({ summary, notes }: LogReading): LogReading {
+function checkReading(reading: LogReading): LogReading {
+  const { summary, notes } = reading;
   if (summary.events === 0) {
     const isUnsampled = summary.traffic.length > 0;
-    const reasons = describeSkipped(summary.skipped, 0);
+    const reasons = listSkipped(summary.skipped, 0).map(({ message }) => message);
     throw new InputError([
       isUnsampled
         ? { place: '--sample', message: 'the sample contains no events', expected: 'a larger sample, or no --sample' }
@@ -161,9 +216,9 @@ function checkReading({ summary, notes }: LogReading): LogReading {
   }
   const end = summary.start + summary.length;
   // A wrong time zone explains at most a day.
-  if (end < Date.now() + 86_400_000) return { summary, notes };
+  if (end < Date.now() + 86_400_000) return reading;
   const note = `The latest timestamp is in the future (${new Date(end).toISOString().slice(0, 10)}). Check that --time is the arrival time.`;
-  return { summary, notes: [...notes, note] };
+  return { ...reading, notes: [...notes, note] };
 }
 
 /** Each reader is imported lazily to keep start-up fast. */
@@ -247,19 +302,19 @@ async function summaryText(file: string, io: Io): Promise<string> {
 }
 
 /** Opens the profile first, so that a write error is reported before a long read. */
-function writerOf(file: string, io: Io): (document: ObserveDocument) => Verdict {
+function writerOf(file: string, io: Io): (document: ObserveDocument) => readonly string[] {
   const target = openOutput(file, io, { force: true, flag: '--write' });
   const profile = existsSync(resolve(io.cwd, file)) ? readProfile(file, io.cwd) : { name: file, text: '' };
   return (document) => {
     const values = profileValues(document);
     // A new key goes to the top of its section, so the last is written first.
     target.write(values.toReversed().reduce((text, value) => writeValue(profile.name, text, value), profile.text));
-    return {
-      code: exitCodes.fine,
-      says: [
-        `Updated ${profile.name}: ${values.map(({ path }) => path).join(', ')}.`,
-        ...(hasRepeatedLines(document) ? [`The retry rate and delay were not saved. ${repeatedLinesWarning}`] : []),
-      ],
-    };
+    const repeats = countRepeatsSetAside(document.setAside);
+    return [
+      `Updated ${profile.name}: ${values.map(({ path }) => path).join(', ')}.`,
+      hasRepeatedLines(document) && `The retry rate and delay were not saved. ${repeatedLinesWarning}`,
+      repeats > 0 &&
+        `The saved values exclude ${printCount(repeats, 'set-aside repeat')}. To count repeats as duplicates, add --count-repeats.`,
+    ].filter((line) => line !== false);
   };
 }

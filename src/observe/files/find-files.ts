@@ -30,8 +30,7 @@ export function findFiles(operand: string, cwd: string): readonly InputFile[] {
     ]);
   }
   return paths.toSorted().map((path) => {
-    const inside = relative(cwd, path);
-    const name = inside.startsWith(`..${sep}`) ? path : inside;
+    const name = printPath(path, cwd);
     try {
       accessSync(path, constants.R_OK);
       return { name, path: realpathSync(path) };
@@ -41,6 +40,27 @@ export function findFiles(operand: string, cwd: string): readonly InputFile[] {
       ]);
     }
   });
+}
+
+/**
+ * The names of the files with content that directories among the operands do not contribute.
+ * @param read the real paths of the files that are read, since another operand may name them
+ */
+export function findOtherFiles(operands: readonly string[], cwd: string, read: readonly string[]): readonly string[] {
+  const known = new Set(read);
+  const paths = operands
+    .map((operand) => resolve(cwd, operand))
+    .filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true)
+    .flatMap((path) => globSync('**/*', { cwd: path, absolute: true }))
+    .filter((path) => (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0)
+    .map((path) => realpathSync(path))
+    .filter((path) => !known.has(path));
+  return [...new Set(paths)].toSorted().map((path) => printPath(path, cwd));
+}
+
+function printPath(path: string, cwd: string): string {
+  const inside = relative(cwd, path);
+  return inside.startsWith(`..${sep}`) ? path : inside;
 }
 
 function expandOperand(operand: string, cwd: string): readonly string[] {

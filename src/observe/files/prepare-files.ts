@@ -46,12 +46,15 @@ export async function prepareFiles(
   readonly groups: readonly FileGroup[];
   readonly notes: readonly string[];
   readonly estimatedLines: number;
+  /** Files that were dropped as copies of another. */
+  readonly copies: number;
 }> {
   const seen = new Map<string, InputFile>();
   const files: EventFile[] = [];
   const notes: string[] = [];
   const truncations: string[] = [];
   let estimatedLines = 0;
+  let copies = 0;
   for (const input of inputs) {
     preparation.signal.throwIfAborted();
     const { file, preview } = await previewFile(input, preparation.signal);
@@ -68,7 +71,10 @@ export async function prepareFiles(
       if (prepared.truncatedTime !== undefined)
         truncations.push(`${file.name} appears to be truncated: its last line ends in the middle of a timestamp.`);
     } else if (original.path === file.path) notes.push(`${file.name} was given more than once and was read once.`);
-    else notes.push(`Skipped ${file.name}: it is a copy of ${original.name}.`);
+    else {
+      copies += 1;
+      notes.push(`Skipped ${file.name}: it is a copy of ${original.name}.`);
+    }
   }
   if (files.length === 0) {
     throw new InputError(
@@ -79,7 +85,7 @@ export async function prepareFiles(
   }
   const more = notes.splice(maxFileNotes).length;
   if (more > 0) notes.push(`Skipped ${printCount(more, 'more empty or repeated file')}.`);
-  return { groups: groupFiles(files), notes: [...truncations, ...notes], estimatedLines };
+  return { groups: groupFiles(files), notes: [...truncations, ...notes], estimatedLines, copies };
 }
 
 async function prepareFile(

@@ -75,12 +75,12 @@ function scale(columns: number, columnOf: (seconds: number) => number, last: num
 /** The forms of an observation for a terminal, a program and a pull request; each ends with a line break. */
 export const observeFormats = {
   text: (document, layout) => {
-    const { duplicates, window, rest } = observeSections(document);
+    const { lead, setAside, window, rest } = observeSections(document);
     const parts = [
       [layout.color.bold(observeTitle(document))],
-      renderSection(duplicates, layout),
+      ...lead.map((section) => renderSection(section, layout)),
       windowChart(document, layout),
-      ...[window, ...rest].map((section) => renderSection(section, layout)),
+      ...[...setAside, window, ...rest].map((section) => renderSection(section, layout)),
     ];
     return `${parts
       .filter((lines) => lines.length > 0)
@@ -89,7 +89,7 @@ export const observeFormats = {
   },
   json: (document) => `${JSON.stringify(document, undefined, 2)}\n`,
   markdown: (document) => {
-    const { duplicates, window, rest } = observeSections(document);
-    return markdownSections(observeTitle(document), [duplicates, window, ...rest]);
+    const { lead, setAside, window, rest } = observeSections(document);
+    return markdownSections(observeTitle(document), [...lead, ...setAside, window, ...rest]);
   },
 } as const satisfies Record<string, (document: ObserveDocument, layout: Layout) => string>;

@@ -10,7 +10,7 @@ import { observeSections, observeTitle } from './review.ts';
  * so that it has no program.
  */
 export function renderObservePage(document: ObserveDocument, { styles, stylesHash }: PageAsset): string {
-  const { duplicates, window, rest } = observeSections(document);
+  const { lead, setAside, window, rest } = observeSections(document);
   const title = observeTitle(document);
   const head = {
     title: `${title} · duplicates observed`,
@@ -23,7 +23,8 @@ export function renderObservePage(document: ObserveDocument, { styles, stylesHas
     html` <header class="top"><h1>${title}</h1></header>
       <div class="columns">
         <main class="observed">
-          ${sectionHtml(duplicates)} ${sectionHtml(window, windowChartHtml(document))}
+          ${[...lead, ...setAside].map((section) => sectionHtml(section))}
+          ${sectionHtml(window, windowChartHtml(document))}
           <section class="section">
             <h2>Timing</h2>
             ${delayChart(document)} ${hoursChart(document)}
@@ -48,6 +49,10 @@ function blockHtml(block: Block, title: string): Html {
       ${block.items.map(({ text }) => html`<li>${wordsOf(text)}</li>`)}
     </ul>`;
   if (block.kind === 'paragraph') return html`<p>${wordsOf(block.text)}</p>`;
+  if (block.kind === 'finding') {
+    const { level, rule, message, advice } = block;
+    return html`<p><strong>${level}</strong> <code>${rule}</code>: ${wordsOf(message)} ${wordsOf(advice)}</p>`;
+  }
   throw new Error(`an observation has no ${block.kind}`);
 }
 

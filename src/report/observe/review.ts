@@ -1,6 +1,7 @@
 import type { ObserveDocument } from '../../documents/observe.ts';
 import { printCount } from '../../observe/notes.ts';
 import { hasRepeatedLines } from '../../observe/repeated-lines.ts';
+import { countRepeatsSetAside } from '../../observe/set-aside.ts';
 import { printQuantity, printSignificant, type Unit } from '../../units/index.ts';
 import type { Block, Cell, TableColumn, Section, Table } from '../content.ts';
 
@@ -10,7 +11,9 @@ export const observeTitle = ({ events, from, to }: ObserveDocument): string =>
 
 /** What an event log says, in the order in which one asks; a form may draw the window between. */
 export interface ObserveSections {
-  readonly duplicates: Section;
+  /** The findings and the duplicate rate. */
+  readonly lead: readonly Section[];
+  readonly setAside: readonly Section[];
   readonly window: Section;
   readonly rest: readonly Section[];
 }
@@ -18,13 +21,15 @@ export interface ObserveSections {
 /** The sections of an observation. */
 export function observeSections(document: ObserveDocument): ObserveSections {
   return {
-    duplicates: duplicatesSection(document),
+    lead: [...findingSections(document), duplicatesSection(document)],
+    setAside: setAsideSections(document),
     window: windowSection(document),
     rest: [trafficSection(document), ...burstSections(document), notesSection(document)],
   };
 }
 
 const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
+const list = (items: readonly string[]): Block => ({ kind: 'list', items: items.map((text) => ({ mark: '·', text })) });
 const left = (head: string): TableColumn => ({ head, align: 'left' });
 const right = (head: string): TableColumn => ({ head, align: 'right' });
 const table = (columns: readonly TableColumn[], rows: readonly (readonly Cell[])[]): Table => ({
@@ -43,10 +48,14 @@ interface Band {
 
 const span = ({ low, high }: Band, unit: Unit): string => `${few(low, unit)} to ${few(high, unit)}`;
 
-function duplicatesSection({ duplicates, reused, copies }: ObserveDocument): Section {
+function duplicatesSection({ duplicates, copies, setAside }: ObserveDocument): Section {
   const { share, perDay, bursts, redelivered, publishedAgain } = duplicates;
   if (share.likely === 0) {
-    return { title: 'Duplicates', blocks: [paragraph('No duplicates found.')] };
+    const repeats = countRepeatsSetAside(setAside);
+    const what =
+      repeats === 0 ? 'part of the input was' : `${printCount(repeats, 'repeat')} ${repeats === 1 ? 'was' : 'were'}`;
+    const text = setAside.length === 0 ? 'No duplicates found.' : `No duplicates counted, but ${what} set aside.`;
+    return { title: 'Duplicates', blocks: [paragraph(text)] };
   }
   const repeated = copies.filter((entry) => entry.copies > 1);
   const rows: Cell[][] = [
@@ -54,8 +63,8 @@ function duplicatesSection({ duplicates, reused, copies }: ObserveDocument): Sec
     ['duplicates per day', few(perDay.likely, '1'), span(perDay, '1')],
     ...(redelivered === null ? [] : [['redeliveries (same offset)', few(redelivered, 'share'), '']]),
     ...(publishedAgain === null ? [] : [['producer resends (new offset)', few(publishedAgain, 'share'), '']]),
-    ...(reused.likely === 0 ? [] : [['scheduled key reuse (not counted)', few(reused.likely, 'share'), '']]),
   ];
+  const caveat = setAside.length === 0 ? '' : ' The rate excludes what was set aside.';
   const most = repeated.at(-1)?.copies ?? 0;
   const several = repeated.reduce((sum, { keys }) => sum + keys, 0);
   const times = `${most.toLocaleString('en')} times${most === 1000 ? ' or more' : ''}`;
@@ -70,12 +79,25 @@ function duplicatesSection({ duplicates, reused, copies }: ObserveDocument): Sec
         ? [paragraph('Warning: this rate probably counts log lines, not deliveries. See the notes.')]
         : []),
       table([left(''), right('estimate'), right('95% confidence interval')], rows),
-      paragraph(`${keys} The interval is based on ${printCount(bursts, 'independent burst')} of duplicates.`),
+      paragraph(`${keys} The interval is based on ${printCount(bursts, 'independent burst')} of duplicates.${caveat}`),
     ],
   };
 }
 
+function setAsideSections({ setAside }: ObserveDocument): readonly Section[] {
+  if (setAside.length === 0) return [];
+  const advice =
+    countRepeatsSetAside(setAside) > 0 ? [paragraph('To count these repeats as duplicates, add --count-repeats.')] : [];
+  return [{ title: 'Set aside', blocks: [list(setAside.map(({ message }) => message)), ...advice] }];
+}
+
+const findingSections = ({ findings }: ObserveDocument): readonly Section[] =>
+  findings.length === 0
+    ? []
+    : [{ title: 'Findings', blocks: findings.map((finding) => ({ kind: 'finding', ...finding })) }];
+
 function windowSection({
+  setAside,
   windows,
   window,
   smallestWindows,
@@ -105,10 +127,10 @@ function windowSection({
         ? []
         : [table([left('duplicates caught'), right('smallest window'), right('rows at peak')], smallest)]),
       paragraph(
-        `Rates are duplicates per message. ${
+        `Rates are duplicates per message${setAside.length === 0 ? '' : ', and exclude what was set aside'}. ${
           longestDelay === null
-            ? 'The true rate'
-            : `No duplicate was more than ${few(longestDelay, 's')} late. The rate of later duplicates`
+            ? `The ${setAside.length === 0 ? 'true rate' : 'rate of other duplicates'}`
+            : `No ${setAside.length === 0 ? '' : 'counted '}duplicate was more than ${few(longestDelay, 's')} late. The rate of later duplicates`
         } is below ${few(beyondLongestDelay, 'share')} with 95% confidence, assuming bursts of at most ${printCount(largestBurst, 'duplicate')}.`,
       ),
     ],
@@ -173,12 +195,12 @@ function burstSections({ hours }: ObserveDocument): readonly Section[] {
   ];
 }
 
-function notesSection({ notes, sample }: ObserveDocument): Section {
+function notesSection({ notes, sample, setAside }: ObserveDocument): Section {
   const sampled = `Sampled 1 in ${sample} keys, with all events of each sampled key.`;
   const items = [
     ...(sample > 1 ? [sampled] : []),
-    ...notes,
+    ...notes.filter((note) => !setAside.some(({ message }) => message === note)),
     'A log cannot show future outages or manual replays. Set their maximum delays under "horizons" in the profile.',
   ];
-  return { title: 'Notes', blocks: [{ kind: 'list', items: items.map((text) => ({ mark: '·', text })) }] };
+  return { title: 'Notes', blocks: [list(items)] };
 }
