@@ -266,16 +266,17 @@ export interface PrintedTable {
 
 /** Prints the cells of a table. A unit shared by a column moves to its head. */
 export function printTable({ columns, rows }: Table): PrintedTable {
-  const printed = new Map(rows.flat().flatMap((cell) => [...printAmounts(amountsIn(cell), 'signs')]));
   const units = columns.map(({ oneUnit }, index) =>
     oneUnit ? sharedUnit(rows.map((row) => row[index]).filter(isAmount)) : undefined,
   );
-  const withoutUnit = new Map([...printed].map(([amount, { number }]) => [amount, { number, unit: '' }]));
+  const print = (cell: Cell, index: number): readonly Piece[] => {
+    // A bare number keeps the unit of its column; a slow rate would otherwise be printed per day.
+    const text: Text = units[index] !== undefined && isAmount(cell) ? { ...cell, bare: true } : cell;
+    return piecesOf(text, printAmounts(amountsIn(text), 'signs'));
+  };
   return {
     heads: columns.map(({ head }, index) => [head, units[index]].filter(Boolean).join(', ')),
-    rows: rows.map((row) =>
-      row.map((cell, index) => piecesOf(cell, units[index] !== undefined && isAmount(cell) ? withoutUnit : printed)),
-    ),
+    rows: rows.map((row) => row.map(print)),
   };
 }
 
