@@ -10,6 +10,8 @@ export interface BaselineLimit {
   /** `relative`: a share of the baseline's value; `absolute`: base quantities. */
   readonly kind: 'relative' | 'absolute';
   readonly amount: number;
+  /** A change that passes however large it is as a percentage, in base quantities. */
+  readonly floor?: number;
 }
 
 const directions: Readonly<Record<string, BaselineLimit['direction']>> = { '+': 'up', '-': 'down', '±': 'both' };
@@ -45,12 +47,20 @@ export function readBaselineLimit(text: string, unit: Unit | undefined): Baselin
   return { written, direction, kind: 'absolute', amount: toBase(reading.value, unit) };
 }
 
+/** Reads the `floor` of a budget. It has no direction of its own, but people write `+1 GB` next to `+10%`. */
+export function readFloor(text: string, unit: Unit | undefined): number {
+  const parts = { expected: 'the change that always passes, in the unit of the metric', example: 'floor: 1 GB' };
+  if (unit === undefined) return refuse('this expression has no standard unit, so it cannot have a floor', parts);
+  const reading = parseQuantity(text.replace(/^\s*[+±]/, ''), unit);
+  return reading.ok ? toBase(reading.value, unit) : refuse(`invalid floor: ${reading.problem.reason}`, parts);
+}
+
 /** The bounds that a baseline's value sets, both in base quantities. */
 export function boundsOf(
   limit: BaselineLimit,
   baseline: number,
 ): { readonly lowest: number; readonly highest: number } {
-  const room = limit.kind === 'relative' ? Math.abs(baseline) * limit.amount : limit.amount;
+  const room = Math.max(limit.kind === 'relative' ? Math.abs(baseline) * limit.amount : limit.amount, limit.floor ?? 0);
   return {
     lowest: limit.direction === 'up' ? -Infinity : baseline - room,
     highest: limit.direction === 'down' ? Infinity : baseline + room,

@@ -69,12 +69,13 @@ function statement(record: object, origin: Origin): BudgetStatement {
     const value = fields.get(key);
     return typeof value === 'string' ? value : undefined;
   };
-  const [level, message, baseline] = [word('level'), word('message'), word('baseline')];
+  const [level, message, baseline, floor] = ['level', 'message', 'baseline', 'floor'].map(word);
   return {
     expression: word('expression') ?? '',
     ...(level === undefined ? {} : { level }),
     ...(message === undefined ? {} : { message }),
     ...(baseline === undefined ? {} : { baseline }),
+    ...(floor === undefined ? {} : { floor }),
     origin,
   };
 }

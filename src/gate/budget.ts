@@ -11,7 +11,7 @@ import {
   textOf,
 } from './expression.ts';
 import { type Typed, Typing } from './typed-expression.ts';
-import { type BaselineLimit, readBaselineLimit } from './baseline-limit.ts';
+import { type BaselineLimit, readBaselineLimit, readFloor } from './baseline-limit.ts';
 import { type BudgetProblem, BudgetRefusal, refuse } from './problem.ts';
 import { rejectNegativeLimit } from './sign.ts';
 
@@ -22,6 +22,8 @@ export interface BudgetStatement {
   readonly message?: string;
   /** How far the number may move from the baseline plan, such as `+10%`. */
   readonly baseline?: string;
+  /** A change from the baseline that always passes, such as `1 GB`. */
+  readonly floor?: string;
   readonly origin: Origin;
 }
 
@@ -78,8 +80,8 @@ export function readBudget(statement: BudgetStatement): BudgetReading {
 export function budgetReader(): (statement: BudgetStatement) => BudgetReading {
   const readings = new Map<string, BudgetReading>();
   return (statement) => {
-    const { expression, level, baseline, message, origin } = statement;
-    const key = JSON.stringify([expression, level, baseline]);
+    const { expression, level, baseline, floor, message, origin } = statement;
+    const key = JSON.stringify([expression, level, baseline, floor]);
     const known = readings.get(key) ?? readBudget(statement);
     // A fleet in which every profile has budgets of its own must not keep them all.
     if (readings.size < mostRemembered) readings.set(key, known);
@@ -92,7 +94,7 @@ export function budgetReader(): (statement: BudgetStatement) => BudgetReading {
 const mostRemembered = 1000;
 
 function budgetsOf(
-  { expression: written, level, message, baseline, origin }: BudgetStatement,
+  { expression: written, level, message, baseline, floor, origin }: BudgetStatement,
   parsed: ParsedExpression,
 ): Budget[] {
   const typing = new Typing(parsed.operands);
@@ -104,6 +106,9 @@ function budgetsOf(
   };
   const { tree, operands } = parsed;
   if (figuresIn(tree, operands).size === 0) refuse('the expression contains no metric');
+  if (floor !== undefined && baseline === undefined) {
+    refuse('a floor needs a baseline limit', { expected: 'baseline next to floor', example: 'baseline: +10%' });
+  }
   if (isOperatorNode(tree) && isComparison(tree)) {
     const [left, right] = tree.args;
     if (left === undefined || right === undefined) return refuse('the comparison is missing an operand');
@@ -113,23 +118,26 @@ function budgetsOf(
     const rule = { kind: 'comparison', limit: sideOf(right, type, operands), holds: evaluator(tree) } as const;
     const comparison = { ...shared, expression: written, figures: figuresIn(tree, operands), measured, rule };
     if (baseline === undefined) return [comparison];
-    return [comparison, againstBaseline(left, baseline, measured, shared, operands)];
+    return [comparison, againstBaseline(left, { baseline, floor }, measured, shared, operands)];
   }
   if (baseline === undefined)
     refuse('the expression has no comparison', { expected: 'a comparison, or a limit against a baseline' });
   const measured = sideOf(tree, typing.typeOf(tree), operands);
-  return [againstBaseline(tree, baseline ?? '', measured, shared, operands)];
+  return [againstBaseline(tree, { baseline: baseline ?? '', floor }, measured, shared, operands)];
 }
 
 function againstBaseline(
   node: MathNode,
-  baseline: string,
+  { baseline, floor }: { readonly baseline: string; readonly floor: string | undefined },
   measured: Side,
   shared: Pick<Budget, 'level' | 'message' | 'origin' | 'quantities'>,
   operands: ParsedExpression['operands'],
 ): Budget {
-  const limit = readBaselineLimit(baseline, measured.unit);
-  const expression = `${measured.text} within ${limit.written} of the baseline`;
+  const limit = {
+    ...readBaselineLimit(baseline, measured.unit),
+    ...(floor !== undefined && { floor: readFloor(floor, measured.unit) }),
+  };
+  const expression = `${measured.text} within ${limit.written}${floor === undefined ? '' : ` or ${floor.trim()}`} of the baseline`;
   return { ...shared, expression, figures: figuresIn(node, operands), measured, rule: { kind: 'baseline', limit } };
 }
 

@@ -39,7 +39,7 @@ export const inputs = {
   ...cost,
   budgets: {
     kind: 'records',
-    fields: ['expression', 'level', 'message', 'baseline'],
+    fields: ['expression', 'level', 'message', 'baseline', 'floor'],
     label: 'budgets',
     note: 'Limits on metrics, such as provision.dataBytes <= 50 GB.',
     example: '[{expression: "provision.dataBytes <= 50 GB"}]',
