@@ -28,6 +28,7 @@ export {
   type Cure,
   type Feasibility,
   type Figure,
+  type Acceptance,
   type Finding,
   type FlipChange,
   type FlipPoint,

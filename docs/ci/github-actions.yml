@@ -1,4 +1,5 @@
 # Copy this file to .github/workflows/deduplication.yml and replace `services` with your profile directory.
+# In each profile, set `design` and the window to what the service runs.
 # Create the package in tools/ by running `npm pack` in a clone of dedup-planner.
 name: deduplication
 
@@ -24,6 +25,7 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
+      # --baseline rejects a weaker guarantee, a delay that is no longer covered, and more messages at risk.
       # --fail-on failure rejects unsafe plans, such as a dedup window that is too short.
       # --format github annotates the affected profile lines.
       - name: Check every profile

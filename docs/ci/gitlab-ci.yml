@@ -1,4 +1,5 @@
 # Copy this job into .gitlab-ci.yml and replace `services` with your profile directory.
+# In each profile, set `design` and the window to what the service runs.
 # Create the package in tools/ by running `npm pack` in a clone of dedup-planner.
 deduplication:
   image: node:24
@@ -15,6 +16,7 @@ deduplication:
     - git fetch --depth=1 origin "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
     - git worktree add --force --detach .base FETCH_HEAD
   script:
+    # --baseline rejects a weaker guarantee, a delay that is no longer covered, and more messages at risk.
     # --fail-on failure rejects unsafe plans, such as a dedup window that is too short.
     - >-
       npx --yes --package ./tools/dedup-planner-0.2.0.tgz -- dedup-planner check services --budgets budgets.yaml --baseline .base

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { displayName, readProfile } from '../files/profile-files.ts';
-import { type Baseline, type Budget, noBaseline } from '../gate/index.ts';
+import { type Baseline, noBaseline } from '../gate/index.ts';
 import type { PlanOptions, PlanSnapshot } from '../model/index.ts';
 import { type FlagValue, InputError, type ProfileSources } from '../profile/index.ts';
 import type { SettingsLayer } from '../settings/index.ts';
@@ -70,10 +70,6 @@ const reportMissing = (operand: string): InputError =>
       example: 'git worktree add --detach .base main',
     },
   ]);
-
-/** Whether any of these budgets looks at the baseline: reading it costs as much as planning. */
-export const needsBaseline = (budgets: readonly Budget[]): boolean =>
-  budgets.some(({ rule }) => rule.kind === 'baseline');
 
 export const markNew = (reason: string): Counterpart => ({ kind: 'missing', outcome: 'new', reason });
 

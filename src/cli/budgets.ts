@@ -1,11 +1,11 @@
-import { type Budget, BudgetBook, fileStatements, judgePlan, noBaseline } from '../gate/index.ts';
+import { type Budget, BudgetBook, fileStatements, judgePlan, withRegressions } from '../gate/index.ts';
 import type { Gate, Plan } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
 import { profileSources, readProfile } from '../files/profile-files.ts';
 import { type InputArguments, readInputFlags } from './flags.ts';
 import { InputError, type ProfileText } from '../profile/index.ts';
 import type { Io } from './io.ts';
-import { needsBaseline, openBaseline } from './baseline.ts';
+import { openBaseline } from './baseline.ts';
 
 /** What of the arguments sets limits. */
 export interface BudgetArguments {
@@ -41,20 +41,23 @@ function readBudgetFile(file: string, io: Io): ProfileText {
 }
 
 /**
- * Reads the budgets of the arguments and of the profile, and says how to hold a plan against them.
+ * Reads the budgets of the arguments and of the profile, and returns a function that checks a plan against them and the baseline.
  * @throws InputError when a budget or the baseline cannot be read.
  */
 export async function planGate(
   args: BudgetArguments & InputArguments & { readonly PROFILE?: string | undefined },
   io: Io,
   profile: Profile,
-): Promise<(plan: Plan) => Gate> {
+): Promise<(plan: Plan) => { readonly plan: Plan; readonly gate: Gate }> {
   const { PROFILE: file, baseline: operand } = args;
   const text = file === undefined || file === '-' ? undefined : readProfile(file, io.cwd, io.filesRead);
   const book = new BudgetBook();
   const budgets = [...readBudgetArguments(book, args, io), ...book.ofProfileByLine(profile, text)];
   const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
   const { find } = await openBaseline(request, io, profileSources(io.cwd, io.filesRead));
-  const baseline = needsBaseline(budgets) ? find(text?.name) : noBaseline;
-  return (plan) => judgePlan(budgets, plan, baseline);
+  const baseline = find(text?.name);
+  return (plan) => ({
+    plan: baseline.kind === 'plan' ? withRegressions(plan, baseline) : plan,
+    gate: judgePlan(budgets, plan, baseline),
+  });
 }

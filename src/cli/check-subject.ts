@@ -9,6 +9,7 @@ import {
   type FleetRowOptions,
   judgePlan,
   type ProfileVersion,
+  withRegressions,
 } from '../gate/index.ts';
 import { type FleetFinding, type FleetRow, type Gate, type Plan, plan, type ProfileChange } from '../model/index.ts';
 import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../profile/index.ts';
@@ -58,7 +59,8 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
     const gate = judge(checker.book.ofProfile(planned.profile, text));
     // Only a broken budget is worth the search for its line.
     const located = gate.worst === undefined ? gate : judge(checker.book.ofProfileByLine(planned.profile, text));
-    const row = fleetRow(text?.name ?? name, planned, located, checker.row);
+    const compared = baseline.kind === 'plan' ? withRegressions(planned, baseline) : planned;
+    const row = fleetRow(text?.name ?? name, compared, located, checker.row);
     if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
     return { row, change: compareVersions(row.profile, toVersion(baseline), snapshotPlan(name, planned)) };
   } catch (error) {

@@ -1,5 +1,5 @@
 import { inputAt, inputPaths } from '../model/inputs.ts';
-import { listKnownFigures, rules } from '../model/index.ts';
+import { listKnownFigures, ruleCatalogue } from '../model/index.ts';
 import { knownWords } from '../profile/value.ts';
 import { systemIds } from '../systems/index.ts';
 import type { Command, Flag, Positional } from './command.ts';
@@ -86,7 +86,7 @@ function positionalValues(command: string, name: string, { choices = [] }: Posit
   if (name === 'FIGURE') return figureIds();
   if (command === 'presets' && name === 'NAME') return presetNames();
   if (command === 'systems' && name === 'NAME') return systemIds;
-  if (name === 'ID') return rules.map(({ id }) => id);
+  if (name === 'ID') return ruleCatalogue.map(({ id }) => id);
   if (name === 'INPUT') return inputPaths.filter((path) => inputAt(path)?.kind === 'quantity');
   return choices.map(String);
 }

@@ -187,7 +187,7 @@ export const budgetFlags = {
     type: 'string',
     group: 'Budgets',
     describe:
-      'The reference for budgets that have a `baseline`: a profile, preset:NAME, a saved JSON plan, or a directory with the same profile paths, such as a checkout of the main branch.',
+      'Exit with 1 if messages are less safe than in this plan, or a budget with a `baseline` fails: a profile, preset:NAME, a saved JSON plan, or a directory with the same profile paths, such as a checkout of the main branch.',
     example: '../main',
   },
 } as const satisfies Record<string, Flag>;

@@ -2,7 +2,7 @@ import type { DrillDocument } from '../documents/drill.ts';
 import type { Verification } from '../documents/verify.ts';
 import type { ObserveDocument } from '../documents/observe.ts';
 import type { SettingsDocument } from '../documents/settings.ts';
-import type { DirectoryDiff, Fleet, Gate, Plan, PlanDiff, Rule } from '../model/index.ts';
+import type { DirectoryDiff, Fleet, Gate, Plan, PlanDiff, RuleDescription } from '../model/index.ts';
 import type { Sensitivity, Solution, Sweep } from '../model/explore.ts';
 import type { Comparison } from '../measure/comparison.ts';
 import type { Measurement } from '../measure/measure.ts';
@@ -35,7 +35,7 @@ export interface Documents {
   readonly observe: ObserveDocument;
   readonly settings: SettingsDocument;
   readonly systems: System | readonly System[];
-  readonly rules: Rule | readonly Rule[];
+  readonly rules: RuleDescription | readonly RuleDescription[];
 }
 
 /** The name of a document. */

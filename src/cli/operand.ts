@@ -1,6 +1,6 @@
 import { readProfile, readStandardInput } from '../files/profile-files.ts';
 import { readSavedPlan } from '../gate/index.ts';
-import { plan, type PlanOptions, type PlanSnapshot } from '../model/index.ts';
+import { assessProtection, plan, type PlanOptions, type PlanSnapshot } from '../model/index.ts';
 import { type FlagValue, InputError, loadProfile, type ProfileSources, type ProfileText } from '../profile/index.ts';
 import { snapshotPlan, snapshotSavedPlan } from '../report/snapshot.ts';
 import type { SettingsLayer } from '../settings/index.ts';
@@ -55,7 +55,7 @@ const isCost = ([id]: readonly [string, unknown]): boolean => id.startsWith('cos
 /** A saved plan keeps its numbers, except for the costs: those must come from the same prices as on the other side. */
 function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): PlanSnapshot {
   if (prices.length === 0) return saved;
-  const { profile, figures } = plan(loadProfile({ flags: prices, base: saved.profile }, sources));
+  const { profile, figures, assessment } = plan(loadProfile({ flags: prices, base: saved.profile }, sources));
   const replaceCosts = <Value>(
     kept: Iterable<[string, Value]>,
     priced: Iterable<[string, Value]>,
@@ -64,5 +64,7 @@ function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): Plan
     ...saved,
     profile: { ...profile, inputs: replaceCosts(saved.profile.inputs, profile.inputs) },
     figures: replaceCosts(saved.figures, figures),
+    // A service can move the keys to its own store.
+    protection: assessProtection(profile, assessment.key),
   };
 }

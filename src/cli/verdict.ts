@@ -1,7 +1,7 @@
 import { type FailOn, refusedBudgetLevels, refusedFindingLevels } from '../gate/fail-on.ts';
 import type { DrillDocument } from '../documents/drill.ts';
 import { hasFailed } from '../drill/failure.ts';
-import type { BudgetVerdict, Finding, Gate } from '../model/index.ts';
+import { type BudgetVerdict, type Finding, type Gate, isBaselineRule } from '../model/index.ts';
 
 /** What the exit code of a run says; the numbers are documented and do not change. */
 export const exitCodes = {
@@ -43,9 +43,11 @@ function refusedBudgets(gate: Gate | undefined, failOn: FailOn | undefined): rea
 
 /** The verdict on one plan and the budgets that it was held against. */
 export function planVerdict(findings: readonly Finding[], gate: Gate | undefined, failOn: FailOn | undefined): Verdict {
-  const refused = refusedFindings(findings, failOn).map(({ rule }) => rule);
+  const regressions = failOn === 'never' ? [] : findings.map(({ rule }) => rule).filter(isBaselineRule);
+  const refused = refusedFindings(findings, failOn).flatMap(({ rule }) => (isBaselineRule(rule) ? [] : rule));
   const broken = refusedBudgets(gate, failOn).map(({ expression }) => expression);
   const says = [
+    ...(regressions.length > 0 ? [`Less safe than the baseline: ${regressions.join(', ')}`] : []),
     ...(refused.length > 0 ? [`Findings at or above --fail-on ${failOn}: ${refused.join(', ')}`] : []),
     ...(broken.length > 0 ? [`Failed budgets: ${broken.join(', ')}`] : []),
   ];

@@ -1,11 +1,22 @@
 import * as v from 'valibot';
 import { changedFindings, changedInputs } from './diff.ts';
-import { count, described, type DocumentOf, documentSchema, flag, number, text } from './document.ts';
+import {
+  acceptance,
+  count,
+  described,
+  type DocumentOf,
+  documentSchema,
+  flag,
+  number,
+  protection,
+  text,
+} from './document.ts';
 
 const summary = v.object({
   design: v.exactOptional(described(text, 'The name of the selected design.')),
   bytes: v.exactOptional(described(number, 'provision.dataBytes')),
   monthlyCost: v.exactOptional(described(number, 'cost.monthly, in USD')),
+  protection: v.exactOptional(protection),
 });
 
 export const profileChanges = v.array(
@@ -16,6 +27,7 @@ export const profileChanges = v.array(
       'A profile whose baseline is invalid counts as added.',
     ),
     findings: v.object({ came: changedFindings, went: changedFindings }),
+    accepted: v.exactOptional(described(v.array(acceptance), 'The findings that the change accepts.')),
     inputs: changedInputs,
     pricesChanged: described(flag, 'Whether the two sides use price files with different contents.'),
     base: v.exactOptional(summary),

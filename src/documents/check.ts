@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { fleetFigures } from '../model/inputs.ts';
 import { faults, place, profileChanges } from './changes.ts';
 import {
+  acceptance,
   budget,
   count,
   described,
@@ -11,7 +12,9 @@ import {
   level,
   namedDesign,
   number,
+  protection,
   text,
+  texts,
 } from './document.ts';
 
 const figures = v.object({
@@ -74,6 +77,11 @@ const profile = v.object({
   selected: v.exactOptional(
     described(v.object(namedDesign), "The user's own design if stated, otherwise the recommended one."),
   ),
+  protection: v.exactOptional(protection),
+  unpinned: v.exactOptional(
+    described(texts, 'Which of design and inbox.window the planner chose, because the profile does not set them.'),
+  ),
+  accepted: v.exactOptional(v.array(v.object({ ...acceptance.entries, place: remark.place }))),
   findings: v.array(v.object({ rule: text, level, message: text, advice: v.exactOptional(text), ...remark })),
   budgets: v.array(v.object({ ...budget.entries, ...remark })),
   faults,

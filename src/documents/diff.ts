@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import {
+  acceptance,
   count,
   described,
   type DocumentOf,
@@ -9,6 +10,7 @@ import {
   namedDesign,
   number,
   origin,
+  protection,
   text,
   texts,
   unit,
@@ -18,6 +20,7 @@ const side = v.object({
   name: described(text, 'The command-line argument for this side.'),
   savedBy: v.exactOptional(described(text, 'The version that saved the plan; absent if it was computed in this run.')),
   recommendation: v.object(namedDesign),
+  protection: v.exactOptional(protection),
 });
 
 const cause = v.object({
@@ -63,6 +66,7 @@ export const diffSchema = documentSchema(
     inputs: changedInputs,
     figures: v.array(figure),
     findings: v.object({ came: changedFindings, went: changedFindings, stayed: count }),
+    accepted: v.exactOptional(described(v.array(acceptance), 'The entries under accept in the head.')),
   },
 );
 

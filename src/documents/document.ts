@@ -108,6 +108,34 @@ export const spread = described(
   'The 5th, 50th and 95th percentiles. An unbounded percentile is absent.',
 );
 
+export const guarantee = described(
+  v.picklist(['full', 'separate-store', 'partial', 'reconciled', 'none']),
+  'How well the effect is protected, from the strongest to the weakest.',
+);
+
+export const protection = described(
+  v.object({
+    guarantee,
+    atRisk: v.exactOptional(
+      described(number, 'Messages that can be lost or applied twice within the window, msg/day. Absent if unknown.'),
+    ),
+    exceededWindow: v.exactOptional(described(number, 'Present if a duplicate can outlast this window, in seconds.')),
+  }),
+  'How well the selected design protects the effect.',
+);
+
+/** An entry under `accept` in a profile. */
+export const acceptance = v.object({
+  rule: text,
+  reason: text,
+  finding: v.exactOptional(
+    described(
+      v.object({ rule: text, level: text, message: text, advice: v.exactOptional(text) }),
+      'The accepted finding, which is not under findings. Absent if the entry no longer matches one.',
+    ),
+  ),
+});
+
 const measured = v.object({ value: number, unit: v.exactOptional(unit) });
 
 /** A budget that a plan was held against. */

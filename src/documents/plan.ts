@@ -1,11 +1,13 @@
 import * as v from 'valibot';
 import {
+  acceptance,
   budget,
   described,
   designKey,
   type DocumentOf,
   documentSchema,
   flag,
+  guarantee,
   inputValue,
   level,
   memoryWindow,
@@ -63,11 +65,6 @@ const condition = v.object({
   text,
   holds: v.exactOptional(described(flag, 'Absent if only a code review can tell.')),
 });
-
-const guarantee = described(
-  v.picklist(['full', 'separate-store', 'partial', 'reconciled', 'none']),
-  'How well the effect is protected, from the strongest to the weakest.',
-);
 
 const step = described(v.picklist(['possible', 'correct', 'capacity', 'cost']), 'The step that rejected the design.');
 
@@ -310,6 +307,7 @@ export const planSchema = documentSchema(
     provisioning: v.exactOptional(provisioning),
     cost: v.exactOptional(cost),
     findings: v.array(finding),
+    accepted: v.exactOptional(v.array(acceptance)),
     unknownCauses: v.exactOptional(v.array(unknownCause)),
     unbounded: v.exactOptional(described(texts, 'The duplicate counts that are absent because they have no bound.')),
     missing: v.exactOptional(v.array(missingInput)),

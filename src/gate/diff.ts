@@ -7,7 +7,9 @@ import type {
   SnapshotFinding,
   SnapshotRecommendation,
 } from '../model/index.ts';
-import { applies, type NamedSystem, type Profile, type ResolvedInput, type Role, roles } from '../model/inputs.ts';
+import { applies, type Profile } from '../model/inputs.ts';
+import { inputChanges, swapped } from './input-changes.ts';
+import { judgeAgainst } from './judge-change.ts';
 
 /** The design that is recommended for a profile, with its parts, as one word. */
 export type Recommend = (profile: Profile) => string;
@@ -31,26 +33,6 @@ function causeOf(base: Profile, head: Profile, changed: readonly string[], recom
   return { kind: 'together', inputs: together };
 }
 
-/** The profile with the values at these paths taken from another one; a value that the other lacks is taken away. */
-function swapped(profile: Profile, from: Profile, paths: readonly string[]): Profile {
-  const inputs = new Map(profile.inputs);
-  for (const path of paths) {
-    const input = from.inputs.get(path);
-    if (input === undefined) inputs.delete(path);
-    else inputs.set(path, input);
-  }
-  const systems: Partial<Record<Role, NamedSystem>> = { ...profile.systems };
-  for (const role of roles) {
-    if (!paths.includes(`${role}.system`)) continue;
-    const system = from.systems?.[role];
-    if (system === undefined) delete systems[role];
-    else systems[role] = system;
-  }
-  const { pricing: own, ...rest } = profile;
-  const pricing = paths.includes('cost.service') || paths.includes('cost.prices') ? from.pricing : own;
-  return { ...rest, inputs, systems, ...(pricing && { pricing }) };
-}
-
 /** A saved plan names its service but has no price list, so it is planned again with that of the other side. */
 function withPricesOf(profile: Profile, { pricing, inputs }: Profile): Profile {
   const isSameService = profile.inputs.get('cost.service')?.value === inputs.get('cost.service')?.value;
@@ -61,7 +43,8 @@ function withPricesOf(profile: Profile, { pricing, inputs }: Profile): Profile {
  * What changed from one plan to another.
  * @param recommend Plans a profile, to find the input that changed the recommendation.
  */
-export function diffPlans(base: PlanSnapshot, head: PlanSnapshot, recommend: Recommend): PlanDiff {
+export function diffPlans(base: PlanSnapshot, planned: PlanSnapshot, recommend: Recommend): PlanDiff {
+  const head = { ...planned, ...judgeAgainst(base, planned) };
   const inputs = inputChanges(base.profile, head.profile);
   const changed = designKey(base.recommendation) !== designKey(head.recommendation);
   return {
@@ -69,7 +52,7 @@ export function diffPlans(base: PlanSnapshot, head: PlanSnapshot, recommend: Rec
     head,
     inputs,
     figures: figureChanges(base, head),
-    findings: findingChanges(base.findings, head.findings),
+    findings: findingChanges(base, head),
     ...(changed
       ? {
           cause: causeOf(
@@ -91,21 +74,6 @@ function countingPaths(changes: readonly InputChange[], head: Profile): string[]
 /** A design with its parts, as one word. */
 export const designKey = ({ name, design, parts }: SnapshotRecommendation): string =>
   JSON.stringify([name, design, ...parts]);
-
-export function inputChanges(base: Profile, head: Profile): InputChange[] {
-  const paths = new Set([...base.inputs.keys(), ...head.inputs.keys()]);
-  return [...paths].flatMap((path): InputChange[] => {
-    const [before, after] = [counting(base, path), counting(head, path)];
-    if (JSON.stringify([before?.value, before?.range]) === JSON.stringify([after?.value, after?.range])) return [];
-    return [
-      { path, ...(before === undefined ? {} : { base: before }), ...(after === undefined ? {} : { head: after }) },
-    ];
-  });
-}
-
-function counting(profile: Profile, path: string): ResolvedInput | undefined {
-  return applies(profile, path) ? profile.inputs.get(path) : undefined;
-}
 
 /** Two numbers that differ by less than this share of the larger one differ by rounding. */
 const rounding = 1e-12;
@@ -129,17 +97,20 @@ function figureChanges(base: PlanSnapshot, head: PlanSnapshot): FigureChange[] {
   });
 }
 
+type Judged = Pick<PlanSnapshot, 'findings' | 'accepted'>;
+
 /** A rule that speaks at another level is another finding. */
 export function findingChanges(
-  base: readonly SnapshotFinding[],
-  head: readonly SnapshotFinding[],
+  { findings: base }: Judged,
+  { findings: head, accepted = [] }: Judged,
 ): PlanDiff['findings'] {
+  const isAccepted = ({ rule }: SnapshotFinding): boolean => accepted.some(({ finding }) => finding?.rule === rule);
   const key = ({ rule, level }: SnapshotFinding): string => `${rule} ${level}`;
   const [before, after] = [new Set(base.map(key)), new Set(head.map(key))];
   const came = head.filter((finding) => !before.has(key(finding)));
   return {
     came,
-    went: base.filter((finding) => !after.has(key(finding))),
+    went: base.filter((finding) => !after.has(key(finding)) && !isAccepted(finding)),
     stayed: head.length - came.length,
   };
 }

@@ -1,19 +1,24 @@
-import type {
-  BudgetLevel,
-  BudgetOutcome,
-  FilePlace,
-  Fleet,
-  FleetBudget,
-  FleetFault,
-  FleetFigure,
-  FleetFinding,
-  FleetRecommendation,
-  FleetRow,
-  FleetStatus,
-  FleetTotals,
-  Gate,
-  Level,
-  Plan,
+import {
+  type Acceptance,
+  assessProtection,
+  type BudgetLevel,
+  type BudgetOutcome,
+  type FilePlace,
+  type Fleet,
+  type FleetAcceptance,
+  type FleetBudget,
+  type FleetFault,
+  type FleetFigure,
+  type FleetFinding,
+  type FleetRecommendation,
+  type FleetRow,
+  type FleetStatus,
+  type FleetTotals,
+  type Gate,
+  isBaselineRule,
+  type Level,
+  type Plan,
+  summarizeProtection,
 } from '../model/index.ts';
 import { fleetFigures, levels, summedFigures } from '../model/inputs.ts';
 import { holds } from './judge.ts';
@@ -21,7 +26,7 @@ import { placeOfFigures, placeOfBudget } from './source-lines.ts';
 
 /** What the caller decides about a row. */
 export interface FleetRowOptions {
-  /** The levels of findings and of budgets that make the run fail. */
+  /** The levels of findings and of budgets that make the run fail. Regressions count as budgets. */
   readonly refusedFindings: readonly string[];
   readonly refusedBudgets: readonly BudgetLevel[];
   /** Fills the numbers of a plan into a text. */
@@ -38,7 +43,7 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
       message: options.fill(message, plan),
       advice: options.fill(advice, plan),
       ...(place === undefined ? {} : { place }),
-      refused: options.refusedFindings.includes(level),
+      refused: (isBaselineRule(rule) ? options.refusedBudgets : options.refusedFindings).some((each) => each === level),
     };
   });
   const budgets = gate.budgets.map((verdict): FleetBudget => {
@@ -56,6 +61,7 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
   );
   const { name } = plan.profile;
   const { assessment } = plan;
+  const unpinned = listUnpinned(plan);
   const atLeast = kept.filter((id) => plan.figures.get(id)?.bound === 'at-least');
   return {
     profile,
@@ -66,9 +72,29 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
     ...(atLeast.length > 0 && { atLeast }),
     recommendation: recommendationOf(plan),
     selected: { design: assessment.design, parts: assessment.parts, name: assessment.name },
+    protection: summarizeProtection(assessProtection(plan.profile, assessment.key)),
+    ...(unpinned.length > 0 && { unpinned }),
     findings,
+    ...(plan.accepted && { accepted: plan.accepted.map((entry) => fleetAcceptance(entry, plan, options)) }),
     budgets,
     faults: [],
+  };
+}
+
+function listUnpinned({ profile, review, assessment, windowDesign, window }: Plan): readonly string[] {
+  const usesWindow = windowDesign.key === assessment.key && window?.limitedBy === 'inbox.window';
+  return [
+    ...(review === undefined ? ['design'] : []),
+    ...(usesWindow && profile.inputs.get('inbox.window')?.origin.kind === 'default' ? ['inbox.window'] : []),
+  ];
+}
+
+function fleetAcceptance({ finding, ...entry }: Acceptance, plan: Plan, { fill }: FleetRowOptions): FleetAcceptance {
+  const place = placeOfFigures(plan, ['accept']);
+  return {
+    ...entry,
+    ...(finding && { finding: { rule: finding.rule, level: finding.level, message: fill(finding.message, plan) } }),
+    ...(place && { place }),
   };
 }
 

@@ -4,6 +4,7 @@ export { type Budget, budgetReader, type BudgetStatement, readBudget } from './b
 export { faultyRow, fleetOf } from './fleet.ts';
 export { findingsRow, fleetRow, type FleetRowOptions } from './fleet.ts';
 export { type Baseline, type Figures, holds, judgeBudgets, noBaseline } from './judge.ts';
+export { withRegressions } from './judge-change.ts';
 export { judgePlan } from './judge-plan.ts';
 export { compareVersions, type ProfileVersion } from './profile-change.ts';
 export type { BudgetProblem } from './problem.ts';

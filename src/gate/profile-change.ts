@@ -1,8 +1,11 @@
-import type { DesignSummary, PlanSnapshot, ProfileChange } from '../model/index.ts';
-import { findingChanges, inputChanges } from './diff.ts';
+import { type DesignSummary, type PlanSnapshot, type ProfileChange, summarizeProtection } from '../model/index.ts';
+import { findingChanges } from './diff.ts';
+import { inputChanges } from './input-changes.ts';
+import { judgeAgainst, listNewlyAccepted } from './judge-change.ts';
 
 /** A plan, or only the findings of a service whose settings are checked without a throughput. */
-export type ProfileVersion = PlanSnapshot | (Pick<PlanSnapshot, 'findings'> & { readonly profile?: never });
+export type ProfileVersion =
+  PlanSnapshot | (Pick<PlanSnapshot, 'findings' | 'accepted'> & { readonly profile?: never });
 
 /** Compares two versions of a profile, either of which may not exist. Returns undefined if nothing changed. */
 export function compareVersions(
@@ -11,13 +14,15 @@ export function compareVersions(
   head: ProfileVersion | undefined,
 ): ProfileChange | undefined {
   if (base === undefined && head === undefined) return undefined;
-  const { came, went } = findingChanges(base?.findings ?? [], head?.findings ?? []);
   const [before, after] = [base, head].map((side) => (side?.profile === undefined ? undefined : side));
+  const judged = before && after ? judgeAgainst(before, after) : head;
+  const { came, went } = findingChanges(base ?? { findings: [] }, judged ?? { findings: [] });
   const [oldPrices, newPrices] = [before?.profile.priceFile?.text, after?.profile.priceFile?.text];
   const change: ProfileChange = {
     profile,
     status: base === undefined ? 'added' : head === undefined ? 'removed' : 'changed',
     findings: { came, went },
+    accepted: listNewlyAccepted(before?.profile, judged?.accepted),
     inputs: before === undefined || after === undefined ? [] : inputChanges(before.profile, after.profile),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
     ...(before && { base: summarizeDesign(before) }),
@@ -30,11 +35,12 @@ export function compareVersions(
   return isSame ? undefined : change;
 }
 
-function summarizeDesign({ selected, recommendation, figures }: PlanSnapshot): DesignSummary {
+function summarizeDesign({ selected, recommendation, figures, protection }: PlanSnapshot): DesignSummary {
   const [bytes, monthlyCost] = ['provision.dataBytes', 'cost.monthly'].map((id) => figures.get(id)?.value);
   return {
     design: selected ?? recommendation.name,
     ...(bytes !== undefined && { bytes }),
     ...(monthlyCost !== undefined && { monthlyCost }),
+    ...(protection && { protection: summarizeProtection(protection) }),
   };
 }

@@ -1,6 +1,14 @@
 import { type PlanDocument, planSchema } from '../documents/plan.ts';
 import { readSaved, type SavedReading } from '../documents/saved.ts';
-import type { SnapshotFigure, SnapshotFinding, SnapshotRecommendation } from '../model/index.ts';
+import { InputError } from '../errors/input-error.ts';
+import {
+  assessProtection,
+  isBaselineRule,
+  type Plan,
+  plan,
+  type PlanSnapshot,
+  type SnapshotFigure,
+} from '../model/index.ts';
 import {
   type InputValue,
   type NamedSystem,
@@ -10,20 +18,16 @@ import {
   type Role,
   roles,
 } from '../model/inputs.ts';
+import { loadProfile, noSources } from '../profile/index.ts';
 import { migratePath, migrateTie, migrateValue } from '../profile/migration.ts';
 import { findSystem } from '../systems/index.ts';
 import { isUnit } from './dimension.ts';
 import { findInvalidValue } from './saved-values.ts';
 
 /** A plan that was saved as JSON: its numbers as they were, and its profile to plan again with. */
-export interface SavedPlan {
+export interface SavedPlan extends Omit<PlanSnapshot, 'name' | 'savedBy'> {
   /** The version of the tool that made it. */
   readonly version: string;
-  readonly profile: Profile;
-  readonly figures: ReadonlyMap<string, SnapshotFigure>;
-  readonly recommendation: SnapshotRecommendation;
-  readonly selected?: string;
-  readonly findings: readonly SnapshotFinding[];
 }
 
 /** Reads a saved plan; undefined when the text is no document of this tool, so that it may be a profile. */
@@ -34,18 +38,39 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
   const problem = findInvalidValue(reading.document);
   if (problem !== undefined)
     return { ok: false, message: `invalid saved plan: ${problem}`, expected: 'an unmodified JSON plan' };
-  const { version, profile, figures, recommendation, assessment, findings } = reading.document;
+  const { version, figures, recommendation, assessment, findings, accepted } = reading.document;
+  const profile = profileOf(reading.document.profile);
+  const again = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
+  const { design, parts, name } = assessment ?? recommendation;
+  // A design that was only renamed has not changed.
+  const isSame = again?.assessment.design === design && again.assessment.parts.join() === parts.join();
   return {
     ok: true,
     document: {
       version,
-      profile: profileOf(profile),
+      profile,
       figures: new Map(Object.entries(figures).map(([id, figure]) => [id, figureOf(figure)])),
       recommendation,
-      ...(assessment && { selected: assessment.name }),
-      findings,
+      selected: isSame ? again.assessment.name : name,
+      // What it says about its own baseline does not concern the next comparison.
+      findings: findings.filter(({ rule }) => !isBaselineRule(rule)),
+      ...(accepted && { accepted: accepted.filter(({ rule }) => !isBaselineRule(rule)) }),
+      ...(again && { protection: assessProtection(again.profile, again.assessment.key) }),
     },
   };
+}
+
+/** A saved plan has no price list, and its service may come from one. */
+const priceInputs = ['cost.prices', 'cost.service'];
+
+/** Plans the saved inputs with this version, so that what a release lacked or judged differently is no regression. */
+function planAgain(base: Profile, unset: readonly string[]): Plan | undefined {
+  try {
+    return plan(loadProfile({ base, unset }, noSources), { comparison: false });
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
 }
 
 function figureOf({ value, unit, label }: PlanDocument['figures'][string]): SnapshotFigure {

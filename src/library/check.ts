@@ -11,13 +11,16 @@ export interface BudgetDefinition {
   readonly message?: string;
   /** The allowed change from the baseline plan, such as `+10%`. */
   readonly baseline?: string;
+  /** A change from the baseline plan that always passes, such as `1 GB`. */
+  readonly floor?: string;
 }
 
 export interface CheckOptions {
   /** Checked in addition to the budgets in the profile. */
   readonly budgets?: readonly (string | BudgetDefinition)[];
+  /** The check fails if the plan protects messages less well than this one. */
   readonly baseline?: PlanSource;
-  /** The lowest level of finding or budget that fails the check. By default, only budgets of level `failure` do. */
+  /** The lowest level of finding or budget that fails the check. By default, only regressions and budgets of level `failure` do. */
   readonly failOn?: FailOn;
 }
 
@@ -29,7 +32,7 @@ export type CheckResult = FleetRow;
  */
 export async function check(plan: Plan, { budgets = [], baseline, failOn }: CheckOptions = {}): Promise<CheckResult> {
   if (failOn !== undefined) requireOneOf('failOn', failOn, failOnLevels);
-  const { BudgetBook, fleetRow, judgePlan, noBaseline } = await import('../gate/index.ts');
+  const { BudgetBook, fleetRow, judgePlan, noBaseline, withRegressions } = await import('../gate/index.ts');
   const book = new BudgetBook();
   const given = book.ofStatements(
     budgets.map((budget, index) => ({
@@ -38,12 +41,13 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
       place: `budgets[${index}]`,
     })),
   );
+  const base = baseline === undefined ? undefined : readPlanSource('baseline', baseline);
   const gate = judgePlan(
     [...given, ...book.ofProfile(plan.profile, undefined)],
     plan,
-    baseline === undefined ? noBaseline : { kind: 'plan', figures: readPlanSource('baseline', baseline).figures },
+    base === undefined ? noBaseline : { kind: 'plan', figures: base.figures },
   );
-  return fleetRow(plan.profile.name ?? 'profile', plan, gate, {
+  return fleetRow(plan.profile.name ?? 'profile', base === undefined ? plan : withRegressions(plan, base), gate, {
     refusedFindings: refusedFindingLevels(failOn),
     refusedBudgets: refusedBudgetLevels(failOn),
     fill: fillRounded,

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { columnTypes, type Profile } from '../model/inputs.ts';
 import { plan, type Plan } from '../model/index.ts';
 import { type Sampling, withUncertainty } from '../model/explore.ts';
-import { type Fault, InputError, loadProfile, type ProfileSources } from '../profile/index.ts';
+import { type Fault, InputError, loadProfile, noSources } from '../profile/index.ts';
 import { migratePath, migrateValue } from '../profile/migration.ts';
 
 const origin = v.variant('kind', [
@@ -116,15 +116,6 @@ function fingerprint({ inputs }: Profile): string {
 /** A plan for changed inputs, or what is wrong with them. */
 export type Replanned =
   { readonly ok: true; readonly plan: Plan } | { readonly ok: false; readonly faults: readonly Fault[] };
-
-/** A page has no files, and a profile that was loaded extends nothing any more. */
-const noSources: ProfileSources = {
-  preset: () => undefined,
-  presetNames: () => [],
-  file: (path) => {
-    throw new InputError([{ place: path, message: 'a page cannot read files' }]);
-  },
-};
 
 /** Plans again as the command line would with the same `--set` flags. */
 export function replan({ profile: base, sampling }: Embedded, changes: Changes): Replanned {

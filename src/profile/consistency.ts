@@ -151,7 +151,7 @@ export function foreignCommitRule(
 }
 
 /** What a report does not count as something to plan with. */
-const besidesThePlan: ReadonlySet<string> = new Set(['budgets', 'ties', 'cost.service', 'cost.prices']);
+const besidesThePlan: ReadonlySet<string> = new Set(['budgets', 'accept', 'ties', 'cost.service', 'cost.prices']);
 
 /** No input is required, but a plan of nothing would be a table of defaults: the fault teaches the two first numbers. */
 export function nothingGiven(merged: ReadonlyMap<string, Statement>): readonly Fault[] {

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { ruleCatalogue } from '../model/index.ts';
 import { type InputDeclaration, inputs, sqlTypeNames } from '../model/inputs.ts';
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { exampleOf, expectedOf, knownWords, mayBeBare } from './value.ts';
@@ -121,12 +122,18 @@ function valueShape(path: string, declaration: InputDeclaration): Shape {
     case 'ties':
       return v.pipe(v.array(v.pipe(v.array(v.string()), v.minLength(2))), v.minLength(1));
     default: {
+      if (path === 'accept') return acceptances();
       const [subject, ...others] = declaration.fields;
       const optional = others.map((field): [string, Shape] => [field, v.optional(v.string())]);
       const required: [string, Shape][] = subject === undefined ? [] : [[subject, v.string()]];
       return v.array(v.strictObject(Object.fromEntries([...required, ...optional])));
     }
   }
+}
+
+function acceptances(): Shape {
+  const rule = v.picklist(ruleCatalogue.map(({ id }) => id));
+  return v.array(v.strictObject({ rule, reason: v.pipe(v.string(), v.regex(/\S/)) }));
 }
 
 function columns(): Shape {

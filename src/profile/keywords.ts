@@ -3,6 +3,7 @@ import type { InputPath } from '../model/inputs.ts';
 /** What brokers, frameworks and their users call an input, where that differs from its key. Used only for searching. */
 export const keywords: Readonly<Partial<Record<InputPath, string>>> = {
   'workload.throughput': 'rate, message rate, qps, tps, rps, volume, traffic, messages per second, events per day',
+  accept: 'ignore, suppress, waive, silence, allow, exception',
   'workload.peakFactor': 'burst, spike',
   'workload.handlers': 'fanout, subscribers',
   'producer.retryRate': 'duplicate rate',

@@ -7,7 +7,7 @@ import {
   type QuantityListInput,
   type RecordListInput,
 } from '../model/inputs.ts';
-import type { SqlType } from '../model/index.ts';
+import { ruleCatalogue, type SqlType } from '../model/index.ts';
 import { nearest } from '../units/index.ts';
 import { suggestPaths } from './suggestions.ts';
 import {
@@ -22,7 +22,7 @@ import {
   type ValueProblem,
   type ValueReading,
 } from './single-value.ts';
-import { type Entry, type Mapping, shapeName, type Tree, written } from './tree.ts';
+import { type Entry, type Mapping, type Scalar, shapeName, type Tree, written } from './tree.ts';
 import { migratePath } from './migration.ts';
 
 export function readQuantities({ unit }: QuantityListInput, tree: Tree): ValueReading<number[]> {
@@ -40,23 +40,50 @@ export function readColumns(tree: Tree): ValueReading<Column[]> {
   return readList(tree, 'a list of columns, each with a type', readColumn);
 }
 
-/** The first declared field is what a record is about, and the only one that it needs. */
-export function readRecords({ fields }: RecordListInput, tree: Tree): ValueReading<Readonly<Record<string, string>>[]> {
+type Records = Readonly<Record<string, string>>[];
+
+/** @param required By default only the first field, which is what a record is about. */
+export function readRecords(
+  { fields }: RecordListInput,
+  tree: Tree,
+  required: readonly string[] = fields.slice(0, 1),
+  readField: (key: string, given: Scalar) => ValueReading<string> = (_key, given) => readText({}, given),
+): ValueReading<Records> {
   const expected = `a mapping with the keys ${fields.join(', ')}`;
   return readList(tree, `a list, each item ${expected}`, (item) => {
     if (item.kind !== 'mapping') return refused(wrongShape(item, expected));
     const problems: ValueProblem[] = unknownKeys(item, fields);
     const record = new Map<string, string>();
     for (const { key, value } of item.entries.filter((entry) => fields.includes(entry.key))) {
-      const reading = readSingle(value, 'a string', (given) => readText({}, given));
+      const reading = readSingle(value, 'a string', (given) => readField(key, given));
       if (reading.ok) record.set(key, reading.value);
       else problems.push(...within(`.${key}`, reading.problems));
     }
-    const [subject] = fields;
-    if (subject !== undefined && !item.entries.some(({ key }) => key === subject)) {
-      problems.push({ ...at(item), message: `has no ${subject}`, expected });
+    for (const field of required.filter((key) => entryOf(item, key) === undefined)) {
+      problems.push({ ...at(item), message: `has no ${field}`, expected });
     }
     return problems.length > 0 ? refused(...problems) : accepted(Object.fromEntries(record), written(item));
+  });
+}
+
+/** The list may be empty, so that a profile can drop the entries that it inherits. */
+export function readAcceptances(declaration: RecordListInput, tree: Tree): ValueReading<Records> {
+  if (tree.kind === 'list' && tree.items.length === 0) return accepted([], written(tree));
+  return readRecords(declaration, tree, declaration.fields, (key, given) =>
+    key === 'rule' ? readRuleId(given) : readText({}, given),
+  );
+}
+
+function readRuleId(given: Scalar): ValueReading<string> {
+  const reading = readText({}, given);
+  const ids = ruleCatalogue.map(({ id }) => id);
+  if (!reading.ok || ids.includes(reading.value)) return reading;
+  return refused({
+    ...at(given),
+    given: reading.value,
+    message: `unknown rule "${reading.value}"`,
+    expected: 'a rule id, as listed by dedup-planner rules',
+    ...suggest(nearest(reading.value, ids)),
   });
 }
 

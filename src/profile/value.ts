@@ -15,7 +15,15 @@ import {
 } from './single-value.ts';
 import type { Scalar, Tree } from './tree.ts';
 import { migrateValue } from './migration.ts';
-import { readQuantities, readTexts, readColumns, readRecords, tiesExpected, readTies } from './list-value.ts';
+import {
+  readAcceptances,
+  readQuantities,
+  readTexts,
+  readColumns,
+  readRecords,
+  tiesExpected,
+  readTies,
+} from './list-value.ts';
 
 /** Reads what was said at a key by what the key declares. Never throws. */
 export function readValue(path: string, declaration: InputDeclaration, tree: Tree): ValueReading {
@@ -41,7 +49,7 @@ export function readValue(path: string, declaration: InputDeclaration, tree: Tre
     case 'ties':
       return readTies(tree);
     default:
-      return readRecords(declaration, tree);
+      return path === 'accept' ? readAcceptances(declaration, tree) : readRecords(declaration, tree);
   }
 }
 

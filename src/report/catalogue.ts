@@ -1,5 +1,5 @@
 import type { RulesDocument, SystemsDocument } from '../documents/catalogue.ts';
-import type { Rule } from '../model/index.ts';
+import type { RuleDescription } from '../model/index.ts';
 import { describeEvidence, type HopCoverage } from '../model/inputs.ts';
 import type { SettingDefault } from '../systems/setting.ts';
 import type { Fact, System } from '../systems/index.ts';
@@ -18,7 +18,7 @@ export function renderPresets(
 }
 
 /** Every rule with its level and when it speaks, as a table. */
-export function renderRules(rules: readonly Rule[], layout: Layout): string {
+export function renderRules(rules: readonly RuleDescription[], layout: Layout): string {
   const section: Section = {
     title: 'Rules',
     blocks: [
@@ -37,7 +37,7 @@ export function renderRules(rules: readonly Rule[], layout: Layout): string {
 }
 
 /** One rule in full. */
-export function renderRule({ id, level, when, why }: Rule, layout: Layout): string {
+export function renderRule({ id, level, when, why }: RuleDescription, layout: Layout): string {
   const blocks: Block[] = [
     { kind: 'paragraph', text: `Level: ${level}.` },
     { kind: 'paragraph', text: `Condition: ${onOneLine(when)}` },
@@ -47,7 +47,7 @@ export function renderRule({ id, level, when, why }: Rule, layout: Layout): stri
 }
 
 /** Rules as the JSON document that other programs read. */
-export function renderRulesJson(shown: Rule | readonly Rule[], version: string): string {
+export function renderRulesJson(shown: RuleDescription | readonly RuleDescription[], version: string): string {
   const rules = 'id' in shown ? [shown] : shown;
   const document: RulesDocument = {
     schema: 'dedup-planner/rules/v1',

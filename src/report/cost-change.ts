@@ -22,7 +22,8 @@ export function describeCostChange({ base, head, inputs }: PlanDiff): string | u
   return `${change > 0 ? '+' : ''}${printMoney(change)} per month${listCauses(inputs)}`;
 }
 
-function listCauses(inputs: readonly InputChange[]): string {
+function listCauses(changes: readonly InputChange[]): string {
+  const inputs = changes.filter(({ isEdit }) => isEdit);
   const causes = inputs.slice(0, mostCauses).map(({ path, base, head }) => {
     const values = [base, head].map((input) => (input === undefined ? 'not set' : inputText(input)));
     return `${path.replace(/^(?:inbox|workload|cost)\./, '')} ${values.join(' → ')}`;

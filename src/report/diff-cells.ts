@@ -27,9 +27,18 @@ export function printSigned(value: number, unit: Unit): string {
   return `${value < 0 ? '−' : '+'}${unit === 'USD' ? printMoney(size) : printEstimate(size, unit)}`;
 }
 
-/** `+$6.14 (+50%)`; empty if a side is absent or the change is less than a byte or a cent. */
+/** Estimates have three digits, so a smaller relative change is noise. */
+export const leastChange = 0.005;
+
+/** Whether only one side has the value, or it changes by at least `leastChange` and a byte or a cent. */
+export function isNoticeable(base: number | undefined, head: number | undefined, unit: 'B' | 'USD'): boolean {
+  if (base === undefined || head === undefined) return base !== head;
+  return Math.abs(head - base) >= Math.max(unit === 'B' ? 1 : 0.01, base * leastChange);
+}
+
+/** `+$6.14 (+50%)`; empty if a side is absent. */
 export function printChange(base: number | undefined, head: number | undefined, unit: 'B' | 'USD'): string {
-  if (base === undefined || head === undefined || Math.abs(head - base) < (unit === 'B' ? 1 : 0.01)) return '';
+  if (base === undefined || head === undefined) return '';
   const relative = base === 0 ? '' : ` (${printSigned((head - base) / base, 'share')})`;
   return printSigned(head - base, unit) + relative;
 }

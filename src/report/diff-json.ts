@@ -1,12 +1,14 @@
 import type { ChangesDocument } from '../documents/changes.ts';
 import type { DiffDocument } from '../documents/diff.ts';
-import type {
-  DirectoryDiff,
-  InputChange,
-  PlanDiff,
-  PlanSnapshot,
-  ProfileChange,
-  SnapshotFinding,
+import {
+  type DirectoryDiff,
+  type InputChange,
+  type PlanDiff,
+  type PlanSnapshot,
+  type ProfileChange,
+  type SnapshotAcceptance,
+  type SnapshotFinding,
+  summarizeProtection,
 } from '../model/index.ts';
 import type { ResolvedInput } from '../model/inputs.ts';
 import { recommendationText } from './diff.ts';
@@ -39,14 +41,17 @@ export function diffDocument(diff: PlanDiff, version: string): DiffDocument {
       went: findings.went.map(findingDocument),
       stayed: findings.stayed,
     },
+    ...(head.accepted && { accepted: head.accepted.map(acceptanceDocument) }),
   };
 }
 
-function sideDocument({ name, savedBy, recommendation: { design, parts, name: title } }: PlanSnapshot): SideDocument {
+function sideDocument({ name, savedBy, recommendation, protection }: PlanSnapshot): SideDocument {
+  const { design, parts, name: title } = recommendation;
   return {
     name,
     ...(savedBy === undefined ? {} : { savedBy }),
     recommendation: { design, parts, name: title },
+    ...(protection && { protection: summarizeProtection(protection) }),
   };
 }
 
@@ -70,11 +75,17 @@ const findingDocument = ({ rule, level, message, advice }: SnapshotFinding): Sna
   ...(advice !== undefined && { advice }),
 });
 
+const acceptanceDocument = ({ finding, ...entry }: SnapshotAcceptance): SnapshotAcceptance => ({
+  ...entry,
+  ...(finding && { finding: findingDocument(finding) }),
+});
+
 export function changeDocument(change: ProfileChange): ChangesDocument['changes'][number] {
   const { came, went } = change.findings;
   return {
     ...change,
     findings: { came: came.map(findingDocument), went: went.map(findingDocument) },
+    accepted: change.accepted.map(acceptanceDocument),
     inputs: change.inputs.map(inputChangeDocument),
   };
 }

@@ -1,17 +1,20 @@
-import type {
-  FigureChange,
-  InputChange,
-  PlanDiff,
-  PlanSnapshot,
-  RecommendationCause,
-  SnapshotFinding,
-  SnapshotRecommendation,
+import {
+  type FigureChange,
+  type InputChange,
+  type PlanDiff,
+  type PlanSnapshot,
+  type RecommendationCause,
+  type SnapshotFinding,
+  type SnapshotRecommendation,
+  summarizeProtection,
 } from '../model/index.ts';
 import { levels } from '../model/inputs.ts';
 import { type Block, type Cell, type TableColumn, type ListItem, type Section } from './content.ts';
-import { absent, describeInput, printSides, printSigned } from './diff-cells.ts';
+import { absent, describeInput, isNoticeable, leastChange, printSides, printSigned } from './diff-cells.ts';
+import { describeAtRisk, describeGuarantee } from './fleet/guarantees.ts';
 import { describeFinding } from './fleet/remarks.ts';
 import { markdownSections } from './markdown.ts';
+import { listAccepted } from './sections/accepted.ts';
 import { inputText, originText, present } from './template.ts';
 import { renderSections } from './text/blocks.ts';
 import type { Layout } from './text/wrap.ts';
@@ -86,11 +89,26 @@ export function diffReview(diff: PlanDiff, withDesigns: boolean): Section[] {
   const ofModel = diff.figures.filter((change) => !ofDesigns.includes(change));
   return present([
     findingsSection(diff),
-    inputsSection(diff.inputs),
+    listAccepted(diff.head.accepted ?? []),
+    inputsSection(
+      'Inputs',
+      diff.inputs.filter(({ path, isEdit }) => isEdit && (path !== 'accept' || diff.head.accepted === undefined)),
+    ) ?? { title: 'Inputs', blocks: [paragraph('No changes.')] },
+    guaranteeSection(diff),
     { title: 'Recommendation', blocks: recommendationText(diff).map(paragraph) },
     figuresSection(
       'Size and cost',
-      diff.figures.filter(({ id }) => id === 'provision.dataBytes' || id === 'cost.monthly'),
+      diff.figures.filter(
+        ({ id, base, head }) =>
+          (id === 'provision.dataBytes' && isNoticeable(base, head, 'B')) ||
+          (id === 'cost.monthly' && isNoticeable(base, head, 'USD')),
+      ),
+    ),
+    folded(
+      inputsSection(
+        'Defaults and dependent inputs',
+        diff.inputs.filter(({ isEdit }) => !isEdit),
+      ),
     ),
     folded(figuresSection('Metrics', ofModel)) ?? { title: 'Metrics', blocks: [paragraph('No changes.')] },
     withDesigns ? folded(figuresSection('Metrics by design', ofDesigns)) : undefined,
@@ -101,8 +119,16 @@ const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
 
 const folded = (section: Section | undefined): Section | undefined => section && { ...section, reference: true };
 
-function inputsSection(inputs: readonly InputChange[]): Section {
-  if (inputs.length === 0) return { title: 'Inputs', blocks: [paragraph('No changes.')] };
+function guaranteeSection({ base, head }: PlanDiff): Section | undefined {
+  const [before, after] = [base, head].map(({ protection }) => {
+    const summary = protection && summarizeProtection(protection);
+    return summary ? `${describeGuarantee(summary)} (at risk: ${describeAtRisk(summary)})` : 'unknown';
+  });
+  return before === after ? undefined : { title: 'Guarantee', blocks: [paragraph(`${before} → ${after}`)] };
+}
+
+function inputsSection(title: string, inputs: readonly InputChange[]): Section | undefined {
+  if (inputs.length === 0) return undefined;
   const columns: TableColumn[] = ['input', 'base', 'head', 'origin'].map((head) => ({ head, align: 'left' }));
   const rows = inputs.map(({ path, base, head }): Cell[] => [
     { code: path },
@@ -110,7 +136,7 @@ function inputsSection(inputs: readonly InputChange[]): Section {
     describeInput(head),
     head === undefined ? '' : originText(head.origin),
   ]);
-  return { title: 'Inputs', blocks: [{ kind: 'table', columns, rows }] };
+  return { title, blocks: [{ kind: 'table', columns, rows }] };
 }
 
 function figuresSection(title: string, changes: readonly FigureChange[]): Section | undefined {
@@ -129,7 +155,7 @@ function figureRow({ label, unit, base, head, absolute, relative }: FigureChange
     before,
     after,
     absolute === undefined ? absent : printSigned(absolute, unit ?? '1'),
-    relative === undefined ? '' : printSigned(relative, 'share'),
+    relative === undefined || Math.abs(relative) < leastChange ? '' : printSigned(relative, 'share'),
   ];
 }
 
@@ -155,7 +181,8 @@ export function renderDiffText(diff: PlanDiff, layout: Layout): string {
   return renderSections(headingOf(diff), diffReview(diff, false), layout);
 }
 
-/** A diff as GitHub-flavoured Markdown; ends with a line break. */
+/** A diff as a comment in GitHub-flavoured Markdown, without the metrics that barely move; ends with a line break. */
 export function renderDiffMarkdown(diff: PlanDiff): string {
-  return markdownSections(headingOf(diff), diffReview(diff, true));
+  const figures = diff.figures.filter(({ relative }) => relative === undefined || Math.abs(relative) >= leastChange);
+  return markdownSections(headingOf(diff), diffReview({ ...diff, figures }, true));
 }

@@ -8,6 +8,7 @@ import type {
 } from '../documents/plan-parts.ts';
 import type { PlanDocument } from '../documents/plan.ts';
 import type {
+  Acceptance,
   BudgetVerdict,
   Condition,
   DesignPart,
@@ -20,6 +21,7 @@ import type {
   Plan,
   Recommendation,
   Rejection,
+  SnapshotAcceptance,
 } from '../model/index.ts';
 import type { ResolvedInput } from '../model/inputs.ts';
 import { budgetSentence } from './sections/budgets.ts';
@@ -64,12 +66,19 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
       advice: fillTemplate(advice, plan),
       ...(concerns && { concerns }),
     })),
+    ...(plan.accepted && { accepted: plan.accepted.map((entry) => acceptanceDocument(plan, entry)) }),
     unknownCauses: plan.unknownCauses,
     ...(plan.unbounded.length > 0 && { unbounded: plan.unbounded }),
     missing: plan.missing,
     ...(gate && gate.budgets.length > 0 && { budgets: gate.budgets.map(budgetDocument) }),
     ...(plan.uncertainty && { uncertainty: uncertaintyDocument(plan.uncertainty) }),
   };
+}
+
+function acceptanceDocument(plan: Plan, { rule, reason, finding }: Acceptance): SnapshotAcceptance {
+  if (finding === undefined) return { rule, reason };
+  const [message, advice] = [fillTemplate(finding.message, plan), fillTemplate(finding.advice, plan)];
+  return { rule, reason, finding: { rule, level: finding.level, message, advice } };
 }
 
 /** A budget as plain values. */

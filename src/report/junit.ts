@@ -1,4 +1,5 @@
 import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../model/index.ts';
+import { describeEntry } from './fleet/remarks.ts';
 import { budgetSentence, isBroken } from './sections/budgets.ts';
 
 /** A test case as build servers count it. */
@@ -80,13 +81,19 @@ export const renderFleetJunit = ({ rows }: Fleet): string =>
     rows.map((row) => ({ name: row.profile, file: row.profile, cases: casesOf(row) })),
   );
 
-function casesOf({ faults, budgets, findings }: FleetRow): JunitCase[] {
+function casesOf({ faults, budgets, findings, accepted = [] }: FleetRow): JunitCase[] {
   return [
     faults.length > 0
       ? { name: 'profile', outcome: 'error', type: 'input', text: faults.map(faultText).join('\n') }
       : { name: 'profile', outcome: 'passed', type: 'input' },
     ...budgets.map(budgetCase),
     ...findings.filter(({ level }) => level !== 'info').map(findingCase),
+    ...accepted.map((entry): JunitCase => ({
+      name: `accepted ${entry.rule}`,
+      outcome: 'passed',
+      type: entry.rule,
+      text: describeEntry(entry),
+    })),
   ];
 }
 

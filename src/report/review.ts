@@ -1,4 +1,5 @@
 import type { Gate, Plan } from '../model/index.ts';
+import { acceptedSection } from './sections/accepted.ts';
 import { budgetsSection } from './sections/budgets.ts';
 import { findingsSection } from './sections/findings.ts';
 import type { Review, Section } from './content.ts';
@@ -50,6 +51,7 @@ const conclusions: readonly ((plan: Plan) => Section | undefined)[] = [
   servicesSection,
   rangesSection,
   findingsSection,
+  acceptedSection,
 ];
 
 /**

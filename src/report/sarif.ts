@@ -1,4 +1,4 @@
-import { type Fleet, type Level, type Rule, rules } from '../model/index.ts';
+import { type Fleet, type Level, ruleCatalogue, type RuleDescription } from '../model/index.ts';
 import { gradeResult } from './fleet/verdict.ts';
 import { budgetSentence, isBroken } from './sections/budgets.ts';
 
@@ -9,6 +9,8 @@ export interface Located {
   readonly message: string;
   readonly file: string;
   readonly line?: number | undefined;
+  /** Why the profile accepts it. */
+  readonly reason?: string;
 }
 
 const sarifLevels = { failure: 'error', warning: 'warning', info: 'note' } as const satisfies Record<Level, string>;
@@ -22,11 +24,12 @@ export function renderSarif(results: readonly Located[], version: string): strin
     runs: [
       {
         tool: { driver: { name: 'dedup-planner', version, rules: ids.map(describeRule) } },
-        results: results.map(({ rule, level, message, file, line }) => ({
+        results: results.map(({ rule, level, message, file, line, reason }) => ({
           ruleId: rule,
           ruleIndex: ids.indexOf(rule),
           level: sarifLevels[level],
           message: { text: message },
+          ...(reason !== undefined && { suppressions: [{ kind: 'inSource', justification: reason }] }),
           locations: [
             {
               physicalLocation: {
@@ -45,7 +48,7 @@ export function renderSarif(results: readonly Located[], version: string): strin
 
 /** A check for code scanning: what is wrong with profiles, broken budgets, and findings. */
 export function renderFleetSarif({ rows }: Fleet, version: string): string {
-  const results = rows.flatMap(({ profile, faults, budgets, findings }): Located[] => [
+  const results = rows.flatMap(({ profile, faults, budgets, findings, accepted = [] }): Located[] => [
     ...faults.map(({ message, place }) => ({ rule: 'input', level: 'failure' as const, message, ...place })),
     ...budgets.filter(isBroken).map((budget) => ({
       rule: 'budget',
@@ -61,6 +64,10 @@ export function renderFleetSarif({ rows }: Fleet, version: string): string {
       file: profile,
       ...finding.place,
     })),
+    // Not every reader of SARIF honors a suppression, so these are also lowered to notes.
+    ...accepted.flatMap(({ rule, reason, finding, place }): Located[] =>
+      finding === undefined ? [] : [{ rule, level: 'info', message: finding.message, reason, file: profile, ...place }],
+    ),
   ]);
   return renderSarif(results, version);
 }
@@ -75,7 +82,7 @@ function encodeArtifactUri(file: string): string {
   return path.startsWith('/') ? `file://${path}` : path;
 }
 
-type RuleText = Pick<Rule, 'id' | 'level' | 'when' | 'why'> & { readonly fix?: string };
+type RuleText = RuleDescription & { readonly fix?: string };
 
 /** Results that come from the check itself rather than from a rule of the model. */
 const checkRules: readonly RuleText[] = [
@@ -100,7 +107,7 @@ const maxDescriptionLength = 1024;
 
 /** GitHub requires both descriptions and the help text of every rule. */
 function describeRule(id: string) {
-  const rule: RuleText | undefined = [...checkRules, ...rules].find((candidate) => candidate.id === id);
+  const rule: RuleText | undefined = [...checkRules, ...ruleCatalogue].find((candidate) => candidate.id === id);
   const { when = id, why, level = 'warning', fix = `See "dedup-planner rules show ${id}".` } = rule ?? {};
   return {
     id,

@@ -1,17 +1,28 @@
 import type { SavedPlan } from '../gate/saved-plan.ts';
-import type { Plan, PlanSnapshot } from '../model/index.ts';
+import { assessProtection, type Finding, type Plan, type PlanSnapshot, type SnapshotFinding } from '../model/index.ts';
 import { fillRounded } from './template.ts';
 
 /** One side of a diff, with the numbers filled into its findings. */
 export function snapshotPlan(name: string, plan: Plan): PlanSnapshot {
-  const { profile, figures, recommendation } = plan;
-  const findings = plan.findings.map(({ rule, level, message, advice }) => ({
+  const { profile, figures, recommendation, assessment, accepted } = plan;
+  const fill = ({ rule, level, message, advice }: Finding): SnapshotFinding => ({
     rule,
     level,
     message: fillRounded(message, plan),
     advice: fillRounded(advice, plan),
-  }));
-  return { name, profile, figures, recommendation, selected: plan.assessment.name, findings };
+  });
+  return {
+    name,
+    profile,
+    figures,
+    recommendation,
+    selected: assessment.name,
+    findings: plan.findings.map(fill),
+    ...(accepted && {
+      accepted: accepted.map(({ finding, ...entry }) => ({ ...entry, ...(finding && { finding: fill(finding) }) })),
+    }),
+    protection: assessProtection(profile, assessment.key),
+  };
 }
 
 export function snapshotSavedPlan(name: string, { version, ...saved }: SavedPlan): PlanSnapshot {

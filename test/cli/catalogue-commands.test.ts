@@ -78,7 +78,12 @@ describe('rules', () => {
     const { stdout } = await runInMemory(['rules', '--format', 'json']);
     const document: { schema: string; rules: { id: string }[] } = JSON.parse(stdout);
     expect(document.schema).toBe('dedup-planner/rules/v1');
-    expect(document.rules.map(({ id }) => id)).toEqual(rules.map(({ id }) => id));
+    expect(document.rules.map(({ id }) => id)).toEqual([
+      ...rules.map(({ id }) => id),
+      'baseline.weaker-guarantee',
+      'baseline.delay-not-covered',
+      'baseline.messages-at-risk',
+    ]);
   });
 
   test('shows one, and why it matters', async () => {

@@ -197,6 +197,9 @@ describe('the changes', () => {
   it('start with the new failure in a diff of two files, not with the saving', async () => {
     const cwd = createChange(priced, priced + unsafe);
     const { stdout } = await run(cwd, 'diff .base/services/a.yaml services/a.yaml --format markdown');
-    expect(stdout).toMatch(/^## 1 new failure.*window.not-covered.*### Inputs.*### Size and cost.*<details>/s);
+    expect(stdout).toMatch(
+      /^## 2 new failures.*no longer covered.*window.not-covered.*### Inputs.*### Size and cost.*<details>/s,
+    );
+    expect(stdout).not.toMatch(/0\.000\d+%/);
   });
 });

@@ -12,7 +12,7 @@ import { folderWith } from '../cli/folder.ts';
 const readDoc = (file: string): string => readFileSync(new URL(`../../docs/${file}`, import.meta.url), 'utf8');
 
 /** The budget file of the setup instructions. */
-const budgets = /```yaml\n(.*?) *```/s.exec(readDoc('ci.md'))?.[1] ?? '';
+const budgets = /```yaml\n( *- expression.*?) *```/s.exec(readDoc('ci.md'))?.[1] ?? '';
 
 const orders = 'extends: rabbitmq-to-postgres\ncost: { service: aws-rds }\n';
 
@@ -162,12 +162,18 @@ describe.each([
     const { code, log, comment, junit } = openPullRequest('inbox: { window: 1d }\n');
     expect(code, log).toBe(1);
     for (const report of [log, comment]) expect(report).toContain('2 passed, 1 failed');
-    expect(junit).toMatch(/<testsuites [^>]*failures="1" errors="0"/);
+    expect(junit).toMatch(/<testsuites [^>]*failures="2" errors="0"/);
     const [open = ''] = comment.split('<details>');
     expect(open).toMatch(
-      /✗ services\/orders.yaml.*window.not-covered.*<br>→ .*`inbox.window` \| 7 d \| 1 d.*design.*size.*cost/s,
+      /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*window.not-covered.*<br>→ .*`inbox.window` \| 7 d \| 1 d.*guarantee.*size.*cost/s,
     );
     expect(open).not.toMatch(/mail|reports/);
+  });
+
+  it('fails keys that move out of the transaction', () => {
+    const { code, log, comment } = openPullRequest('effect: { transactional: false }\n');
+    expect(code, log).toBe(1);
+    expect(comment).toContain('### ✗ services/orders.yaml\n\n**The guarantee is weaker');
   });
 
   it('passes 5% more traffic, next to a stateless service and a later change on main', () => {

@@ -24,7 +24,7 @@ const blocks = (language: string): string[] =>
   [...page.matchAll(new RegExp(`^( *)\`\`\`${language}\n(.*?)^ *\`\`\``, 'gms'))].map(([, indent = '', code = '']) =>
     code.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
   );
-const [firstBudgets = '', everyBudget = ''] = blocks('yaml');
+const [pins = '', firstBudgets = '', everyBudget = ''] = blocks('yaml');
 
 /** A repository as the recipes expect it, with the base branch checked out below it. */
 const repository = (): string =>
@@ -49,6 +49,15 @@ describe('docs/ci.md', () => {
     }
   });
 
+  it('pins a design and a window that pass', async () => {
+    const cwd = folderWith({ 'a.yaml': `extends: rabbitmq-to-postgres\n${pins}` });
+    const { code, stdout } = await runInMemory(['check', 'a.yaml', '--fail-on', 'warning', '--format', 'json'], {
+      cwd,
+    });
+    expect(code).toBe(0);
+    expect(stdout).not.toContain('unpinned');
+  });
+
   it('shows budgets that read', async () => {
     const cwd = folderWith({ 'services/ledger.yaml': profile, 'budgets.yaml': everyBudget });
     const { code, stdout } = await runInMemory(
@@ -67,6 +76,7 @@ describe('docs/ci.md', () => {
     profile.replace('replay: 7 d', 'replay: 30 d'),
     `${profile}budgets: [{expression: inbox.rows < 5, level: warning}]\n`,
     `${profile}budgets: [{expression: inbox.rows < 5}]\n`,
+    `${profile}design: at-least-once\n`,
     'workload: {}\n',
   ];
 
@@ -75,9 +85,11 @@ describe('docs/ci.md', () => {
     const codes = rows.map((line) => line.split('|').slice(2, 6).map(Number));
     expect(codes.slice(0, texts.length)).toHaveLength(texts.length);
     for (const [index, text] of texts.entries()) {
-      const cwd = folderWith({ 'service.yaml': text });
+      const cwd = folderWith({ 'service.yaml': text, 'base.yaml': profile });
+      const baseline = rows[index]?.includes('--baseline') === true ? ['--baseline', 'base.yaml'] : [];
       const found = [];
-      for (const more of flags) found.push((await runInMemory(['check', 'service.yaml', ...more], { cwd })).code);
+      for (const more of flags)
+        found.push((await runInMemory(['check', 'service.yaml', ...baseline, ...more], { cwd })).code);
       expect(found, rows[index]).toEqual(codes[index]);
     }
     expect(new Set(codes.at(-1))).toEqual(new Set([exitCodes.toolFailed]));

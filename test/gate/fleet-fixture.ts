@@ -34,6 +34,7 @@ export function row(profile: string, given: Partial<FleetRow> = {}): FleetRow {
     },
     recommendation: { design: 'stored-position', parts: ['narrow-key-check'], name: 'stored position', bytes: 2880 },
     selected: { design: 'stored-position', parts: ['narrow-key-check'], name: 'stored position' },
+    protection: { guarantee: 'full', atRisk: 0 },
     findings: [],
     budgets: [],
     faults: [],

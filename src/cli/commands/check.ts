@@ -43,7 +43,8 @@ export const check = command({
     ],
   ],
   epilogue:
-    'A failed budget exits with 1; one of level warning does so only with --fail-on warning. Findings affect the exit code only ' +
+    'A failed budget exits with 1; one of level warning does so only with --fail-on warning. So does a change that is less safe ' +
+    'than --baseline. Other findings affect the exit code only ' +
     'with --fail-on. An invalid profile always exits with 2.\n\nWith --from, a file or directory that has no profile is read as ' +
     'service configuration, and --fail-on defaults to failure. To plan each queue as well, add ' +
     '--set workload.throughput=RATE.',

@@ -64,7 +64,7 @@ export const plan = command({
           const isAnswer = !full && forms.every((form) => form === 'text');
           const options = isAnswer ? { flipPoints: answeredFlipPoints } : {};
           const planned = withUncertainty(planOf(profile, options), sampling);
-          return { plan: planned, gate: judge?.(planned), full };
+          return { ...(judge?.(planned) ?? { plan: planned, gate: undefined }), full };
         },
         verdict: ({ plan: planned, gate }) => planVerdict(planned.findings, gate, args['fail-on']),
       },

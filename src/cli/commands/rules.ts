@@ -1,4 +1,4 @@
-import { type Rule, rules as catalogue } from '../../model/index.ts';
+import { ruleCatalogue as catalogue, type RuleDescription } from '../../model/index.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { command } from '../command.ts';
 import { notOneOf } from '../faults.ts';
@@ -24,7 +24,7 @@ export const rules = command({
     ),
 });
 
-function named(id: string | undefined): Rule {
+function named(id: string | undefined): RuleDescription {
   const ids = catalogue.map((rule) => rule.id);
   if (id === undefined) {
     throw new InputError([

@@ -44,6 +44,13 @@ export const inputs = {
     note: 'Limits on metrics, such as provision.dataBytes <= 50 GB.',
     example: '[{expression: "provision.dataBytes <= 50 GB"}]',
   },
+  accept: {
+    kind: 'records',
+    fields: ['rule', 'reason'],
+    label: 'accepted findings',
+    note: 'Findings that do not fail a check, each with its rule id and a reason. Reports still list them.',
+    example: '[{rule: window.far-too-long, reason: Auditors read this table}]',
+  },
   ties: {
     kind: 'ties',
     label: 'correlated inputs',

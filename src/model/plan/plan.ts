@@ -31,6 +31,7 @@ import { describeConcern, windowDesignOf } from '../rules/scope.ts';
 import { judgeRule } from '../rules/unread-source.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { outboxTable } from '../tables/outbox.ts';
+import { acceptFindings } from './acceptance.ts';
 import { assessDesign } from './assessment.ts';
 import { estimateCost } from './cost-estimate.ts';
 import { recommendOnQueue } from './on-queue.ts';
@@ -103,7 +104,7 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
     ...(onQueue && { onQueue }),
     provisioning: planProvisioning(context, evaluation, selected, load, verdicts),
     ...(profile.pricing && { cost: estimateCost(context, selected, profile.pricing, comparison) }),
-    findings: findingsOf(ruleContext),
+    ...acceptFindings(profile, findingsOf(ruleContext)),
     unknownCauses: open.causes,
     unbounded: evaluation.figures
       .map(({ id }) => id)

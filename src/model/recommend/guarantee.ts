@@ -7,7 +7,7 @@ import type { Profile } from '../inputs/profile.ts';
 import type { Guarantee } from '../results/plan.ts';
 
 /** From the strongest to the weakest. */
-const guarantees: readonly Guarantee[] = ['full', 'separate-store', 'partial', 'reconciled', 'none'];
+export const guarantees: readonly Guarantee[] = ['full', 'separate-store', 'partial', 'reconciled', 'none'];
 
 /** The causes of duplicates that can occur here and that a design does not remove, whether or not their rate is known. */
 export function unhandledCauses(profile: Profile, { passes }: Design): readonly string[] {

@@ -1,8 +1,9 @@
 import type { Unit } from '../../units/index.ts';
 import type { Origin } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/system.ts';
-import type { ProfileChange } from './diff.ts';
+import type { ProfileChange, SnapshotAcceptance } from './diff.ts';
 import type { Level } from './finding.ts';
+import type { ProtectionSummary } from './protection.ts';
 
 export type BudgetLevel = Exclude<Level, 'info'>;
 
@@ -84,6 +85,10 @@ export interface FleetFinding {
   readonly refused: boolean;
 }
 
+export interface FleetAcceptance extends SnapshotAcceptance {
+  readonly place?: FilePlace;
+}
+
 export interface FleetBudget extends BudgetVerdict {
   readonly place?: FilePlace;
   readonly refused: boolean;
@@ -126,7 +131,11 @@ export interface FleetRow {
   readonly recommendation?: FleetRecommendation;
   /** The design that `provision.*`, cost and findings describe: the user's own if stated, otherwise the recommended one. */
   readonly selected?: Pick<FleetRecommendation, 'design' | 'parts' | 'name'>;
+  readonly protection?: ProtectionSummary;
+  /** Which of `design` and `inbox.window` the planner chose, because the profile does not say what runs. */
+  readonly unpinned?: readonly string[];
   readonly findings: readonly FleetFinding[];
+  readonly accepted?: readonly FleetAcceptance[];
   readonly budgets: readonly FleetBudget[];
   readonly faults: readonly FleetFault[];
 }

@@ -1,5 +1,7 @@
 import type { Unit } from '../../units/index.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
+import type { Acceptance } from './finding.ts';
+import type { Protection, ProtectionSummary } from './protection.ts';
 
 /** A metric on one side of a diff; the unit is absent where this version does not know it. */
 export interface SnapshotFigure {
@@ -14,6 +16,8 @@ export interface SnapshotFinding {
   readonly message: string;
   readonly advice?: string;
 }
+
+export type SnapshotAcceptance = Acceptance<SnapshotFinding>;
 
 export interface SnapshotRecommendation {
   readonly design: string;
@@ -30,9 +34,12 @@ export interface PlanSnapshot {
   readonly profile: Profile;
   readonly figures: ReadonlyMap<string, SnapshotFigure>;
   readonly recommendation: SnapshotRecommendation;
-  /** The name of the design that size and cost describe; absent in plans that early releases saved. */
+  /** The name of the design that size and cost describe; by default, the recommended one. */
   readonly selected?: string;
   readonly findings: readonly SnapshotFinding[];
+  readonly accepted?: readonly SnapshotAcceptance[];
+  /** Absent for a saved plan whose inputs this version cannot plan. */
+  readonly protection?: Protection;
 }
 
 /** An input whose value differs; a side that does not give it, or on which it does not count, is absent. */
@@ -40,6 +47,8 @@ export interface InputChange {
   readonly path: string;
   readonly base?: ResolvedInput;
   readonly head?: ResolvedInput;
+  /** False if it only follows from another change, as the defaults of a system do. */
+  readonly isEdit: boolean;
 }
 
 export interface FigureChange {
@@ -82,6 +91,7 @@ export interface DesignSummary {
   readonly design?: string;
   readonly bytes?: number;
   readonly monthlyCost?: number;
+  readonly protection?: ProtectionSummary;
 }
 
 /** What a reviewer needs to know about one profile. It keeps neither plan, so a large fleet fits in memory. */
@@ -90,6 +100,8 @@ export interface ProfileChange {
   /** A profile whose baseline is invalid counts as added. */
   readonly status: 'added' | 'changed' | 'removed';
   readonly findings: Pick<PlanDiff['findings'], 'came' | 'went'>;
+  /** The findings that the baseline did not accept for the same reason. */
+  readonly accepted: readonly SnapshotAcceptance[];
   /** Empty unless both sides exist. */
   readonly inputs: readonly InputChange[];
   /** Whether the two sides use price files with different contents. */

@@ -21,6 +21,15 @@ export interface Finding {
   readonly concerns?: ConcernedDesign;
 }
 
+/** An entry under `accept` in a profile. */
+export interface Acceptance<Accepted = Finding> {
+  readonly rule: string;
+  /** The user's text, which is never a template. */
+  readonly reason: string;
+  /** Absent if the entry no longer matches a finding. */
+  readonly finding?: Accepted;
+}
+
 /** The design that a finding or verdict is about. An `alternative` is neither recommended nor named by the user. */
 export interface ConcernedDesign {
   readonly key: string;

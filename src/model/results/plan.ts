@@ -6,7 +6,7 @@ import type { DedupWindow, DesignId, Grade, Hops, Role } from '../inputs/system.
 import type { CostEstimate, Provisioning } from './cost.ts';
 import type { Cure } from './cure.ts';
 import type { Condition, DesignPart } from './design.ts';
-import type { ConcernedDesign, Finding } from './finding.ts';
+import type { Acceptance, ConcernedDesign, Finding } from './finding.ts';
 import type { Uncertainty } from './uncertainty.ts';
 
 /** The maximum delay of one cause of duplicates, compared with the dedup window. */
@@ -300,7 +300,10 @@ export interface Plan {
   readonly provisioning: Provisioning;
   /** Present if `cost.service` is set. */
   readonly cost?: CostEstimate;
+  /** Without the accepted ones. */
   readonly findings: readonly Finding[];
+  /** Present if the profile accepts findings. */
+  readonly accepted?: readonly Acceptance[];
   /** Causes of duplicates that can occur and that no metric counts, in the order of a message's path. */
   readonly unknownCauses: readonly UnknownCause[];
   /** The ids of the duplicate counts that are absent because they have no bound. */

@@ -1,4 +1,5 @@
 import { type Gate, headlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
+import { acceptedSection } from '../sections/accepted.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { type CureLine, describeCureLines } from '../sections/cure.ts';
 import { queueLine, reviewLine } from '../sections/recommendation.ts';
@@ -97,6 +98,7 @@ export function answerOf(plan: Plan, extent: Extent, gate?: Gate): Answer {
       plan.uncertainty && { title: 'Ranges', blocks: [paragraph(rangesLine(plan, plan.uncertainty))] },
       countedLine(plan),
       summarizeFindings(plan, extent.findings, extent.withNotes),
+      acceptedSection(plan),
       summarizeMissing(plan, extent.missing),
       summarizeAlternatives(plan, extent.rejected),
       summarizeThresholds(plan, extent.flipPoints),

@@ -1,10 +1,19 @@
-import type { DesignSummary, FleetRow, InputChange, ProfileChange, SnapshotFinding } from '../../model/index.ts';
+import {
+  type DesignSummary,
+  type FleetRow,
+  type InputChange,
+  isBaselineRule,
+  type ProfileChange,
+  type SnapshotFinding,
+} from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
 import type { Block, Cell, Section, TableColumn } from '../content.ts';
-import { describeInput, printChange, printSides } from '../diff-cells.ts';
+import { describeInput, isNoticeable, printChange, printSides } from '../diff-cells.ts';
 import { budgetSentence } from '../sections/budgets.ts';
-import { type Extent, listRemarks, noteHidden, shorten } from './remarks.ts';
+import { paragraph, present } from '../template.ts';
+import { describeAtRisk, describeGuarantee, describeUnpinned } from './guarantees.ts';
+import { describeEntry, type Extent, listRemarks, noteHidden, shorten } from './remarks.ts';
 import { markVerdict } from './verdict.ts';
 
 /** The new findings that a reviewer must read: failures, and any others that fail the run. */
@@ -17,7 +26,7 @@ export function listNewFailures({ findings }: ProfileChange, row: FleetRow | und
 }
 
 /**
- * One section for each changed profile, those that fail first.
+ * One section for each changed profile: those that became less safe first, then others that fail.
  * @param rows the results of `check` by profile; `diff` has none
  */
 export function reviewChanges(
@@ -27,15 +36,21 @@ export function reviewChanges(
 ): Section[] {
   const weigh = (change: ProfileChange): number => {
     const row = rows.get(change.profile);
-    return (listNewFailures(change, row).length > 0 ? 2 : 0) + (row?.passes === false ? 1 : 0);
+    const regressed = change.findings.came.some(isRegression) ? 4 : 0;
+    return regressed + (listNewFailures(change, row).length > 0 ? 2 : 0) + (row?.passes === false ? 1 : 0);
   };
   const shown = changes.toSorted((one, other) => weigh(other) - weigh(one)).slice(0, profiles);
   const hidden = noteHidden(changes.length - shown.length, 'changed profiles are not shown');
   return [
-    ...shown.map((change) => reviewChange(change, rows.get(change.profile), remarks)),
+    // A saved plan can differ only in defaults of the planner, which nobody has to review.
+    ...shown
+      .map((change) => reviewChange(change, rows.get(change.profile), remarks))
+      .filter(({ blocks }) => blocks.length > 0),
     ...(hidden.length === 0 ? [] : [{ title: 'Other changes', blocks: hidden }]),
   ];
 }
+
+const isRegression = ({ rule }: SnapshotFinding): boolean => isBaselineRule(rule);
 
 const statusWords: Readonly<Record<ProfileChange['status'], string>> = {
   added: ' (new)',
@@ -44,62 +59,89 @@ const statusWords: Readonly<Record<ProfileChange['status'], string>> = {
 };
 
 function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: number): Section {
-  const { profile, status, findings, inputs, pricesChanged } = change;
+  const { profile, status, findings, accepted, pricesChanged, base, head } = change;
+  const inputs = change.inputs.filter(({ path, isEdit }) => isEdit && (path !== 'accept' || accepted.length === 0));
   const failures = listNewFailures(change, row);
   const budgets = (row?.budgets ?? []).filter(({ refused }) => refused);
   const warnings = findings.came.filter((finding) => finding.level === 'warning' && !failures.includes(finding));
   const resolved = status === 'removed' ? [] : findings.went.filter(({ level }) => level !== 'info');
-  // Naming another system changes many defaults, which must not push out what the author wrote.
+  // Extending another preset changes many inputs, which must not push out what the author wrote.
   const shownInputs = inputs.toSorted((one, other) => Number(isStated(other)) - Number(isStated(one))).slice(0, most);
-  const lines = [...shownInputs.map(compareInput), ...compareDesigns(change.base, change.head)];
+  const lines = [...shownInputs.map(compareInput), ...compareDesigns(base, head)];
   const notes = [
     ...(pricesChanged ? ['The price file changed.'] : []),
     ...nameRules('New warnings', warnings),
     ...nameRules('Resolved', resolved),
+    ...(base && head && !base.protection
+      ? ['The guarantee was not compared: this version cannot plan the inputs of the saved plan.']
+      : []),
   ];
   const blocks: Block[] = [
-    ...failures.slice(0, most).map(showFinding),
+    ...failures.slice(0, most).flatMap(showFinding),
     ...noteHidden(failures.length - most, 'new failures are not shown'),
     ...listRemarks(
-      budgets.map((budget) => ({ about: 'Failed budget', text: budgetSentence(budget) })),
+      [
+        ...budgets.map((budget) => ({ about: 'Failed budget', text: budgetSentence(budget) })),
+        ...accepted.map((entry) => ({ about: `Accepted ${entry.rule}`, text: describeEntry(entry) })),
+      ],
       most,
     ),
-    ...(lines.length === 0 ? [] : [{ kind: 'table', columns, rows: lines } as const]),
+    ...(lines.length === 0 ? [] : [tabulate(lines)]),
     ...noteHidden(inputs.length - shownInputs.length, 'changed inputs are not shown'),
     ...(notes.length === 0 ? [] : [{ kind: 'paragraph', text: notes.join(' ') } as const]),
   ];
+  const unpinned = blocks.length === 0 ? undefined : row && describeUnpinned(row);
   return {
     title: `${row === undefined ? '' : `${markVerdict(row)} `}${shorten(profile)}${statusWords[status]}`,
-    blocks,
+    blocks: [...blocks, ...present([unpinned]).map(paragraph)],
   };
 }
 
 const columns: readonly TableColumn[] = ['', 'base', 'head', 'change'].map((head) => ({ head, align: 'left' }));
+
+/** The last column is left out if no row has a change in it. */
+function tabulate(rows: readonly (readonly Cell[])[]): Block {
+  const width = rows.some(([, , , change]) => change !== '') ? columns.length : columns.length - 1;
+  return { kind: 'table', columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) };
+}
 
 const isStated = ({ base, head }: InputChange): boolean =>
   [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
 
 const compareInput = ({ path, base, head }: InputChange): Cell[] => [
   { code: path },
-  shorten(describeInput(base)),
-  shorten(describeInput(head)),
+  ...[base, head].map(
+    (input) => shorten(describeInput(input)) + (input?.origin.kind === 'default' ? ' (default)' : ''),
+  ),
   '',
 ];
 
-function showFinding({ rule, level, message, advice = '' }: SnapshotFinding): Block {
+/** A regression leads in plain words; its advice names the rule. */
+function showFinding({ rule, level, message, advice = '' }: SnapshotFinding): Block[] {
+  if (isBaselineRule(rule)) return [paragraph([{ strong: message, tone: 'failure' }, ` ${advice}`])];
   const known = levels.find((each) => each === level) ?? 'failure';
-  return { kind: 'finding', level: known, rule, message: shorten(message), advice: shorten(advice) };
+  return [{ kind: 'finding', level: known, rule, message: shorten(message), advice: shorten(advice) }];
 }
 
 const nameRules = (label: string, findings: readonly SnapshotFinding[]): string[] =>
   findings.length === 0 ? [] : [`${label}: ${[...new Set(findings.map(({ rule }) => rule))].join(', ')}.`];
 
+/** Only the rows that differ. */
 function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}): Cell[][] {
+  const compare = (label: string, describe: (side: DesignSummary) => string | undefined): Cell[][] => {
+    const [before = '–', after = '–'] = [base, head].map(describe);
+    return before === after ? [] : [[label, before, after, '']];
+  };
   const costs = [base.monthlyCost, head.monthlyCost].map((cost) => (cost === undefined ? '–' : printMoney(cost)));
-  const rows = [
-    ['design', base.design ?? '–', head.design ?? '–', ''],
-    ['size', ...printSides(base.bytes, head.bytes, 'B'), printChange(base.bytes, head.bytes, 'B')],
-    ['cost per month', ...costs, printChange(base.monthlyCost, head.monthlyCost, 'USD')],
+  return [
+    ...compare('design', ({ design }) => design),
+    ...compare('guarantee', ({ protection }) => protection && describeGuarantee(protection)),
+    ...compare('at risk', ({ protection }) => protection && describeAtRisk(protection)),
+    ...(isNoticeable(base.bytes, head.bytes, 'B')
+      ? [['size', ...printSides(base.bytes, head.bytes, 'B'), printChange(base.bytes, head.bytes, 'B')]]
+      : []),
+    ...(isNoticeable(base.monthlyCost, head.monthlyCost, 'USD')
+      ? [['cost per month', ...costs, printChange(base.monthlyCost, head.monthlyCost, 'USD')]]
+      : []),
   ];
-  return rows.filter(([, before, after]) => before !== '–' || after !== '–');
 }

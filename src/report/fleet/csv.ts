@@ -43,6 +43,9 @@ const columns: readonly Column[] = [
   ['selected', ({ selected }) => selected?.design],
   toColumn('provision.dataBytes'),
   toColumn('provision.writesPerSecond'),
+  ['guarantee', ({ protection }) => protection?.guarantee],
+  ['atRisk [msg/day]', ({ protection }) => protection?.atRisk],
+  ['findings.accepted', ({ accepted = [] }) => accepted.filter(({ finding }) => finding !== undefined).length],
 ];
 
 /**

@@ -1,6 +1,7 @@
-import type { Fleet, FleetRow, FilePlace } from '../../model/index.ts';
+import { type Fleet, type FleetRow, type FilePlace, isBaselineRule } from '../../model/index.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';
+import { describeEntry } from './remarks.ts';
 import { describeVerdict } from './verdict.ts';
 
 /** An annotation of GitHub: a remark at a line of a file of the pull request. */
@@ -13,17 +14,18 @@ interface Annotation {
 
 /**
  * A check as workflow commands of GitHub Actions, which show at the profile's line in the pull request: faults first,
- * then what fails the run, then warnings, since GitHub shows only the first of many.
+ * then what fails the run, then warnings and accepted findings, since GitHub shows only the first of many.
  */
 export function renderFleetGithub(fleet: Fleet): string {
   const annotations = fleet.rows.flatMap(annotationsOf);
   const errors = annotations.filter(({ command }) => command === 'error');
   const warnings = annotations.filter(({ command }) => command === 'warning');
+  const notices = annotations.filter(({ command }) => command === 'notice');
   const summary = `${describeVerdict(fleet)}.`;
-  return `${[...[...errors, ...warnings].map(commandLine), summary].join('\n')}\n`;
+  return `${[...[...errors, ...warnings, ...notices].map(commandLine), summary].join('\n')}\n`;
 }
 
-function annotationsOf({ profile, faults, budgets, findings }: FleetRow): Annotation[] {
+function annotationsOf({ profile, faults, budgets, findings, accepted = [] }: FleetRow): Annotation[] {
   const whole: FilePlace = { file: profile };
   return [
     ...faults.map(({ at, message, place }): Annotation => ({
@@ -38,7 +40,7 @@ function annotationsOf({ profile, faults, budgets, findings }: FleetRow): Annota
       place: budget.place ?? whole,
       text: budgetSentence(budget),
     })),
-    ...findings.flatMap(({ rule, level, message, place, refused }): Annotation[] =>
+    ...findings.flatMap(({ rule, level, message, advice, place, refused }): Annotation[] =>
       level === 'info'
         ? []
         : [
@@ -46,10 +48,16 @@ function annotationsOf({ profile, faults, budgets, findings }: FleetRow): Annota
               command: refused ? 'error' : 'warning',
               title: `dedup-planner: ${rule}`,
               place: place ?? whole,
-              text: message,
+              text: isBaselineRule(rule) ? `${message} ${advice}` : message,
             },
           ],
     ),
+    ...accepted.map((entry): Annotation => ({
+      command: 'notice',
+      title: `dedup-planner: accept ${entry.rule}`,
+      place: entry.place ?? whole,
+      text: describeEntry(entry),
+    })),
   ];
 }
 

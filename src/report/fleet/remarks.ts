@@ -1,6 +1,7 @@
-import type { FleetFault, SnapshotFinding } from '../../model/index.ts';
-import type { Block, Section } from '../content.ts';
+import type { FleetFault, SnapshotAcceptance, SnapshotFinding } from '../../model/index.ts';
+import { type Block, plainText, type Section } from '../content.ts';
 import { markdownSections } from '../markdown.ts';
+import { describeAcceptance } from '../sections/accepted.ts';
 
 export interface Remark {
   readonly about: string;
@@ -17,6 +18,8 @@ export const describeFault = ({ at, message }: FleetFault): Remark => ({ about: 
 
 export const describeFinding = ({ message, advice = '' }: SnapshotFinding): string =>
   advice === '' ? message : `${message} → ${advice}`;
+
+export const describeEntry = (entry: SnapshotAcceptance): string => plainText(describeAcceptance(entry));
 
 /** Says what a report leaves out, if anything. */
 export function noteHidden(count: number, what: string): Block[] {

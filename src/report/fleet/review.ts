@@ -1,4 +1,11 @@
-import type { Fleet, FleetBudget, FleetRow, Level, ProfileChange } from '../../model/index.ts';
+import {
+  type Fleet,
+  type FleetBudget,
+  type FleetRow,
+  isBaselineRule,
+  type Level,
+  type ProfileChange,
+} from '../../model/index.ts';
 import { fleetStatuses, levels } from '../../model/inputs.ts';
 import type { Block, Section } from '../content.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
@@ -6,7 +13,9 @@ import { present } from '../template.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { listNewFailures, reviewChanges } from './changes.ts';
+import { guaranteesSection } from './guarantees.ts';
 import {
+  describeEntry,
   describeFault,
   describeFinding,
   type Extent,
@@ -19,16 +28,11 @@ import {
 import { fleetTable } from './table.ts';
 import { countVerdicts, describeVerdict } from './verdict.ts';
 
-interface FleetExtent extends Extent {
-  /** Whether the table has room for the selected designs. */
-  readonly designs: boolean;
-}
-
 /**
  * A fleet as a report reads, whatever the format. With a baseline it starts with what changed and whatever else fails
  * the run, and the rest is reference matter.
  */
-function reviewFleet(fleet: Fleet, extent: FleetExtent): Section[] {
+function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
   const { rows, changes } = fleet;
   const list = (title: string, remarks: readonly Remark[]): Section | undefined =>
     remarksSection(title, remarks, extent.remarks);
@@ -36,24 +40,29 @@ function reviewFleet(fleet: Fleet, extent: FleetExtent): Section[] {
     'Invalid profiles',
     rows.flatMap(({ faults }) => faults.map(describeFault)),
   );
+  const overview = [guaranteesSection(rows, extent.remarks), profilesSection(fleet, extent)];
   const details = [
+    list('Accepted findings', acceptancesOf(rows, true)),
     list('Failed budgets', budgetsOf(rows, isBroken)),
     list('Budgets without a baseline', budgetsOf(rows, isNew)),
     list('Passed budgets with notes', budgetsOf(rows, isMetWithNote)),
     findingsSection(rows),
     list(rows.length === 1 ? 'Failures and warnings' : 'Failures', listProblems(rows)),
   ];
-  if (changes === undefined) return present([profilesSection(fleet, extent), invalid, ...details]);
+  const unmatched = list('Unused entries under accept', acceptancesOf(rows, false));
+  if (changes === undefined) return present([...overview, invalid, ...details, unmatched]);
+  const changed = reviewChanges(changes, new Map(rows.map((row) => [row.profile, row])), extent);
   const unchanged: Section = {
     title: 'Changes',
     blocks: [{ kind: 'paragraph', text: 'No plan differs from the baseline.' }],
   };
   return present([
     invalid,
-    ...reviewChanges(changes, new Map(rows.map((row) => [row.profile, row])), extent),
-    changes.length === 0 && invalid === undefined ? unchanged : undefined,
+    ...changed,
+    changed.length === 0 && invalid === undefined ? unchanged : undefined,
     list('Existing failures', listExistingFailures(rows, changes)),
-    ...present([profilesSection(fleet, extent), ...details]).map((section): Section => ({
+    unmatched,
+    ...present([...overview, ...details]).map((section): Section => ({
       ...section,
       reference: true,
     })),
@@ -76,11 +85,11 @@ function listExistingFailures(rows: readonly FleetRow[], changes: readonly Profi
   });
 }
 
-function profilesSection(fleet: Fleet, { profiles: most, designs }: FleetExtent): Section {
+function profilesSection(fleet: Fleet, { profiles: most }: Extent): Section {
   const { rows } = fleet;
   // Everything in the order it was named; of too many the gravest, then the largest.
   const shown = rows.length <= most ? rows : gravestFirst(rows).slice(0, most);
-  const table = fleetTable(fleet, shown, designs);
+  const table = fleetTable(fleet, shown);
   const note = noteHidden(rows.length - shown.length, 'profiles are not shown; none has a worse status');
   return { title: 'Profiles', blocks: [table, ...note, ...noteAcceptedFailures(rows)] };
 }
@@ -104,6 +113,8 @@ function listProblems(rows: readonly FleetRow[]): Remark[] {
   const isSingle = rows.length === 1;
   return rows.flatMap(({ profile, findings }) =>
     findings
+      // A regression leads the section of its change.
+      .filter(({ rule }) => !isBaselineRule(rule))
       .filter(({ level, refused }) => refused || level === 'failure' || (isSingle && level === 'warning'))
       .map((finding) => ({
         about: isSingle ? finding.rule : `${profile} ${finding.rule}`,
@@ -123,6 +134,14 @@ function budgetsOf(rows: readonly FleetRow[], which: (budget: FleetBudget) => bo
       about: profile,
       text: `${budget.level === 'warning' ? '(warning) ' : ''}${budgetSentence(budget)}`,
     })),
+  );
+}
+
+function acceptancesOf(rows: readonly FleetRow[], matches: boolean): Remark[] {
+  return rows.flatMap(({ profile, accepted = [] }) =>
+    accepted
+      .filter(({ finding }) => (finding !== undefined) === matches)
+      .map((entry) => ({ about: `${profile} ${entry.rule}`, text: describeEntry(entry) })),
   );
 }
 
@@ -155,22 +174,13 @@ function findingsSection(rows: readonly FleetRow[]): Section | undefined {
   };
 }
 
-/** Narrower than this, a table with the selected designs would have no room for the numbers. */
-const roomForDesigns = 100;
-
 /** A fleet for a terminal or a log; ends with a line break. */
 export function renderFleetText(fleet: Fleet, layout: Layout): string {
-  return renderSections(
-    describeVerdict(fleet),
-    reviewFleet(fleet, { ...terminalExtent, designs: layout.width >= roomForDesigns }),
-    layout,
-  );
+  return renderSections(describeVerdict(fleet), reviewFleet(fleet, terminalExtent), layout);
 }
 
 /** A fleet as GitHub-flavoured Markdown that fits into one comment, and says what it left out for it. */
 export function renderFleetMarkdown(fleet: Fleet): string {
   const count = Math.max(fleet.rows.length, fleet.changes?.length ?? 0);
-  return fitComment(`Deduplication check: ${countVerdicts(fleet)}`, count, (extent) =>
-    reviewFleet(fleet, { ...extent, designs: true }),
-  );
+  return fitComment(`Deduplication check: ${countVerdicts(fleet)}`, count, (extent) => reviewFleet(fleet, extent));
 }

@@ -8,11 +8,8 @@ import { markVerdict } from './verdict.ts';
 /** What a table shows for a number that does not apply. */
 const absent = '–';
 
-/**
- * One line a profile, and the sums of all profiles below, also of those that are not shown.
- * @param withDesigns Whether there is room for the selected designs.
- */
-export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[], withDesigns: boolean): Table {
+/** One line a profile, and the sums of all profiles below, also of those that are not shown. */
+export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]): Table {
   const withBudgets = rows.some(({ budgets }) => budgets.length > 0);
   const cost = totals.figures['cost.monthly'];
   const columns: TableColumn[] = [
@@ -23,7 +20,6 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[], 
     ...(cost === undefined ? [] : [{ head: 'per month', align: 'right' } as const]),
     { head: 'findings', align: 'right' },
     ...(withBudgets ? [{ head: 'budgets', align: 'right' } as const] : []),
-    ...(withDesigns ? [{ head: 'design', align: 'right' } as const] : []),
   ];
   const lines = shown.map((row): Cell[] => [
     `${markVerdict(row)} ${row.profile}`,
@@ -31,7 +27,6 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[], 
     ...(cost === undefined ? [] : [printCost(row.figures['cost.monthly'] ?? null, mayCostMore(row))]),
     findingsOf(row),
     ...(withBudgets ? [budgetsMet(row)] : []),
-    ...(withDesigns ? [row.selected?.design ?? absent] : []),
   ]);
   const { met, broken, unknown, new: unjudged } = totals.budgets;
   const sum: Cell[] = [
@@ -43,7 +38,6 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[], 
     ...(cost === undefined ? [] : [printCost(cost, rows.some(mayCostMore))]),
     remarkCounts(totals.findings.failure, totals.findings.warning),
     ...(withBudgets ? [`${met + unjudged} of ${met + broken + unknown + unjudged}`] : []),
-    ...(withDesigns ? [''] : []),
   ];
   return { kind: 'table', columns, rows: [...lines, sum] };
 }
@@ -62,6 +56,7 @@ function numbers(figures: FleetRow['figures'], atLeast: readonly FleetFigure[] =
 
 function amount(figure: FleetFigure, value: number | undefined, isLeast = false): Cell {
   if (value === undefined) return absent;
+  if (value === 0 && isLeast) return 'unknown';
   return { value, unit: fleetFigures[figure], ...(isLeast && { bound: 'at-least' }) };
 }
 

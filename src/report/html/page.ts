@@ -1,5 +1,8 @@
-import type { Gate, Plan } from '../../model/index.ts';
+import { type Gate, isBaselineRule, type Plan } from '../../model/index.ts';
+import type { Section } from '../content.ts';
+import { acceptedSection } from '../sections/accepted.ts';
 import { budgetsSection } from '../sections/budgets.ts';
+import { findingBlock } from '../sections/findings.ts';
 import { present } from '../template.ts';
 import { review } from '../review.ts';
 import { sectionHtml } from './blocks.ts';
@@ -29,7 +32,7 @@ export interface PageOptions {
 export function renderPage(plan: Plan, { asset, version, gate }: PageOptions): string {
   const { title, description } = review(plan);
   const part = regions(plan);
-  const fixed = present([gate && budgetsSection(gate.budgets)]);
+  const fixed = present([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
   const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'`;
   const head = { title: `${title} · deduplication plan`, version, styles: asset.styles, sources };
   const body = html` <a class="skip" href="#main" data-go="main">Skip to the plan</a>
@@ -55,7 +58,7 @@ export function renderPage(plan: Plan, { asset, version, gate }: PageOptions): s
             html`<div class="fixed">
               ${sectionHtml(plan, section)}
               <p class="stale-note" hidden>
-                These results are for the original inputs. Budgets are not checked again in the browser.
+                These results are for the original inputs. They are not checked again in the browser.
               </p>
             </div>`,
         )}
@@ -84,6 +87,16 @@ export function renderPage(plan: Plan, { asset, version, gate }: PageOptions): s
     </script>
     ${new Html(`<script>${asset.script}</script>`)}`;
   return pageFile(head, body);
+}
+
+/** The page plans again without the baseline, so these findings need a section that it leaves alone. */
+function baselineSection(plan: Plan): Section | undefined {
+  const accepted = plan.accepted?.filter(({ rule }) => isBaselineRule(rule)) ?? [];
+  const blocks = [
+    ...plan.findings.filter(({ rule }) => isBaselineRule(rule)).map((finding) => findingBlock(plan, finding)),
+    ...(acceptedSection({ ...plan, accepted })?.blocks ?? []),
+  ];
+  return blocks.length === 0 ? undefined : { title: 'Comparison with the baseline', blocks };
 }
 
 const renderDiagram = (id: string, title: string, content: Html): Html =>

@@ -20,7 +20,7 @@ const isCost = (section: Section): boolean => sectionId(section).split('-').incl
 /** Cost and conclusions come before the calculations, and reference material last. */
 function rankSection(section: Section): number {
   if (isCost(section)) return 0;
-  if (['findings', 'recommendation'].includes(sectionId(section))) return 1;
+  if (['findings', 'accepted-findings', 'recommendation'].includes(sectionId(section))) return 1;
   return section.reference ? 3 : 2;
 }
 

@@ -13,7 +13,7 @@ export function findingsSection(plan: Plan): Section {
   return { title: 'Findings', blocks: blocks.length === 0 ? [none] : blocks };
 }
 
-function findingBlock(plan: Plan, { level, rule, message, advice }: Finding): FindingBlock {
+export function findingBlock(plan: Plan, { level, rule, message, advice }: Finding): FindingBlock {
   return { kind: 'finding', level, rule, message: templateText(message, plan), advice: templateText(advice, plan) };
 }
 

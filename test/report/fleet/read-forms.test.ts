@@ -17,9 +17,8 @@ describe('the text of a fleet', () => {
     }
   });
 
-  it('names the recommended designs where there is room for them', () => {
-    expect(text(80)).not.toContain('stored-position');
-    expect(text(120)).toContain('stored-position');
+  it('gives the guarantee and the design in words', () => {
+    expect(text(80)).toMatch(/services\/fine.yaml +none +applied once \(stored position\)/);
   });
 
   it('of very many profiles shows the gravest, and says how many it leaves out', () => {

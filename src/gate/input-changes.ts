@@ -1,0 +1,47 @@
+import type { InputChange } from '../model/index.ts';
+import { applies, type NamedSystem, type Profile, type ResolvedInput, type Role, roles } from '../model/inputs.ts';
+
+export function inputChanges(base: Profile, head: Profile): InputChange[] {
+  const paths = new Set([...base.inputs.keys(), ...head.inputs.keys()]);
+  return [...paths].flatMap((path): InputChange[] => {
+    const [before, after] = [counting(base, path), counting(head, path)];
+    if (isSame(before, after)) return [];
+    // An input that another edit makes moot is still written on both sides.
+    const [was, is] = [base.inputs.get(path), head.inputs.get(path)];
+    const isEdit = !isSame(was, is) && (isWritten(was) || isWritten(is));
+    return [{ path, ...(before && { base: before }), ...(after && { head: after }), isEdit }];
+  });
+}
+
+function counting(profile: Profile, path: string): ResolvedInput | undefined {
+  return applies(profile, path) ? profile.inputs.get(path) : undefined;
+}
+
+const isSame = (one: ResolvedInput | undefined, other: ResolvedInput | undefined): boolean =>
+  JSON.stringify([one?.value, one?.range]) === JSON.stringify([other?.value, other?.range]);
+
+function isWritten(input: ResolvedInput | undefined): boolean {
+  if (input === undefined) return false;
+  const { origin } = input;
+  return origin.kind === 'setting' ? origin.isDefault !== true : origin.kind !== 'default' && origin.kind !== 'system';
+}
+
+/** The profile with the values at these paths taken from another one; a value that the other lacks is taken away. */
+export function swapped(profile: Profile, from: Profile, paths: readonly string[]): Profile {
+  const inputs = new Map(profile.inputs);
+  for (const path of paths) {
+    const input = from.inputs.get(path);
+    if (input === undefined) inputs.delete(path);
+    else inputs.set(path, input);
+  }
+  const systems: Partial<Record<Role, NamedSystem>> = { ...profile.systems };
+  for (const role of roles) {
+    if (!paths.includes(`${role}.system`)) continue;
+    const system = from.systems?.[role];
+    if (system === undefined) delete systems[role];
+    else systems[role] = system;
+  }
+  const { pricing: own, ...rest } = profile;
+  const pricing = paths.includes('cost.service') || paths.includes('cost.prices') ? from.pricing : own;
+  return { ...rest, inputs, systems, ...(pricing && { pricing }) };
+}

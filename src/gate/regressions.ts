@@ -1,0 +1,113 @@
+import {
+  assessProtection,
+  type baselineRules,
+  type Finding,
+  guarantees,
+  guaranteeWords,
+  type Protection,
+  type Risk,
+  type UncoveredDelay,
+} from '../model/index.ts';
+import { printEstimate } from '../units/index.ts';
+import { inputChanges, swapped } from './input-changes.ts';
+
+/** Measured rates drift, which must not fail every change that updates them. */
+const tolerance = 1.1;
+
+/** How a change protects messages less well than its baseline. The texts contain no placeholders. */
+export function findRegressions(base: Protection, head: Protection): readonly Finding[] {
+  if (head.profile.inputs.get('effect.harm')?.value === 'none') return [];
+  const earlier = [base, ...scaleToTraffic(base, head)];
+  const isWeaker = guarantees.indexOf(head.guarantee) > guarantees.indexOf(base.guarantee);
+  const late = head.uncovered.filter(
+    ({ id, cause }) => !base.ignored.includes(cause) && !base.uncovered.some((other) => other.id === id),
+  );
+  // A stronger guarantee trades one risk for a smaller one, such as every redelivery for those that a crash interrupts.
+  const isStronger = head.weakness < base.weakness;
+  const widened = longestFirst(head.uncovered)
+    .flatMap((delay) => compareDelay(delay, base, earlier))
+    .slice(0, 1);
+  const risks = [
+    ...head.risks.flatMap((risk) => (isStronger && risk.isOfGuarantee ? [] : compareRisk(risk, earlier))),
+    ...widened,
+  ];
+  const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
+    const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
+    const advice = `${fix}If this is intended, add ${rule} and a reason under accept in the profile.`;
+    const message = `${lead}: ${clauses.join('; ')}.`;
+    return [{ rule, level: 'failure', message, advice, figures: [], inputs: listSuspects(base, head) }];
+  };
+  // The new risks of a weaker guarantee are part of it, so that one decision needs one entry under accept.
+  const effects = risks.length > 0 ? risks : [guaranteeWords[head.guarantee]];
+  return [
+    ...(isWeaker ? report('baseline.weaker-guarantee', 'The guarantee is weaker', effects, widened.length > 0) : []),
+    ...(late.length > 0
+      ? report('baseline.delay-not-covered', 'A delay is no longer covered', [describeDelays(late)], true)
+      : []),
+    ...(!isWeaker && risks.length > 0
+      ? report('baseline.messages-at-risk', 'More messages are at risk', risks, widened.length > 0)
+      : []),
+  ];
+}
+
+type RuleId = (typeof baselineRules)[number]['id'];
+
+/** The baseline's design under the new traffic, if that differs. More traffic alone is no regression. */
+function scaleToTraffic(base: Protection, head: Protection): readonly Protection[] {
+  const paths = inputChanges(base.profile, head.profile)
+    .map(({ path }) => path)
+    .filter((path) => path.startsWith('workload.'));
+  return paths.length === 0 ? [] : [assessProtection(swapped(base.profile, head.profile, paths), base.key)];
+}
+
+function compareRisk({ text, messages, unit }: Risk, earlier: readonly Protection[]): readonly string[] {
+  const print = (value: number): string => printEstimate(value, unit);
+  const known = earlier.flatMap(({ risks }) => risks.filter((risk) => risk.text === text));
+  const [before] = known;
+  if (before === undefined) return [messages === undefined ? text : `${text} (up to ${print(messages)})`];
+  // Stating a rate for the first time does not add a risk.
+  if (messages === undefined || before.messages === undefined) return [];
+  const hasGrown = known.every((risk) => messages > tolerance * (risk.messages ?? Infinity));
+  return hasGrown ? [`${text} (up to ${print(messages)}, was ${print(before.messages)})`] : [];
+}
+
+/** A delay that the baseline did not cover either, and that now exceeds the window by more. */
+function compareDelay(now: UncoveredDelay, base: Protection, earlier: readonly Protection[]): readonly string[] {
+  const before = base.uncovered.find(({ id }) => id === now.id);
+  const known = earlier.flatMap(({ uncovered }) => uncovered.filter(({ id }) => id === now.id));
+  const hasGrown = known.every(({ delay, window }) => now.delay - now.window > tolerance * (delay - window));
+  if (before === undefined || !hasGrown) return [];
+  const gap = printTime(before.delay - before.window);
+  return [`${describeDelay(now)} (in the baseline, the window was ${gap} too short)`];
+}
+
+const printTime = (seconds: number): string => printEstimate(seconds, 's');
+
+const describeDelay = ({ label, delay, window }: UncoveredDelay): string =>
+  `${label} can come ${Number.isFinite(delay) ? `after ${printTime(delay)}` : 'at any time'}, but keys are kept for ${printTime(window)}`;
+
+const longestFirst = (delays: readonly UncoveredDelay[]): readonly UncoveredDelay[] =>
+  delays.toSorted((one, other) => other.delay - one.delay);
+
+function describeDelays(late: readonly UncoveredDelay[]): string {
+  const [longest = '', ...others] = longestFirst(late).map(describeDelay);
+  return others.length === 0
+    ? longest
+    : `${longest} (and ${others.length} more ${others.length === 1 ? 'delay' : 'delays'})`;
+}
+
+function describeFix(late: readonly UncoveredDelay[]): string {
+  const longest = Math.max(...late.map(({ delay }) => delay));
+  return Number.isFinite(longest)
+    ? `Keep keys for at least ${printTime(longest)}.`
+    : 'Raise the drain rate above the throughput.';
+}
+
+const decisive = /^(?:design|inbox\.(?:store|window|shortWindow)|effect\.|horizons\.)/;
+
+/** The edited inputs, which give a finding its line. Those that usually decide the guarantee come first. */
+const listSuspects = (base: Protection, head: Protection): readonly string[] =>
+  inputChanges(base.profile, head.profile)
+    .filter((change) => change.isEdit)
+    .map(({ path }) => path)
+    .toSorted((one, other) => Number(decisive.test(other)) - Number(decisive.test(one)));
