@@ -4,6 +4,7 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   realpathSync,
   rmSync,
@@ -104,6 +105,13 @@ describe('the tarball, installed in a project', { timeout }, () => {
     writeFileSync(join(project, 'main.tf'), 'resource "aws_sqs_queue" "q" {\n  visibility_timeout_seconds = 90\n}\n');
     expect(run(project, cli, 'settings', 'main.tf', '--format', 'json')).toContain('"value": 90');
     expect(run(project, cli, 'verify', '--format', 'json')).toContain('"schema": "dedup-planner/');
+  });
+
+  it('includes every file of the example consumer', () => {
+    const folder = 'examples/payments-ledger';
+    const shipped = readdirSync(join(project, 'node_modules/dedup-planner', folder));
+    expect(shipped).toEqual(expect.arrayContaining(['README.md', 'package.json', 'main.ts']));
+    expect(shipped.toSorted()).toEqual(run(join(repository, folder), 'git', 'ls-files').trim().split('\n').toSorted());
   });
 
   it('works as a typed library', () => {

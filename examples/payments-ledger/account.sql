@@ -1,0 +1,1 @@
+CREATE TABLE account (id bigint PRIMARY KEY, balance bigint NOT NULL);

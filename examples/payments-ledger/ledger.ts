@@ -1,0 +1,72 @@
+import type { Client } from 'pg';
+import { parsePayment } from './payment.ts';
+import type { RunQuery } from './queries.ts';
+
+/** A partition of one log. The log id is the topic id, which changes when the topic is recreated. */
+export interface LogPartition {
+  readonly partition: number;
+  readonly logId: string;
+}
+
+/** The database side of the consumer: the named queries, and the effect of a payment. */
+export class Ledger {
+  readonly #database: Client;
+  readonly #run: RunQuery;
+  readonly #source: { readonly consumer_group: string; readonly topic: string };
+
+  constructor(database: Client, run: RunQuery, group: string, topic: string) {
+    this.#database = database;
+    this.#run = run;
+    this.#source = { consumer_group: group, topic };
+  }
+
+  /** Keeps the stored offset of a partition that has one. */
+  async addPartition(at: LogPartition, firstOffset: bigint): Promise<void> {
+    await this.#run('add_partition', { ...this.#identify(at), offset: firstOffset - 1n });
+  }
+
+  /** Returns the stored offset. Fails if it belongs to another log, or is outside the range. */
+  async resumePartition(at: LogPartition, first: bigint, end: bigint): Promise<bigint> {
+    const range = { first_offset: first, end_offset: end };
+    const { rows } = await this.#run('resume_partition', { ...this.#identify(at), ...range });
+    return BigInt(String(rows[0]?.['applied_offset']));
+  }
+
+  /** Commits the offset, the key and the effect together. Returns false if the stored offset is not `previous`. */
+  async applyRecord(at: LogPartition, previous: bigint, offset: bigint, payload: Buffer | null): Promise<boolean> {
+    const record = { ...this.#identify(at), offset };
+    await this.#run('begin');
+    await this.#run('limit_idle');
+    if ((await this.#run('advance_offset', { ...record, previous })).rowCount === 0) {
+      await this.#database.query('ROLLBACK');
+      return false;
+    }
+    const payment = parsePayment(payload);
+    if ('reason' in payment) {
+      await this.#run('insert_dead_record', { ...record, reason: payment.reason, message_key: payment.key, payload });
+    } else if ((await this.#run('insert_inbox_key', { message_key: payment.key })).rowCount === 1) {
+      await this.#database.query(
+        'INSERT INTO account VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET balance = account.balance + $2',
+        [payment.account, payment.amount],
+      );
+    }
+    await this.#run('commit');
+    return true;
+  }
+
+  async readClock(): Promise<Date> {
+    const time = (await this.#run('read_clock')).rows[0]?.['consumed_until'];
+    if (!(time instanceof Date)) throw new Error('read_clock returned no time');
+    return time;
+  }
+
+  /** Returns false if the stored offset is behind `previous`, or belongs to another log. */
+  async reportProgress(at: LogPartition, previous: bigint, time: Date): Promise<boolean> {
+    const report = { ...this.#identify(at), offset: previous, consumed_until: time };
+    return (await this.#run('report_progress', report)).rowCount === 1;
+  }
+
+  #identify({ partition, logId }: LogPartition): Record<string, unknown> {
+    return { ...this.#source, partition_number: partition, log_id: logId };
+  }
+}
