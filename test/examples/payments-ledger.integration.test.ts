@@ -212,17 +212,20 @@ test('stops on a recreated topic, and continues after the reset of the runbook',
   await waitForProgress(example, 0);
   expect((await database.query('SELECT log_id FROM consumer_position')).rows).toEqual([{ log_id: example.topicId }]);
 
-  // When it wakes, its offset is valid in the new topic.
-  running.child.kill('SIGSTOP');
+  // A full buffer suspends the client's fetches, so none of them fails while the topic is replaced.
+  const block = await blockPayment(example, 11);
+  await topic.send(0, listPayments(11, 11));
+  await block.reach();
+  await topic.send(0, Array.from({ length: 1100 }, () => listPayments(99, 99)).flat());
   await topic.delete();
   const topicId = await topic.create(1);
-  await topic.send(0, listPayments(11, 40));
-  running.child.kill('SIGCONT');
+  await topic.send(0, listPayments(12, 40));
+  await block.release();
   await running.expectExit(1);
   const restarted = example.start();
   await restarted.expectExit(1);
   expect(restarted.readErrors()).toContain('The stored offset belongs to another log');
-  await expectAppliedOnce(example, listNumbers(1, 10));
+  await expectAppliedOnce(example, listNumbers(1, 11));
 
   await database.query('UPDATE consumer_position SET log_id = $1, applied_offset = -1', [topicId]);
   example.start();
