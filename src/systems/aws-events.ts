@@ -113,6 +113,7 @@ export const eventbridgeClassic: System = {
     source: [
       { path: 'source.kind', value: 'queue', fact: 'push-delivery' },
       { path: 'source.singleOwner', value: 'false', fact: 'push-delivery' },
+      { path: 'source.pushes', value: 'true', fact: 'push-delivery' },
       { path: 'horizons.redelivery', value: '24 h', fact: 'retry-policy' },
     ],
   },
@@ -152,6 +153,7 @@ export const eventbridgeCustomBus: System = {
     source: [
       { path: 'source.kind', value: 'queue', fact: 'push-delivery' },
       { path: 'source.singleOwner', value: 'false', fact: 'push-delivery' },
+      { path: 'source.pushes', value: 'true', fact: 'push-delivery' },
       { path: 'horizons.redelivery', value: '5 min', fact: 'retry-policy' },
     ],
   },

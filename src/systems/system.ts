@@ -48,6 +48,7 @@ export const defaultPaths = [
   'source.deliveries',
   'source.retryDelays',
   'source.order',
+  'source.pushes',
   'source.retention',
   'source.deadLetterAge',
   'effect.kind',

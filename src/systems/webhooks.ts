@@ -16,6 +16,7 @@ const webhookSender = ({ defaults, facts, ...described }: Sender): System => ({
   defaults: {
     source: [
       asQueue('source.kind', 'queue'),
+      asQueue('source.pushes', 'true'),
       asQueue('source.order', 'none'),
       asQueue('source.lateAcknowledgement', 'refused'),
       asQueue('producer.retryRate', '0%'),
@@ -68,6 +69,7 @@ export const stripeWebhooks = webhookSender({
   facts: [
     ...official(sources.stripeWebhooks, {
       webhooks: 'An undelivered webhook is retried for up to three days.',
+      'missed-events': "Stripe's List Events API returns undelivered events for 30 days.",
     }),
     ...quoted('Stripe documentation, webhooks, as copied in public repositories', {
       resend: 'An event can be resent for 15 days from the Dashboard, and for 30 days with the CLI.',
@@ -95,6 +97,7 @@ export const github = webhookSender({
     timeout: 'A delivery fails without a 2xx response within 10 s (30 s on Enterprise Server).',
     'no-retries': 'Failed deliveries are not retried automatically.',
     redelivery: 'A delivery can be repeated on request for 3 days (7 on Enterprise Server).',
+    'missed-events': "GitHub's REST API lists failed deliveries, and redelivers them for 3 days.",
     'event-id': 'A redelivery has the same X-GitHub-Delivery header.',
   }),
 });
@@ -123,6 +126,8 @@ export const shopify = webhookSender({
     }),
     ...quoted('Shopify documentation, webhooks, as copied in public repositories', {
       timeout: 'The connection times out after 1 s, and the whole request after 5 s.',
+      'missed-events':
+        'Shopify also deletes a failing subscription that was made with the Admin API, so create it again.',
     }),
     ...derived({
       schedule:
@@ -145,8 +150,8 @@ export const slack = webhookSender({
   facts: quoted('Slack documentation, Events API, as copied in public repositories', {
     timeout: 'A delivery fails without a 2xx response within 3 s.',
     retries: 'It is retried three times: almost at once, after 1 minute and after 5 minutes.',
-    'delayed-events':
-      'The Delayed Events option adds hourly retries for 24 hours. Without it, an event can still be up to 2 hours late.',
+    'missed-events': "Slack's Delayed Events option adds hourly retries for 24 hours (horizons.redelivery: 24 h).",
+    'delayed-events': 'Without Delayed Events, an event can still be up to 2 hours late.',
     'event-id': 'The event_id field identifies an event, and the x-slack-retry-num header marks a retry.',
   }),
 });

@@ -66,6 +66,8 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['lease.beginsAtHandler', [0, 1]],
   ['lease.withoutLimit', [1]],
   ['claim.applies', [1]],
+  ['sender.drops', [1]],
+  ['sender.deliversOnce', [1]],
   ['run.isInterrupted', [0, 1]],
   ['run.keepsProgress', [1, 2]],
   ['run.blocksLog', [1]],

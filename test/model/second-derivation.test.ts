@@ -270,7 +270,7 @@ const neither = words(`
   design.{storedPositionUnnumbered,outboxStoredPositionUnnumbered}.{rows,bytes}
   duplicates.{outboxRelay,consumerCrash,consumerCrashWorst}
   rebalance.{replayWhileCatchingUp,replayWhileCatchingUpMean} outage.drainTime {window,broker}.countLimitRate broker.ceiling
-  outage.recoveryTime {horizon,escape}.delayedResend
+  outage.recoveryTime {horizon,escape}.delayedResend sender.retryTime loss.{outage,notRetried}
   window.{byCount,bySize,byEviction} memory.{fits,evictsAfter,refusedShare} bloom.items escape.{outbox,replayMean}
   refused.{replayLeast,replayMost}
   consumer.{capacity,utilisation,peakUtilisation,handlersNeeded,backlogPerHour,peakBacklogPerHour} drain.rate

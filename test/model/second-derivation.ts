@@ -12,6 +12,7 @@ import {
 } from './absence.ts';
 import { retriesOf } from './consumers/retries-derivation.ts';
 import { busyOf, commitsOf, crashesOf, holdsOf, leasesOf } from './consumers/second-derivation.ts';
+import { givesUpAfter, lossesOf } from './loss-derivation.ts';
 import { memoriesOf, retentionOf } from './memories/derivation.ts';
 import { addTables, idIn, type SizingOf } from './tables/derived-tables.ts';
 
@@ -44,7 +45,7 @@ export function deriveWith(inputs: Inputs, sizingOf: SizingOf): Inputs {
   add(outboxOf(inputs, traffic), positionOf(inputs, traffic, inbox, commits, horizons));
   add({ 'measured.indexBytesPerRow': read(inputs, 'inbox.measured.indexBytes') / read(inputs, 'inbox.measured.rows') });
   addTables(figures, inputs, sizingOf);
-  add(memoriesOf(inputs, figures));
+  add(memoriesOf(inputs, figures), lossesOf(inputs, figures));
   add(
     repeatsOf(inputs, figures),
     sizesOf(inputs, figures),
@@ -144,15 +145,19 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
   const rate = traffic['traffic.perSecond'];
   const outage = read(inputs, 'horizons.outage');
   const drain = timeToDrain(outage * rate, drainRate - rate);
-  const horizons = {
-    'horizon.producerRetry': shortestOf(
-      firstGiven(
-        read(inputs, 'horizons.producerRetry'),
-        read(inputs, 'horizons.retryTotal'),
-        read(inputs, 'horizons.backoffTotal'),
-      ),
-      read(inputs, 'horizons.maximumAge'),
+  const producerRetry = shortestOf(
+    firstGiven(
+      read(inputs, 'horizons.producerRetry'),
+      read(inputs, 'horizons.retryTotal'),
+      read(inputs, 'horizons.backoffTotal'),
     ),
+    read(inputs, 'horizons.maximumAge'),
+  );
+  const givesUp = givesUpAfter(inputs, producerRetry);
+  /** Nothing comes after the sender's last retry. */
+  const whileRetried = (delay: number): number => (outage > givesUp ? Number.NaN : delay > givesUp ? givesUp : delay);
+  const horizons = {
+    'horizon.producerRetry': producerRetry,
     'horizon.upstream': read(inputs, 'producer.upstreamHorizon'),
     'horizon.outbox': republishedAfter(inputs),
     // The longer of what is stated and what follows, where the latter counts at all.
@@ -169,10 +174,12 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
     'horizon.outage':
       outage === 0
         ? 0
-        : firstGiven(
-            outage + read(inputs, 'consumer.commitInterval'),
-            outage + (read(inputs, 'source.partitions') * read(inputs, 'consumer.commitEvery')) / rate,
-            Number.isNaN(outage) ? Number.NaN : sumOf(outage, drain),
+        : whileRetried(
+            firstGiven(
+              outage + read(inputs, 'consumer.commitInterval'),
+              outage + (read(inputs, 'source.partitions') * read(inputs, 'consumer.commitEvery')) / rate,
+              Number.isNaN(outage) ? Number.NaN : sumOf(outage, drain),
+            ),
           ),
     'horizon.replay': firstGiven(read(inputs, 'horizons.replay'), read(inputs, 'replay.reach')),
     'horizon.deadLetter': longestOf(
@@ -189,6 +196,7 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
     ...horizons,
     'horizon.delayedResend': delayed,
     'outage.recoveryTime': lag,
+    'sender.retryTime': givesUp,
     'outage.drainTime': drain,
     'outage.atRisk': rate * read(inputs, 'producer.requestTimeout'),
     'window.requested': windowAsked(inputs, rate),

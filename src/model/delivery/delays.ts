@@ -51,8 +51,8 @@ export const horizons = {
     label: 'redelivery after an outage',
     unit: 's',
     expression:
-      'horizons.outage > 0 * oneDay ? either(horizons.outage + consumer.commitInterval, horizons.outage + source.partitions * consumer.commitEvery / workload.throughput, total(horizons.outage, outage.drainTime)) : horizons.outage',
-    note: 'A log redelivers uncommitted messages first. An unordered queue can redeliver them at any time until the backlog is drained.',
+      'horizons.outage > noTime ? (horizons.outage > sender.retryTime ? 0 / 0 : 1) * shortest(sender.retryTime, either(horizons.outage + consumer.commitInterval, horizons.outage + source.partitions * consumer.commitEvery / workload.throughput, total(horizons.outage, outage.drainTime))) : horizons.outage',
+    note: 'A log redelivers uncommitted messages first. An unordered queue can redeliver them at any time until the backlog is drained. Absent if the sender gives up during the outage.',
     source: sections.window,
   },
   'horizon.delayedResend': {

@@ -1,3 +1,4 @@
+import { deliversOnce } from '../delivery/loss.ts';
 import { choice } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { storeName } from '../stores/index.ts';
@@ -33,12 +34,13 @@ const heldClaimWaits: Condition = {
 function explainClaims({ profile, value }: DesignContext): Rationale {
   const isCall = choice(profile, 'effect.kind') === 'external-call';
   const effect = isCall ? 'call' : 'effect';
+  const isLost = deliversOnce(profile);
   const assumed = profile.inputs.has('inbox.claim.expiry') ? '' : ' (assumed; set inbox.claim.expiry)';
   const isShort = (value('window.coverage') ?? 1) < 1;
   return {
     headline: `Claim each message key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards. Another worker takes over a claim after {claim.expiry}${assumed}.${isShort ? ' Use a window of at least {window.required}.' : ''}`,
     reasons: [
-      `This removes resends and the redeliveries of completed messages. It is weaker than a transaction: ${isCall ? 'a call' : 'an effect'} that a crash interrupts can be repeated.`,
+      `This removes resends and the redeliveries of completed messages. ${isLost ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} ${isCall ? 'a call' : 'an effect'} that a crash interrupts can be ${isLost ? 'lost' : 'repeated'}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'Without it, {duplicates.total} are applied twice.'),
       isCall
         ? 'The provider has no idempotency key. With one, an interrupted call is safe too: set effect.idempotencyKeyWindow.'
@@ -47,7 +49,7 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
     ],
     decidedBy: ['duplicates.total', 'claim.repeatedPerDay', 'claim.expiry', 'window.required'],
     uncovered: [
-      `A crash or stall between the ${effect} and its completion, and ${isCall ? 'a call' : 'a write'} that succeeds but times out. Both are repeated.`,
+      `A crash or stall between the ${effect} and its completion, and ${isCall ? 'a call' : 'a write'} that succeeds but times out. Both are repeated${isLost ? ' if you ask for a redelivery' : ''}.`,
       'Duplicates that arrive after the window ({window.effective}).',
       `A failover or restore of ${storeName(profile)} that loses recent claims.`,
     ],
@@ -82,7 +84,7 @@ export const claim: Design = {
     keysExpire(context),
   ],
   drawback: (context) =>
-    `Repeats an effect that a crash interrupts. Stores ${rowsAndBytes(context, 'inbox.rows', 'claimsTable.bytes')}.`,
+    `${deliversOnce(context.profile) ? 'Does not protect' : 'Repeats'} an effect that a crash interrupts. Stores ${rowsAndBytes(context, 'inbox.rows', 'claimsTable.bytes')}.`,
   explain: explainClaims,
   crossings: windowCrossings,
   combinesWhen: ({ profile }) => mayUseClaims(profile) && (asksForClaims(profile) || !hasProviderKey(profile)),

@@ -2,6 +2,7 @@ import { commitInputs } from '../delivery/commits.ts';
 import { bufferInputs } from '../delivery/deliveries.ts';
 import { errorInputs } from '../delivery/handler-errors.ts';
 import { leaseInputs } from '../delivery/leases.ts';
+import { lossInputs } from '../delivery/loss.ts';
 import { redeliveryInputs } from '../delivery/redelivery.ts';
 import { outboxInputs } from '../delivery/relay.ts';
 import { shortWindowInputs } from '../delivery/resends.ts';
@@ -26,6 +27,7 @@ export const derivedInputs: Readonly<Record<string, DerivedInput>> = {
   ...runInputs,
   ...errorInputs,
   ...redeliveryInputs,
+  ...lossInputs,
   ...commitInputs,
   ...outboxInputs,
   ...shortWindowInputs,

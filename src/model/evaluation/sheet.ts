@@ -3,6 +3,7 @@ import { duplicates, repeats, traffic } from '../delivery/duplicates.ts';
 import { errorFigures } from '../delivery/handler-errors.ts';
 import { crashes, rebalances } from '../delivery/interruptions.ts';
 import { capacity, leases } from '../delivery/lease-figures.ts';
+import { lossFigures } from '../delivery/loss.ts';
 import { relayFigures } from '../delivery/relay-figures.ts';
 import { runFigures } from '../delivery/runs.ts';
 import { declareDesign } from '../designs/design-figures.ts';
@@ -46,6 +47,7 @@ export const commonFigures: Declarations = {
   ...horizons,
   ...window,
   ...retentionFigures,
+  ...lossFigures,
   ...repeats,
   ...outboxFigures,
   ...relayFigures,

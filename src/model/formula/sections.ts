@@ -8,6 +8,7 @@ export const sections = {
   timeouts: 'docs/model.md#visibility-timeouts',
   deadlines: 'docs/model.md#deadlines',
   errors: 'docs/model.md#handler-errors',
+  loss: 'docs/model.md#lost-messages',
   window: 'docs/model.md#dedup-window',
   limits: 'docs/model.md#store-limits',
   missed: 'docs/model.md#missed-duplicates',

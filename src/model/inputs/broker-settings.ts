@@ -104,7 +104,7 @@ export const brokerSettings = {
   'source.pushes': {
     kind: 'switch',
     label: 'push delivery',
-    note: 'Whether the subscription uses push or export instead of pull.',
+    note: 'Whether the source sends messages instead of being polled: webhooks, or a push or export subscription.',
     onlyWhen: queue,
   },
   'source.duplicateDetection': {

@@ -1,3 +1,4 @@
+import { deliversOnce } from '../delivery/loss.ts';
 import { offered } from '../designs/condition.ts';
 import { type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
@@ -66,7 +67,7 @@ export const designRules: readonly Rule[] = [
       const elsewhere = effect === undefined || effect === storeOf(profile) ? '' : ` in ${effect.name}`;
       const despite =
         chosen(profile, 'practices.marker') === 'same-transaction' ? ', although practices.marker says so' : '';
-      const risk = isClaimed ? 'applied twice' : 'lost or applied twice';
+      const risk = isClaimed && !deliversOnce(profile) ? 'applied twice' : 'lost or applied twice';
       const inbox = isAvoidable
         ? ` An inbox in ${effect?.name ?? "the effect's database"} leaves nothing at risk.`
         : '';

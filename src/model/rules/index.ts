@@ -16,6 +16,7 @@ import { inputRules } from './inputs.ts';
 import { keyRules } from './keys.ts';
 import { leaseRules } from './leases.ts';
 import { loadRules } from './load.ts';
+import { lossRules } from './loss.ts';
 import { outboxRules } from './outbox.ts';
 import { producerSettingsRules } from './producer-settings.ts';
 import { producerRules } from './producer.ts';
@@ -48,6 +49,7 @@ export const settingsRules: readonly SettingsRule[] = [
 /** Every rule, in the order in which findings of one level are listed. */
 export const rules: readonly Rule[] = [
   ...deadlineRules,
+  ...lossRules,
   ...designRules,
   ...windowRules,
   ...shortWindowRules,

@@ -226,8 +226,8 @@ export const windowRules: readonly Rule[] = [
     level: 'info',
     when: 'An outage is set, but neither the drain rate nor the consumer capacity is known.',
     why: 'The last message of a backlog waits for the outage and for the drain.',
-    check: ({ profile, value }) =>
-      isLong(quantity(profile, 'horizons.outage')) && value('drain.rate') === undefined
+    check: ({ value }) =>
+      isLong(value('horizon.outage')) && value('drain.rate') === undefined
         ? {
             message: 'The delay counts only the outage of {horizons.outage}: the time to drain its backlog is unknown.',
             figures: ['horizon.outage'],

@@ -110,8 +110,9 @@ export const claimFigures = {
   'claim.interruptedPerDay': {
     label: 'effects interrupted under a claim',
     unit: 'msg/day',
-    expression: 'claim.applies * crash.inProgress * either(consumer.crashRate, consumer.rebalanceRate)',
-    note: 'An upper bound. A worker that stops between the effect and the completion leaves a claim that another worker takes over.',
+    expression:
+      'claim.applies * either(1 - sender.deliversOnce, 1) * crash.inProgress * either(consumer.crashRate, consumer.rebalanceRate)',
+    note: 'An upper bound. A worker that stops between the effect and the completion leaves a claim that another worker takes over, if the message is delivered again.',
     source: sections.claims,
   },
   'claim.takenOverPerDay': {

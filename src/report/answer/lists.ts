@@ -1,5 +1,5 @@
 import { levels } from '../../model/inputs.ts';
-import type { DesignVerdict, Plan } from '../../model/index.ts';
+import type { DesignVerdict, Finding, Plan } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinedByCommas, type ListItem, type Section } from '../content.ts';
 import { findingCounts, levelMarks } from '../sections/findings.ts';
@@ -59,6 +59,14 @@ export function summarizeTable(plan: Plan): Section | undefined {
 /** Replaces a finding that repeats the review word for word. */
 const seeReview = 'Your design is not suitable; see above.';
 
+/** No design cures a loss, so the recommendation is not the fix for these findings. */
+const lossRules: readonly string[] = ['outage.exceeds-retries', 'outage.exceeds-retention', 'delivery.not-retried'];
+
+function describeFinding({ rule, message, advice }: Finding): string {
+  if (rule === 'design.unsuitable') return seeReview;
+  return lossRules.includes(rule) ? `${message} ${advice}` : message;
+}
+
 /** The most severe findings; the title counts the rest. */
 export function summarizeFindings(plan: Plan, most: number, withNotes: boolean): Section {
   const title = plan.cure === undefined ? 'Findings' : 'Other findings';
@@ -73,10 +81,10 @@ export function summarizeFindings(plan: Plan, most: number, withNotes: boolean):
   const shown = sorted.filter(({ level }) => withNotes || level !== 'info').slice(0, most);
   const hidden = sorted.slice(shown.length);
   const rest = `${findingCounts({ findings: hidden })} not shown`;
-  const items = shown.map(({ level, rule, message }): ListItem => ({
-    mark: levelMarks[level],
-    tone: level,
-    text: [rule === 'design.unsuitable' ? seeReview : templateText(message, plan), ' (', { code: rule }, ')'].flat(),
+  const items = shown.map((finding): ListItem => ({
+    mark: levelMarks[finding.level],
+    tone: finding.level,
+    text: [templateText(describeFinding(finding), plan), ' (', { code: finding.rule }, ')'].flat(),
   }));
   return (
     listSection(hidden.length === 0 ? title : `${title} (${rest})`, items) ?? {

@@ -59,7 +59,11 @@ function repeating({ figures, profile }: Plan): string[] {
     valueOf(id) === (typeof other === 'number' ? other : valueOf(other)) ? [id] : [],
   );
   const isAsGiven = valueOf('retention.effective') === profile.inputs.get('source.retention')?.value;
-  return isAsGiven ? [...ids, 'retention.effective'] : ids;
+  return [
+    ...ids,
+    ...(isAsGiven ? ['retention.effective'] : []),
+    ...(figures.has('outage.drainTime') ? [] : ['outage.recoveryTime']),
+  ];
 }
 
 /** What ends a window, unless it is what the profile asks for. */

@@ -344,7 +344,9 @@ function claimsOf(inputs: Inputs, known: Inputs) {
   const held = read(inputs, 'inbox.claim.held');
   const atOnce = onlyWith(held, shortestOf(roundedUp(held / expiry), read(inputs, 'source.deliveries')));
   const stops = firstGiven(read(inputs, 'consumer.crashRate'), read(inputs, 'consumer.rebalanceRate'));
-  const interrupted = withClaims(stops * read(known, 'crash.inProgress'));
+  const interrupted = withClaims(
+    stops * read(known, 'crash.inProgress') * Number(read(inputs, 'sender.deliversOnce') !== 1),
+  );
   const takenOver = atOnce > 1 ? read(known, 'duplicates.leaseExpiry') : onlyWith(atOnce, 0);
   // Of the messages that an attempt repeats, only the one at which it ends has no completed claim.
   const lateAttempts = read(known, 'duplicates.lateRun') / read(known, 'run.started');

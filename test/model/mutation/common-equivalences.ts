@@ -97,14 +97,9 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'it counts only whether both are there',
   },
   {
-    figures: /^outage\.unsettled$/,
-    change: /^given\(horizons\.outage\) → given\(horizon\.outage\)$/,
-    because: 'an outage that is given has an end',
-  },
-  {
-    figures: /^(?:horizon\.(?:outage|delayedResend)|outage\.unsettled)$/,
+    figures: /^(?:horizon\.outage|outage\.unsettled)$/,
     change:
-      /^(?!broker).+ → (?:(?:outage\.recoveryTime|horizons\.outage) > (?:noTime|0 \* oneDay)|given\(outage\.recoveryTime\)|.+ : outage\.recoveryTime)$/,
+      /^(?!horizons\.outage > sender).+ → (?:outage\.recoveryTime > noTime|given\(outage\.recoveryTime\)|.+ : outage\.recoveryTime)$/,
     because: 'an outage is absent or zero together with its drain',
   },
   {
@@ -189,7 +184,7 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'the condition only asks whether there is a standby',
   },
   {
-    figures: /^(?:duplicates\.(?:lateRun|handlerError)(?:Worst)?|retry\.delay|loss\.atMostOnce)$/,
+    figures: /^(?:duplicates\.(?:lateRun|handlerError)(?:Worst)?|retry\.delay|loss\.(?:atMostOnce|notRetried))$/,
     change:
       /^(?<value>.+) > (?<limit>(?:run|retry)\.ceiling|retention\.effective|traffic\.perDay) → \k<value> >= \k<limit>$/,
     because: 'a value that equals its limit is the same in both branches',
@@ -231,6 +226,11 @@ export const commonEquivalences: readonly Equivalence[] = [
     figures: /^claim\.expiry$/,
     change: /→ (?:claim\.lastRetry - .+|either\(lease\.ofTheDead, claim\.lastRetry\))$/,
     because: 'this is lease.waits wherever there are claims',
+  },
+  {
+    figures: /^claim\.interruptedPerDay$/,
+    change: /→ shortest\(1 - sender\.deliversOnce, 1\)$/,
+    because: 'the first is 0 or absent',
   },
   {
     figures: /^claim\.repeatedPerDay$/,

@@ -55,6 +55,7 @@ const corners: readonly Inputs[] = [
     'consumer.receivesWhole': 0,
     'lease.inBuffer': 60,
     'horizons.outage': 1e8,
+    'sender.drops': Number.NaN,
   },
 ];
 

@@ -176,6 +176,18 @@ const window: readonly RuleCase[] = [
     says: '14 d',
   },
   {
+    rule: 'outage.exceeds-retries',
+    speaks: { 'source.system': 'shopify', 'horizons.outage': '5 h' },
+    silent: { 'source.system': 'shopify', 'horizons.outage': '3 h' },
+    says: 'loses 360,500 msg',
+  },
+  {
+    rule: 'delivery.not-retried',
+    speaks: { ...duplicates, 'source.system': 'github' },
+    silent: { ...duplicates, 'source.system': 'slack' },
+    says: 'up to 1,000 msg/day',
+  },
+  {
     rule: 'outage.exceeds-retention',
     speaks: { 'horizons.outage': '5 d', 'source.retention': '4 d' },
     silent: { 'horizons.outage': '1 d', 'source.retention': '4 d' },

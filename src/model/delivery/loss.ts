@@ -1,0 +1,66 @@
+import type { FigureDeclaration } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import { type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { limitTo } from './runs.ts';
+
+/** A source with a retention is a broker, which keeps a message that it cannot push. */
+const pushesAndDrops = (profile: Profile): boolean =>
+  flag(profile, 'source.pushes') === true &&
+  quantity(profile, 'source.retention') === undefined &&
+  (quantity(profile, 'horizons.deadLetter') ?? quantity(profile, 'source.deadLetterRetention') ?? 0) === 0;
+
+/** Whether a message is gone after one failed delivery. */
+export const deliversOnce = (profile: Profile): boolean =>
+  quantity(profile, 'source.deliveries') === 1 &&
+  (pushesAndDrops(profile) || quantity(profile, 'horizons.deadLetter') === 0);
+
+const dropPaths = [
+  'source.kind',
+  'source.pushes',
+  'source.retention',
+  'source.deadLetterRetention',
+  'horizons.deadLetter',
+] as const;
+
+export const lossInputs = {
+  'sender.drops': {
+    label: 'the sender drops a message after its retries',
+    unit: '1',
+    note: '1 if the source pushes messages, and has neither a retention nor dead letters. Otherwise absent.',
+    from: dropPaths,
+    value: (profile) => (pushesAndDrops(profile) ? 1 : Number.NaN),
+  },
+  'sender.deliversOnce': {
+    label: 'a failed delivery is not retried',
+    unit: '1',
+    note: '1 with a single delivery and no dead letters, otherwise absent.',
+    from: [...dropPaths, 'source.deliveries'],
+    value: (profile) => (deliversOnce(profile) ? 1 : Number.NaN),
+  },
+} as const satisfies Record<string, DerivedInput>;
+
+/** Messages whose failure outlasts the retries of their sender. No dedup design prevents this. */
+export const lossFigures = {
+  'sender.retryTime': {
+    label: 'time until the sender gives up',
+    unit: 's',
+    expression:
+      'sender.drops * (source.deliveries < 2 ? noTime : either(longest(horizons.redelivery, redelivery.follows * lease.waits), horizon.producerRetry))',
+    note: 'From the first delivery to the last. A sender that pushes uses up its retries while the consumer is down.',
+    source: sections.loss,
+  },
+  'loss.outage': {
+    label: 'messages lost in an outage',
+    unit: 'msg',
+    expression: 'positive(horizons.outage - sender.retryTime) * workload.throughput',
+    note: 'Messages whose last retry comes before the consumer returns.',
+    source: sections.loss,
+  },
+  'loss.notRetried': {
+    label: 'messages lost without a retry',
+    unit: 'msg/day',
+    expression: `sender.deliversOnce * ${limitTo('traffic.perDay', 'total(consumer.crashRate * crash.inProgress, traffic.perDay * total(consumer.errorRate, run.isInterrupted * run.lateShare))')}`,
+    note: 'An upper bound: the messages in progress at a crash, and those whose handler fails or is stopped.',
+    source: sections.loss,
+  },
+} as const satisfies Record<string, FigureDeclaration>;

@@ -1,0 +1,51 @@
+import { deliversOnce } from '../delivery/loss.ts';
+import { flag, type Profile, quantity } from '../inputs/profile.ts';
+import { isHarmful, type Rule } from './rule.ts';
+
+/** The general cure, and what the catalogue knows about the missed events of this sender. */
+function adviseRecovery(profile: Profile, cure: string): string {
+  if (flag(profile, 'source.pushes') !== true) return 'Allow more deliveries, or add a dead-letter destination.';
+  const fact = profile.systems?.source?.facts.find(({ id }) => id === 'missed-events');
+  const deadLetters = profile.inputs.has('horizons.deadLetter')
+    ? ''
+    : ' If a dead-letter queue keeps them, set horizons.deadLetter.';
+  return `Fetch missed events from the sender, or ${cure}.${fact === undefined ? deadLetters : ` ${fact.text}`}`;
+}
+
+export const lossRules: readonly Rule[] = [
+  {
+    id: 'outage.exceeds-retries',
+    level: 'failure',
+    when: 'An outage lasts longer than the retries of a sender that pushes messages.',
+    why: 'The sender gives up before the consumer returns, and no dedup design brings those messages back.',
+    check: ({ profile, value }) => {
+      const retryTime = value('sender.retryTime');
+      if (retryTime === undefined || (quantity(profile, 'horizons.outage') ?? 0) <= retryTime) return undefined;
+      const lost = value('loss.outage') === undefined ? 'messages' : '{loss.outage}';
+      return {
+        message: `An outage of {horizons.outage} loses ${lost}, because the sender ${retryTime === 0 ? 'does not retry' : 'stops retrying after {sender.retryTime}'}.`,
+        figures: ['loss.outage', 'sender.retryTime'],
+        inputs: ['horizons.outage'],
+        advice: adviseRecovery(profile, 'store them first in a queue that stays up'),
+      };
+    },
+  },
+  {
+    id: 'delivery.not-retried',
+    level: 'warning',
+    when: 'A failed delivery is neither retried nor dead-lettered. It is a note if no rate of crashes or errors is set.',
+    why: 'A crash, an error or a time limit in the handler loses the message.',
+    check: ({ profile, value }) => {
+      if (!deliversOnce(profile) || !isHarmful(profile)) return undefined;
+      const isCounted = (value('loss.notRetried') ?? 0) > 0;
+      if (!isCounted && quantity(profile, 'consumer.crashRate') === 0) return undefined;
+      return {
+        level: isCounted ? 'warning' : 'info',
+        message: `A failed delivery is not retried, so crashes and handler failures lose ${isCounted ? 'up to {loss.notRetried}' : 'messages'}.`,
+        figures: isCounted ? ['loss.notRetried'] : [],
+        inputs: ['source.deliveries'],
+        advice: adviseRecovery(profile, 'store each one in your job queue before you process it'),
+      };
+    },
+  },
+];
