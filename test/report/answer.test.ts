@@ -128,3 +128,31 @@ describe('the summary', () => {
     expect(stripVTControlCharacters(colored)).toBe(summary(planned));
   });
 });
+
+describe('the summary of keys in Redis', () => {
+  const queue = 'workload: {throughput: 5/s}\nsource: {system: sqs}\n';
+  const requires = (yaml: string): string => /^Requires:.*(?:\n .*)*/m.exec(summary(ofYaml(yaml)))?.[0] ?? '';
+
+  it.each([
+    `${queue}effect: {system: redis}`,
+    `${queue}effect: {system: redis}\ninbox: {eviction: volatile-lru}`,
+    `${queue}effect: {kind: external-call}\ninbox: {store: valkey}`,
+    `${queue}effect: {system: stripe}\ninbox: {store: redis}\ndesign: provider-key\nhorizons: {deadLetter: none}`,
+    'extends: payments-ledger\ninbox: {store: redis}\ndesign: stored-offsets',
+  ])('requires noeviction: %j', (yaml) => {
+    expect(requires(yaml)).toContain('noeviction');
+  });
+
+  it('does not once the profile confirms it', () => {
+    expect(requires(`${queue}effect: {system: redis}\ninbox: {eviction: noeviction}`)).toBe(
+      'Requires: the same key in every resend.',
+    );
+  });
+});
+
+it('says what stored offsets cost in code', () => {
+  expect(prose('extends: payments-ledger')).toContain(
+    'They need code for seeking on assignment, log ids, progress reports and dead letters.',
+  );
+  expect(prose('extends: payments-ledger\nproducer: {upstreamShare: 0%}')).toContain('log ids and dead letters.');
+});

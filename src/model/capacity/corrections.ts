@@ -94,7 +94,7 @@ function shrink(context: DesignContext, deadline: Deadline): readonly (readonly 
 function respondFirst(context: DesignContext, limit: number): readonly Correction[] {
   const batch = Math.max(quantity(context.profile, 'consumer.batch') ?? 1, readerOf(context)('run.size') || 1);
   const value = Number((limit / 10 / batch).toPrecision(1));
-  const text = `store the message, finish the handler within ${printQuantity(value, 's')}, and do the work in a background job`;
+  const text = `put the message on your own job queue, finish the handler within ${printQuantity(value, 's')}, and do the work in that job`;
   return (['consumer.workTime', 'consumer.slowTime'] as const)
     .filter((input) => (quantity(context.profile, input) ?? 0) > value)
     .map((input) => ({ input, value, text }));

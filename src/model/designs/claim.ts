@@ -8,6 +8,7 @@ import {
   duplicateIsAcknowledged,
   hasProviderKey,
   keysExpire,
+  listEvictionConditions,
   uniqueAtCommit,
   windowCoversTheHorizons,
 } from './condition.ts';
@@ -82,6 +83,7 @@ export const claim: Design = {
     ...listClientSettings(context, false),
     businessKey(context),
     keysExpire(context),
+    ...listEvictionConditions(context),
   ],
   drawback: (context) =>
     `${deliversOnce(context.profile) ? 'Does not protect' : 'Repeats'} an effect that a crash interrupts. Stores ${rowsAndBytes(context, 'inbox.rows', 'claimsTable.bytes')}.`,

@@ -4,7 +4,7 @@ import type { ChoiceWord, ChoicePath, InputPath } from '../inputs/index.ts';
 import { choice, chosen, flag, type Profile, quantity } from '../inputs/profile.ts';
 import type { DesignId, Role } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
-import { keysAreSeparate } from '../stores/index.ts';
+import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { evictionProviso } from '../tables/retention-inputs.ts';
 import type { DesignContext } from './design.ts';
 
@@ -107,6 +107,19 @@ export const keysExpire = (context: DesignContext): Condition =>
     id: 'keys-expire',
     text: 'Keys expire by age, no sooner than the window and never all at once.',
   });
+
+/** For every table in a store that keeps its keys in memory. The window checks judge another policy. */
+export function listEvictionConditions({ profile }: DesignContext): readonly Condition[] {
+  if (storeOf(profile).medium !== 'memory') return [];
+  return [
+    {
+      id: 'keys-are-not-evicted',
+      text: 'The server uses maxmemory-policy noeviction, so that full memory does not remove keys.',
+      brief: 'maxmemory-policy noeviction',
+      holds: chosen(profile, 'inbox.eviction') === 'noeviction' ? true : undefined,
+    },
+  ];
+}
 
 export const conditionalUpdate = (context: DesignContext): Condition =>
   practice(context, 'practices.fence', ['conditional-update'], {

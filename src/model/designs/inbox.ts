@@ -10,6 +10,7 @@ import {
   duplicateIsAcknowledged,
   effectIsTransactional,
   keysExpire,
+  listEvictionConditions,
   markerAndEffectTogether,
   uniqueAtCommit,
   unless,
@@ -65,6 +66,7 @@ const conditions = (context: DesignContext): readonly Condition[] => [
   ...listClientSettings(context, false),
   businessKey(context),
   keysExpire(context),
+  ...listEvictionConditions(context),
 ];
 
 export const keyedInbox: Design = {

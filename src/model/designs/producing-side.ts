@@ -9,6 +9,7 @@ import {
   defineCoverage,
   explainMissingIdempotence,
   keysExpire,
+  listEvictionConditions,
   practice,
   producerIsIdempotent,
   unless,
@@ -100,6 +101,7 @@ const shortWindowCovers = defineCoverage(
 /** What the short-window dedup table needs in order to still hold a key when its resend arrives. */
 export const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
   keysExpire(context),
+  ...listEvictionConditions(context),
   shortWindowCovers(context),
   ...(cleanupOf(context.profile, shortTable) === 'drop-partitions' ? [eventTimeIsStable(context)] : []),
 ];

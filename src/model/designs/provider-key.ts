@@ -1,7 +1,7 @@
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { callsTable } from '../tables/call-results.ts';
-import { because, businessKey, practice, unless } from './condition.ts';
+import { because, businessKey, listEvictionConditions, practice, unless } from './condition.ts';
 import { letsThrough, coversWithin } from './coverage.ts';
 import type { Design, DesignContext, Crossing } from './design.ts';
 import { longestHorizons, transactionCrossings } from './thresholds.ts';
@@ -91,7 +91,12 @@ export const externalKeyStoredResults: Design = {
   where: 'at the provider, and a stored result for each call',
   window: "the provider's retention of keys, and the window of the stored results",
   uncovered: 'a call whose result was not stored and that is repeated after its key has expired',
-  conditions: (context) => [...keyConditions(context), resultIsStored(context), keyWindowCovers(context)],
+  conditions: (context) => [
+    ...keyConditions(context),
+    resultIsStored(context),
+    ...listEvictionConditions(context),
+    keyWindowCovers(context),
+  ],
   drawback: () => 'Stores {inbox.rows} of results, and depends on how long the provider retains its keys.',
   combinesWhen: isACall,
 };
@@ -138,7 +143,12 @@ export const reconcileProviderKey: Design = {
   window: "the provider's retention of keys, then none",
   covers: 'that API, while it retains the key',
   uncovered: 'calls repeated after the key has expired, until they are reconciled',
-  conditions: (context) => [...keyConditions(context), resultIsStored(context), reconciliation],
+  conditions: (context) => [
+    ...keyConditions(context),
+    resultIsStored(context),
+    ...listEvictionConditions(context),
+    reconciliation,
+  ],
   drawback: () => 'Protects a call for {effect.idempotencyKeyWindow} only; later duplicates must be found and undone.',
   combinesWhen: (context) => isACall(context) && (context.value('keys.coverage') ?? 1) < 1,
   crossings: (context) => [...providerCrossings(context), ...transactionCrossings],

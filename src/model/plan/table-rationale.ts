@@ -22,6 +22,7 @@ import { compareWith } from '../recommend/review.ts';
 import type { CleanupMethod } from '../schema/layout.ts';
 import { storeName, storeOf } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
+import { shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 
 const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
@@ -40,6 +41,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
     headline: `Store the consumer offset in the same transaction as the effect${isIdempotent && flag(profile, 'producer.idempotent') !== true ? ', and enable the idempotent producer' : ''}. ${keys}`,
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
+      ...when(hasTable(design, 'offsets'), describeCode(context, design)),
       'The offsets take {position.rows}, never expire, and remove {duplicates.hop2}.',
       isIdempotent
         ? 'The idempotent producer removes client retries, which arrive at new offsets.'
@@ -62,6 +64,12 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       outsideTransaction,
     ],
   };
+}
+
+/** What the team must write, beyond the one insert of an inbox. */
+function describeCode({ profile }: DesignContext, design: Design): string {
+  const reports = hasShortWindow(design) && cleanupOf(profile, shortTable) !== 'ttl' ? ', progress reports' : '';
+  return `They need code for seeking on assignment, log ids${reports} and dead letters.`;
 }
 
 function explainKeyTable(context: DesignContext): readonly string[] {

@@ -10,12 +10,14 @@ export function describeRecommendation(plan: Plan, withReason: boolean): readonl
   const { headline, reasons } = plan.recommendation;
   const isBlocked = needsOtherChanges(plan);
   const design = plan.designs.find(({ rejected }) => rejected === undefined);
-  const [reason] = withReason ? reasons : [];
+  // The second reason for stored offsets is what they cost in code.
+  const count = hasTable(designOf(plan.recommendation), 'offsets') ? 2 : 1;
+  const reason = withReason ? reasons.slice(0, count).join(' ') : '';
   const name = recommendedName(plan);
   return present<Text>([
     { strong: isBlocked ? 'change the configuration first' : name },
     templateText(headline, plan),
-    isBlocked ? `Then use: ${name}.` : reason && templateText(reason, plan),
+    isBlocked ? `Then use: ${name}.` : reason === '' ? undefined : templateText(reason, plan),
     design && describeResidual(plan, design),
     design && describeOverhead(plan, design),
     design && !isBlocked ? describeThroughput(plan, design) : undefined,

@@ -102,7 +102,7 @@ describe('a visibility timeout below the processing time', () => {
   test('cannot be raised by the receiver of a webhook', () => {
     const planned = planOf({ 'source.system': 'slack', 'workload.throughput': '1/s', 'consumer.workTime': '10 s' });
     expect(valueOf(planned, 'lease.copies')).toBe(4);
-    expect(textsOf(planned)).toEqual([[expect.stringMatching(/finish the handler within 300 ms.*background job/)]]);
+    expect(textsOf(planned)).toEqual([[expect.stringMatching(/your own job queue, finish the handler within 300 ms/)]]);
   });
 
   test('does not concern a handler that acknowledges first', () => {
