@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Plan, renderText } from '../../src/index.ts';
+import { assessProtection } from '../../src/model/index.ts';
 import { planPreset } from '../ddl/plans.ts';
 import { type Given, planOf } from './given.ts';
 
@@ -84,4 +85,13 @@ describe('without a retry', () => {
   test('a dead-letter queue keeps the message', () => {
     expect(levelOf(planFor('sqs-standard', once), 'delivery.not-retried')).toBeUndefined();
   });
+});
+
+test('both losses are risks that a baseline guards', () => {
+  const given = { 'horizons.outage': '1 h', 'consumer.crashRate': '2/day', 'effect.kind': 'external-call' };
+  const { risks } = assessProtection(planFor('github', given).profile, 'claim');
+  expect(risks.map(({ messages, unit }) => [messages, unit])).toEqual([
+    [3600, 'msg'],
+    [2, 'msg/day'],
+  ]);
 });

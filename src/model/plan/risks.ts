@@ -1,3 +1,4 @@
+import { deliversOnce } from '../delivery/loss.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
@@ -26,6 +27,8 @@ const ruleRisks: ReadonlyMap<string, RiskKind> = new Map([
   ['inbox.marker-after-effect', ['a crash repeats effects that have no key yet', 'duplicates.hop2']],
   ['progress.auto-commit-hands-off', crashLoses],
   ['progress.on-receipt', crashLoses],
+  ['delivery.not-retried', ['a failed delivery is lost', 'loss.notRetried']],
+  ['outage.exceeds-retries', ["an outage outlasts the sender's retries", 'loss.outage', 'msg']],
 ]);
 
 /** The ways in which messages are lost or applied twice, apart from duplicates that arrive after the window. */
@@ -49,7 +52,8 @@ function listDesignRisks({ profile }: DesignContext, design: Design): readonly R
   if (design === designs.atMostOnce) kinds.push(crashLoses);
   if (hasSeparateKeys(profile, design)) kinds.push(['a crash can lose or repeat an effect', 'inbox.atRiskPerDay']);
   if (toleratesDuplicates(profile)) return kinds;
-  if (hasTable(design, 'claims')) kinds.push(['a crash can repeat an effect', 'claim.repeatedPerDay']);
+  if (hasTable(design, 'claims') && !deliversOnce(profile))
+    kinds.push(['a crash can repeat an effect', 'claim.repeatedPerDay']);
   for (const cause of unhandledCauses(profile, design))
     kinds.push([`${cause} are applied twice`, causeFigures[cause] ?? '']);
   return kinds;
