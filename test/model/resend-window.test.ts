@@ -116,6 +116,16 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     expect(renderDdl(plan, system)).toContain('13680');
   });
 
+  test('assumes an outage of an hour if none is set, and gives no tick', () => {
+    const unstated = { ...kafka, ...offsets, producer: { upstreamHorizon: '10 min' } };
+    const plan = planOf(unstated);
+    expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
+    expect(summarize(plan)).toMatch(/Dedup window: 1 h 24 min covers .* is an assumption: set horizons.outage/);
+    expect(renderDdl(plan, system)).toContain('assumption');
+    const stated = planOf({ ...unstated, inbox: { shortWindow: { length: '12 min' } } });
+    expect(levelOf(stated, 'window.resend-not-covered')).toBe('warning');
+  });
+
   test.each(['12 min', '2.5 h'])('makes a stated short window of %s unsafe', (length) => {
     const plan = ledger({ ...offsets, inbox: { shortWindow: { length } } });
     expect([plan.shortWindow?.covered, levelOf(plan, 'window.resend-not-covered')]).toEqual([false, 'failure']);

@@ -4,7 +4,9 @@ import { findUpstreamDelay, lacksIdempotentProducer } from '../delivery/resends.
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import type { InputPath } from '../inputs/index.ts';
+import type { Profile } from '../inputs/profile.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
+import { storeOf } from '../stores/index.ts';
 import { shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { horizonWords } from './horizons.ts';
@@ -19,6 +21,10 @@ export function listMissingDelays({ profile, value }: DesignContext): readonly I
     missing.push('horizons.producerRetry');
   return missing;
 }
+
+/** Whether the short window must outlast a consumer outage that the profile does not state. */
+export const assumesOutage = (profile: Profile): boolean =>
+  storeOf(profile).ttl !== undefined && !profile.inputs.has('horizons.outage');
 
 /** Checks the short-window dedup table of a design against every delay. Undefined if it has no such table. */
 export function checkShortWindow(context: DesignContext, design: Design): ShortWindow | undefined {
@@ -59,6 +65,9 @@ export function checkShortWindow(context: DesignContext, design: Design): ShortW
     delays,
     ...(delays.some(({ covered }) => covered === false) ? { covered: false } : compare('narrowCheck.required')),
     missing: listMissingDelays(context),
-    assumed: isRelayOutageUnknown(profile) ? ['outbox.outage'] : [],
+    assumed: [
+      ...(isRelayOutageUnknown(profile) ? (['outbox.outage'] as const) : []),
+      ...(assumesOutage(profile) ? (['horizons.outage'] as const) : []),
+    ],
   };
 }

@@ -1,5 +1,6 @@
 import { hasShortWindow } from '../designs/index.ts';
-import { checkShortWindow } from '../evaluation/resend-window.ts';
+import { assumesOutage, checkShortWindow } from '../evaluation/resend-window.ts';
+import { constants } from '../formula/constants.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
@@ -21,9 +22,10 @@ const withShortWindow =
   };
 
 /** The part of the longest delay that rests on no assumption. */
-function sumStatedDelays({ value }: RuleContext): number {
+function sumStatedDelays({ profile, value }: RuleContext): number {
   const relay = value('horizon.outbox') ?? 0;
-  const assumed = (value('narrowCheck.relayDelay') ?? relay) - relay;
+  const assumed =
+    (value('narrowCheck.relayDelay') ?? relay) - relay + (assumesOutage(profile) ? constants.oneHour.value : 0);
   return (
     (value('narrowCheck.required') ?? value('narrowCheck.transitDelay') ?? value('horizon.upstream') ?? 0) - assumed
   );

@@ -14,7 +14,10 @@ const mechanisms: Readonly<Record<DelayCheck['removedBy'], string>> = {
 export function describeDelayCheck({ assumed }: ShortWindow, { id, covered, removedBy }: DelayCheck): string {
   if (covered === undefined) return 'not checked';
   if (!covered) return '✗ not covered';
-  return id === 'outbox' && assumed.length > 0 ? 'covered as assumed' : `✓ ${mechanisms[removedBy]}`;
+  const isAssumed = assumed.includes('horizons.outage')
+    ? removedBy === 'window'
+    : id === 'outbox' && assumed.length > 0;
+  return isAssumed ? 'covered as assumed' : `✓ ${mechanisms[removedBy]}`;
 }
 
 function describeCoverage(plan: Plan, { delays, covered, missing, assumed }: ShortWindow): string {
@@ -33,7 +36,9 @@ function describeCoverage(plan: Plan, { delays, covered, missing, assumed }: Sho
   const lag = `a consumer outage${isDrained ? ' and its drain' : ''}`;
   const delay = `${[...causes.map(({ label }) => label), ...(isLagged ? [lag] : [])].join(' plus ')} ({narrowCheck.required})`;
   if (!covered) return `{narrowCheck.window} does not cover ${delay}.`;
-  const proviso = assumed.map((path) => ` The relay outage is an assumption: set ${path}.`).join('');
+  const proviso = assumed
+    .map((path) => ` The ${path === 'outbox.outage' ? 'relay' : 'consumer'} outage is an assumption: set ${path}.`)
+    .join('');
   return `{narrowCheck.window} covers ${delay} with ${describeMargin(window, required)}.${proviso}`;
 }
 
