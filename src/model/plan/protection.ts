@@ -20,12 +20,17 @@ export const guaranteeWords: Readonly<Record<Guarantee, string>> = {
   none: 'no protection',
 };
 
+/** One check asks for the same plan several times. */
+const assessed = new WeakMap<Profile, Protection>();
+
 /** @param key The design, which need not be a candidate for this profile. */
 export function assessProtection(profile: Profile, key: string): Protection {
+  const known = assessed.get(profile);
+  if (known?.key === key) return known;
   const { read } = evaluateProfile(profile);
   const context = contextOf(profile, read);
   const design = findEffective(context, designOf({ key }));
-  return {
+  const protection: Protection = {
     profile,
     key,
     guarantee: guaranteeOf(context, design),
@@ -34,6 +39,8 @@ export function assessProtection(profile: Profile, key: string): Protection {
     risks: listRisks(context, design),
     uncovered: toleratesDuplicates(profile) ? [] : listUncovered(context, design, read),
   };
+  assessed.set(profile, protection);
+  return protection;
 }
 
 /** A design removes no duplicates if it cannot run on these systems, or is only the advice to rewrite the effect. */
