@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { failOnLevels } from '../../src/gate/fail-on.ts';
-import { drillVerdict, exitCodes, planVerdict, refusedFindings } from '../../src/cli/verdict.ts';
+import { planVerdict, refusedFindings } from '../../src/cli/plan-verdict.ts';
+import { drillVerdict, exitCodes } from '../../src/cli/verdict.ts';
 import type { Finding, Level } from '../../src/model/results/finding.ts';
 
 const finding = (level: Level): Finding => ({ rule: `test.${level}`, level, message: '', figures: [], advice: '' });

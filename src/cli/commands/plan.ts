@@ -18,7 +18,7 @@ import {
 import { samplingOf } from '../numbers.ts';
 import { profileOf } from '../profile-arguments.ts';
 import { report } from '../skeleton.ts';
-import { planVerdict } from '../verdict.ts';
+import { planVerdict } from '../plan-verdict.ts';
 
 /** `dedup-planner plan`: a profile in, a plan out. */
 export const plan = command({
