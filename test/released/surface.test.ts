@@ -17,7 +17,7 @@ import { migratePath } from '../../src/profile/migration.ts';
 import { runInMemory } from '../cli/program.ts';
 
 // Each folder holds what one release shipped or wrote. Never edit those files: a failure here breaks an upgrade.
-const releases = ['dcaf93a', 'a67adf6', '0cf7ee7'];
+const releases = ['dcaf93a', 'a67adf6', '0cf7ee7', '7136128'];
 
 const names = v.array(v.string());
 const surfaceSchema = v.object({
@@ -108,8 +108,13 @@ describe.each(releases)('release %s', (release) => {
         return listFields(JSON.parse(library.renderJson(plan)));
       }),
     );
-    const priced = await runInMemory(['plan', '--preset=sqs-fifo-to-dynamodb', '--cost=aws-dynamodb', '--format=json']);
-    for (const field of listFields(JSON.parse(priced.stdout))) current.add(field);
+    for (const flags of [
+      '--preset=sqs-fifo-to-dynamodb --cost=aws-dynamodb',
+      '--preset=sqs-to-postgres --cost=aws-rds',
+    ]) {
+      const priced = await runInMemory(['plan', ...flags.split(' '), '--format=json']);
+      for (const field of listFields(JSON.parse(priced.stdout))) current.add(field);
+    }
     const saved = new Set(plans.flatMap((name) => listFields(JSON.parse(read(`plans/${name}`)))));
     expect([...saved].filter((field) => !current.has(field))).toEqual([]);
   });
@@ -120,6 +125,16 @@ test('the budget and price files of 0cf7ee7 give their results', async () => {
   const run = (flags: string) =>
     runInMemory(['plan', 'profiles/payments-ledger.yaml', '--format=json', ...flags.split(' ')], { cwd });
   const gated = await run('--cost aws-rds --budgets budgets.yaml --baseline plans/payments-ledger.json');
+  expect(gated.code).toBe(0);
+  expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(1);
+  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
+});
+
+test('the budget and price files of 7136128 give their results', async () => {
+  const cwd = fileURLToPath(new URL('7136128', import.meta.url));
+  const run = (flags: string) =>
+    runInMemory(['plan', 'profiles/sqs-to-postgres.yaml', '--format=json', ...flags.split(' ')], { cwd });
+  const gated = await run('--cost aws-rds --budgets budgets.yaml --baseline plans/sqs-to-postgres.json');
   expect(gated.code).toBe(0);
   expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(1);
   expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
