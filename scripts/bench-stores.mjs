@@ -65,7 +65,7 @@ const shapes = [
     ],
     ['postgres'],
   ],
-  ['text 30, random, index on a uuid', ['--set', 'inbox.indexes=[{type: uuid}]'], [...relational, ...redis]],
+  ['text 30, random, index on a uuid', [...text, '--set', 'inbox.indexes=[{type: uuid}]'], [...relational, ...redis]],
   [
     'text 30, ascending, 3 handlers',
     ['--order', 'ascending', ...set('design=inbox-table', 'workload.handlers=3')],

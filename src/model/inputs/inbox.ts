@@ -45,7 +45,7 @@ export const inbox = {
     kind: 'quantity',
     unit: 'B',
     label: 'key length',
-    note: 'Length of a text or binary key, in bytes.',
+    note: 'Length of a text or binary key, in bytes. For Redis, include its prefix. If this is not set, 19 B are added for one.',
     example: '30 B',
     default: '30 B',
     positive: true,

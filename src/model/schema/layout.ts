@@ -6,7 +6,7 @@ export type CleanupMethod = 'delete' | 'drop-partitions' | 'ttl' | 'never';
 
 export interface LayoutColumn extends TableColumn {
   /** An `extra` column comes from the profile. A `name` is compared byte by byte, and a `label` is read as text. */
-  readonly use: 'partition' | 'handler' | 'key' | 'time' | 'extra' | 'name' | 'label' | 'progress' | 'value';
+  readonly use: 'partition' | 'prefix' | 'handler' | 'key' | 'time' | 'extra' | 'name' | 'label' | 'progress' | 'value';
   /** The most bytes that it must accept, where `length` is the average. */
   readonly maxLength?: number;
   /** Its name in the user's own table. */

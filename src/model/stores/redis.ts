@@ -22,7 +22,7 @@ const derived = {
   'table.redis.keyLength': {
     label: 'key length',
     unit: 'B/row',
-    note: 'The columns of the key as text, joined by a separator.',
+    note: 'The prefix and the columns of the key as text, joined by a separator.',
     value: (layout) => countCharacters(listKeyColumns(layout)),
   },
   'table.redis.valueLength': {

@@ -1,7 +1,8 @@
 import { choice, chosen, type DerivedInput, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
-import { type CleanupMethod, defineColumn, defineIndex, type Layout } from '../schema/layout.ts';
+import { type CleanupMethod, defineColumn, defineIndex, type Layout, type LayoutColumn } from '../schema/layout.ts';
+import { isVariable } from '../schema/sql-types.ts';
 import { storeOf } from '../stores/index.ts';
-import { addStated, defineInsertTime, nameKey, readColumns } from './stated-columns.ts';
+import { addStated, defineInsertTime, nameKey, readColumns, type StatedColumns } from './stated-columns.ts';
 import { chooseRowCleanup, cleanupOf, placeTable, type TableContext, type TableSpec } from './table.ts';
 
 const day = 86_400;
@@ -18,6 +19,13 @@ export function partitionLength(profile: Profile): number {
   return usualPartitionLengths.find((length) => 3 * length <= window) ?? minute;
 }
 
+/** In Redis, "dedup:" and a consumer name of 12 characters precede the key. A stated length already includes them. */
+function listPrefix({ profile, store }: TableContext, { key }: StatedColumns): readonly LayoutColumn[] {
+  const hasLength = key.length === 1 && key.every(isVariable) && precedenceOf(profile, 'inbox.key.length') > 0;
+  if (store.medium !== 'memory' || hasLength || profile.inputs.has('inbox.key.groups')) return [];
+  return [defineColumn('prefix', 'text', { use: 'prefix', values: 'few', length: 18 })];
+}
+
 /** A unique message key with the time of its insert, and whatever the cleanup method and the profile add. */
 export function layOutKeys(context: TableContext): Layout {
   const { profile, store, cleanup, steps } = context;
@@ -28,6 +36,7 @@ export function layOutKeys(context: TableContext): Layout {
   // Profiles do not name their handlers, so the length of a name is assumed.
   const handler = defineColumn('handler', 'text', { use: 'handler', values: 'few', length: 12, maxLength: 60 });
   const key = [
+    ...listPrefix(context, stated),
     ...((quantity(profile, 'workload.handlers') ?? 1) > 1 ? [handler] : []),
     ...nameKey(stated.key, 'message_key', 'key'),
   ];

@@ -140,7 +140,7 @@ export function listTableInputs(table: TableSpec): readonly (readonly [string, D
   const toPaths = (keys: readonly string[] = []): InputPath[] =>
     keys.map((key) => `${section}.${key}`).filter(isInputPath);
   const own = [...toPaths(['store', 'retention.kind']), ...table.from];
-  const layoutKeys = toPaths(['key.type', 'key.columns', 'columns', 'indexes']);
+  const layoutKeys = toPaths(['key.type', 'key.columns', 'key.groups', 'columns', 'indexes']);
   const ofLayout = [...own, ...layoutKeys, ...listDeclaredPaths(section), 'workload.handlers' as const];
   const layOut = memoize(ofLayout, (profile) => table.layOut(placeTable(profile, table)));
   const inputs: [string, DerivedInput][] = [];

@@ -78,6 +78,7 @@ describe('size', () => {
   ])('Redis needs 11.6 GB with its rehash: %s at %s', (memory, share, feasible) => {
     const planned = queue({
       'inbox.store': 'redis',
+      'inbox.key.length': '30 B',
       'inbox.memory': memory,
       'inbox.memoryShare': share,
       'consumer.workTime': '1 ms',
@@ -139,8 +140,8 @@ describe('cost', () => {
 
   test('is that of the design that runs today, while ddl prints the recommendation', async () => {
     const planned = plan(loadProfile({ preset: 'redis-dedup-set', values: { cost: { service: 'aws-elasticache' } } }));
-    // Three shards of two nodes at $0.206 for 730 hours.
-    expect(planned.cost?.monthly).toBeCloseTo(6 * 0.206 * 730);
+    // Two nodes at $0.821 for 730 hours.
+    expect(planned.cost?.monthly).toBeCloseTo(2 * 0.821 * 730);
     expect((await check(planned, { budgets: ['cost.monthly <= 1 USD'] })).passes).toBe(false);
     expect(planned.selected.key).toBe(planned.recommendation.key);
   });

@@ -7,6 +7,7 @@ function estimate(server: string, rows: number, inputs: Inputs = {}, figure = 'i
     'workload.throughput': `${rows}/h`,
     'inbox.window': '1 h',
     'inbox.store': store,
+    ...(store !== 'mysql' && { 'inbox.key.length': '30 B' }),
     ...(version !== undefined && { 'inbox.storeVersion': version }),
     ...inputs,
   })(figure);
