@@ -3,31 +3,33 @@ import { InputError } from '../errors/input-error.ts';
 import { describeDesign, listRequirements, listSpecs, printTitle } from './design.ts';
 import type { Dialect } from './dialect.ts';
 import { pauseLimit, scheduleKeys, scheduleShortWindow, type SqlTable } from './schedule.ts';
-import { buildClaims } from './claims.ts';
+import { buildClaimStatements, scheduleClaims } from './claims.ts';
 import { buildInbox } from './inbox.ts';
 import { describeLog } from './log.ts';
 import { buildStoredOffsets } from './offsets.ts';
 import { buildOutbox } from './outbox.ts';
 import { callResults, versionedWrite } from './repeatable-writes.ts';
+import { describeAcknowledgement } from './replies.ts';
 import type { ScriptOptions } from './schema.ts';
 import type { DdlPart, DdlScript } from './script.ts';
 import { buildSources } from './sources.ts';
 import { buildInboxTransaction } from './transactions.ts';
-import { buildLayoutCheck } from './upgrade.ts';
+import { buildKeyChecks, buildLayoutCheck } from './upgrade.ts';
 import { layOutTable } from './table.ts';
 
 const upgradeNote =
-  'This script upgrades the tables of the previous release and keeps their rows. Stop everything that uses them, run it so that it stops at the first error, and deploy the new statements.';
+  'This script adds what the tables of an earlier release lack, and keeps their rows. Stop everything that uses them, run it so that it stops at the first error, and deploy the new statements.';
 
 /** The design that the profile names, or else the recommended one, in the SQL of one database. */
-export function buildScript(plan: Plan, sql: Dialect, { upgrade = false, side }: ScriptOptions): DdlScript {
+export function buildScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlScript {
+  const { upgrade = false, side } = options;
   const { selected, profile } = plan;
   if (!selected.possible) {
     throw new InputError([{ place: 'design', message: `${selected.name} is not possible with this profile` }]);
   }
   const design = designOf(selected);
   const tables = listSpecs(plan, side).map((spec) => layOutTable(profile, spec, sql.store));
-  const consumer = side === 'producer' ? [] : buildConsumer(plan, sql, tables, upgrade);
+  const consumer = side === 'producer' ? [] : buildConsumer(plan, sql, tables, options);
   const parts = [...consumer, ...withRole(tables, 'outbox').flatMap((table) => buildOutbox(sql, plan, table))];
   const notes = [...describeDesign(plan)];
   if (tables.some(({ spec }) => spec.role !== 'outbox' && cleanupOf(profile, spec) === 'ttl'))
@@ -46,7 +48,7 @@ export function buildScript(plan: Plan, sql: Dialect, { upgrade = false, side }:
         ? 'Run this script once. The indented comments are statements for your application and scheduler.'
         : `Run this script once in the ${side}'s database. The statements for your application and scheduler are in ${side}.queries.sql.`,
       ...sql.notes.script,
-      ...(side === 'producer' ? [] : listRequirements(plan)),
+      ...(side === 'producer' ? [] : [...describeAcknowledgement(plan), ...listRequirements(plan)]),
       'The runbook (docs/runbook.md) covers a recreated topic, failover, new partitions, a restore and a redrive.',
     );
   }
@@ -62,31 +64,35 @@ export function buildScript(plan: Plan, sql: Dialect, { upgrade = false, side }:
 const withRole = (tables: readonly SqlTable[], role: TableRole): readonly SqlTable[] =>
   tables.filter(({ spec }) => spec.role === role);
 
-function buildConsumer(plan: Plan, sql: Dialect, tables: readonly SqlTable[], upgrade: boolean): readonly DdlPart[] {
+function buildConsumer(
+  plan: Plan,
+  sql: Dialect,
+  tables: readonly SqlTable[],
+  { upgrade = false, handlerSeconds }: ScriptOptions,
+): readonly DdlPart[] {
   const [log] = withRole(tables, 'offsets').map(describeLog);
+  const claims = withRole(tables, 'claims').map((table) => scheduleClaims(plan, table));
   const keys = [
     ...withRole(tables, 'keys').map((table) => scheduleKeys(plan, table)),
     ...withRole(tables, 'short-window').flatMap((table) => scheduleShortWindow(plan, table)),
+    ...claims,
   ];
-  if (upgrade && log?.isNumeric === false) {
-    const message = 'the previous tables could not store a Kinesis position. Install the script in a new schema';
-    throw new InputError([{ place: '--upgrade', message }]);
-  }
-  const pause = pauseLimit(plan);
+  const calls = withRole(tables, 'call-results');
+  const pause = pauseLimit(plan, handlerSeconds);
   const parts: DdlPart[] = [];
   if (log !== undefined) parts.push(...buildStoredOffsets(sql, { log, tables: keys, pause }));
   else if (keys.length > 0) {
     parts.push(
       buildSources(sql, keys[0]),
       ...keys.flatMap((table) => buildInbox(sql, table)),
-      ...buildInboxTransaction(sql, keys, pause),
+      ...(claims[0] ? buildClaimStatements(sql, plan, claims[0]) : buildInboxTransaction(sql, plan, keys, pause)),
     );
   }
   return [
-    ...(upgrade && parts.length > 0 ? [buildLayoutCheck(sql, keys, log !== undefined)] : []),
+    ...(upgrade && parts.length > 0 ? [buildLayoutCheck(sql, keys, log)] : []),
     ...parts,
-    ...withRole(tables, 'claims').flatMap((table) => buildClaims(sql, plan, table, upgrade)),
-    ...withRole(tables, 'call-results').map((table) => callResults(sql, scheduleKeys(plan, table))),
+    ...calls.map((table) => callResults(sql, scheduleKeys(plan, table))),
+    ...(upgrade ? buildKeyChecks(sql, [...keys, ...calls]) : []),
     // This table stands for the user's own data, so it is not part of the design.
     ...(plan.selected.design === 'natural-idempotence' ? [versionedWrite(sql)] : []),
   ];

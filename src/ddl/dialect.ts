@@ -34,6 +34,8 @@ export interface RoutineSql {
 
 /** What differs between databases in an outbox that a relay polls. */
 export interface RelaySql {
+  /** What precedes each transaction of the relay. */
+  readonly prepare: readonly WrittenStatement[];
   readonly indexHint: (marksRows: boolean) => string;
   /** True if this session now holds the lock on the outbox. */
   readonly tryLock: string;
@@ -67,16 +69,22 @@ export interface Dialect {
   /** Starts a consumer transaction that may be idle for at most so many seconds. */
   readonly begin: (idleSeconds: number) => readonly WrittenStatement[];
   readonly routine: (routine: Routine) => string;
-  readonly dropRoutine: (name: string) => string;
+  /** Runs the body of a routine without parameters, and leaves no routine behind. */
+  readonly runOnce: (routine: Routine) => readonly string[];
   /** Turns the statement that creates a routine into those that replace it. */
   readonly replaceRoutine: (create: string) => readonly string[];
   /** Calls a routine, with a name for its result where the caller reads one. */
   readonly call: (routine: string, result?: string) => string;
   /** A parameter that takes a point in time, whatever the time zone of the driver. */
   readonly timeParameter: (name: string) => string;
+  /** The parameter for a column of a key. */
+  readonly keyParameter: (column: LayoutColumn) => string;
+  readonly uuidLiteral: (uuid: string) => string;
   /** The name of the script's schema, as an expression. */
   readonly schemaName: string;
   readonly dropPrimaryKey: (table: string) => string;
+  /** Adds a CHECK constraint to a table whose rows may violate it. None of them is lost. */
+  readonly addCheck: (table: string, constraint: string, condition: string) => readonly string[];
   readonly types: {
     readonly key: (column: LayoutColumn, key: readonly LayoutColumn[]) => string;
     readonly value: (column: LayoutColumn) => string;
@@ -98,17 +106,21 @@ export interface Dialect {
   /** The vacuum settings that the planned size of a table with deletes assumes. */
   readonly vacuum: (table: string, context: TableContext) => Pick<DdlPart, 'setup' | 'notes'>;
   readonly cleanup: (cleanup: Cleanup) => string;
+  /** Deletes one batch of the oldest rows that meet a condition. */
+  readonly deleteBatch: (table: string, condition: string, timeColumn: string, batch: number) => string;
   readonly partitions: PartitionSql;
   /** Makes an INSERT skip an existing key; empty where the database raises an error instead. */
   readonly skipDuplicate: (columns: readonly string[]) => string;
   /** What the consumer sees when the key exists. */
   readonly duplicateResult: string;
+  /** The errors for a key that can never be stored, given the name of the constraint on it. */
+  readonly invalidKeyError: (constraint: string | undefined) => string;
   /** Makes an INSERT into a table with a topic column keep an existing row. */
   readonly keepsRow: string;
   /** Makes an INSERT replace only an older version. */
   readonly keepsNewest: { readonly sql: string; readonly note: string };
   readonly relay: RelaySql;
-  readonly notes: Readonly<Record<'script' | 'keys' | 'insert' | 'offsets' | 'relay', readonly string[]>>;
+  readonly notes: Readonly<Record<'script' | 'keys' | 'insert' | 'offsets' | 'relay' | 'addCheck', readonly string[]>>;
 }
 
 /** Consumers queue behind maintenance that waits for a table lock, so this is also their longest wait for it. */

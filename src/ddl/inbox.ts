@@ -1,5 +1,7 @@
 import { printQuantity } from '../units/index.ts';
 import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
+import { describeUniqueColumns } from './message-key.ts';
+import { describeProgress, hidesBacklog } from './replies.ts';
 import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { expiringTable, plainTable } from '../model/index.ts';
@@ -31,21 +33,27 @@ const timeoutNote = `A call fails after waiting ${lockTimeoutSeconds} s for a lo
 const progressNote =
   'Keys expire by the oldest consumed_until in consumer_position. While any partition lags or has not reported its progress, they are retained and the table grows.';
 
-const passProgressNote =
-  'Pass the publish time of the oldest message that any handler has yet to acknowledge. Pass the current time only if no message is waiting, or the keys of a backlog would expire. If you do not know, pass NULL: nothing expires.';
-
 function buildPlainTable(sql: Dialect, inbox: KeyTable): DdlPart {
   return {
     title: nameTable(inbox),
     notes: [
       describeWindow(inbox),
       'Use a business key that is identical in every resend. The timestamp and offset of a resend may differ.',
+      ...describeUniqueColumns(inbox),
       ...sql.notes.keys,
       ...describeSizing(sql, inbox),
     ],
     setup: createTable(sql, inbox),
     application: [],
   };
+}
+
+function describeExpiry({ followsOffsets, context }: KeyTable): readonly string[] {
+  if (followsOffsets)
+    return [`${progressNote} The key of a dead letter is retained until its row in dead_record is deleted.`];
+  return hidesBacklog(context.profile)
+    ? []
+    : ['Keys expire by the progress that you pass, so that they outlast a consumer outage.'];
 }
 
 function buildCleanup(sql: Dialect, inbox: KeyTable, by: DeletedBy): DdlPart {
@@ -61,9 +69,7 @@ function buildCleanup(sql: Dialect, inbox: KeyTable, by: DeletedBy): DdlPart {
   return {
     title: `Cleanup of ${table}`,
     notes: [
-      followsOffsets
-        ? `${progressNote} The key of a dead letter is retained until its row in dead_record is deleted.`
-        : 'Keys expire by the progress that you pass, so that they outlast a consumer outage.',
+      ...describeExpiry(inbox),
       `Expected per run: ${printQuantity(Math.ceil(by.rowsDue), 'row')}. A run deletes up to ${by.batchesAllowed} batches of ${by.batch}, so it can drain a backlog. Each batch commits separately.`,
       ...(by.tooFewAllowed === undefined
         ? []
@@ -79,7 +85,7 @@ function buildCleanup(sql: Dialect, inbox: KeyTable, by: DeletedBy): DdlPart {
         name: 'clean',
         query: `clean_${table}`,
         sql: `CALL ${sql.qualify(`clean_${table}`)}(${followsOffsets ? '' : sql.timeParameter('consumed_until')})`,
-        notes: [describeSchedule(inbox), ...(followsOffsets ? [] : [passProgressNote])],
+        notes: [describeSchedule(inbox), ...(followsOffsets ? [] : [describeProgress(inbox.context.profile)])],
       },
     ]),
   };
@@ -94,6 +100,7 @@ function buildPartitionedTable(sql: Dialect, inbox: KeyTable, by: PartitionedBy)
       `Condition: the event time must be identical in every resend (producer.stableEventTime). ${by.column} is part of the primary key, so a resend with a new timestamp can be applied twice. Take the time from the payload, never from the clock or the broker.`,
       'The watermark records how far partitions have been dropped. No partition is created below it. Never lower it.',
       ...sql.partitions.tableNotes,
+      ...describeUniqueColumns(inbox),
       ...sql.notes.keys,
       ...describeSizing(sql, inbox),
     ],
@@ -132,7 +139,7 @@ function buildPartitionMaintenance(sql: Dialect, inbox: KeyTable, by: Partitione
         sql: call(`drop_${table}_partitions(${followsOffsets ? '' : sql.timeParameter('consumed_until')})`),
         notes: [
           `${describeSchedule(inbox)} The planned peak size assumes that a partition is dropped as soon as it expires.`,
-          followsOffsets ? progressNote : passProgressNote,
+          followsOffsets ? progressNote : describeProgress(inbox.context.profile),
         ],
       },
     ]),

@@ -34,10 +34,14 @@ function buildSql(plan: Plan, dialect: DdlDialect, options: ScriptOptions, probl
   return { ...script, notes: [...problems, ...script.notes] };
 }
 
-function rejectSqlOptions({ schema, upgrade }: DdlOptions): void {
-  if (schema === undefined && upgrade !== true) return;
-  const place = schema === undefined ? '--upgrade' : '--schema';
-  throw new InputError([{ place, message: 'applies only to PostgreSQL and MySQL', example: '--for postgres' }]);
+function checkOptions(targets: readonly DdlTarget[], { schema, upgrade }: DdlOptions): void {
+  const reject = (place: string, message: string, example?: string): never => {
+    throw new InputError([{ place, message, ...(example !== undefined && { example }) }]);
+  };
+  if (targets.some(isDialect)) return;
+  if (schema !== undefined) reject('--schema', 'applies only to PostgreSQL and MySQL', '--for postgres');
+  if (upgrade === true && !targets.includes('redis'))
+    reject('--upgrade', 'applies only to PostgreSQL, MySQL and Redis. The keys of other stores need no upgrade');
 }
 
 /**
@@ -51,10 +55,13 @@ export function renderDdl(
   problems: readonly string[] = [],
 ): string {
   const target = chooseTarget(plan, requested, 'consumer');
-  if (isDialect(target)) return printScript(buildSql(plan, target, options, problems), dialects[target].separator);
-  rejectSqlOptions(options);
+  checkOptions([target], options);
+  if (isDialect(target)) {
+    const script = buildSql(plan, target, options, problems);
+    return printScript(script, dialects[target].separator);
+  }
   if (target === 'steps') return printSteps(plan, ['consumer', 'producer'], problems);
-  return printStoreScript(plan, stores[target], problems);
+  return printStoreScript(plan, stores[target], options, problems);
 }
 
 function printSqlFiles(script: DdlScript, dialect: DdlDialect, { side, upgrade }: ScriptOptions): readonly DdlFile[] {
@@ -74,13 +81,16 @@ export function renderDdlFiles(
   problems: readonly string[] = [],
 ): readonly DdlFile[] {
   const sides: readonly Side[] = listSpecs(plan, 'producer').length > 0 ? ['consumer', 'producer'] : ['consumer'];
-  if (!sides.some((side) => isDialect(chooseTarget(plan, requested, side)))) rejectSqlOptions(options);
+  checkOptions(
+    sides.map((side) => chooseTarget(plan, requested, side)),
+    options,
+  );
   return sides.flatMap((side) => {
     const target = chooseTarget(plan, requested, side);
     if (isDialect(target)) {
       const script = buildSql(plan, target, { ...options, side }, problems);
       if (script.parts.length > 0) return printSqlFiles(script, target, { ...options, side });
-    } else if (target !== 'steps') return printStoreFiles(plan, stores[target], problems);
+    } else if (target !== 'steps') return printStoreFiles(plan, stores[target], options, problems);
     return { name: `${side}.steps.txt`, text: printSteps(plan, [side], problems) };
   });
 }

@@ -1,5 +1,6 @@
 import { type LayoutColumn, readsKafka, sequenceDigits } from '../model/index.ts';
 import type { Dialect } from './dialect.ts';
+import { highWatermarkNote } from './replies.ts';
 import type { SqlTable } from './schedule.ts';
 import { printType } from './table.ts';
 
@@ -25,7 +26,8 @@ const numbered: Log['notes'] = {
 const kafka: Log['notes'] = {
   ...numbered,
   identity:
-    'log_id is the Kafka topic id (Admin.describeTopics). It changes when the topic is recreated, and differs on a mirror.',
+    'log_id is the Kafka topic id (Admin.describeTopics). It changes when the topic is recreated, and differs on a mirror. Clients print it in base64 or in hex: always pass the same form.',
+  end: `Then fetch the partition's high watermark as its end offset, and keep consuming. ${highWatermarkNote}`,
 };
 
 const kinesis: Log['notes'] = {

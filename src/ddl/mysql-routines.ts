@@ -75,6 +75,9 @@ END`;
 const setCutoff = (progress: string, seconds: number): string =>
   `SELECT least(${progress}, utc_timestamp(6)) - INTERVAL ${seconds} SECOND INTO cutoff;`;
 
+export const printDeleteBatch: Dialect['deleteBatch'] = (table, condition, timeColumn, batch) =>
+  `DELETE FROM ${table} WHERE ${condition}\n      ORDER BY ${timeColumn} LIMIT ${batch}`;
+
 export function printCleanup(cleanup: Cleanup, qualify: Qualify): string {
   const { table, timeColumn, retentionSeconds, by, followsOffsets } = cleanup;
   return printProcedure({
@@ -82,8 +85,7 @@ export function printCleanup(cleanup: Cleanup, qualify: Qualify): string {
     variables: ['cutoff datetime(6)', 'batches int DEFAULT 0', `removed int DEFAULT ${by.batch}`],
     body: `  ${setCutoff(followsOffsets ? selectProgress(qualify('consumer_position')) : 'moment', retentionSeconds)}
   WHILE removed = ${by.batch} AND batches < ${by.batchesAllowed} DO
-    DELETE FROM ${qualify(table)} WHERE ${printExpired(cleanup, qualify('dead_record'))}
-      ORDER BY ${timeColumn} LIMIT ${by.batch};
+    ${printDeleteBatch(qualify(table), printExpired(cleanup, qualify('dead_record')), timeColumn, by.batch)};
     SET removed = row_count(), batches = batches + 1;
     COMMIT;
   END WHILE;`,

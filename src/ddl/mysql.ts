@@ -3,7 +3,15 @@ import { type LayoutColumn, mysql, type Plan } from '../model/index.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, RelaySql } from './dialect.ts';
 import { dayInSeconds } from './schedule.ts';
-import { printAdd, printCleanup, printDrop, printEnsure, printMake, printRoutine } from './mysql-routines.ts';
+import {
+  printAdd,
+  printCleanup,
+  printDeleteBatch,
+  printDrop,
+  printEnsure,
+  printMake,
+  printRoutine,
+} from './mysql-routines.ts';
 import { quoteSchema, type ScriptOptions } from './schema.ts';
 import { type DdlScript, positional } from './script.ts';
 
@@ -39,6 +47,16 @@ const sequence = 'bigint NOT NULL AUTO_INCREMENT';
 const sequenceIndex = 'KEY outbox_sequence (sequence_number)';
 
 const createRelaySql = (table: string, schemaName: string): RelaySql => ({
+  prepare: [
+    {
+      name: 'set isolation',
+      query: 'set_relay_isolation',
+      sql: 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED',
+      notes: [
+        'Required: run before each transaction of the relay, on its connection. At the default level, its gap locks block the writers of events.',
+      ],
+    },
+  ],
   indexHint: (marksRows) => ` FORCE INDEX (outbox_${marksRows ? 'published_at' : 'sequence'})`,
   tryLock: `get_lock(sha2(concat(${schemaName}, '.outbox'), 256), 0)`,
   addSequence: (keys, marksRows) => [
@@ -49,6 +67,19 @@ SET sequence_number = numbered.place`,
     `ALTER TABLE ${table} MODIFY sequence_number ${sequence}, ADD ${sequenceIndex}`,
   ],
 });
+
+const printDropRoutine = (create: string): string =>
+  create.slice(0, create.indexOf('(')).replace('CREATE PROCEDURE', 'DROP PROCEDURE IF EXISTS');
+
+/** MySQL cannot exempt existing rows from a constraint. */
+const addCheck = (table: string, aside: string, constraint: string, condition: string): readonly string[] => [
+  `IF EXISTS (SELECT 1 FROM ${table} WHERE NOT (${condition})) THEN
+  CREATE TABLE IF NOT EXISTS ${aside} LIKE ${table};
+  REPLACE INTO ${aside} SELECT * FROM ${table} WHERE NOT (${condition});
+  DELETE FROM ${table} WHERE NOT (${condition});
+END IF;`,
+  `ALTER TABLE ${table} ADD ${constraint};`,
+];
 
 export function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
@@ -63,17 +94,24 @@ export function createDialect(schema: string | undefined): Dialect {
         name: 'begin',
         sql: 'START TRANSACTION',
         notes: [
-          `A stalled consumer keeps its locks, and no timeout can be set for a single transaction. On MariaDB, configure idle_transaction_timeout = ${Math.max(1, Math.floor(idleSeconds))} for a pool that only consumers use. MySQL has only wait_timeout, which also closes idle connections.`,
+          `A stalled consumer keeps its locks, and no timeout can be set for a single transaction. On MariaDB, configure idle_transaction_timeout = ${Math.max(1, Math.ceil(idleSeconds))} for a pool that only consumers use. MySQL has only wait_timeout, which also closes idle connections.`,
         ],
       },
     ],
     routine: (routine) => printRoutine(routine, qualify),
-    dropRoutine: (name) => `DROP PROCEDURE IF EXISTS ${qualify(name)}`,
-    replaceRoutine: (create) => [create.slice(0, create.indexOf('(')).replace('CREATE', 'DROP'), create],
+    runOnce: (routine) => {
+      const create = printRoutine(routine, qualify);
+      return [printDropRoutine(create), create, `CALL ${qualify(routine.name)}()`, printDropRoutine(create)];
+    },
+    replaceRoutine: (create) => [printDropRoutine(create), create],
     call: (routine) => `CALL ${qualify(routine)}`,
     timeParameter: (name) => fromEpoch(`floor(:${name}_epoch)`),
+    // A number would be compared without the index. After one, a prepared INSERT also stores "07" as "7".
+    keyParameter: (column) => (isVariable(column) ? `CAST(:${column.name} AS BINARY)` : `:${column.name}`),
+    uuidLiteral: (uuid) => `x'${uuid.replaceAll('-', '')}'`,
     schemaName,
     dropPrimaryKey: () => 'DROP PRIMARY KEY',
+    addCheck: (table, ...check) => addCheck(qualify(table), qualify(`${table}_empty_keys`), ...check),
     types: {
       key: chooseKeyType,
       value: ({ type }) => columnTypes[type],
@@ -92,6 +130,7 @@ export function createDialect(schema: string | undefined): Dialect {
     endOfTable: ') ENGINE = InnoDB',
     vacuum: () => ({ setup: [], notes: [] }),
     cleanup: (cleanup) => printCleanup(cleanup, qualify),
+    deleteBatch: printDeleteBatch,
     partitions: {
       clause: (column) => `PARTITION BY LIST COLUMNS (${column}) (PARTITION p_none VALUES IN (NULL))`,
       slot: ({ column, lengthSeconds }) => {
@@ -105,7 +144,7 @@ export function createDialect(schema: string | undefined): Dialect {
         printDrop(inbox, by, qualify),
       ],
       initialWatermark: '1000-01-01',
-      missingError: 'Error 1526 or 1048',
+      missingError: 'Error 1526',
       tableNotes: [
         'Do not change LIST to RANGE: the lowest range would accept a key again after its partition was dropped. p_none stays empty; a table needs at least one partition.',
       ],
@@ -113,6 +152,7 @@ export function createDialect(schema: string | undefined): Dialect {
     },
     skipDuplicate: () => '',
     duplicateResult: 'Error 1062',
+    invalidKeyError: () => 'Error 1048, 1264, 1265, 1366, 1406, 3819 or 4025',
     keepsRow: 'ON DUPLICATE KEY UPDATE topic = topic',
     keepsNewest: {
       sql: 'ON DUPLICATE KEY UPDATE state = if(version < values(version), values(state), state), version = greatest(version, values(version))',
@@ -127,16 +167,17 @@ export function createDialect(schema: string | undefined): Dialect {
         'Text keys are varbinary because common collations treat "a", "A" and "a " as equal. Keep sql_mode strict, or an overlong key is silently truncated.',
       ],
       insert: [
-        'Do not use INSERT IGNORE: it makes other errors look like duplicates, and those messages would be lost.',
+        'Do not use INSERT IGNORE, and catch 1062 around this statement only. Other errors would look like duplicates, and those messages would be lost.',
       ],
       offsets: [],
-      relay: [
-        'Use READ COMMITTED: gap locks at the default isolation level block writers. Keep FORCE INDEX: a table scan would lock every row.',
+      relay: ['Keep FORCE INDEX: a table scan would lock every row.'],
+      addCheck: [
+        'This copies the table. Rows with such a key are first moved to a table whose name ends in _empty_keys.',
       ],
     },
   };
 }
 
-/** The design of a plan as SQL for MySQL 8.0.13, MariaDB 10.6 and later. */
+/** The design of a plan as SQL for MySQL 8.0.16, MariaDB 10.6 and later. */
 export const mysqlScript = (plan: Plan, options: ScriptOptions = {}): DdlScript =>
   buildScript(plan, createDialect(quoteSchema(options, '`')), options);

@@ -3,7 +3,7 @@ import type { KeyTable } from './schedule.ts';
 import { listLogTypes, type Log, wherePartition } from './log.ts';
 import type { DdlPart } from './script.ts';
 import { claimSource, listSourceColumns } from './sources.ts';
-import { addRequiredColumn } from './upgrade.ts';
+import { addColumn, addRequiredColumn } from './upgrade.ts';
 import { createTable } from './table.ts';
 
 function defineStart(sql: Dialect, log: Log, keys: KeyTable | undefined): Routine {
@@ -72,7 +72,10 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undef
       ...sql.notes.offsets,
     ],
     setup: [...createTable(sql, { ...log.offsets, layout: { ...layout, columns } }), ...routines],
-    upgrade: [...addRequiredColumn(table, 'log_id', logId), ...routines],
+    upgrade: [
+      ...addColumn(sql, 'consumer_position', 'log_id', addRequiredColumn(table, 'log_id', logId)),
+      ...routines.flatMap(sql.replaceRoutine),
+    ],
     application: sql.bind([
       {
         name: 'start',

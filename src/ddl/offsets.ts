@@ -7,7 +7,7 @@ import { buildOffsetsTable } from './offsets-table.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
 import { buildSources } from './sources.ts';
 import { applyEffect, commit, insertKey } from './transactions.ts';
-import { addRequiredColumn } from './upgrade.ts';
+import { addColumn, addRequiredColumn } from './upgrade.ts';
 
 export interface OffsetsDesign {
   readonly log: Log;
@@ -100,7 +100,8 @@ function buildProgress({ bind, qualify, now }: Dialect, { log, tables }: Offsets
         query: 'report_progress',
         sql: `UPDATE ${qualify('consumer_position')} SET consumed_until = :consumed_until\n${wherePartition(log)}\n  AND log_id = :log_id AND ${compareOffset(log, '>=')}`,
         notes: [
-          'Run once everything before that end offset is committed; on an idle partition, immediately. Pass the offset of the last record delivered, or the stored offset if there was none.',
+          "Run once the consumer's position has reached that end offset and every record before it is committed; on an idle partition, immediately. Start no other report for the partition until then.",
+          'Pass the offset of the last record delivered, or the stored offset if there was none. 0 rows: that record is not committed, or the log changed.',
         ],
       },
     ]),
@@ -118,6 +119,12 @@ function buildDeadLetters(sql: Dialect, { log, tables, pause }: OffsetsDesign): 
   const primaryKey = `PRIMARY KEY (${identity.join(', ')})`;
   const index = key.length === 0 ? [] : [`CREATE INDEX dead_record_key ON ${table} (${keyNames.join(', ')})`];
   const columns = [...identity, 'reason', ...keyNames, 'payload'];
+  const values = [
+    ...identity.map((name) => (name === 'record_offset' ? ':offset' : `:${name}`)),
+    ':reason',
+    ...key.map(sql.keyParameter),
+    ':payload',
+  ];
   return {
     title: 'Dead letters',
     notes: [
@@ -133,22 +140,24 @@ ${declarePartition(sql, log)}
 ${sql.endOfTable}`,
       ...index,
     ],
-    upgrade: [
+    upgrade: addColumn(sql, 'dead_record', 'log_id', [
       ...addRequiredColumn(table, 'log_id', logId),
       `ALTER TABLE ${table} ${[sql.dropPrimaryKey('dead_record'), ...content, primaryKey].join(',\n  ADD ')}`,
       ...index,
-    ],
+    ]),
     application: sql.bind([
       ...sql.begin(pause.seconds).map(withoutNotes),
       advance(sql, log),
       {
         name: 'file',
         query: 'insert_dead_record',
-        sql: `INSERT INTO ${table} (${columns.join(', ')})\nVALUES (${columns.map((name) => (name === 'record_offset' ? ':offset' : `:${name}`)).join(', ')})`,
+        sql: `INSERT INTO ${table} (${columns.join(', ')})\nVALUES (${values.join(', ')})`,
         notes:
           key.length === 0
             ? []
-            : ['Pass NULL for a key that cannot be read. Such a record needs a review before it is redriven.'],
+            : [
+                'Pass NULL for a key that is invalid or cannot be read. Such a record needs a review before it is redriven.',
+              ],
       },
       withoutNotes(commit),
     ]),

@@ -2,7 +2,7 @@ import { printQuantity } from '../units/index.ts';
 import type { Dialect } from './dialect.ts';
 import { buildRelay } from './relay.ts';
 import type { DdlPart } from './script.ts';
-import { addRequiredColumn } from './upgrade.ts';
+import { addColumn, addRequiredColumn } from './upgrade.ts';
 import { cleanupOf, markedBy, type Plan } from '../model/index.ts';
 import { dayInSeconds, deletes, readMetric, type SqlTable } from './schedule.ts';
 import { createIndexes, createTable, describeSizing, listNames, printColumn } from './table.ts';
@@ -22,12 +22,13 @@ function buildTable(sql: Dialect, outbox: SqlTable): DdlPart {
   const mark = markedBy(context.profile);
   const table = sql.qualify(outbox.table);
   const keys = listNames(layout.primaryKey);
-  const written = [...keys, 'topic', 'record_key', 'payload'];
+  const content = ['topic', 'record_key', 'payload'];
+  const values = [...layout.primaryKey.map(sql.keyParameter), ...content.map((name) => `:${name}`)];
   return {
     title: 'Outbox table',
     notes: [...describeTable(outbox), ...describeSizing(sql, outbox)],
     setup: createTable(sql, outbox),
-    upgrade: [
+    upgrade: addColumn(sql, outbox.table, 'topic', [
       ...addRequiredColumn(table, 'topic', sql.types.label),
       ...layout.columns
         .filter(({ name }) => name === 'record_key' || name === 'claimed_until')
@@ -38,11 +39,11 @@ function buildTable(sql: Dialect, outbox: SqlTable): DdlPart {
             ...sql.relay.addSequence(keys.join(', '), mark === 'update'),
             ...createIndexes(sql, withoutStatedIndexes(outbox)),
           ]),
-    ],
+    ]),
     application: sql.bind([
       {
         name: 'write event',
-        sql: `INSERT INTO ${table} (${written.join(', ')}) VALUES (${written.map((name) => `:${name}`).join(', ')})`,
+        sql: `INSERT INTO ${table} (${[...keys, ...content].join(', ')}) VALUES (${values.join(', ')})`,
         notes: [
           'Run in the same transaction as the business change, after the row of the entity is locked or updated. Events with one record key then commit in order.',
         ],

@@ -1,5 +1,6 @@
 import {
   type Cleanup,
+  type Dialect,
   indentLines,
   lockTimeoutSeconds,
   printExpired,
@@ -23,20 +24,29 @@ export const bindToSchema = (routine: string, schema: string | undefined): strin
     ? `DO $install$ BEGIN EXECUTE replace($routine$\n${routine}\n$routine$, '@schema@', quote_ident(current_schema())); END $install$`
     : routine.replaceAll('@schema@', schema);
 
-export function printRoutine(routine: Routine): string {
-  const { name, variables = {}, result } = routine;
-  const body = routine.body({
-    qualify: (table) => `@schema@.${table}`,
+export function printBlock({ body, variables = {}, result }: Routine, qualify: Dialect['qualify']): string {
+  const statements = body({
+    qualify,
     failIf: (condition, ...message) =>
       `IF ${condition} THEN\n  RAISE USING MESSAGE = concat(${message.join(',\n    ')});\nEND IF;`,
   });
   const declarations = Object.entries(variables).map(([variable, type]) => `DECLARE ${variable} ${type};\n`);
-  return `CREATE FUNCTION @schema@.${name}(${printParameters(routine)})
-RETURNS ${variables[result?.variable ?? ''] ?? 'void'} LANGUAGE plpgsql AS $$
+  return `$$
 ${declarations.join('')}BEGIN
-${indentLines([...body, ...(result ? [`RETURN ${result.variable};`] : [])])}
+${indentLines([...statements, ...(result ? [`RETURN ${result.variable};`] : [])])}
 END $$`;
 }
+
+export function printRoutine(routine: Routine): string {
+  const { name, variables = {}, result } = routine;
+  return `CREATE FUNCTION @schema@.${name}(${printParameters(routine)})
+RETURNS ${variables[result?.variable ?? ''] ?? 'void'} LANGUAGE plpgsql AS ${printBlock(routine, (table) => `@schema@.${table}`)}`;
+}
+
+export const printDeleteBatch: Dialect['deleteBatch'] = (table, condition, timeColumn, batch) =>
+  `DELETE FROM ${table} WHERE ctid = ANY (ARRAY(
+      SELECT ctid FROM ${table} WHERE ${condition}
+      ORDER BY ${timeColumn} LIMIT ${batch} FOR UPDATE SKIP LOCKED))`;
 
 export function printCleanup(cleanup: Cleanup): string {
   const { table, timeColumn, retentionSeconds, by, followsOffsets } = cleanup;
@@ -48,9 +58,7 @@ DECLARE${followsOffsets ? `\n  moment timestamptz := ${storedProgress};` : ''}
 BEGIN
   FOR batch IN 1..${by.batchesAllowed} LOOP
     SET LOCAL lock_timeout = '${lockTimeoutSeconds}s';
-    DELETE FROM @schema@.${table} WHERE ctid = ANY (ARRAY(
-      SELECT ctid FROM @schema@.${table} WHERE ${printExpired(cleanup, '@schema@.dead_record')}
-      ORDER BY ${timeColumn} LIMIT ${by.batch} FOR UPDATE SKIP LOCKED));
+    ${printDeleteBatch(`@schema@.${table}`, printExpired(cleanup, '@schema@.dead_record'), timeColumn, by.batch)};
     GET DIAGNOSTICS removed = ROW_COUNT;
     COMMIT;
     EXIT WHEN removed < ${by.batch};

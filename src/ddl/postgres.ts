@@ -3,7 +3,9 @@ import { buildScript } from './design-script.ts';
 import type { Dialect, RelaySql } from './dialect.ts';
 import {
   bindToSchema,
+  printBlock,
   printCleanup,
+  printDeleteBatch,
   printDrop,
   printEnsure,
   printMake,
@@ -27,6 +29,7 @@ const columnTypes: Readonly<Record<LayoutColumn['type'], string>> = {
 };
 
 const createRelaySql = (qualify: Dialect['qualify'], table = qualify('outbox')): RelaySql => ({
+  prepare: [],
   indexHint: () => '',
   tryLock: `pg_try_advisory_lock('${table}'::regclass::oid::bigint)`,
   addSequence: (keys, marksRows) => [
@@ -37,7 +40,7 @@ FROM (SELECT ctid AS row_id, row_number() OVER (ORDER BY created_at, ${keys}) AS
 WHERE outbox.ctid = numbered.row_id`,
     `ALTER TABLE ${table} ALTER sequence_number SET NOT NULL`,
     `ALTER TABLE ${table} ALTER sequence_number ADD GENERATED ALWAYS AS IDENTITY`,
-    `SELECT setval(pg_get_serial_sequence('${table}', 'sequence_number'), max(sequence_number)) FROM ${table}`,
+    `PERFORM setval(pg_get_serial_sequence('${table}', 'sequence_number'), max(sequence_number)) FROM ${table}`,
   ],
 });
 
@@ -73,12 +76,15 @@ export function createDialect(schema: string | undefined): Dialect {
       },
     ],
     routine: (routine) => bindToSchema(printRoutine(routine), schema),
-    dropRoutine: (name) => `DROP FUNCTION IF EXISTS ${qualify(name)}`,
+    runOnce: (routine) => [`DO ${printBlock(routine, qualify)}`],
     replaceRoutine: (create) => [create.replace('CREATE ', 'CREATE OR REPLACE ')],
     call: (routine, result) => `SELECT ${qualify(routine)}${result === undefined ? '' : ` AS ${result}`}`,
     timeParameter: (name) => `:${name}`,
+    keyParameter: ({ name }) => `:${name}`,
+    uuidLiteral: (uuid) => `'${uuid}'`,
     schemaName: schema?.replaceAll('"', "'") ?? 'current_schema()',
     dropPrimaryKey: (table) => `DROP CONSTRAINT ${table}_pkey`,
+    addCheck: (table, constraint) => [`ALTER TABLE ${qualify(table)} ADD ${constraint} NOT VALID;`],
     types: {
       key: ({ type }) => columnTypes[type],
       value: ({ type }) => columnTypes[type],
@@ -96,6 +102,7 @@ export function createDialect(schema: string | undefined): Dialect {
     endOfTable: ')',
     vacuum: (table, context) => configureVacuum(qualify(table), context),
     cleanup: (cleanup) => bindToSchema(printCleanup(cleanup), schema),
+    deleteBatch: printDeleteBatch,
     partitions: {
       clause: (column) => `PARTITION BY RANGE (${column})`,
       slot: (by) =>
@@ -109,7 +116,7 @@ export function createDialect(schema: string | undefined): Dialect {
         bindToSchema(printDrop(inbox), schema),
       ],
       initialWatermark: '-infinity',
-      missingError: 'Error 23514',
+      missingError: 'Error 23514 without a constraint name',
       tableNotes: [
         'Do not add a default partition: it would accept a key again after its partition was dropped.',
         'A new partition stops the subscribers of a publication that includes this table. Set publish_via_partition_root = true on the publication, or leave the table out.',
@@ -118,6 +125,8 @@ export function createDialect(schema: string | undefined): Dialect {
     },
     skipDuplicate: (columns) => `ON CONFLICT (${columns.join(', ')}) DO NOTHING`,
     duplicateResult: '0 rows',
+    invalidKeyError: (constraint) =>
+      `Error 22xxx, 23502${constraint === undefined ? ' or 54000' : `, 54000 or 23514 on ${constraint}`}`,
     keepsRow: 'ON CONFLICT DO NOTHING',
     keepsNewest: {
       sql: 'ON CONFLICT (entity_id) DO UPDATE SET version = excluded.version, state = excluded.state\nWHERE entity_state.version < excluded.version',
@@ -137,6 +146,7 @@ export function createDialect(schema: string | undefined): Dialect {
       insert: [],
       offsets: ['Do not index the other columns: that would prevent heap-only tuple (HOT) updates.'],
       relay: [],
+      addCheck: ['Existing rows are not checked, so the table is neither read nor rewritten.'],
     },
   };
 }

@@ -40,7 +40,7 @@ export function buildRelay(sql: Dialect, outbox: SqlTable): DdlPart {
     Math.ceil(quantity(profile, 'outbox.claimLease') ?? quantity(profile, 'outbox.restartTime') ?? 60),
   );
   const table = sql.qualify('outbox');
-  const event = `WHERE ${outbox.layout.primaryKey.map(({ name }) => `${name} = :${name}`).join(' AND ')}`;
+  const event = `WHERE ${outbox.layout.primaryKey.map((column) => `${column.name} = ${sql.keyParameter(column)}`).join(' AND ')}`;
   const lock: WrittenStatement = {
     name: 'lock outbox',
     sql: `SELECT ${sql.relay.tryLock} AS is_active`,
@@ -66,6 +66,7 @@ export function buildRelay(sql: Dialect, outbox: SqlTable): DdlPart {
     setup: [],
     application: sql.bind([
       ...(chooseClaim(profile) === 'session-lock' ? [lock] : []),
+      ...sql.relay.prepare,
       selectBatch(sql, outbox),
       ...(steps.includes('lease-event') ? [lease] : []),
       {

@@ -1,8 +1,10 @@
 import { printQuantity } from '../units/index.ts';
 import type { Dialect } from './dialect.ts';
+import { describeInvalidKey } from './message-key.ts';
 import { deletes, type KeyTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { createTable, describeSizing } from './table.ts';
+import { whereKey } from './transactions.ts';
 
 /** The results of calls to a provider, by idempotency key. */
 export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
@@ -32,21 +34,22 @@ export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
       {
         name: 'claim',
         query: 'record_call',
-        sql: `INSERT INTO ${table} (idempotency_key) VALUES (:idempotency_key) ${sql.skipDuplicate(['idempotency_key'])}`.trimEnd(),
+        sql: `INSERT INTO ${table} (idempotency_key) VALUES (${calls.keyColumns.map(sql.keyParameter).join(', ')}) ${sql.skipDuplicate(['idempotency_key'])}`.trimEnd(),
         notes: [
           `Commit before calling the provider. ${sql.duplicateResult}: an earlier attempt exists, so look up its result.`,
+          describeInvalidKey(sql, calls),
         ],
       },
       {
         name: 'answer',
         query: 'store_result',
-        sql: `UPDATE ${table} SET result = :result, answered_at = ${now} WHERE idempotency_key = :idempotency_key AND answered_at IS NULL`,
+        sql: `UPDATE ${table} SET result = :result, answered_at = ${now} ${whereKey(sql, calls)} AND answered_at IS NULL`,
         notes: ['Run after the provider responds.'],
       },
       {
         name: 'lookup',
         query: 'find_result',
-        sql: `SELECT result FROM ${table} WHERE idempotency_key = :idempotency_key AND answered_at IS NOT NULL`,
+        sql: `SELECT result FROM ${table} ${whereKey(sql, calls)} AND answered_at IS NOT NULL`,
         notes: ['If this returns a row, use its result and skip the call.'],
       },
       {

@@ -1,5 +1,5 @@
 import type { FigureId } from '../generated/ids.ts';
-import { choice, quantity } from '../model/inputs.ts';
+import { choice, quantity, type QuantityPath } from '../model/inputs.ts';
 import {
   inputNumber,
   type Layout,
@@ -122,10 +122,24 @@ export interface PauseLimit {
   readonly seconds: number;
 }
 
-/** Half of a queue's visibility timeout, so that the redelivery finds the lock free; at most 5 s. */
-export function pauseLimit({ profile }: Plan): PauseLimit {
+/** The longest time that the handler takes for a message or batch, at the high end of any range. */
+function readHandlerSeconds({ profile }: Plan): number {
+  const readHighest = (path: QuantityPath): number | undefined =>
+    profile.inputs.get(path)?.range?.high ?? quantity(profile, path);
+  const [work = 0, slow = 0, batch = 1] = (['consumer.workTime', 'consumer.slowTime', 'consumer.batch'] as const).map(
+    readHighest,
+  );
+  return Math.max(work, slow) + (batch - 1) * work;
+}
+
+/**
+ * Half of a queue's visibility timeout, so that the redelivery finds the lock free, and at most 5 s. A handler that
+ * is slower than that gets twice its time, or it could never commit.
+ */
+export function pauseLimit(plan: Plan, handlerSeconds = readHandlerSeconds(plan)): PauseLimit {
+  const { profile } = plan;
   const lease = choice(profile, 'source.kind') === 'queue' ? quantity(profile, 'source.lease') : undefined;
-  return { seconds: Math.min(5, (lease ?? Infinity) / 2) };
+  return { seconds: Math.max(Math.min(5, (lease ?? Infinity) / 2), Math.ceil(2 * handlerSeconds * 1000) / 1000) };
 }
 
 function partitions(column: string, lengthSeconds: number, windowSeconds: number): PartitionedBy {

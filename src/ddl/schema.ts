@@ -3,7 +3,7 @@ import { InputError } from '../errors/input-error.ts';
 export interface DdlOptions {
   /** An existing schema (in MySQL, a database) that qualifies every table and routine. */
   readonly schema?: string | undefined;
-  /** Change the tables that the previous release printed for this profile, instead of creating new ones. */
+  /** Change the tables that an earlier release printed for this profile, instead of creating new ones. */
   readonly upgrade?: boolean | undefined;
 }
 
@@ -13,6 +13,8 @@ export type Side = 'consumer' | 'producer';
 export interface ScriptOptions extends DdlOptions {
   /** By default, both. */
   readonly side?: Side;
+  /** The longest time that the handler takes. By default, that of the profile. */
+  readonly handlerSeconds?: number;
 }
 
 /** The name also appears inside string literals and format strings, so quoting alone would not make any name safe. */

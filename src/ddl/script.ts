@@ -74,7 +74,7 @@ export interface DdlPart {
   readonly notes: readonly string[];
   /** Run once, in this order. */
   readonly setup: readonly string[];
-  /** Run instead of `setup` on the tables of the previous release. */
+  /** Run instead of `setup` on installed tables. It changes only what they lack. */
   readonly upgrade?: readonly string[];
   /** Run by the consumer, in this order, as part of one transaction or on a schedule. */
   readonly application: readonly ApplicationStatement[];

@@ -1,6 +1,7 @@
 import { callRoutine, type Dialect, type Routine, type RoutineSql } from './dialect.ts';
 import type { KeyTable } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
+import { addColumn } from './upgrade.ts';
 
 const hasHandlers = (keys: KeyTable | undefined): boolean => keys?.keyColumns[0]?.name === 'handler';
 
@@ -56,17 +57,15 @@ export function buildSources(sql: Dialect, keys: KeyTable | undefined): DdlPart 
     keys?.followsOffsets === false
       ? [{ name: 'register_consumer', parameters: columns, body: (inside) => claimSource(sql, keys, inside) }]
       : [];
-  const setup = [
-    `CREATE TABLE ${table} (
+  const create = `CREATE TABLE ${table} (
 ${Object.entries(columns)
   .map(([name, type]) => `  ${name} ${type} NOT NULL,`)
   .join('\n')}
   is_first boolean,
   PRIMARY KEY (${names.join(', ')}),
   UNIQUE (${hasHandlers(keys) ? 'handler, ' : ''}is_first)
-${sql.endOfTable}`,
-    ...routines.map(sql.routine),
-  ];
+${sql.endOfTable}`;
+  const createRoutines = routines.map(sql.routine);
   const register = routines.map((routine): WrittenStatement => ({
     name: 'register',
     query: 'register_consumer',
@@ -87,8 +86,8 @@ ${sql.endOfTable}`,
   return {
     title: keys === undefined ? 'Topics' : 'Scope of the keys',
     notes: describeScope(keys),
-    setup,
-    upgrade: setup,
+    setup: [create, ...createRoutines],
+    upgrade: [...addColumn(sql, 'consumer_source', 'topic', [create]), ...createRoutines.flatMap(sql.replaceRoutine)],
     application: sql.bind([...register, declare]),
   };
 }

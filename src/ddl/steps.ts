@@ -1,10 +1,12 @@
-import { designOf, hasShortWindow, type Plan, type Step, storeOf, type TableSpec } from '../model/index.ts';
+import { designOf, hasShortWindow, type Plan, readsKafka, type Step, storeOf, type TableSpec } from '../model/index.ts';
 import type { DesignId } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 import { joinBlocks, width, wrap } from './comments.ts';
 import { describeDesign, joinsEffect, listRequirements, listSpecs, printTitle, readClaimSeconds } from './design.ts';
 import { describeRetention, readKeys } from './keys.ts';
 import { describeLog } from './log.ts';
+import { describeUniqueColumns } from './message-key.ts';
+import { describeAcknowledgement, hidesBacklog, highWatermarkNote } from './replies.ts';
 import { readMetric, type SqlTable } from './schedule.ts';
 import type { Side } from './schema.ts';
 import { layOutTable, listNames } from './table.ts';
@@ -58,7 +60,7 @@ function describeStep(plan: Plan, { table, spec }: SqlTable, step: Step): readon
     ],
     'complete-claim': [
       `${joinsEffect(plan, spec) ? 'Begin a transaction, and apply' : 'Apply'} the effect. If it fails, delete the claim, only if it still has your token, and stop without acknowledging.`,
-      `Mark the key as completed and retain it for the window, only if it still has your token. ${joinsEffect(plan, spec) ? 'Then commit. If the token differs, roll back and stop without acknowledging.' : 'If the token differs, another worker took over and may repeat the effect.'}`,
+      `Mark the key as completed and retain it for the window, even if your claim has expired, unless another worker holds or has completed it. ${joinsEffect(plan, spec) ? 'In that case, roll back and stop without acknowledging. Otherwise commit.' : 'That worker may repeat the effect.'}`,
     ],
     'record-call': [
       `Derive the idempotency key from the business operation. Insert it into ${table} if it is absent, and commit.`,
@@ -98,7 +100,7 @@ function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonl
 }
 
 export const separateNote =
-  'The key does not commit with the effect: a crash after the key is written and before the effect loses the message.';
+  'The key does not commit with the effect: a crash or a lost reply between the write of the key and the effect loses the message.';
 
 function describeCleanup(plan: Plan, table: SqlTable): readonly string[] {
   const { spec, context } = table;
@@ -109,7 +111,9 @@ function describeCleanup(plan: Plan, table: SqlTable): readonly string[] {
     return [...kept, 'Never remove an unpublished event.'];
   }
   const keys = readKeys(plan, table);
-  const waits = 'Count the window back from the oldest message that is still unprocessed, not from the current time.';
+  const waits = hidesBacklog(plan.profile)
+    ? 'Count the window back from the current time.'
+    : `Count the window back from the oldest message that is still unprocessed, not from the current time.${readsKafka(plan.profile) ? ` Messages are waiting up to the high watermark. ${highWatermarkNote}` : ''}`;
   const method = {
     ttl: ['Give each key that TTL.'],
     delete: ['Delete older rows in batches.', spec.role === 'call-results' ? 'Keep calls without a result.' : waits],
@@ -123,11 +127,16 @@ function describeCleanup(plan: Plan, table: SqlTable): readonly string[] {
 const printItem = (mark: string, text: string): readonly string[] =>
   wrap(text, width - 8).map((line, at) => `  ${at === 0 ? mark : ' '.repeat(mark.length)} ${line}`);
 
+const describeKey = (table: SqlTable): readonly string[] =>
+  table.spec.role === 'offsets' || table.spec.role === 'outbox'
+    ? []
+    : [...describeUniqueColumns(table), 'Dead-letter a message whose key is missing or empty.'];
+
 function describeTable(plan: Plan, table: SqlTable): readonly string[] {
   const { columns, primaryKey, indexes } = table.layout;
   const items = [
     `Fields: ${listNames(columns).join(', ')}.`,
-    `Unique key: ${listNames(primaryKey).join(', ')}.`,
+    [`Unique key: ${listNames(primaryKey).join(', ')}.`, ...describeKey(table)].join(' '),
     ...indexes.map(
       (index) => `Index: ${listNames(index.columns).join(', ')}${index.where ? ` where ${index.where}` : ''}.`,
     ),
@@ -155,7 +164,11 @@ export function printSteps(plan: Plan, sides: readonly Side[], problems: readonl
     ...problems,
     ...describeDesign(plan),
     ...(sides.includes('consumer')
-      ? [...(design.components ?? [design]).map(({ summary }) => summary), ...listRequirements(plan)]
+      ? [
+          ...(design.components ?? [design]).map(({ summary }) => summary),
+          ...describeAcknowledgement(plan),
+          ...listRequirements(plan),
+        ]
       : []),
   ];
   return joinBlocks([head.flatMap((text) => wrap(text, width)), ...sides.flatMap((side) => describeSide(plan, side))]);

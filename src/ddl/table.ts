@@ -9,6 +9,7 @@ import {
 } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
 import type { Dialect } from './dialect.ts';
+import { findKeyCheck, printKeyCheck } from './message-key.ts';
 import type { SqlTable } from './schedule.ts';
 
 export function layOutTable(profile: Profile, spec: TableSpec, store: Store): SqlTable {
@@ -64,9 +65,11 @@ export const createIndexes = (sql: Dialect, { table, layout }: SqlTable): readon
 /** The statements that create a table as it was sized: columns, indexes, partitioning and vacuum settings. */
 export function createTable(sql: Dialect, sqlTable: SqlTable): readonly string[] {
   const { table, layout, context } = sqlTable;
+  const check = findKeyCheck(sql, sqlTable);
   const items = [
     ...layout.columns.map((column) => printColumn(sql, layout, column)),
     `PRIMARY KEY ${printKey(layout.primaryKey)}`,
+    ...(check ? [printKeyCheck(check)] : []),
     ...layout.indexes
       .filter((index) => isInline(sql, index))
       .map(({ name, columns }) => `KEY ${table}_${name} ${printKey(columns)}`),

@@ -1,8 +1,11 @@
 import type { Dialect } from './dialect.ts';
+import { describeWait } from './replies.ts';
 import type { KeyTable, PauseLimit } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
 import { findTimeColumn, listNames } from './table.ts';
-import type { Step } from '../model/index.ts';
+import { describeInvalidKey } from './message-key.ts';
+import { addColumn } from './upgrade.ts';
+import type { Plan, Step } from '../model/index.ts';
 import { quantity } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 
@@ -19,8 +22,10 @@ export const applyEffect = ({ qualify }: Dialect): WrittenStatement => ({
 });
 
 const listKeyValues = (sql: Dialect, { layout, cleanup }: KeyTable): readonly string[] =>
-  layout.primaryKey.map(({ name, use }) =>
-    cleanup.kind === 'partitions' && use === 'partition' ? sql.partitions.slot(cleanup) : `:${name}`,
+  layout.primaryKey.map((column) =>
+    cleanup.kind === 'partitions' && column.use === 'partition'
+      ? sql.partitions.slot(cleanup)
+      : sql.keyParameter(column),
   );
 
 export function whereKey(sql: Dialect, inbox: KeyTable): string {
@@ -51,6 +56,7 @@ export function insertKey(
       ...(by.kind === 'partitions'
         ? [`${sql.partitions.missingError}: ROLLBACK and see "Missing partition of ${table}".`]
         : []),
+      describeInvalidKey(sql, inbox),
       ...sql.notes.insert,
     ],
   };
@@ -70,6 +76,7 @@ export const completeClaim = (sql: Dialect, inbox: KeyTable, fence = ''): Writte
 /** The steps of these tables and the effect. A claim commits on its own, and everything else together. */
 export function buildInboxTransaction(
   sql: Dialect,
+  plan: Plan,
   tables: readonly KeyTable[],
   pause: PauseLimit,
 ): readonly DdlPart[] {
@@ -98,7 +105,7 @@ export function buildInboxTransaction(
       commit,
     ]),
   };
-  return [transaction, ...claimed.map((inbox) => buildTakeOver(sql, inbox))];
+  return [transaction, ...claimed.map((inbox) => buildTakeOver(sql, plan, inbox))];
 }
 
 /** @param assignments further assignments, each starting with a comma */
@@ -112,14 +119,18 @@ export function takeOverClaim(sql: Dialect, inbox: KeyTable, expiry: number, ass
   };
 }
 
-export const findCompletedClaim = (sql: Dialect, inbox: KeyTable): WrittenStatement => ({
+export const findCompletedClaim = (sql: Dialect, plan: Plan, inbox: KeyTable, expiry: number): WrittenStatement => ({
   name: 'lookup',
   query: 'find_completed_claim',
   sql: `SELECT 1 FROM ${sql.qualify(inbox.table)}\n${whereKey(sql, inbox)} AND completed_at IS NOT NULL`,
-  notes: ['Otherwise, acknowledge the message only if this returns a row. If not, let the broker redeliver it.'],
+  notes: [
+    'Run if the takeover changed no row. A row: the message is complete. Acknowledge it.',
+    'No row: another worker holds the claim, or has just released it. Do not acknowledge the message: that worker may fail.',
+    ...describeWait(plan, expiry),
+  ],
 });
 
-function buildTakeOver(sql: Dialect, inbox: KeyTable): DdlPart {
+function buildTakeOver(sql: Dialect, plan: Plan, inbox: KeyTable): DdlPart {
   const table = sql.qualify(inbox.table);
   const time = findTimeColumn(inbox);
   const expiry = Math.ceil(quantity(inbox.context.profile, 'inbox.claim.expiry') ?? 0);
@@ -127,8 +138,11 @@ function buildTakeOver(sql: Dialect, inbox: KeyTable): DdlPart {
     title: 'Existing claim',
     notes: [`A claim that is not completed expires after ${printQuantity(expiry, 's')}.`],
     setup: [],
-    // The previous release inserted a key only together with its effect.
-    upgrade: [`ALTER TABLE ${table} ADD completed_at ${sql.types.time}`, `UPDATE ${table} SET completed_at = ${time}`],
-    application: sql.bind([takeOverClaim(sql, inbox, expiry), findCompletedClaim(sql, inbox)]),
+    // Without this column, a key was inserted only together with its effect.
+    upgrade: addColumn(sql, inbox.table, 'completed_at', [
+      `ALTER TABLE ${table} ADD completed_at ${sql.types.time}`,
+      `UPDATE ${table} SET completed_at = ${time}`,
+    ]),
+    application: sql.bind([takeOverClaim(sql, inbox, expiry), findCompletedClaim(sql, plan, inbox, expiry)]),
   };
 }

@@ -1,5 +1,7 @@
-import { callRoutine, type Dialect, type Routine } from './dialect.ts';
-import type { KeyTable } from './schedule.ts';
+import { type Dialect, indentLines, type Routine } from './dialect.ts';
+import type { Log } from './log.ts';
+import { findKeyCheck, printKeyCheck } from './message-key.ts';
+import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { listNames } from './table.ts';
 
@@ -9,8 +11,57 @@ export const addRequiredColumn = (table: string, column: string, type: string): 
   `ALTER TABLE ${table} ALTER ${column} DROP DEFAULT`,
 ];
 
-/** The tables and columns whose presence tells one installed layout from another. */
-const tables = ['inbox', 'retried_inbox', 'inbox_watermark', 'consumer_position', 'consumer_source'];
+/** Runs a change only where the catalog lacks its result, so that one script upgrades the tables of any release. */
+const changeUnless = (
+  sql: Dialect,
+  view: string,
+  table: string,
+  match: string,
+  body: readonly string[],
+): readonly string[] =>
+  sql.runOnce({
+    name: 'upgrade_dedup_table',
+    parameters: {},
+    body: () => [
+      `IF NOT EXISTS (SELECT 1 FROM information_schema.${view}
+    WHERE table_schema = ${sql.schemaName} AND table_name = '${table}' AND ${match}) THEN`,
+      indentLines(body),
+      'END IF;',
+    ],
+  });
+
+/** Runs the statements that add a column, and whatever came with it, unless the table has it. */
+export const addColumn = (
+  sql: Dialect,
+  table: string,
+  column: string,
+  statements: readonly string[],
+): readonly string[] =>
+  changeUnless(
+    sql,
+    'columns',
+    table,
+    `column_name = '${column}'`,
+    statements.map((statement) => `${statement};`),
+  );
+
+/** This must follow any update of existing rows, which the constraint could reject. */
+export function buildKeyChecks(sql: Dialect, keys: readonly SqlTable[]): readonly DdlPart[] {
+  const upgrade = keys.flatMap((each) => {
+    const check = findKeyCheck(sql, each);
+    if (check === undefined) return [];
+    const body = sql.addCheck(each.table, printKeyCheck(check), check.condition);
+    return changeUnless(sql, 'table_constraints', each.table, `constraint_name = '${check.name}'`, body);
+  });
+  const notes = [
+    'Messages with an empty key all look like duplicates of the first. They now get an error.',
+    ...sql.notes.addCheck,
+  ];
+  return upgrade.length === 0 ? [] : [{ title: 'Empty keys', notes, setup: [], upgrade, application: [] }];
+}
+
+/** The tables and columns whose presence tells one installed design from another. */
+const inboxTables = ['inbox', 'retried_inbox', 'inbox_watermark', 'consumer_position'];
 const markers = [
   'message_key',
   'key_1',
@@ -19,26 +70,28 @@ const markers = [
   'event_slot',
   'dropped_before',
   'applied_offset',
+  'shard_id',
   'consumed_until',
-  'is_first',
+  'claim_token',
 ];
 
 const printList = (words: readonly string[]): string => `(${words.map((word) => `'${word}'`).join(', ')})`;
 
-function listExpectedColumns(keys: readonly KeyTable[], hasOffsets: boolean): readonly string[] {
+function listExpectedColumns(keys: readonly KeyTable[], log: Log | undefined): readonly string[] {
+  // Progress is stored only next to keys.
+  const isMarker = (name: string): boolean => markers.includes(name) && (name !== 'consumed_until' || keys.length > 0);
   return [
-    ...keys.flatMap((inbox) =>
-      listNames(inbox.layout.primaryKey).flatMap((name) => (markers.includes(name) ? `${inbox.table}.${name}` : [])),
+    ...[...keys, ...(log ? [log.offsets] : [])].flatMap(({ table, layout }) =>
+      listNames(layout.columns).flatMap((name) => (isMarker(name) ? `${table}.${name}` : [])),
     ),
     ...(keys[0]?.cleanup.kind === 'partitions' ? ['inbox_watermark.dropped_before'] : []),
-    ...(hasOffsets ? ['consumer_position.applied_offset'] : []),
-    ...(hasOffsets && keys.length > 0 ? ['consumer_position.consumed_until'] : []),
   ];
 }
 
 /** Stops an upgrade before its first change if the installed tables were printed for another design. */
-export function buildLayoutCheck(sql: Dialect, keys: readonly KeyTable[], hasOffsets: boolean): DdlPart {
-  const expected = listExpectedColumns(keys, hasOffsets);
+export function buildLayoutCheck(sql: Dialect, keys: readonly KeyTable[], log: Log | undefined): DdlPart {
+  const expected = listExpectedColumns(keys, log);
+  const tables = keys[0]?.spec.role === 'claims' ? [keys[0].table] : inboxTables;
   const check: Routine = {
     name: 'check_dedup_layout',
     parameters: {},
@@ -51,7 +104,7 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
   AND column_name IN ${printList(markers)};`,
       failIf(
         `installed <> ${expected.length} OR matching <> installed`,
-        "'The tables have another layout, or are already upgraded. See Upgrade in docs/ddl.md.'",
+        "'The tables are missing or have another layout. See Upgrade in docs/ddl.md.'",
       ),
       // With another length, a resend would get another partition column and pass as new.
       ...keys.flatMap(({ table, cleanup: by }) =>
@@ -66,12 +119,11 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
       ),
     ],
   };
-  const drop = sql.dropRoutine(check.name);
   return {
     title: 'Check of the installed tables',
     notes: [],
     setup: [],
-    upgrade: [drop, sql.routine(check), callRoutine(sql, check), drop],
+    upgrade: sql.runOnce(check),
     application: [],
   };
 }

@@ -17,7 +17,9 @@ export interface DesignSql {
 
 /** Takes the statements of the plan's selected design, with every name qualified by the schema. */
 export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): DesignSql {
-  const { parts, tables } = (dialect === 'postgres' ? postgresScript : mysqlScript)(shortenClaims(plan), { schema });
+  // The handler of a drill is quick whatever the profile says, and a paused one must lose its locks within the run.
+  const options = { schema, handlerSeconds: 0 };
+  const { parts, tables } = (dialect === 'postgres' ? postgresScript : mysqlScript)(shortenClaims(plan), options);
   const findPart = (statement: string): readonly ApplicationStatement[] =>
     parts.find(({ application }) => application.some(({ name }) => name === statement))?.application ?? [];
   const find = (wanted: string): ApplicationStatement | undefined =>

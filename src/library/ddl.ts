@@ -1,3 +1,4 @@
+import { adaptPlan } from '../ddl/adapt.ts';
 import * as ddl from '../ddl/index.ts';
 import type { DdlOptions } from '../ddl/schema.ts';
 import { type DdlTarget, ddlTargets } from '../ddl/targets.ts';
@@ -13,13 +14,25 @@ function checkArguments(plan: Plan, target: DdlTarget | undefined): void {
   if (!possible) throw new InputError([{ place: 'design', message: fillRounded(headline, plan) }]);
 }
 
+/** The plan to print, and the findings that go at its top. */
+function prepare(
+  plan: Plan,
+  target: DdlTarget | undefined,
+  options: DdlOptions,
+): { printed: Plan; problems: readonly string[] } {
+  checkArguments(plan, target);
+  const { printed, judged } = adaptPlan(plan, target, options);
+  const problems = listDesignProblems(judged);
+  return { printed, problems };
+}
+
 /**
  * Returns the plan's design as one script for a store, by default the one in the profile.
  * @throws InputError for an unknown target, an invalid schema name or a design that this workload cannot use.
  */
 export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = {}): string {
-  checkArguments(plan, target);
-  return ddl.renderDdl(plan, target, options, listDesignProblems(plan));
+  const { printed, problems } = prepare(plan, target, options);
+  return ddl.renderDdl(printed, target, options, problems);
 }
 
 /**
@@ -27,6 +40,6 @@ export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = 
  * @throws InputError like `renderDdl`.
  */
 export function renderDdlFiles(plan: Plan, target?: DdlTarget, options: DdlOptions = {}): readonly ddl.DdlFile[] {
-  checkArguments(plan, target);
-  return ddl.renderDdlFiles(plan, target, options, listDesignProblems(plan));
+  const { printed, problems } = prepare(plan, target, options);
+  return ddl.renderDdlFiles(printed, target, options, problems);
 }

@@ -59,6 +59,7 @@ export { findWindowInput } from './tables/measured-window.ts';
 export { metricOf } from './tables/metric-ids.ts';
 export { offsetsTable, sequenceDigits } from './tables/offsets.ts';
 export { declareThroughput } from './tables/overhead.ts';
+export { uniqueColumns } from './tables/retention-limits.ts';
 export { rowSizeBasis } from './tables/row-size-basis.ts';
 export { declareTable, listTableFormulas, resolveName } from './tables/scope.ts';
 export { shortTable } from './tables/short-window.ts';

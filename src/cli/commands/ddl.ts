@@ -1,5 +1,6 @@
 import { plan, type Plan } from '../../model/index.ts';
 import { InputError } from '../../errors/input-error.ts';
+import { adaptPlan } from '../../ddl/adapt.ts';
 import { ddlTargets, explainSteps } from '../../ddl/targets.ts';
 import { listDesignProblems } from '../../report/design-problems.ts';
 import { fillRounded } from '../../report/template.ts';
@@ -36,7 +37,7 @@ export const ddl = command({
     upgrade: {
       type: 'boolean',
       group: 'Output',
-      describe: 'Print the statements that upgrade tables created by the previous release.',
+      describe: 'Upgrade the tables of an earlier release. For Redis, also find keys under their old names.',
     },
     ...workloadFlags,
     ...systemFlags,
@@ -55,18 +56,21 @@ export const ddl = command({
     'MongoDB and DynamoDB get a JavaScript module, and other stores get the handler steps in words.',
   run: async (args, io) => {
     const { directory, for: target, schema, upgrade } = args;
+    const options = { schema, upgrade };
     const read = async (): Promise<Plan> => requirePossible(plan(await profileOf(args, io)));
     // Nobody sees the comments of a script that is piped into a client.
     const judge = (planned: Plan): Verdict => ({
       code: exitCodes.fine,
-      says: [...listDesignProblems(planned), ...explainSteps(planned, target)],
+      says: [...listDesignProblems(adaptPlan(planned, target, options).judged), ...explainSteps(planned, target)],
     });
     if (directory === undefined) {
       return report(
         {
           document: 'ddl',
           read,
-          compute: (planned) => ({ plan: planned, target, schema, upgrade }),
+          compute: (planned) => {
+            return { plan: planned, target, ...options };
+          },
           verdict: (_document, planned) => judge(planned),
         },
         args,
@@ -81,7 +85,7 @@ export const ddl = command({
       import('../../library/ddl.ts'),
       import('../directory.ts'),
     ]);
-    writeDirectory(directory, renderDdlFiles(planned, target, { schema, upgrade }), io, args.force);
+    writeDirectory(directory, renderDdlFiles(planned, target, options), io, args.force);
     return pronounced(judge(planned), io);
   },
 });

@@ -1,5 +1,6 @@
 import type { Keys } from '../keys.ts';
 import type { Log } from '../log.ts';
+import { listUnsetValues } from '../message-key.ts';
 import { listNames } from '../table.ts';
 
 /** A table of keys and how a handler writes to it. */
@@ -8,12 +9,16 @@ export interface StoreKeys extends Keys {
   readonly claimSeconds: number | undefined;
   /** The insert, or the completion of the claim, commits with the effect. */
   readonly withEffect: boolean;
+  /** How the consumer waits for a claim that another worker holds. */
+  readonly waitNotes: readonly string[];
 }
 
 /** The consumer's tables in a store without SQL. */
 export interface StoreDesign {
   readonly keys: StoreKeys | undefined;
   readonly log: Log | undefined;
+  /** Keys are already stored under the names of an earlier release. */
+  readonly upgrade: boolean;
 }
 
 /** A function or script with its comment. */
@@ -42,12 +47,17 @@ export const actions = {
   new: 'apply the effect, then acknowledge the message',
   duplicate: 'acknowledge the message without applying it',
   claimed: 'the claim is yours, so process the message',
-  busy: 'another worker holds the claim, so let the broker redeliver the message',
+  busy: 'another worker holds the claim, so do not acknowledge the message',
   fenced: 'another consumer moved the offset or the log changed, so discard the fetched records and resume',
 } as const;
 
 export const listOutcomes = (...outcomes: readonly (keyof typeof actions)[]): readonly string[] =>
   outcomes.map((outcome) => `'${outcome}': ${actions[outcome]}.`);
+
+export const listClaimOutcomes = ({ waitNotes }: StoreKeys): readonly string[] => [
+  ...listOutcomes('claimed', 'duplicate', 'busy'),
+  ...waitNotes,
+];
 
 export const tokenNote = 'Use a new random token, such as a UUID, for each attempt. An expired claim is taken over.';
 
@@ -56,25 +66,37 @@ export const releaseNote =
 
 export const describeLostClaim = ({ withEffect }: StoreKeys): string =>
   withEffect
-    ? 'the claim is no longer yours, and nothing was applied. Do not acknowledge the message.'
-    : 'the claim is no longer yours, and another worker may repeat the effect. Log it and acknowledge the message.';
+    ? 'another worker holds or has completed the claim, and nothing was applied. Do not acknowledge the message.'
+    : 'another worker holds or has completed the claim, so the effect may be repeated. Log it and acknowledge the message.';
 
 export const previousNote =
   'message.previous is the offset of the preceding record delivered on this partition, or the stored offset after an assignment. Do not use offset - 1: offsets have gaps.';
 
-/** A JavaScript function that reads a key from a message. A missing part would make different messages equal. */
-export const printKeyReader = (name: string, columns: Keys['keyColumns']): Snippet => ({
-  notes: [],
-  code: `function ${name}(message) {
-  const parts = [${listNames(columns)
-    .map((column) => `message.${column}`)
-    .join(', ')}];
-  if (!parts.every((part) => ['string', 'number', 'bigint'].includes(typeof part) && part !== '')) {
-    throw new TypeError('The message needs ${listNames(columns).join(', ')} as text or a number');
+export const invalidKeyNote =
+  "After an error whose code is 'INVALID_KEY', dead-letter the message. After an error that is not listed, do not acknowledge it.";
+
+/** A JavaScript function that reads a key from a message. A missing or rounded part would make different messages equal. */
+function printReader(name: string, columns: Keys['keyColumns'], unset: readonly string[], code: string): Snippet {
+  const names = listNames(columns);
+  return {
+    notes: [],
+    code: `function ${name}(message) {
+  const parts = [${names.map((column) => `message.${column}`).join(', ')}];
+  const isExact = (part) =>
+    typeof part === 'number' ? Math.abs(part) <= Number.MAX_SAFE_INTEGER : ['string', 'bigint'].includes(typeof part);
+  if (!parts.every((part) => isExact(part) && ${unset.map((value) => `String(part) !== '${value}'`).join(' && ')})) {
+    throw Object.assign(new TypeError('The message needs ${names.join(', ')} as text or a number'), { code: '${code}' });
   }
   return ${columns.length === 1 ? 'String(parts[0])' : 'JSON.stringify(parts.map(String))'};
 }`,
-});
+  };
+}
+
+export const printKeyReader = (keys: StoreKeys): Snippet =>
+  printReader('readKey', keys.keyColumns, listUnsetValues(keys), 'INVALID_KEY');
+
+export const printPartitionReader = ({ offsets }: Log): Snippet =>
+  printReader('readPartition', offsets.layout.primaryKey, [''], 'INVALID_PARTITION');
 
 /** A JavaScript expression for the window of `message`. */
 export const printWindow = ({ windowSeconds, otherSeconds }: Keys): string =>

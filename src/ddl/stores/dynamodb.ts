@@ -6,8 +6,12 @@ import {
   describeLostClaim,
   describeResume,
   describeStart,
+  invalidKeyNote,
+  listClaimOutcomes,
+  listOutcomes,
   previousNote,
   printKeyReader,
+  printPartitionReader,
   printWindow,
   releaseNote,
   type Snippet,
@@ -47,12 +51,39 @@ const printTtl = ({ table }: StoreKeys): Snippet => ({
 };`,
 });
 
-const printSchema = ({ keys, log }: StoreDesign): readonly Snippet[] => [
+const printSchema = ({ keys, log }: Omit<StoreDesign, 'upgrade'>): readonly Snippet[] => [
   ...(log ? [printTable('createOffsetsTable', log.offsets.table, 'partition_id')] : []),
   ...(keys ? [printTable('createKeysTable', keys.table, 'message_key'), printTtl(keys)] : []),
 ];
 
 const isFree = 'attribute_not_exists(message_key) OR expires_at < :now';
+
+const seeRejection = 'An error: pass it to readRejection.';
+
+/** A failed condition alone does not show a duplicate. The item that the error carries does. */
+function printRejection(keys: StoreKeys, log: Log | undefined): Snippet {
+  const isClaimed = keys.claimSeconds !== undefined;
+  const request = isClaimed ? 'claimKey' : keys.withEffect ? 'applyOnce' : 'insertKey';
+  const reason =
+    request === 'applyOnce'
+      ? `const { Code, Item } = error.CancellationReasons?.[${log ? 1 : 0}] ?? {};\n  if (Code !== 'ConditionalCheckFailed'`
+      : `const { name, Item } = error;\n  if (name !== '${failed}'`;
+  const fence = "\n  if (error.CancellationReasons?.[0]?.Code === 'ConditionalCheckFailed') return 'fenced';";
+  const outcomes = log
+    ? [...listOutcomes('fenced'), "'duplicate': send advanceOffset(message)."]
+    : listOutcomes('duplicate');
+  return {
+    notes: [
+      `Takes the error of ${request} from the AWS SDK v3. It throws the error again unless that has an item which this code wrote.`,
+      ...(isClaimed ? listClaimOutcomes(keys).slice(1) : outcomes),
+    ],
+    code: `export function readRejection(error) {${log ? fence : ''}
+  ${reason} || Item?.expires_at?.N === undefined) throw error;
+  if (!('claim_token' in Item)) return 'duplicate';
+  ${isClaimed ? "return 'busy'" : 'throw error'};
+}`,
+  };
+}
 
 function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
   const expired = 'The condition accepts an expired item, because TTL can take days to remove it.';
@@ -62,22 +93,17 @@ function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] 
     Item: { message_key: { S: readKey(message) }, expires_at: { N: String(now + ${printWindow(keys)}) } },
     ConditionExpression: '${isFree}',
     ExpressionAttributeValues: { ':now': { N: String(now) } },
+    ReturnValuesOnConditionCheckFailure: 'ALL_OLD',
   };
 }`;
   if (!keys.withEffect) {
-    const outcomes = [`Success: ${actions.new}.`, `${failed}: a duplicate, so ${actions.duplicate}.`];
+    const outcomes = [`Success: ${actions.new}.`, seeRejection];
     return [{ notes: [`PutItem. ${expired}`, ...outcomes], code: `export ${put}` }];
   }
-  const refusals = log
-    ? [
-        `${describeReason(0)}: ${actions.fenced}.`,
-        'The same code only at [1]: a duplicate, so send advanceOffset(message).',
-      ]
-    : [`${describeReason(0)}: a duplicate, so ${actions.duplicate}.`];
   return [
     { notes: [expired], code: put },
     {
-      notes: [`TransactWriteItems. ${effectsNote}`, `Success: ${actions.applied}.`, ...refusals],
+      notes: [`TransactWriteItems. ${effectsNote}`, `Success: ${actions.applied}.`, seeRejection],
       code: `export function applyOnce(message, effects, now = readClock()) {
   return { TransactItems: [${log ? '{ Update: moveOffset(message) }, ' : ''}{ Put: insertKey(message, now) }, ...effects] };
 }`,
@@ -90,10 +116,15 @@ function printCompletion(keys: StoreKeys): Snippet {
     TableName: '${keys.table}',
     Key: { message_key: { S: readKey(message) } },
     UpdateExpression: 'SET expires_at = :expiry REMOVE claim_token',
-    ConditionExpression: 'claim_token = :token',
-    ExpressionAttributeValues: { ':token': { S: token }, ':expiry': { N: String(now + ${printWindow(keys)}) } },
+    ConditionExpression: '${isFree} OR claim_token = :token',
+    ExpressionAttributeValues: {
+      ':now': { N: String(now) },
+      ':token': { S: token },
+      ':expiry': { N: String(now + ${printWindow(keys)}) },
+    },
   }`;
-  const success = 'Success: the key is retained for the window. Acknowledge the message.';
+  const success =
+    'Success: the key is retained for the window, even if the claim had expired. Acknowledge the message.';
   return keys.withEffect
     ? {
         notes: [`TransactWriteItems. ${effectsNote}`, success, `${describeReason(0)}: ${describeLostClaim(keys)}`],
@@ -113,8 +144,7 @@ const printClaims = (keys: StoreKeys): readonly Snippet[] => [
     notes: [
       `PutItem. ${tokenNote} The condition accepts your own token, because the SDK retries requests.`,
       `Success: ${actions.claimed}.`,
-      `${failed} whose Item has no claim_token: a duplicate, so ${actions.duplicate}.`,
-      `The same with a claim_token: ${actions.busy}.`,
+      seeRejection,
     ],
     code: `export function claimKey(message, token, now = readClock()) {
   return {
@@ -150,7 +180,7 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
   // A Kinesis sequence number has more than the 38 digits of a DynamoDB number.
   const printOffset = (name: string): string => `{ ${log.isNumeric ? 'N' : 'S'}: String(message.${name}) }`;
   return [
-    printKeyReader('readPartition', log.offsets.layout.primaryKey),
+    printPartitionReader(log),
     {
       notes: [`PutItem. ${describeStart(log)}`, `${failed}: the partition is already registered. Ignore it.`],
       code: `export function addPartition(message) {
@@ -199,8 +229,9 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
 
 const printKeys = (keys: StoreKeys, log: Log | undefined): readonly Snippet[] => [
   clock,
-  printKeyReader('readKey', keys.keyColumns),
+  printKeyReader(keys),
   ...(keys.claimSeconds === undefined ? printInsert(keys, log) : printClaims(keys)),
+  printRejection(keys, log),
 ];
 
 export const dynamodbCode: StoreCode = {
@@ -210,7 +241,7 @@ export const dynamodbCode: StoreCode = {
   build: ({ keys, log }) => ({
     notes: [
       'Each export gives the request for the API action that its comment names. Send it with the low-level client, not the document client.',
-      'After any error that is not listed, including a TransactionConflict, retry and do not acknowledge the message.',
+      `${invalidKeyNote} Retry after a TransactionConflict.`,
       'Write in one Region: by default, a global table does not check a condition against recent writes elsewhere.',
     ],
     schema: printSchema({ keys, log }),

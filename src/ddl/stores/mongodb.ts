@@ -5,9 +5,12 @@ import {
   describeLostClaim,
   describeResume,
   describeStart,
+  invalidKeyNote,
+  listClaimOutcomes,
   listOutcomes,
   previousNote,
   printKeyReader,
+  printPartitionReader,
   printWindow,
   releaseNote,
   type Snippet,
@@ -26,8 +29,15 @@ const transact: Snippet = {
   notes: [
     'Needs a replica set. The driver runs the callback again after a write conflict, so applyEffect(session) must pass the session to every write and do nothing else.',
   ],
-  code: `const transact = (db, callback) =>
-  db.client.withSession((session) => session.withTransaction(callback, majority));`,
+  code: `async function transact(db, callback) {
+  let outcome;
+  await db.client.withSession((session) =>
+    session.withTransaction(async () => {
+      outcome = await callback(session);
+    }, majority),
+  );
+  return outcome;
+}`,
 };
 
 /** The server's clock decides, so that workers need not agree on the time. */
@@ -44,16 +54,29 @@ const printTransaction = (name: string, checks: readonly string[], parameters = 
 
 const checkOffset = "if (!(await moveOffset(db, message, { session }))) return 'fenced';";
 
+const recognize: Snippet = {
+  notes: ['Only a document that this code wrote makes a message a duplicate. Others are left as they are.'],
+  code: `const isNew = { $eq: ['$$ROOT', { _id: '$_id' }] };
+
+function requireOwn(row, _id) {
+  if (row?._id !== _id || !(row.expires_at instanceof Date)) throw new Error('The document is not a dedup key.');
+  return row;
+}`,
+};
+
 function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
   const write: Snippet = {
     notes: ['An upsert, because a duplicate key error would abort a transaction.'],
     code: `async function writeKey(db, message, options) {
-  const { upsertedCount } = await db.collection('${keys.table}').updateOne(
-    { _id: readKey(message) },
-    [{ $set: { expires_at: { $ifNull: ['$expires_at', ${printExpiry(printWindow(keys))}] } } }],
-    { upsert: true, ...options },
+  const _id = readKey(message);
+  const { value } = await db.collection('${keys.table}').findOneAndUpdate(
+    { _id },
+    [{ $set: { expires_at: { $cond: [isNew, ${printExpiry(printWindow(keys))}, '$expires_at'] } } }],
+    { upsert: true, returnDocument: 'before', includeResultMetadata: true, ...options },
   );
-  return upsertedCount === 1;
+  if (value === null) return true;
+  if ('claim_token' in requireOwn(value, _id)) throw new Error('The key is claimed, but this code has no claims.');
+  return false;
 }`,
   };
   const checkKey = "if (!(await writeKey(db, message, { session }))) return 'duplicate';";
@@ -76,31 +99,43 @@ function printClaims(keys: StoreKeys, claimSeconds: number): readonly Snippet[] 
   const checkOwner = "if (!(await markCompleted(db, message, token, { session }))) return 'lost';";
   return [
     {
-      notes: [tokenNote, ...listOutcomes('claimed', 'duplicate', 'busy')],
+      notes: [],
+      code: `const hasExpired = { $and: [{ $eq: [{ $type: '$expires_at' }, 'date'] }, { $lte: ['$expires_at', '$$NOW'] }] };
+const isFree = { $or: [isNew, hasExpired] };`,
+    },
+    {
+      notes: [tokenNote, ...listClaimOutcomes(keys)],
       code: `export async function claimKey(db, message, token) {
-  const isFree = { $lte: [{ $ifNull: ['$expires_at', '$$NOW'] }, '$$NOW'] };
+  const _id = readKey(message);
   const claim = {
     claim_token: { $cond: [isFree, { $literal: String(token) }, '$claim_token'] },
     expires_at: { $cond: [isFree, ${printExpiry(claimSeconds)}, '$expires_at'] },
   };
-  const { claim_token } = await ${collection}.findOneAndUpdate(
-    { _id: readKey(message) },
+  const { value } = await ${collection}.findOneAndUpdate(
+    { _id },
     [{ $set: claim }],
-    { upsert: true, returnDocument: 'after', ...majority },
+    { upsert: true, returnDocument: 'after', includeResultMetadata: true, ...majority },
   );
-  if (claim_token === undefined) return 'duplicate';
-  return claim_token === String(token) ? 'claimed' : 'busy';
+  if (!('claim_token' in requireOwn(value, _id))) return 'duplicate';
+  return value.claim_token === String(token) ? 'claimed' : 'busy';
 }`,
     },
     {
-      notes: ['A completed key has no owner, and is retained for the window.'],
+      notes: [
+        'A completed key has no owner, and is retained for the window. The TTL monitor may have removed the claim.',
+      ],
       code: `async function markCompleted(db, message, token, options) {
-  const { matchedCount } = await ${collection}.updateOne(
-    { _id: readKey(message), claim_token: String(token) },
-    [{ $set: { expires_at: ${printExpiry(printWindow(keys))} } }, { $unset: 'claim_token' }],
-    options,
+  const isAllowed = { $or: [isFree, { $eq: ['$claim_token', { $literal: String(token) }] }] };
+  const completion = {
+    claim_token: { $cond: [isAllowed, '$$REMOVE', '$claim_token'] },
+    expires_at: { $cond: [isAllowed, ${printExpiry(printWindow(keys))}, '$expires_at'] },
+  };
+  const { modifiedCount, upsertedCount } = await ${collection}.updateOne(
+    { _id: readKey(message) },
+    [{ $set: completion }],
+    { upsert: true, ...options },
   );
-  return matchedCount === 1;
+  return modifiedCount + upsertedCount === 1;
 }`,
     },
     {
@@ -129,7 +164,7 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
   const collection = `db.collection('${log.offsets.table}')`;
   const type = log.isNumeric ? 'BigInt' : 'String';
   return [
-    printKeyReader('readPartition', log.offsets.layout.primaryKey),
+    printPartitionReader(log),
     {
       notes: [describeStart(log)],
       code: `export async function addPartition(db, message) {
@@ -168,7 +203,7 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
   ];
 }
 
-function printSchema({ keys, log }: StoreDesign): Snippet {
+function printSchema({ keys, log }: Omit<StoreDesign, 'upgrade'>): Snippet {
   const statements = [
     ...(log ? [`await db.createCollection('${log.offsets.table}');`] : []),
     ...(keys
@@ -185,7 +220,7 @@ function printSchema({ keys, log }: StoreDesign): Snippet {
 
 function printKeys(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
   const writes = keys.claimSeconds === undefined ? printInsert(keys, log) : printClaims(keys, keys.claimSeconds);
-  return [printKeyReader('readKey', keys.keyColumns), ...writes];
+  return [printKeyReader(keys), recognize, ...writes];
 }
 
 export const mongodbCode: StoreCode = {
@@ -193,7 +228,7 @@ export const mongodbCode: StoreCode = {
   subject: 'JavaScript for MongoDB',
   extension: 'mjs',
   build: ({ keys, log }) => ({
-    notes: ['db is a Db of the Node.js driver. If a function throws, do not acknowledge the message.'],
+    notes: ['db is a Db of the Node.js driver, version 5 or later.', invalidKeyNote],
     schema: [printSchema({ keys, log })],
     queries: [
       majority,

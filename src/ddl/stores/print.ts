@@ -4,23 +4,29 @@ import { comment, joinBlocks } from '../comments.ts';
 import { describeDesign, joinsEffect, listRequirements, listSpecs, printTitle, readClaimSeconds } from '../design.ts';
 import { describeRetention, readKeys } from '../keys.ts';
 import { describeLog } from '../log.ts';
+import { describeUniqueColumns } from '../message-key.ts';
+import { describeAcknowledgement, describeWait } from '../replies.ts';
+import type { DdlOptions } from '../schema.ts';
 import { describeSide, separateNote } from '../steps.ts';
 import { layOutTable, listNames } from '../table.ts';
 import type { Snippet, StoreCode, StoreDesign, StoreKeys } from './code.ts';
 
 const marks = { lua: '--', mjs: '//' } as const;
 
-function readDesign(plan: Plan, { id }: StoreCode): StoreDesign {
+function readDesign(plan: Plan, { id }: StoreCode, { upgrade = false }: DdlOptions): StoreDesign {
   const store = findStore(id) ?? storeOf(plan.profile);
   const tables = listSpecs(plan, 'consumer').map((spec) => layOutTable(plan.profile, spec, store));
   const keys = tables.find(({ spec }) => spec.role !== 'offsets');
   const offsets = tables.find(({ spec }) => spec.role === 'offsets');
+  const claimSeconds = keys?.context.steps.includes('claim-key') === true ? readClaimSeconds(plan) : undefined;
   return {
+    upgrade,
     log: offsets && describeLog(offsets),
     keys: keys && {
       ...readKeys(plan, keys),
-      claimSeconds: keys.context.steps.includes('claim-key') ? readClaimSeconds(plan) : undefined,
+      claimSeconds,
       withEffect: offsets !== undefined || joinsEffect(plan, keys.spec),
+      waitNotes: claimSeconds === undefined ? [] : describeWait(plan, claimSeconds),
     },
   };
 }
@@ -30,6 +36,7 @@ function describeKeys({ profile }: Plan, keys: StoreKeys): readonly string[] {
   const notes = [
     `${describeRetention(keys)} A TTL does not wait for consumers, so the window must outlast their longest outage.`,
     'The keys belong to one consumer group on one topic or queue. Another group that shared them would lose its messages.',
+    ...describeUniqueColumns(keys),
   ];
   if (keys.otherSeconds !== undefined) notes.push('Set message.resendable to false for the shorter window.');
   if (claimSeconds !== undefined) notes.push(`A claim expires after ${printQuantity(claimSeconds, 's')}.`);
@@ -53,8 +60,8 @@ function describeKeys({ profile }: Plan, keys: StoreKeys): readonly string[] {
   return notes;
 }
 
-function buildCode(plan: Plan, store: StoreCode, problems: readonly string[]) {
-  const design = readDesign(plan, store);
+function buildCode(plan: Plan, store: StoreCode, options: DdlOptions, problems: readonly string[]) {
+  const design = readDesign(plan, store, options);
   const { notes, schema, queries } = store.build(design);
   const mark = marks[store.extension];
   const head = [
@@ -64,6 +71,7 @@ function buildCode(plan: Plan, store: StoreCode, problems: readonly string[]) {
     ...(design.keys ? describeKeys(plan, design.keys) : []),
     ...(design.log ? [design.log.notes.identity] : []),
     ...notes,
+    ...describeAcknowledgement(plan),
     ...listRequirements(plan),
   ];
   const print = (snippets: readonly Snippet[]): string =>
@@ -79,8 +87,13 @@ function buildCode(plan: Plan, store: StoreCode, problems: readonly string[]) {
 }
 
 /** The consumer's code as one text. The producer's outbox follows in words. */
-export function printStoreScript(plan: Plan, store: StoreCode, problems: readonly string[]): string {
-  const { schema, queries, print } = buildCode(plan, store, problems);
+export function printStoreScript(
+  plan: Plan,
+  store: StoreCode,
+  options: DdlOptions,
+  problems: readonly string[],
+): string {
+  const { schema, queries, print } = buildCode(plan, store, options, problems);
   const outbox = describeSide(plan, 'producer').map((lines) =>
     lines.map((line) => `${marks[store.extension]} ${line}`),
   );
@@ -90,9 +103,10 @@ export function printStoreScript(plan: Plan, store: StoreCode, problems: readonl
 export function printStoreFiles(
   plan: Plan,
   store: StoreCode,
+  options: DdlOptions,
   problems: readonly string[],
 ): readonly { readonly name: string; readonly text: string }[] {
-  const { schema, queries, print } = buildCode(plan, store, problems);
+  const { schema, queries, print } = buildCode(plan, store, options, problems);
   const files = new Map<string, readonly Snippet[]>(schema.length === 0 ? [] : [['schema', schema]]);
   for (const query of queries) {
     const { name = 'queries' } = query;

@@ -1,6 +1,9 @@
+import { countCharacters, listKeyColumns } from '../../model/inputs.ts';
+import { listUnsetValues } from '../message-key.ts';
 import { listNames } from '../table.ts';
 import {
   describeLostClaim,
+  listClaimOutcomes,
   listOutcomes,
   releaseNote,
   type Snippet,
@@ -15,77 +18,119 @@ const printEffect = (amount: string): string =>
 
 const effectNotes = [
   'A script does not roll back. If a command fails, the earlier writes stay and the key is not written, so a retry repeats them. Validate before the first write.',
-  'On Redis Cluster, all keys of a script must be in one slot. Give them the same hash tag, as in {42}:order-7 and {42}:account, and derive it from the message so that every duplicate has the same one.',
+  'On Redis Cluster, all keys of a script must be in one slot. Give them the same hash tag, as in dedup:billing:{42}:order-7 and {42}:account, and derive it from the message so that every duplicate has the same one.',
 ];
 
-function printInsert({ windowSeconds, withEffect }: StoreKeys): Snippet {
-  if (!withEffect) {
+/** Sets `state` to 'free', 'done' or the claim. Every key of these scripts has a TTL, which business data often lacks. */
+const printState = (keys: StoreKeys): string => `local id = string.match(KEYS[1], '[^:]*$')
+if ${listUnsetValues(keys)
+  .map((value) => `id == '${value}'`)
+  .join(' or ')} then return redis.error_reply('INVALID_KEY the message key is empty') end
+local function read(key)
+  local kind = redis.call('TYPE', key).ok
+  if kind == 'none' then return 'free' end
+  local value = kind == 'string' and redis.call('TTL', key) >= 0 and redis.call('GET', key)
+  if value == '1' then return 'done' end${keys.claimSeconds === undefined ? '' : "\n  if value and string.sub(value, 1, 6) == 'claim:' then return value end"}
+end
+local state = read(KEYS[1])
+if not state then return redis.error_reply('ERR the dedup key has a value that these scripts did not write') end
+`;
+
+/** Business data under the old name is the collision that the prefix ends, so it is no error. */
+const readOldName = "if state == 'free' then state = read(KEYS[#KEYS]) or 'free' end\n";
+
+/** The start of a script that decides whether a message is new. */
+function printLookup(keys: StoreKeys, names: readonly string[], upgrade: boolean): Snippet {
+  const all = [...names, ...(upgrade ? ['old name of the dedup key'] : [])];
+  const checkCount = `if #KEYS < ${all.length} then return redis.error_reply('ERR pass the old name of the dedup key last') end\n`;
+  return {
+    notes: [`KEYS: ${all.join(', ')}.`],
+    code: `${printState(keys)}${upgrade ? checkCount + readOldName : ''}if state == 'done' then return 'duplicate' end\n`,
+  };
+}
+
+function printInsert(keys: StoreKeys, upgrade: boolean): Snippet {
+  const write = `redis.call('SET', KEYS[1], 1, 'EX', ${keys.windowSeconds})\n`;
+  const { notes, code } = printLookup(keys, keys.withEffect ? ['dedup key', 'account'] : ['dedup key'], upgrade);
+  if (!keys.withEffect) {
     return {
       name: 'insert_key',
-      notes: ['KEYS: dedup key. You can also send the SET on its own.', ...listOutcomes('new', 'duplicate')],
-      code: `return redis.call('SET', KEYS[1], 1, 'NX', 'EX', ${windowSeconds}) and 'new' or 'duplicate'`,
+      notes: [...notes, ...listOutcomes('new', 'duplicate')],
+      code: `${code}${write}return 'new'`,
     };
   }
   return {
     name: 'apply_once',
-    notes: ['KEYS: dedup key, account. ARGV: amount.', ...listOutcomes('applied', 'duplicate'), ...effectNotes],
-    code: `if redis.call('EXISTS', KEYS[1]) == 1 then return 'duplicate' end
-${printEffect('ARGV[1]')}redis.call('SET', KEYS[1], 1, 'EX', ${windowSeconds})
-return 'applied'`,
+    notes: [`${notes.join('')} ARGV: amount.`, ...listOutcomes('applied', 'duplicate'), ...effectNotes],
+    code: `${code}${printEffect('ARGV[1]')}${write}return 'applied'`,
   };
 }
 
-const checkOwner = "if redis.call('GET', KEYS[1]) ~= 'claim:' .. ARGV[1] then return 'lost' end";
-
-const printClaims = (keys: StoreKeys): readonly Snippet[] => [
-  {
-    name: 'claim_key',
-    notes: ['KEYS: dedup key. ARGV: token.', tokenNote, ...listOutcomes('claimed', 'duplicate', 'busy')],
-    code: `local claim = 'claim:' .. ARGV[1]
-if redis.call('SET', KEYS[1], claim, 'NX', 'EX', ${keys.claimSeconds}) then return 'claimed' end
-local state = redis.call('GET', KEYS[1])
+function printClaims(keys: StoreKeys, upgrade: boolean): readonly Snippet[] {
+  const lookup = printLookup(keys, ['dedup key'], upgrade);
+  return [
+    {
+      name: 'claim_key',
+      notes: [`${lookup.notes.join('')} ARGV: token.`, tokenNote, ...listClaimOutcomes(keys)],
+      code: `${lookup.code}local claim = 'claim:' .. ARGV[1]
 if state == claim then return 'claimed' end -- The client repeated this call.
-return string.sub(state, 1, 6) == 'claim:' and 'busy' or 'duplicate'`,
-  },
-  {
-    name: 'complete_claim',
-    notes: [
-      keys.withEffect
-        ? 'KEYS: dedup key, account. ARGV: token, amount.'
-        : 'KEYS: dedup key. ARGV: token. Call this after the effect.',
-      "'completed': the key is retained for the window. Acknowledge the message.",
-      `'lost': ${describeLostClaim(keys)}`,
-      ...(keys.withEffect ? effectNotes : []),
-    ],
-    code: `${checkOwner}
+if state ~= 'free' then return 'busy' end
+redis.call('SET', KEYS[1], claim, 'EX', ${keys.claimSeconds})
+return 'claimed'`,
+    },
+    {
+      name: 'complete_claim',
+      notes: [
+        keys.withEffect
+          ? 'KEYS: dedup key, account. ARGV: token, amount.'
+          : 'KEYS: dedup key. ARGV: token. Call this after the effect.',
+        "'completed': the key is retained for the window, even if the claim had expired. Acknowledge the message.",
+        `'lost': ${describeLostClaim(keys)}`,
+        ...(keys.withEffect ? effectNotes : []),
+      ],
+      code: `${printState(keys)}if state ~= 'free' and state ~= 'claim:' .. ARGV[1] then return 'lost' end
 ${keys.withEffect ? printEffect('ARGV[2]') : ''}redis.call('SET', KEYS[1], 1, 'EX', ${keys.windowSeconds})
 return 'completed'`,
-  },
-  {
-    name: 'release_claim',
-    notes: ['KEYS: dedup key. ARGV: token.', releaseNote],
-    code: `${checkOwner}
+    },
+    {
+      name: 'release_claim',
+      notes: ['KEYS: dedup key. ARGV: token.', releaseNote],
+      code: `if redis.call('GET', KEYS[1]) ~= 'claim:' .. ARGV[1] then return 'lost' end
 redis.call('DEL', KEYS[1])
 return 'released'`,
-  },
-];
+    },
+  ];
+}
+
+function describeNames({ layout, keyColumns }: StoreKeys, upgrade: boolean): readonly string[] {
+  const parts = listNames(keyColumns.filter(({ use }) => use === 'key'));
+  const owner = keyColumns.some(({ use }) => use === 'handler') ? 'handler' : 'consumer group';
+  return [
+    `The dedup key is dedup:CONSUMER:${parts.join(':')}. For CONSUMER, choose a name of the ${owner} that never changes. The prefix keeps its keys apart from business data and from other consumers.${parts.length > 1 ? ' Only the last part may contain a colon.' : ''}`,
+    `The plan sizes dedup keys of ${Math.round(countCharacters(listKeyColumns(layout)))} bytes, including the prefix.${keyColumns.some(({ use }) => use === 'prefix') ? '' : ' Check that inbox.key.length counts it.'}`,
+    upgrade
+      ? 'These scripts also find keys that are stored under their old names. Stop the old workers before you start the new ones. After one dedup window, print the scripts without --upgrade.'
+      : 'Keys that are already stored under other names are not found. Keep passing those names, or print the scripts with --upgrade.',
+  ];
+}
 
 export const redisCode: StoreCode = {
   id: 'redis',
   subject: 'Lua for Redis and Valkey',
   extension: 'lua',
-  build: ({ keys }) => {
+  build: ({ keys, upgrade }) => {
     if (keys === undefined) throw new Error('Redis has code only for keys');
     const isGrouped = keys.context.profile.inputs.has('inbox.key.groups');
     return {
       notes: [
         'Run each named script on its own with EVAL or EVALSHA. Redis needs no schema.',
-        `The dedup key is ${listNames(keys.keyColumns).join(':')}. Count any prefix that you add in inbox.key.length.`,
+        ...describeNames(keys, upgrade),
+        'After an INVALID_KEY error, dead-letter the message. After any other error, do not acknowledge it.',
         ...(isGrouped ? ['The plan sizes ids in collections (inbox.key.groups), but this uses one key per id.'] : []),
-        'Set maxmemory-policy to noeviction. A key that is evicted, or lost in a restart or failover, lets its duplicate through.',
+        'A key that is lost in a restart or failover lets its duplicate through.',
       ],
       schema: [],
-      queries: keys.claimSeconds === undefined ? [printInsert(keys)] : printClaims(keys),
+      queries: keys.claimSeconds === undefined ? [printInsert(keys, upgrade)] : printClaims(keys, upgrade),
     };
   },
 };

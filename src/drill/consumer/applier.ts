@@ -140,7 +140,8 @@ export class Applier {
 
   #createKey({ message, isResend }: Delivery): Values {
     const { application } = this.#config;
-    const id = isResend && application.deviations.includes('unstable-key') ? message + resendKeyOffset : message;
+    // The printed table rejects the key 0.
+    const id = 1 + message + (isResend && application.deviations.includes('unstable-key') ? resendKeyOffset : 0);
     return Object.fromEntries(
       Object.entries(application.key).map(([name, column]) => [name, this.#encode(column.type, randomKey(column, id))]),
     );

@@ -1,0 +1,33 @@
+import { designOf, findStore, type Plan, plan as planProfile, storeOf } from '../model/index.ts';
+import { chosen, withValues } from '../model/inputs.ts';
+import { joinsEffect, listSpecs } from './design.ts';
+import type { DdlOptions } from './schema.ts';
+import { chooseTarget, type DdlTarget } from './targets.ts';
+
+/** The plan to print, and the one whose findings apply to it. */
+export interface AdaptedPlan {
+  readonly printed: Plan;
+  readonly judged: Plan;
+}
+
+function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values: Record<string, string>): Plan {
+  return planProfile(withValues(profile, values));
+}
+
+/** Plans again where the output retains keys in another way than the plan does. */
+export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, _options: DdlOptions): AdaptedPlan {
+  const { profile, selected } = plan;
+  const { id, choices } = designOf(selected);
+  const specs = listSpecs(plan, 'consumer');
+  const store = findStore(chooseTarget(plan, requested, 'consumer'));
+  if (store?.ttl === undefined || store === storeOf(profile)) return { printed: plan, judged: plan };
+  // A TTL does not wait for consumers, so it needs a longer window than a cleanup that does.
+  const moved = planAgain(plan, {
+    'inbox.store': store.id,
+    ...(specs.some((spec) => spec.role === 'offsets' || joinsEffect(plan, spec)) && { 'effect.system': store.id }),
+    design: id === 'keyed-inbox' ? 'inbox-table' : (chosen(profile, 'design') ?? choices?.[0] ?? id),
+  });
+  const { figures, shortWindow } = moved;
+  const required = { ...selected, conditions: moved.selected.conditions };
+  return { printed: { ...plan, figures, ...(shortWindow && { shortWindow }), selected: required }, judged: moved };
+}

@@ -1,0 +1,78 @@
+import { type Plan, readsKafka } from '../model/index.ts';
+import { choice, flag, type Profile, quantity } from '../model/inputs.ts';
+import { printQuantity } from '../units/index.ts';
+
+/** How a consumer answers one kind of source. */
+interface Replies {
+  /** What it means to acknowledge a message, where the client has no such call. */
+  readonly meaning?: string;
+  /** How to get a message again later, without losing it or using up its deliveries. */
+  readonly wait: (time: string, seconds: number) => string;
+}
+
+const replies = {
+  log: {
+    wait: (time) => `Pause the partition for ${time} and seek back. Keep polling, and commit no later offset.`,
+  },
+  queue: {
+    wait: (time) => `Set its visibility timeout or redelivery delay to ${time}. This uses one of its deliveries.`,
+  },
+  rabbitmq: {
+    wait: (time) =>
+      `RabbitMQ requeues at once, so keep the delivery for ${time} (within consumer_timeout) or use a retry queue.`,
+  },
+  http: {
+    meaning:
+      'To acknowledge a message, or one that you stored as a dead letter, return HTTP 200. Otherwise return 503.',
+    wait: () => 'To a webhook or push request, return HTTP 503. The sender decides when to retry.',
+  },
+  eventbridge: {
+    meaning: 'EventBridge has no acknowledgement. To get a message again, end the target with an error.',
+    wait: () => 'End the target with an error. Its retry policy decides when the message returns.',
+  },
+  celery: {
+    meaning: 'Celery acknowledges a task that returns or fails. To avoid that, raise self.retry().',
+    wait: (_time, seconds) => `Raise self.retry(countdown=${seconds}), in a task with max_retries=None.`,
+  },
+} as const satisfies Record<string, Replies>;
+
+const isPushed = (profile: Profile): boolean => flag(profile, 'source.pushes') === true;
+
+/** A queue that the profile does not name could be any of several kinds. The most likely one comes first. */
+function listReplies({ profile }: Plan): readonly Replies[] {
+  const system = profile.systems?.source?.id;
+  if (choice(profile, 'source.kind') === 'log') return [replies.log];
+  if (system?.startsWith('eventbridge') === true) return [replies.eventbridge];
+  if (isPushed(profile)) return [replies.http];
+  if (system === undefined) return [replies.queue, replies.rabbitmq, replies.http];
+  if (system.startsWith('celery')) return [replies.celery];
+  return [system === 'rabbitmq' ? replies.rabbitmq : replies.queue];
+}
+
+export const describeAcknowledgement = (plan: Plan): readonly string[] =>
+  listReplies(plan)
+    .slice(0, 1)
+    .flatMap(({ meaning }) => meaning ?? []);
+
+/** How to wait for a claim that another worker holds. */
+export const describeWait = (plan: Plan, seconds: number): readonly string[] =>
+  listReplies(plan).map(({ wait }) => wait(printQuantity(seconds, 's'), seconds));
+
+/** A sender of webhooks has no backlog that its receiver could ask about. */
+export const hidesBacklog = (profile: Profile): boolean =>
+  isPushed(profile) && quantity(profile, 'source.retention') === undefined;
+
+export const highWatermarkNote =
+  'Use Admin.listOffsets with its default isolation level, READ_UNCOMMITTED. Do not use consumer.endOffsets: with read_committed it stops at an open transaction, and keys would expire while their resends wait behind it.';
+
+/** The time from which cleanup counts the window back, where no stored offset gives it. */
+export function describeProgress(profile: Profile): string {
+  if (hidesBacklog(profile)) return "Pass the current time. The window must cover the sender's retries.";
+  return [
+    'Pass the publish time of the oldest message that any handler has yet to acknowledge. Pass the current time only if no message is waiting, or the keys of a backlog would expire. If you do not know, pass NULL: nothing expires.',
+    ...(readsKafka(profile) ? [`Messages are waiting up to the high watermark. ${highWatermarkNote}`] : []),
+    ...(choice(profile, 'source.kind') === 'queue' && profile.systems?.source === undefined
+      ? ['A receiver of webhooks always passes the current time.']
+      : []),
+  ].join(' ');
+}
