@@ -1,3 +1,4 @@
+import { InputError } from '../errors/input-error.ts';
 import { findStore, type Plan, type Step } from '../model/index.ts';
 import { listSpecs } from './design.ts';
 import type { Side } from './schema.ts';
@@ -34,6 +35,20 @@ export function chooseTarget(plan: Plan, requested: DdlTarget | undefined, side:
   const stated = findStore(readStoreName(plan, side))?.id;
   const target = requested ?? ddlTargets.find((id) => id === stated) ?? 'steps';
   return hasCode(plan, target, side) ? target : 'steps';
+}
+
+/** A script is often piped into a client, so it must not turn into words because a store was left out. */
+export function requireStore(plan: Plan, requested: DdlTarget | undefined): void {
+  if (requested !== undefined || plan.profile.inputs.has('inbox.store')) return;
+  if (findStore(readStoreName(plan, 'consumer')) !== undefined) return;
+  throw new InputError([
+    {
+      place: '--for',
+      message: 'the profile names no dedup store. Choose one, or use --for steps for the handler steps in words',
+      expected: `one of ${ddlTargets.join(', ')}`,
+      example: '--for postgres',
+    },
+  ]);
 }
 
 /** Says why the tables of a design come in words although that was not requested. */

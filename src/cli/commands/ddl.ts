@@ -1,7 +1,7 @@
 import { plan, type Plan } from '../../model/index.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { adaptPlan } from '../../ddl/adapt.ts';
-import { ddlTargets, explainSteps } from '../../ddl/targets.ts';
+import { ddlTargets, explainSteps, requireStore } from '../../ddl/targets.ts';
 import { listDesignProblems } from '../../report/design-problems.ts';
 import { fillRounded } from '../../report/template.ts';
 import { command } from '../command.ts';
@@ -69,6 +69,7 @@ export const ddl = command({
           document: 'ddl',
           read,
           compute: (planned) => {
+            requireStore(planned, target);
             return { plan: planned, target, ...options };
           },
           verdict: (_document, planned) => judge(planned),
