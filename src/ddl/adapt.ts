@@ -1,4 +1,4 @@
-import { designOf, findStore, type Plan, plan as planProfile, storeOf } from '../model/index.ts';
+import { designOf, findStore, partitionedTable, type Plan, plan as planProfile, storeOf } from '../model/index.ts';
 import { chosen, withValues } from '../model/inputs.ts';
 import { joinsEffect, listSpecs } from './design.ts';
 import type { DdlOptions } from './schema.ts';
@@ -15,10 +15,15 @@ function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values:
 }
 
 /** Plans again where the output retains keys in another way than the plan does. */
-export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, _options: DdlOptions): AdaptedPlan {
+export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, { short }: DdlOptions): AdaptedPlan {
   const { profile, selected } = plan;
   const { id, choices } = designOf(selected);
   const specs = listSpecs(plan, 'consumer');
+  // A short script has no partitions. If the user asked for them, that is an error instead.
+  if (short === true && specs.includes(partitionedTable) && chosen(profile, 'design') !== 'time-partitioned-inbox') {
+    const plain = planAgain(plan, { design: 'inbox-table' });
+    return { printed: plain, judged: plain };
+  }
   const store = findStore(chooseTarget(plan, requested, 'consumer'));
   if (store?.ttl === undefined || store === storeOf(profile)) return { printed: plan, judged: plan };
   // A TTL does not wait for consumers, so it needs a longer window than a cleanup that does.

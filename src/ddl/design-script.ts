@@ -12,6 +12,7 @@ import { callResults, versionedWrite } from './repeatable-writes.ts';
 import { describeAcknowledgement } from './replies.ts';
 import type { ScriptOptions } from './schema.ts';
 import type { DdlPart, DdlScript } from './script.ts';
+import { buildShortScript } from './short.ts';
 import { buildSources } from './sources.ts';
 import { buildInboxTransaction } from './transactions.ts';
 import { buildKeyChecks, buildLayoutCheck } from './upgrade.ts';
@@ -27,6 +28,7 @@ export function buildScript(plan: Plan, sql: Dialect, options: ScriptOptions): D
   if (!selected.possible) {
     throw new InputError([{ place: 'design', message: `${selected.name} is not possible with this profile` }]);
   }
+  if (options.short === true && side !== 'producer') return buildShortScript(plan, sql);
   const design = designOf(selected);
   const tables = listSpecs(plan, side).map((spec) => layOutTable(profile, spec, sql.store));
   const consumer = side === 'producer' ? [] : buildConsumer(plan, sql, tables, options);

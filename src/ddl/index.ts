@@ -6,6 +6,7 @@ import { postgresScript } from './postgres.ts';
 import { printQueries } from './queries.ts';
 import type { DdlOptions, ScriptOptions, Side } from './schema.ts';
 import { type DdlScript, printScript } from './script.ts';
+import { printShortScript } from './short.ts';
 import { printSteps } from './steps.ts';
 import { dynamodbCode } from './stores/dynamodb.ts';
 import { mongodbCode } from './stores/mongodb.ts';
@@ -34,10 +35,13 @@ function buildSql(plan: Plan, dialect: DdlDialect, options: ScriptOptions, probl
   return { ...script, notes: [...problems, ...script.notes] };
 }
 
-function checkOptions(targets: readonly DdlTarget[], { schema, upgrade }: DdlOptions): void {
+function checkOptions(targets: readonly DdlTarget[], { schema, upgrade, short }: DdlOptions): void {
   const reject = (place: string, message: string, example?: string): never => {
     throw new InputError([{ place, message, ...(example !== undefined && { example }) }]);
   };
+  if (short === true && upgrade === true) reject('--short', 'cannot be combined with --upgrade');
+  if (short === true && !targets.slice(0, 1).some(isDialect))
+    reject('--short', 'applies only to PostgreSQL and MySQL', '--for postgres');
   if (targets.some(isDialect)) return;
   if (schema !== undefined) reject('--schema', 'applies only to PostgreSQL and MySQL', '--for postgres');
   if (upgrade === true && !targets.includes('redis'))
@@ -58,7 +62,7 @@ export function renderDdl(
   checkOptions([target], options);
   if (isDialect(target)) {
     const script = buildSql(plan, target, options, problems);
-    return printScript(script, dialects[target].separator);
+    return options.short === true ? printShortScript(script) : printScript(script, dialects[target].separator);
   }
   if (target === 'steps') return printSteps(plan, ['consumer', 'producer'], problems);
   return printStoreScript(plan, stores[target], options, problems);

@@ -5,6 +5,8 @@ export interface DdlOptions {
   readonly schema?: string | undefined;
   /** Change the tables that an earlier release printed for this profile, instead of creating new ones. */
   readonly upgrade?: boolean | undefined;
+  /** Print an inbox or claim design for one consumer: one table, the handler's statements and a cleanup. */
+  readonly short?: boolean | undefined;
 }
 
 /** The application whose database it is. The producer has only the outbox. */

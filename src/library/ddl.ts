@@ -14,7 +14,7 @@ function checkArguments(plan: Plan, target: DdlTarget | undefined): void {
   if (!possible) throw new InputError([{ place: 'design', message: fillRounded(headline, plan) }]);
 }
 
-/** The plan to print, and the findings that go at its top. */
+/** The plan to print, and the findings that go at its top. A short script has room only for the first rule id. */
 function prepare(
   plan: Plan,
   target: DdlTarget | undefined,
@@ -23,7 +23,10 @@ function prepare(
   checkArguments(plan, target);
   const { printed, judged } = adaptPlan(plan, target, options);
   const problems = listDesignProblems(judged);
-  return { printed, problems };
+  const [first] = problems;
+  if (options.short !== true || first === undefined) return { printed, problems };
+  const others = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
+  return { printed, problems: [`${first.slice(0, first.indexOf(':'))}${others}: see dedup-planner plan.`] };
 }
 
 /**

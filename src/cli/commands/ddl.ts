@@ -39,6 +39,11 @@ export const ddl = command({
       group: 'Output',
       describe: 'Upgrade the tables of an earlier release. For Redis, also find keys under their old names.',
     },
+    short: {
+      type: 'boolean',
+      group: 'Output',
+      describe: 'Print an inbox or claim design for one consumer in at most 40 lines of SQL and comments.',
+    },
     ...workloadFlags,
     ...systemFlags,
     ...profileFlags,
@@ -46,6 +51,7 @@ export const ddl = command({
   },
   examples: [
     ['ddl --for postgres --preset payments-ledger', 'print the SQL for stored offsets'],
+    ['ddl --preset small-webhooks --short', 'print one table and its statements'],
     ['ddl service.yaml --directory dedup', 'write schemas and named queries'],
     ['ddl service.yaml --for mysql --output inbox.sql', 'write a MySQL script to a file'],
     ['ddl service.yaml --for postgres --design inbox-table', 'choose the design yourself'],
@@ -55,8 +61,8 @@ export const ddl = command({
     'its comments contain the statements for your consumer and scheduler. Redis gets Lua scripts, ' +
     'MongoDB and DynamoDB get a JavaScript module, and other stores get the handler steps in words.',
   run: async (args, io) => {
-    const { directory, for: target, schema, upgrade } = args;
-    const options = { schema, upgrade };
+    const { directory, for: target, schema, upgrade, short } = args;
+    const options = { schema, upgrade, short };
     const read = async (): Promise<Plan> => requirePossible(plan(await profileOf(args, io)));
     // Nobody sees the comments of a script that is piped into a client.
     const judge = (planned: Plan): Verdict => ({

@@ -1,0 +1,168 @@
+import { InputError } from '../errors/input-error.ts';
+import type { Plan } from '../model/index.ts';
+import { printQuantity } from '../units/index.ts';
+import { buildClaimStatements, describeToken, scheduleClaims } from './claims.ts';
+import { comment, joinBlocks } from './comments.ts';
+import { listSpecs, readClaimSeconds } from './design.ts';
+import type { Dialect } from './dialect.ts';
+import { describeInvalidKey, describeUniqueColumns } from './message-key.ts';
+import { describeAcknowledgement, describeWait, hidesBacklog } from './replies.ts';
+import { type KeyTable, pauseLimit, scheduleKeys } from './schedule.ts';
+import type { ApplicationStatement, DdlScript } from './script.ts';
+import { createTable, findTimeColumn, layOutTable } from './table.ts';
+import { buildInboxTransaction } from './transactions.ts';
+
+const mostLines = 40;
+
+function rejectDesign({ selected }: Plan): never {
+  const message = `applies only to an inbox table or claimed keys, but the design is: ${selected.name}`;
+  throw new InputError([{ place: '--short', message, example: '--short --design inbox-table' }]);
+}
+
+/** The one table of the design, without the columns and indexes that the profile adds to it. */
+function layOutKeys(plan: Plan, sql: Dialect): KeyTable {
+  const [spec] = listSpecs(plan, 'consumer');
+  if (spec?.role !== 'keys' && spec?.role !== 'claims') return rejectDesign(plan);
+  const table = layOutTable(plan.profile, spec, sql.store);
+  const columns = table.layout.columns.filter(({ use }) => use !== 'extra');
+  const indexes = table.layout.indexes.filter((index) => index.name === findTimeColumn(table));
+  const lean = { ...table, layout: { ...table.layout, columns, indexes } };
+  return spec.role === 'claims' ? scheduleClaims(plan, lean) : scheduleKeys(plan, lean);
+}
+
+/** The statements of the full script that a handler needs, by name and in the order of use, each with a short note. */
+function listNotes(plan: Plan, sql: Dialect, keys: KeyTable): Readonly<Record<string, string>> {
+  const invalid = describeInvalidKey(sql, keys);
+  const claim = (then: string): Record<string, string> => ({
+    claim: `1 row: ${then}. ${sql.duplicateResult}: take over. ${invalid}`,
+    'take over': `1 row: ${then}. 0 rows: look up the claim.`,
+    lookup: `A row: acknowledge the duplicate. No row: do not acknowledge. ${describeWait(plan, readClaimSeconds(plan))[0] ?? ''}`,
+  });
+  if (keys.spec.role === 'claims') {
+    return {
+      ...claim(`apply the effect within ${printQuantity(readClaimSeconds(plan), 's')}`),
+      complete: 'Run after the effect, then acknowledge. After an error, retry only this.',
+      release: 'Run if the effect failed, but not after a timeout. Do not acknowledge.',
+    };
+  }
+  const isClaimed = keys.context.steps.includes('claim-key');
+  return {
+    ...(isClaimed && claim('process the message')),
+    begin: '',
+    remember: isClaimed
+      ? '0 rows: ROLLBACK and start again.'
+      : `${sql.duplicateResult}: a duplicate. ROLLBACK and acknowledge. ${invalid}`,
+    effect: 'Replace this with your own writes.',
+    commit: 'Acknowledge after this.',
+  };
+}
+
+function listHandlerStatements(plan: Plan, sql: Dialect, keys: KeyTable): readonly ApplicationStatement[] {
+  const parts =
+    keys.spec.role === 'claims'
+      ? buildClaimStatements(sql, plan, keys)
+      : buildInboxTransaction(sql, plan, [keys], pauseLimit(plan));
+  const all = parts.flatMap(({ application }) => application);
+  return Object.entries(listNotes(plan, sql, keys)).flatMap(([name, note]) =>
+    all
+      .filter((statement) => statement.name === name)
+      .map((statement) => ({ ...statement, notes: note ? [note] : [] })),
+  );
+}
+
+function buildCleanup(plan: Plan, sql: Dialect, keys: KeyTable): readonly ApplicationStatement[] {
+  const { table, windowSeconds, cleanup: by } = keys;
+  if (by.kind !== 'deletes') return rejectDesign(plan);
+  const time = findTimeColumn(keys);
+  const expired = `${time} < ${sql.now} - INTERVAL '${windowSeconds}' SECOND`;
+  return sql.bind([
+    {
+      name: 'clean',
+      query: `clean_${table}`,
+      sql: sql.deleteBatch(sql.qualify(table), expired, time, by.batch),
+      notes: [
+        `Keeps ${printQuantity(windowSeconds, 's')}. Every ${printQuantity(by.intervalSeconds, 's')}, repeat until it deletes 0 rows.${hidesBacklog(plan.profile) ? '' : ' Pause it while the consumer has a backlog.'}`,
+      ],
+    },
+  ]);
+}
+
+/** What the full script says at length or has in addition, in one sentence each. */
+function listRemarks(plan: Plan, keys: KeyTable): readonly string[] {
+  const { selected, recommendation } = plan;
+  const required = selected.conditions.flatMap(({ brief }) => brief ?? []);
+  return [
+    ...(selected.key === recommendation.key ? [] : [`The plan recommends: ${recommendation.name}.`]),
+    ...(listSpecs(plan, 'producer').length > 0 ? ['The outbox is in the full script.'] : []),
+    ...(required.length > 0 ? [`Required: ${required.join('; ')}.`] : []),
+    ...describeUniqueColumns(keys),
+  ];
+}
+
+/** An inbox or claim design for one consumer: a table, the handler's statements and one cleanup statement. */
+export function buildShortScript(plan: Plan, sql: Dialect): DdlScript {
+  const keys = layOutKeys(plan, sql);
+  const cleanup = buildCleanup(plan, sql, keys);
+  const perHandler = keys.keyColumns.some(({ use }) => use === 'handler') ? ' per handler name' : '';
+  const handlerNotes = [
+    ...(keys.spec.role === 'claims'
+      ? [`Use autocommit. The token is ${describeToken(sql)}, new for each attempt.`]
+      : []),
+    'After an error that is not listed, do not acknowledge.',
+    ...(sql.store.id === 'mysql' ? ['Keep sql_mode strict.'] : []),
+    ...describeAcknowledgement(plan),
+  ];
+  return {
+    design: plan.selected.design,
+    title: `SQL for ${sql.name}, generated by dedup-planner ddl --short.`,
+    notes: [
+      `This table serves one consumer${perHandler}. Another one that shared it would lose messages.`,
+      ...listRemarks(plan, keys),
+    ],
+    tables: [keys],
+    parts: [
+      { title: 'Table', notes: [], setup: createTable(sql, keys), application: [] },
+      { title: 'Handler', notes: handlerNotes, setup: [], application: listHandlerStatements(plan, sql, keys) },
+      { title: 'Cleanup', notes: [], setup: [], application: cleanup },
+    ],
+  };
+}
+
+const joinLines = (text: string): string => text.replaceAll(/(?<=\()\n *|\n(?=\))/g, '').replaceAll(/\n */g, ' ');
+
+/** How much of the layout gives way to the limit on lines. Each level includes the ones before it. */
+const density = { roomy: 0, statementPerLine: 1, runningNotes: 2, noGaps: 3, tablePerLine: 4 } as const;
+
+function printAt(level: number, { title, notes, parts }: DdlScript): string {
+  const printSql = (sql: string, limit: number): readonly string[] =>
+    `${level >= limit ? joinLines(sql) : sql};`.split('\n');
+  const printNotes = (paragraphs: readonly string[]): readonly string[] =>
+    comment(level >= density.runningNotes && paragraphs.length > 0 ? [paragraphs.join(' ')] : paragraphs);
+  const printStatement = ({
+    name,
+    query = name,
+    parameters,
+    ...statement
+  }: ApplicationStatement): readonly string[] => {
+    const signature = `${query}${parameters.length === 0 ? '' : `(${parameters.map((each) => each.name).join(', ')})`}`;
+    return [
+      ...comment(statement.notes.map((note) => `${signature}: ${note}`)),
+      ...printSql(statement.sql, density.statementPerLine).map((line) => `--   ${line}`),
+    ];
+  };
+  const blocks = [
+    printNotes([title, ...notes]),
+    ...parts.map((part) => [
+      ...printNotes(part.notes),
+      ...part.setup.flatMap((statement) => printSql(statement, density.tablePerLine)),
+      ...part.application.flatMap(printStatement),
+    ]),
+  ];
+  return joinBlocks(level >= density.noGaps ? [blocks.flat()] : blocks);
+}
+
+/** The script in the most generous layout that fits. */
+export function printShortScript(script: DdlScript): string {
+  const fits = (level: number): boolean => printAt(level, script).trimEnd().split('\n').length <= mostLines;
+  return printAt(Object.values(density).find(fits) ?? density.tablePerLine, script);
+}
