@@ -5,16 +5,31 @@ import { planClaims } from './plans.ts';
 const print = (...values: Parameters<typeof planClaims>): string =>
   renderDdl(planClaims(...values), 'postgres').replaceAll(/\n(?:--| )+/g, ' ');
 
-const waits = { queue: 'set its visibility timeout', rabbitmq: 'RabbitMQ requeues', log: 'Pause the partition' };
+const waits = {
+  queue: 'Set its visibility timeout',
+  rabbitmq: 'RabbitMQ requeues',
+  log: 'Pause the partition',
+  http: 'return HTTP 503',
+  eventbridge: 'End the target with an error',
+  celery: 'self.retry(countdown=300)',
+};
 
 test.each([
   [{ system: 'sqs-standard' }, ['queue']],
   [{ system: 'rabbitmq' }, ['rabbitmq']],
-  [{ kind: 'queue' }, ['queue', 'rabbitmq']],
+  [{ kind: 'queue' }, ['queue', 'rabbitmq', 'http']],
   [{ system: 'kafka', partitions: 6 }, ['log']],
-])('the script says how to wait for a held claim on %j', (source, expected) => {
-  const script = print({ source });
-  expect(Object.entries(waits).flatMap(([name, words]) => (script.includes(words) ? name : []))).toEqual(expected);
+  [{ system: 'slack' }, ['http']],
+  [{ system: 'stripe' }, ['http']],
+  [{ system: 'pubsub', pushes: true }, ['http']],
+  [{ system: 'eventbridge-classic' }, ['eventbridge']],
+  [{ system: 'celery' }, ['celery']],
+  [{ system: 'celery-sqs' }, ['celery']],
+])('the code for every store says how to wait for a held claim on %j', (source, expected) => {
+  for (const target of ['postgres', 'mysql', 'redis', 'mongodb', 'dynamodb'] as const) {
+    const script = renderDdl(planClaims({ source }), target).replaceAll(/\n(?:--|\/\/| )+/g, ' ');
+    expect(Object.entries(waits).flatMap(([name, words]) => (script.includes(words) ? name : []))).toEqual(expected);
+  }
 });
 
 test('without a stated expiry, a claim lasts twice the longest processing time', () => {
@@ -31,8 +46,4 @@ test.each(['postgres', 'mysql'] as const)('the file of queries for %s names each
     'find_completed_claim :one',
     'release_claim :execrows',
   ]);
-});
-
-test('--upgrade is rejected, because an empty claim table would accept old messages again', () => {
-  expect(() => renderDdl(planClaims(), 'postgres', { upgrade: true })).toThrow('had no claim table');
 });

@@ -43,9 +43,14 @@ describe.each(['postgres', 'mysql'])('ddl --for %s', (dialect) => {
 test.each([
   ['--preset rabbitmq-to-postgres --design stored-offsets', /--design/],
   ['--preset rabbitmq-to-postgres --schema a.b', /not a supported schema name/],
-  ['--source kinesis --database postgres --throughput 500/s --upgrade', /Kinesis position/],
+  ['--source kafka --throughput 900/s', /--for: the profile names no dedup store.*--for steps/s],
+  ['--preset pubsub-to-payment-api', /--for: the profile names no dedup store/],
+  ['--preset payments-ledger --short', /--short: applies only to an inbox table or claimed keys/],
+  ['--preset payments-ledger-queue --design time-partitioned-inbox --short', /--design inbox-table/],
+  ['--preset sqs-fifo-to-dynamodb --short', /--short: applies only to PostgreSQL and MySQL/],
+  ['--preset small-webhooks --short --upgrade', /cannot be combined with --upgrade/],
   ['--preset sqs-fifo-to-dynamodb --schema billing', /--schema: applies only to PostgreSQL and MySQL/],
-  ['--preset service-bus-to-sql --upgrade', /--upgrade: applies only to PostgreSQL and MySQL/],
+  ['--preset service-bus-to-sql --upgrade', /--upgrade: applies only to PostgreSQL, MySQL and Redis/],
   ['--preset payments-ledger --for oracle', /--for/],
   ['--preset payments-ledger --directory a --output b.sql', /cannot be combined with --output/],
 ])('ddl %s is an input error', async (flags, message) => {
@@ -73,18 +78,27 @@ test('ddl omits the failure of a table that it does not print', async () => {
 const presets = readdirSync('presets').flatMap((file) => /^(.+)\.yaml$/.exec(file)?.[1] ?? []);
 
 test.each(presets)('ddl prints the selected design of %s for its own store and for every other', async (preset) => {
-  const { name } = planPreset(preset).selected;
-  for (const target of ['', ...['redis', 'mongodb', 'dynamodb', 'steps'].map((each) => ` --for ${each}`)]) {
+  const {
+    selected: { name },
+    profile,
+  } = planPreset(preset);
+  const own = profile.inputs.has('inbox.store') ? [''] : [];
+  for (const target of [...own, ...['redis', 'mongodb', 'dynamodb', 'steps'].map((each) => ` --for ${each}`)]) {
     const { code, stdout } = await run(`--preset ${preset}${target}`);
     expect(code).toBe(0);
     expect(stdout.replaceAll(/\n(?:-- |\/\/ )?/g, ' ')).toContain(`Design: ${name}.`);
+    expect(stdout).not.toContain('design.unsuitable');
     expect(stdout).not.toMatch(/(?<!=== )undefined|NaN|\{[a-z]+\.[a-zA-Z.]+\}/);
   }
 });
 
 test.each([
   ['--preset service-bus-to-sql', 'There is no code for this design on SQL Server', 'Insert the key into inbox'],
-  ['--preset pubsub-to-payment-api', 'The profile names no known database', 'Call the provider with the key'],
+  [
+    '--preset pubsub-to-payment-api --for mongodb',
+    'no code for this design on MongoDB',
+    'Call the provider with the key',
+  ],
   ['--preset payments-ledger --for redis', 'There is no code for this design on Redis', 'seek to the record after it'],
   ['--preset small-webhooks --set inbox.store=cassandra --design inbox-table', 'Cassandra', 'loses the message'],
 ])('ddl %s says why it gives the steps in words', async (flags, reason, step) => {
@@ -96,7 +110,9 @@ test.each([
 
 test.each([
   '--preset outbox-to-broker --for steps',
-  '--preset kafka-to-kafka',
+  '--preset kafka-to-kafka --for steps',
+  '--preset small-webhooks --short',
+  '--source slack --database mysql --throughput 1/s --set effect.kind=external-call --short',
   '--preset small-webhooks --for steps --set inbox.claim.expiry=5min',
   '--preset small-webhooks --for redis',
   '--preset small-webhooks --for mongodb',

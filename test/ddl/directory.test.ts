@@ -27,7 +27,7 @@ test("the outbox gets its own files, in the SQL of the producer's database", asy
   expect(listTables(read('consumer.schema.sql'))).toEqual(['consumer_source', 'inbox']);
   expect(listTables(read('producer.schema.sql'))).toEqual(['outbox']);
   expect(read('consumer.queries.sql')).toContain('VALUES ($1, $2)');
-  expect(read('producer.queries.sql')).toContain('VALUES (?, ?, ?, ?)');
+  expect(read('producer.queries.sql')).toContain('VALUES (CAST(? AS BINARY), ?, ?, ?)');
 });
 
 test('a query that several transactions use is listed once', async () => {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { renderDdl } from '../../src/ddl/index.ts';
 import { createSubscription } from '../connections/subscriber.ts';
+import { isListedAsInvalid } from './conformance/sql.ts';
 import { day, hour, install, printTime } from './database.ts';
 import { logPlan, queuePlan, unnumberedPlan } from './plans.ts';
 import { postgres, servers } from './servers.ts';
@@ -76,7 +77,11 @@ describe.each(servers)('a time-partitioned inbox on $name', (server) => {
 
   test('reports a NULL event time as invalid', async () => {
     const session = await (await install(server, partitioned)).session();
-    expect(await session.remember(null, 'a')).toBe('no-partition');
+    const outcome = await session
+      .remember(null, 'a')
+      .catch((error: unknown) => isListedAsInvalid(session.readNotes('remember'), error) && 'invalid');
+    // MySQL rejects the NULL before it looks for a partition.
+    expect(outcome).toBe(server.dialect === 'mysql' ? 'invalid' : 'no-partition');
     expect(await session.ensure(null)).toBe('invalid');
   });
 });

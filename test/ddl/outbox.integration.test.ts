@@ -24,6 +24,7 @@ describe.each(servers)('the outbox on $name', (server) => {
   };
   /** What a relay would publish of its next batch; it marks them unless it dies first. */
   const claimed = async (session: Session): Promise<readonly string[]> => {
+    if (session.has('set isolation')) await session.execute('set isolation');
     await session.begin();
     return (await session.rows('claim events')).map(({ event_id: id }) => String(id));
   };
@@ -61,9 +62,6 @@ describe.each(servers)('the outbox on $name', (server) => {
   ])('makes a second relay wait until the first %s', async (outcome, next) => {
     const database = await opened();
     const [first, second] = [await database.session(), await database.session()];
-    if (server.dialect === 'mysql') {
-      for (const relay of [first, second]) await relay.run('SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED');
-    }
     await write(first, ['a', 'b', 'c', 'd']);
     const batch = await claimed(first);
     const waiting = claimed(second);
@@ -71,6 +69,17 @@ describe.each(servers)('the outbox on $name', (server) => {
     if (outcome === 'dies') first.crash();
     else await mark(first, batch);
     expect(await waiting).toEqual(next);
+  });
+
+  test.each(['update', 'delete'])('lets a writer commit while the relay holds the last events: %s', async (how) => {
+    const database = await opened({ mark: how });
+    const [relay, writer] = [await database.session(), await database.session()];
+    await write(writer, ['a']);
+    const batch = await claimed(relay);
+    await writer.run(server.dialect === 'mysql' ? 'SET innodb_lock_wait_timeout = 2' : "SET lock_timeout = '2s'");
+    await write(writer, ['b']);
+    await mark(relay, batch);
+    expect(await claimed(relay)).toEqual(['b']);
   });
 
   test('gives a session lock to one relay at a time', async () => {

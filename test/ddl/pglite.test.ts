@@ -1,31 +1,15 @@
-import { PGlite } from '@electric-sql/pglite';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { postgresScript } from '../../src/ddl/postgres.ts';
 import type { Plan } from '../../src/model/results/plan.ts';
+import { startPglite } from './pglite.ts';
 import { logPlan, planOf } from './plans.ts';
-import type { Connection, Row } from './servers.ts';
+import type { Row } from './servers.ts';
 import { Session } from './session.ts';
 
-let database: PGlite;
-beforeAll(async () => {
-  database = await PGlite.create();
-});
-afterAll(() => database.close());
+const connect = startPglite();
 
-const connection: Connection = {
-  query: async (sql, values = []) => {
-    const { rows, affectedRows = 0 } = await database.query<Row>(sql, [...values]);
-    return { rows, changed: affectedRows };
-  },
-  runScript: async (script) => void (await database.exec(script)),
-  crash: () => {
-    throw new Error('PGlite has no socket to close');
-  },
-};
-
-/** Tests share one database, because it takes seconds to start. */
 async function install(plan: Plan): Promise<Session> {
-  await connection.runScript('DROP SCHEMA public CASCADE; CREATE SCHEMA public');
+  const connection = await connect();
   const script = postgresScript(plan);
   for (const statement of script.parts.flatMap(({ setup }) => setup)) await connection.runScript(statement);
   return new Session(connection, script);
@@ -67,7 +51,7 @@ test('cleanup deletes expired results and keeps provider calls without a result'
   await session.run("UPDATE provider_call SET requested_at = '2020-01-01'");
   await session.run("UPDATE provider_call SET answered_at = '2020-01-01' WHERE idempotency_key = 'expired'");
   await session.execute('clean');
-  const { rows } = await connection.query('SELECT idempotency_key AS key FROM provider_call ORDER BY 1');
+  const { rows } = await session.connection.query('SELECT idempotency_key AS key FROM provider_call ORDER BY 1');
   expect(rows).toEqual([{ key: 'recent' }, { key: 'unanswered' }]);
 });
 
@@ -82,7 +66,7 @@ test('a claim is taken over only after it expires, and is completed once', async
   );
   const run = (name: string) => session.execute(name, { message_key: 'order-1' });
   const count = async (name: string) => (await run(name)).changed;
-  const age = () => connection.runScript("UPDATE inbox SET received_at = received_at - interval '301 s'");
+  const age = () => session.run("UPDATE inbox SET received_at = received_at - interval '301 s'");
   expect([await count('claim'), await count('claim'), await count('take over')]).toEqual([1, 0, 0]);
   expect((await run('lookup')).rows).toHaveLength(0);
   await age();

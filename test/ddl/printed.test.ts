@@ -70,7 +70,7 @@ describe.each(['postgres', 'mysql'] as const)('the SQL for %s', (dialect) => {
     expect(printed.replaceAll('\n-- ', ' ')).toContain('limit of 10 per run was raised: keeping up takes 24');
     expect(printed).toContain(dialect === 'postgres' ? 'IN 1..48 LOOP' : 'batches < 48 DO');
     expect(printed).not.toContain('PARTITION');
-    expect(printed).not.toMatch(/event_date|23514|1526|drop its partitions/);
+    expect(printed).not.toMatch(/event_date|without a constraint name|1526|drop its partitions/);
   });
 
   test.each(['90.5 s', '0.5 s', '1.0001 d'])(

@@ -40,8 +40,8 @@ export async function connectPostgres(url: string, schema?: string): Promise<Con
 }
 
 const isRow = (row: unknown): row is Row => typeof row === 'object' && row !== null;
-const toParameter = (value: unknown): string | number | null =>
-  typeof value === 'number' || typeof value === 'string' ? value : null;
+const toParameter = (value: unknown): string | number | Buffer | null =>
+  typeof value === 'number' || typeof value === 'string' || Buffer.isBuffer(value) ? value : null;
 
 async function connectMysql(uri: string, schema?: string): Promise<Connection> {
   const connection = await createConnection({ uri, dateStrings: true });

@@ -30,6 +30,16 @@ export class Session {
     return this.#script.parts.some(({ application }) => application.some((statement) => statement.name === name));
   }
 
+  /** The comments of a statement. */
+  readNotes(name: string): string {
+    return (
+      this.#script.parts
+        .flatMap(({ application }) => application)
+        .find((each) => each.name === name)
+        ?.notes.join(' ') ?? ''
+    );
+  }
+
   execute(name: string, parameters: Row = {}): Promise<Result> {
     const statement = this.#script.parts.flatMap(({ application }) => application).find((each) => each.name === name);
     if (statement === undefined) throw new Error(`The script has no statement "${name}"`);
@@ -82,7 +92,8 @@ export class Session {
       return changed === 1 ? 'new' : 'duplicate';
     } catch (error) {
       if (errorCode(error) === '1062') return 'duplicate';
-      if (['23514', '1526', '1048'].includes(errorCode(error))) return 'no-partition';
+      const constraint = error instanceof Error && 'constraint' in error ? error.constraint : undefined;
+      if (['23514', '1526'].includes(errorCode(error)) && constraint === undefined) return 'no-partition';
       throw error;
     }
   }

@@ -5,7 +5,7 @@ import type { Plan } from '../../src/model/results/plan.ts';
 import { readSqlBlock } from '../docs/sql-block.ts';
 import { createSchema, hour, install, printTime, scriptOf } from './database.ts';
 import { planPreset } from './plans.ts';
-import { postgres, servers } from './servers.ts';
+import { postgres, type Server, servers } from './servers.ts';
 import { Session } from './session.ts';
 
 const plans = {
@@ -13,23 +13,55 @@ const plans = {
   outbox: planPreset('outbox-to-broker'),
   'inbox-table': planPreset('payments-ledger-queue', { design: 'inbox-table' }),
   'time-partitioned-inbox': planPreset('payments-ledger-queue'),
+  claim: planPreset('redis-dedup-set', { design: 'claim' }),
+  'provider-key': planPreset('notifications'),
 };
+const kinesis = planPreset('payments-ledger', {
+  source: { system: 'kinesis' },
+  producer: { system: 'kinesis' },
+  design: 'stored-offsets',
+});
 const now = printTime(Date.now());
 const listRows = (row: (index: number) => string): string =>
   Array.from({ length: 1000 }, (_, index) => `(${row(index)})`).join();
 
+async function installScript(server: Server, release: string, name: keyof typeof plans) {
+  const { schema, connect } = await createSchema(server);
+  const session = new Session(await connect(), scriptOf[server.dialect](plans[name]));
+  await session.connection.runScript(
+    readFileSync(new URL(`released/${release}-${server.dialect}-${name}.sql`, import.meta.url), 'utf8'),
+  );
+  await session.run('CREATE TABLE account (id integer PRIMARY KEY, balance integer NOT NULL)');
+  const upgrade = (plan: Plan = plans[name], options = {}) =>
+    session.connection.runScript(renderDdl(plan, server.dialect, { upgrade: true, ...options }));
+  return { schema, session, upgrade };
+}
+
+/** Columns, indexes, constraints and routines, without the partitions that depend on the date. */
+async function readCatalog(server: Server, { connection }: Session, schema: string): Promise<readonly string[]> {
+  const queries = [
+    `SELECT table_name, column_name, is_nullable, column_default, ${server === postgres ? 'data_type, collation_name, is_identity' : 'column_type, extra'}
+       FROM information_schema.columns WHERE table_schema`,
+    server === postgres
+      ? 'SELECT indexdef FROM pg_indexes WHERE schemaname'
+      : 'SELECT table_name, index_name, seq_in_index, column_name, non_unique FROM information_schema.statistics WHERE table_schema',
+    "SELECT table_name, constraint_name FROM information_schema.table_constraints WHERE constraint_name LIKE '%key_is_set' AND table_schema",
+    'SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema',
+  ];
+  const rows = [];
+  for (const query of queries) rows.push(...(await connection.query(`${query} = '${schema}'`)).rows);
+  return rows
+    .map((row) =>
+      JSON.stringify(row)
+        .replaceAll(/(?:\\n| )+/g, ' ')
+        .replaceAll(schema, ''),
+    )
+    .filter((row) => !/inbox_\d{8}|_empty_keys/.test(row))
+    .toSorted();
+}
+
 describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
-  async function installReleased(name: keyof typeof plans) {
-    const { schema, connect } = await createSchema(server);
-    const session = new Session(await connect(), scriptOf[server.dialect](plans[name]));
-    await session.connection.runScript(
-      readFileSync(new URL(`released/0cf7ee7-${server.dialect}-${name}.sql`, import.meta.url), 'utf8'),
-    );
-    await session.run('CREATE TABLE account (id integer PRIMARY KEY, balance integer NOT NULL)');
-    const upgrade = (plan: Plan = plans[name], options = {}) =>
-      session.connection.runScript(renderDdl(plan, server.dialect, { upgrade: true, ...options }));
-    return { schema, session, upgrade };
-  }
+  const installReleased = (name: keyof typeof plans) => installScript(server, '0cf7ee7', name);
 
   test.each(['inbox-table', 'time-partitioned-inbox'] as const)(
     'with claims, the keys of %s count as completed',
@@ -50,28 +82,6 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
     },
   );
 
-  /** Columns, indexes and routines, without the partitions that depend on the date. */
-  async function readCatalog({ connection }: Session, schema: string): Promise<readonly string[]> {
-    const queries = [
-      `SELECT table_name, column_name, is_nullable, column_default, ${server === postgres ? 'data_type, collation_name, is_identity' : 'column_type, extra'}
-       FROM information_schema.columns WHERE table_schema`,
-      server === postgres
-        ? 'SELECT indexdef FROM pg_indexes WHERE schemaname'
-        : 'SELECT table_name, index_name, seq_in_index, column_name, non_unique FROM information_schema.statistics WHERE table_schema',
-      'SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema',
-    ];
-    const rows = [];
-    for (const query of queries) rows.push(...(await connection.query(`${query} = '${schema}'`)).rows);
-    return rows
-      .map((row) =>
-        JSON.stringify(row)
-          .replaceAll(/(?:\\n| )+/g, ' ')
-          .replaceAll(schema, ''),
-      )
-      .filter((row) => !/inbox_\d{8}/.test(row))
-      .toSorted();
-  }
-
   test.each(['offsets', 'outbox', 'inbox-table', 'time-partitioned-inbox'] as const)(
     'gives %s the objects of a new installation and keeps its keys',
     async (name) => {
@@ -83,11 +93,13 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
       );
       await upgrade();
       const fresh = await install(server, plans[name]);
-      expect(await readCatalog(session, schema)).toEqual(await readCatalog(await fresh.session(), fresh.schema));
+      const catalog = await readCatalog(server, await fresh.session(), fresh.schema);
+      expect(await readCatalog(server, session, schema)).toEqual(catalog);
       expect(await session.handle(now, 'key-7')).toBe('duplicate');
       expect(await session.handle(now, 'new')).toBe('applied');
       expect(await session.numbers('SELECT count(*) FROM inbox')).toEqual([1001]);
-      await expect(upgrade()).rejects.toThrow(/already upgraded/);
+      await upgrade();
+      expect(await readCatalog(server, session, schema)).toEqual(catalog);
     },
   );
 
@@ -120,7 +132,10 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
   test.each([
     ['offsets', plans['inbox-table'], /another layout/],
     ['offsets', planPreset('payments-ledger', { workload: { handlers: 2 } }), /another layout/],
+    ['offsets', kinesis, /another layout/],
     ['inbox-table', plans['time-partitioned-inbox'], /another layout/],
+    // An empty claim table would accept every message whose key is in the inbox.
+    ['inbox-table', plans.claim, /missing or have another layout/],
     [
       'time-partitioned-inbox',
       planPreset('payments-ledger-queue', { inbox: { retention: { partition: '2 d' } } }),
@@ -134,4 +149,64 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
       await upgrade();
     },
   );
+});
+
+describe.each(servers)('ddl --upgrade from 7136128 on $name', (server) => {
+  const toUuid = (digits: string): string => (server === postgres ? `'${digits}'` : `x'${digits}'`);
+  const nil = toUuid('0'.repeat(32));
+  const [plain, partitioned] = [
+    ['received_at', `'${now}'`],
+    ['event_date', `'${now.slice(0, 10)}'`],
+  ] as const;
+  const inText = (index: number): string => (index === 0 ? "''" : `'key-${index}'`);
+  const inUuid = (index: number): string => toUuid(String(index).padStart(32, '0'));
+
+  // The first of the 1,000 keys is the empty one that the release accepted.
+  test.each([
+    ['offsets', 'inbox', 'message_key', inText, plain],
+    ['outbox', 'inbox', 'message_key', inText, plain],
+    ['inbox-table', 'inbox', 'message_key', inText, plain],
+    ['time-partitioned-inbox', 'inbox', 'message_key', inText, partitioned],
+    ['claim', 'claim', 'message_key', inUuid, ['claim_token', nil]],
+    ['provider-key', 'provider_call', 'idempotency_key', inText, ['requested_at', `'${now}'`]],
+  ] as const)('keeps the rows of %s, and rejects an empty key', async (name, table, key, printKey, [column, value]) => {
+    const { schema, session, upgrade } = await installScript(server, '7136128', name);
+    const insert = (rows: string) => session.run(`INSERT INTO ${table} (${key}, ${column}) VALUES ${rows}`);
+    await insert(listRows((index) => `${printKey(index)}, ${value}`));
+    await upgrade();
+    await upgrade(plans[name], { schema });
+    const fresh = await install(server, plans[name], { qualified: true });
+    const withoutRoutines = (rows: readonly string[]) => rows.filter((row) => !/routine_name/i.test(row));
+    expect(withoutRoutines(await readCatalog(server, session, schema))).toEqual(
+      withoutRoutines(await readCatalog(server, await fresh.session(), fresh.schema)),
+    );
+    const tables = server === postgres ? [table] : [table, `${table}_empty_keys`];
+    const counts = await session.numbers(tables.map((each) => `SELECT count(*) FROM ${each}`).join(' UNION ALL '));
+    expect(counts).toEqual(server === postgres ? [1000] : [999, 1]);
+    await expect(insert(`(${printKey(0)}, ${value})`)).rejects.toThrow(`${table}_key_is_set`);
+    await expect(insert(`(${printKey(7)}, ${value})`)).rejects.toThrow(/duplicate/i);
+  });
+
+  test('keeps offsets, their log and waiting events', async () => {
+    const { session, upgrade } = await installScript(server, '7136128', 'outbox');
+    await session.execute('start', { offset: 41 });
+    for (const event_id of ['b', 'a']) await session.execute('write event', { event_id, payload: 'payload' });
+    await upgrade();
+    expect([await session.resume(), await session.advance(42, 41)]).toEqual([41, true]);
+    expect((await session.rows('claim events')).map((row) => String(row['event_id']))).toEqual(['b', 'a']);
+  });
+
+  test('creates a partition that also rejects an empty key', async () => {
+    const { session, upgrade } = await installScript(server, '7136128', 'time-partitioned-inbox');
+    await upgrade();
+    expect(await session.handle('2100-01-01 00:00:00', 'new')).toBe('applied');
+    await expect(session.handle('2100-01-01 00:00:00', '')).rejects.toThrow('inbox_key_is_set');
+  });
+
+  test('accepts the tables of Kinesis', async () => {
+    const session = await (await install(server, kinesis)).session();
+    await session.execute('start', { offset: '4'.repeat(56) });
+    await session.connection.runScript(renderDdl(kinesis, server.dialect, { upgrade: true }));
+    expect(await session.advance('5'.repeat(56), '4'.repeat(56))).toBe(true);
+  });
 });

@@ -50,7 +50,11 @@ describe.each(designedTables)('%s (%#)', slow, (label, values) => {
 
   test('is the table that ddl prints for MySQL', () => {
     const { shape } = prepareTable(profile, selectTable(profile), 'mysql');
-    const script = renderDdl(planned, 'mysql').replaceAll(' DEFAULT (utc_timestamp(6))', '');
+    // Defaults and CHECK constraints take no space.
+    const script = renderDdl(planned, 'mysql').replaceAll(
+      / DEFAULT \(utc_timestamp\(6\)\)|,\n  CONSTRAINT \w+ CHECK .*\)/g,
+      '',
+    );
     const body = new RegExp(`CREATE TABLE ${shape.name} \\((.*?)\\n\\)`, 's').exec(script)?.[1] ?? '';
     const indexes = [...script.matchAll(new RegExp(`CREATE INDEX \\w+ ON ${shape.name} (\\(.*\\))`, 'g'))];
     const items = [body.trim().replaceAll(/\s+/g, ' '), ...indexes.map(([, key], at) => `KEY index_${at + 1} ${key}`)];

@@ -11,6 +11,8 @@ public class Client {
   static Map<String, Object> config;
   static Admin admin;
   static final Map<String, Consumer<String, String>> consumers = new HashMap<>();
+  /** By topic, the producer whose transaction is still open. */
+  static final Map<String, Producer<String, String>> unfinished = new HashMap<>();
 
   public static void main(String[] args) {
     config = Map.of("bootstrap.servers", args[0]);
@@ -41,7 +43,11 @@ public class Client {
       case "send": send(partition, args.get(0), Long.parseLong(args.get(1)), args.subList(2, args.size())); break;
       case "open": consumers.put(args.get(0), open(partition, args.subList(1, args.size()))); break;
       case "seek": consumers.get(args.get(0)).seek(partition, Long.parseLong(args.get(1))); break;
-      case "poll": return poll(consumers.get(args.get(0)), partition);
+      case "Admin.listOffsets": return offset(partition, OffsetSpec.latest());
+      case "consumer.endOffsets": return consumers.get(args.get(0)).endOffsets(List.of(partition)).get(partition);
+      case "position": return consumers.get(args.get(0)).position(partition);
+      case "finish": try (var producer = unfinished.remove(topic)) { producer.commitTransaction(); } break;
+      case "poll": return poll(consumers.get(args.get(0)), partition, unfinished.containsKey(topic));
       case "commit": consumers.get(args.get(0)).commitSync(); break;
       case "close": consumers.remove(args.get(0)).close(); break;
       default: throw new IllegalArgumentException(command);
@@ -57,16 +63,17 @@ public class Client {
     var settings = new HashMap<>(config);
     var isTransaction = !mode.equals("plain");
     if (isTransaction) settings.put("transactional.id", partition.topic());
-    try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-      if (isTransaction) {
-        producer.initTransactions();
-        producer.beginTransaction();
-      }
-      var sends = keys.stream().map(key -> producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), time, key, key))).toList();
-      for (var send : sends) send.get();
-      if (mode.equals("abort")) producer.abortTransaction();
-      if (mode.equals("commit")) producer.commitTransaction();
+    var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    if (isTransaction) {
+      producer.initTransactions();
+      producer.beginTransaction();
     }
+    var sends = keys.stream().map(key -> producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), time, key, key))).toList();
+    for (var send : sends) send.get();
+    if (mode.equals("abort")) producer.abortTransaction();
+    if (mode.equals("commit")) producer.commitTransaction();
+    if (mode.equals("open")) unfinished.put(partition.topic(), producer);
+    else producer.close();
   }
 
   static Consumer<String, String> open(TopicPartition partition, List<String> pairs) {
@@ -78,10 +85,11 @@ public class Client {
     return consumer;
   }
 
-  /** Everything up to the end of the partition, as "offset:key". */
-  static String poll(Consumer<String, String> consumer, TopicPartition partition) throws Exception {
+  /** Everything up to the end of the partition or an open transaction, as "offset:key". */
+  static String poll(Consumer<String, String> consumer, TopicPartition partition, boolean isBlocked) throws Exception {
     var records = new StringJoiner(" ");
-    for (long end = offset(partition, OffsetSpec.latest()); consumer.position(partition) < end; ) {
+    var end = isBlocked ? consumer.endOffsets(List.of(partition)).get(partition) : offset(partition, OffsetSpec.latest());
+    while (consumer.position(partition) < end) {
       for (var record : consumer.poll(Duration.ofMillis(50))) records.add(record.offset() + ":" + record.value());
     }
     return records.toString();

@@ -20,12 +20,15 @@ class Consumer {
   readonly #group: string;
   #client = '';
   #previous = -1;
+  /** The call that gives the end offset for a progress report. The consumer's own is the obvious one. */
+  endCall: string;
 
   constructor(session: Session, partition: Partition, settings: readonly string[], group: string) {
     this.#session = session;
     this.#partition = partition;
     this.#settings = settings;
     this.#group = group;
+    this.endCall = /Use (Admin\.\w+)/.exec(session.readNotes('clock'))?.[1] ?? 'consumer.endOffsets';
   }
 
   async #identify(): Promise<Row> {
@@ -67,6 +70,7 @@ class Consumer {
   async drain(action: 'apply' | 'dead-letter' | 'skip' = 'apply'): Promise<void> {
     const session = this.#session;
     const [clock] = session.has('clock') ? await session.rows('clock') : [];
+    const end = clock && Number(await this.#partition.run(this.endCall, this.#client));
     const records = await this.poll();
     const row = await this.#identify();
     const last = records.at(-1)?.offset;
@@ -83,7 +87,8 @@ class Consumer {
     }
     await session.commit();
     this.#previous = last ?? this.#previous;
-    if (clock !== undefined) await session.execute('progress', { ...row, ...clock, offset: this.#previous });
+    if (end !== undefined && Number(await this.#partition.run('position', this.#client)) >= end)
+      await session.execute('progress', { ...row, ...clock, offset: this.#previous });
     if (!session.has('advance')) await this.#partition.run('commit', this.#client);
   }
 

@@ -249,6 +249,22 @@ describe.each(servers)('Kafka and $name', (server) => {
     expect(await count('account WHERE balance = 3')).toBe(10);
   });
 
+  test.each([
+    ['the printed call applies no resend twice', undefined, once(101)],
+    ['the last stable offset applies all of them twice', 'consumer.endOffsets', { once: 1, more: 100 }],
+  ])('behind an open transaction, progress by %s', async (_, call, expected) => {
+    const { topic, consumer, wait, count, tally } = await applyHundred();
+    if (call !== undefined) consumer.endCall = call;
+    await topic.send(101, 101, { mode: 'open' });
+    await topic.send(1, 100);
+    await wait(13 * minute, consumer);
+    await topic.run('finish');
+    await consumer.drain();
+    expect(await tally()).toEqual(expected);
+    await wait(13 * minute, consumer);
+    expect(await count('inbox')).toBe(0);
+  });
+
   describe('a retry topic', () => {
     test('is rejected without a dedup table', async () => {
       const { addConsumer } = await applyHundred(withoutKeys);

@@ -1,16 +1,19 @@
 import * as v from 'valibot';
 import { onTestFinished } from 'vitest';
 import { services } from '../../services.ts';
-import { call, type Handler, importFiles, type TestStore } from './store.ts';
+import type { Handler } from '../conformance/handler.ts';
+import { call, deadLetter, importFiles, type TestStore } from './store.ts';
 
+const itemSchema = v.record(v.string(), v.record(v.string(), v.string()));
 const replySchema = v.object({
-  __type: v.optional(v.string()),
-  Item: v.optional(v.record(v.string(), v.record(v.string(), v.string()))),
-  CancellationReasons: v.optional(v.array(v.object({ Code: v.string() }))),
+  __type: v.optional(v.string(), ''),
+  Item: v.optional(itemSchema),
+  Items: v.optional(v.array(itemSchema), []),
+  CancellationReasons: v.optional(v.array(v.object({ Code: v.string(), Item: v.optional(itemSchema) }))),
   TimeToLiveDescription: v.optional(v.object({ AttributeName: v.optional(v.string()) })),
 });
 
-/** Sends a request of the DynamoDB API to the emulator, which does not check signatures. */
+/** Sends a request of the DynamoDB API to the emulator, which does not check signatures. It throws as the SDK does. */
 async function send(action: string, request: unknown): Promise<v.InferOutput<typeof replySchema>> {
   const headers = {
     'Content-Type': 'application/x-amz-json-1.0',
@@ -19,8 +22,10 @@ async function send(action: string, request: unknown): Promise<v.InferOutput<typ
   };
   const response = await fetch(services.moto, { method: 'POST', headers, body: JSON.stringify(request) });
   const text = await response.text();
-  if (!response.ok && !text.includes('ConditionalCheckFailed')) throw new Error(text);
-  return v.parse(replySchema, JSON.parse(text));
+  const reply = v.parse(replySchema, JSON.parse(text));
+  if (response.ok) return reply;
+  const { __type: type, Item, CancellationReasons } = reply;
+  throw Object.assign(new Error(text), { name: type.split('#').at(-1), Item, CancellationReasons });
 }
 
 async function createTable(request: unknown): Promise<void> {
@@ -32,23 +37,27 @@ const account = { TableName: 'account', Key: { id: { S: '1' } } };
 const working = { ...account, UpdateExpression: 'ADD balance :one', ExpressionAttributeValues: { ':one': { N: '1' } } };
 const effects = { working, failing: { ...working, ConditionExpression: 'attribute_exists(no_such_attribute)' } };
 
-/** For each export, the outcome of a success, and of a failed condition in each item that is not the effect. */
-const outcomes: Readonly<Record<string, readonly string[]>> = {
-  insertKey: ['new', 'duplicate'],
-  applyOnce: ['applied', 'duplicate'],
-  claimKey: ['claimed', 'duplicate'],
+/** For each export, the outcome of a success, and of a failed first condition where the comments give one. */
+const outcomes: Readonly<Record<string, readonly [success: string, rejection?: string]>> = {
+  insertKey: ['new'],
+  applyOnce: ['applied'],
+  claimKey: ['claimed'],
   completeClaim: ['completed', 'lost'],
   releaseClaim: ['released', 'lost'],
   addPartition: ['added', 'kept'],
   advanceOffset: ['applied', 'fenced'],
 };
 
+const failedCondition = v.union([
+  v.object({ name: v.literal('ConditionalCheckFailedException') }),
+  v.object({ CancellationReasons: v.looseTuple([v.object({ Code: v.literal('ConditionalCheckFailed') })]) }),
+]);
+
 export const dynamodb: TestStore = {
   name: 'DynamoDB on moto',
   id: 'dynamodb',
-  install: async (files) => {
-    const code = await importFiles(files);
-    const hasOffsets = 'createOffsetsTable' in code;
+  install: async (first) => {
+    let [files, code] = [first, await importFiles(first)];
     for (const name of ['createOffsetsTable', 'createKeysTable']) if (name in code) await createTable(code[name]);
     if ('enableTtl' in code) await send('UpdateTimeToLive', code['enableTtl']);
     await createTable({
@@ -57,31 +66,53 @@ export const dynamodb: TestStore = {
       KeySchema: [{ AttributeName: 'id', KeyType: 'HASH' }],
       BillingMode: 'PAY_PER_REQUEST',
     });
-    const run: Handler['run'] = async (name, message, { token, effect } = {}) => {
+    const attempt: Handler['run'] = async (name, message, { token, effect } = {}) => {
       const comment = new RegExp(`^// (\\w+)\\..*\\n(?://.*\\n)*export function ${name}\\(`, 'm');
       const action = comment.exec(files.read('consumer.queries.mjs'))?.[1] ?? '';
       const request = call(code[name], message, token, effect && [{ Update: effects[effect] }]);
-      const { __type: error, Item, CancellationReasons = [] } = await send(action, request);
-      if (name === 'resumePartition') return Object.values(Item?.['applied_offset'] ?? {}).join();
-      if (Item?.['claim_token'] !== undefined) return 'busy';
-      const failed = Math.max(
-        0,
-        CancellationReasons.findIndex(({ Code }) => Code === 'ConditionalCheckFailed'),
-      );
-      const known = name === 'applyOnce' && hasOffsets ? ['applied', 'fenced', 'duplicate'] : outcomes[name];
-      const outcome = known?.[error === undefined ? 0 : failed + 1];
-      if (outcome === undefined) throw new Error('the effect failed');
-      if (outcome === 'duplicate' && hasOffsets) await run('advanceOffset', message);
-      return outcome;
+      const [success, rejection] = outcomes[name] ?? [];
+      try {
+        const { Item } = await send(action, request);
+        return success ?? Object.values(Item?.['applied_offset'] ?? {}).join();
+      } catch (error) {
+        if (rejection !== undefined && v.is(failedCondition, error)) return rejection;
+        if (rejection !== undefined) throw error;
+        const outcome = String(call(code['readRejection'], error));
+        if (outcome === 'duplicate' && 'createOffsetsTable' in code) await attempt('advanceOffset', message);
+        return outcome;
+      }
     };
+    const findTable = () => v.parse(v.object({ TableName: v.string() }), code['createKeysTable']);
+    const read = async (key: string) =>
+      (await send('GetItem', { ...findTable(), Key: { message_key: { S: key } } })).Item;
+    const readExpiry = async (item: v.InferOutput<typeof itemSchema> | undefined): Promise<number> => {
+      const attribute = (await send('DescribeTimeToLive', findTable())).TimeToLiveDescription?.AttributeName ?? '';
+      return Number(item?.[attribute]?.['N']);
+    };
+    const listItems = async () => (await send('Scan', findTable())).Items;
     return {
-      run,
+      run: (...args) => attempt(...args).catch(deadLetter),
       readBalance: async () => Number((await send('GetItem', account)).Item?.['balance']?.['N'] ?? 0),
-      readTtl: async (key) => {
-        const table = v.parse(v.object({ TableName: v.string() }), code['createKeysTable']);
-        const attribute = (await send('DescribeTimeToLive', table)).TimeToLiveDescription?.AttributeName ?? '';
-        const { Item } = await send('GetItem', { ...table, Key: { message_key: { S: key } } });
-        return Number(Item?.[attribute]?.['N']) - Date.now() / 1000;
+      readTtl: async (key) => (await readExpiry(await read(key))) - Date.now() / 1000,
+      age: async (seconds) => {
+        for (const item of await listItems()) {
+          const expires_at = { N: String((await readExpiry(item)) - seconds) };
+          await send('PutItem', { ...findTable(), Item: { ...item, expires_at } });
+        }
+      },
+      // moto has no TTL process.
+      clean: async () => {
+        for (const item of await listItems()) {
+          if ((await readExpiry(item)) < Date.now() / 1000)
+            await send('DeleteItem', { ...findTable(), Key: { message_key: item['message_key'] } });
+        }
+      },
+      plant: async (key) => {
+        await send('PutItem', { ...findTable(), Item: { message_key: { S: key }, subject: { S: 'business data' } } });
+        return () => read(key);
+      },
+      deploy: async (other) => {
+        [files, code] = [other, await importFiles(other)];
       },
     };
   },

@@ -1,37 +1,58 @@
 import { randomUUID } from 'node:crypto';
-import { type ClientSession, MongoClient } from 'mongodb';
-import { onTestFinished } from 'vitest';
+import { MongoClient } from 'mongodb';
+import { expect, onTestFinished } from 'vitest';
 import { services } from '../../services.ts';
-import { call, importFiles, type TestStore } from './store.ts';
+import { call, deadLetter, importFiles, type TestStore } from './store.ts';
 
-export const mongodb: TestStore = {
-  name: 'MongoDB',
+/** What the drivers have in common. */
+interface Client {
+  db(name: string): { command(command: object, options?: object): Promise<unknown> };
+  close(): Promise<void>;
+}
+
+export const defineMongodb = (name: string, connect: () => Client): TestStore => ({
+  name,
   id: 'mongodb',
   install: async (files) => {
-    const code = await importFiles(files);
-    const client = new MongoClient(services.mongodb);
-    const db = client.db(`ddl_${randomUUID()}`);
+    let code = await importFiles(files);
+    const [client, observer] = [connect(), new MongoClient(services.mongodb)];
+    const data = observer.db(`ddl_${randomUUID()}`);
+    const db = client.db(data.databaseName);
     onTestFinished(async () => {
-      await db.dropDatabase();
-      await client.close();
+      await data.dropDatabase();
+      await Promise.all([client.close(), observer.close()]);
     });
     await call(code['createSchema'], db);
-    const accounts = db.collection<{ balance: number }>('account');
+    const [table = 'none'] = /(?<=collection\(')\w+(?='\)\.createIndex)/.exec(files.read('consumer.schema.mjs')) ?? [];
+    const keys = data.collection<{ _id: string; expires_at?: Date; subject?: string }>(table);
+    const accounts = data.collection<{ balance: number }>('account');
     await accounts.insertOne({ balance: 0 });
     return {
-      run: async (name, message, { token, effect } = {}) => {
-        const applyEffect = async (session: ClientSession): Promise<void> => {
-          await accounts.updateOne({}, { $inc: { balance: 1 } }, { session });
+      run: async (exported, message, { token, effect } = {}) => {
+        const applyEffect = async (session: unknown): Promise<void> => {
+          await db.command({ findAndModify: 'account', update: { $inc: { balance: 1 } } }, { session });
           if (effect === 'failing') throw new Error('the effect failed');
         };
-        return String(await call(code[name], db, message, token, effect && applyEffect));
+        try {
+          return String(await call(code[exported], db, message, token, effect && applyEffect));
+        } catch (error) {
+          return deadLetter(error);
+        }
       },
       readBalance: async () => (await accounts.findOne())?.balance ?? Number.NaN,
-      readTtl: async (_id) => {
-        const [name = ''] = /(?<=collection\(')\w+(?='\)\.createIndex)/.exec(files.read('consumer.schema.mjs')) ?? [];
-        const row = await db.collection<{ _id: string; expires_at: Date }>(name).findOne({ _id });
-        return (Number(row?.expires_at) - Date.now()) / 1000;
+      readTtl: async (_id) => (Number((await keys.findOne({ _id }))?.expires_at) - Date.now()) / 1000,
+      age: async (seconds) => {
+        await keys.updateMany({}, [{ $set: { expires_at: { $subtract: ['$expires_at', seconds * 1000] } } }]);
+      },
+      clean: () =>
+        expect.poll(() => keys.countDocuments({ expires_at: { $lt: new Date() } }), { timeout: 30_000 }).toBe(0),
+      plant: async (_id) => {
+        await keys.insertOne({ _id, subject: 'business data' });
+        return () => keys.findOne({ _id });
+      },
+      deploy: async (other) => {
+        code = await importFiles(other);
       },
     };
   },
-};
+});

@@ -1,29 +1,22 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as v from 'valibot';
+import type { Handler } from '../conformance/handler.ts';
 import type { Written } from '../write-files.ts';
 
-export type Message = Readonly<Record<string, string | number | boolean>>;
-
-/** A consumer that runs the written files and follows their comments. Its effect adds 1 to a balance. */
-export interface Handler {
-  /** Runs an export such as `claimKey`, or the script of that name, and returns the outcome. */
-  readonly run: (name: string, message: Message, options?: RunOptions) => Promise<string>;
-  readonly readBalance: () => Promise<number>;
+export interface StoreHandler extends Handler {
   /** The seconds until a key expires, from the store itself. */
   readonly readTtl: (key: string) => Promise<number>;
-}
-
-export interface RunOptions {
-  readonly token?: string;
-  /** A `failing` effect is one that the store rejects. */
-  readonly effect?: 'working' | 'failing';
+  /** Stores business data under a dedup key, and returns a function that reads it back. */
+  readonly plant: (key: string) => Promise<() => Promise<unknown>>;
+  /** Runs other code on the same data from now on. */
+  readonly deploy: (files: Written) => Promise<void>;
 }
 
 export interface TestStore {
   readonly name: string;
   readonly id: string;
-  readonly install: (files: Written) => Promise<Handler>;
+  readonly install: (files: Written) => Promise<StoreHandler>;
 }
 
 /** The exports of the written schema and queries. */
@@ -35,3 +28,10 @@ export async function importFiles({ folder }: Written): Promise<Readonly<Record<
 
 export const call = (exported: unknown, ...args: readonly unknown[]): unknown =>
   v.parse(v.function(), exported)(...args.filter((arg) => arg !== undefined));
+
+/** The comments say to dead-letter a message after INVALID_KEY, which Redis puts at the start of its error. */
+export function deadLetter(error: unknown): string {
+  const code = error instanceof Error ? ('code' in error ? error.code : error.message.split(' ')[0]) : undefined;
+  if (code === 'INVALID_KEY') return 'invalid';
+  throw error;
+}

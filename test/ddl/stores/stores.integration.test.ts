@@ -1,53 +1,26 @@
-import { describe, expect, test } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { createClient } from 'redis';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { folderWith } from '../../cli/folder.ts';
 import { services } from '../../services.ts';
-import { writeFiles } from '../write-files.ts';
-import { dynamodb } from './dynamodb.ts';
-import { mongodb } from './mongodb.ts';
-import { defineRedis } from './redis.ts';
-import type { Message } from './store.ts';
+import { countOutcomes, day, type Message, oneOf, race } from '../conformance/handler.ts';
+import { writeFiles, type Written } from '../write-files.ts';
+import { moduleStores, redisStores, releasedStores, stores } from './stores.ts';
 
-const redisServers = [
-  defineRedis('Redis 7', services.redis),
-  defineRedis('Redis 8', services.redis8),
-  defineRedis('Valkey', services.valkey),
-];
+// What the stores without SQL must do beyond the conformance suites.
 
 const message = { message_key: 'order-1' };
 const effect = 'working';
 const patience = { timeout: 30_000 };
-const day = 86_400;
 
 /** Rounds to 100 s, to allow for the time that the test takes. */
 const expectTtl = (seconds: number, expected: number): void => expect(seconds).toBeCloseTo(expected, -2);
 
-/** Eight workers at once. Returns their outcomes in alphabetical order. */
-const race = async (work: (worker: number) => Promise<string>): Promise<readonly string[]> =>
-  (await Promise.all(Array.from({ length: 8 }, (_, worker) => work(worker)))).toSorted();
-
-const oneOf = (winner: string, others: string): readonly string[] =>
-  [winner, ...Array<string>(7).fill(others)].toSorted();
-
-describe.each([...redisServers, mongodb, dynamodb])('$name', ({ id, install }) => {
+describe.each(stores)('$name', ({ id, install }) => {
   const inbox = '--preset small-webhooks --design inbox-table';
   const installTogether = async (flags: string) => install(await writeFiles(`${inbox} --database ${id} ${flags}`));
   const installClaims = async (flags: string) =>
     install(await writeFiles(`--preset redis-dedup-set --design claim --set inbox.store=${id} ${flags}`));
-
-  test('concurrent duplicates have one effect, and the key is retained for the window', async () => {
-    const { run, readBalance, readTtl } = await installTogether('--window 1d');
-    for (const message_key of ['a', 'A', '$a']) {
-      expect(await race(() => run('applyOnce', { message_key }, { effect }))).toEqual(oneOf('applied', 'duplicate'));
-    }
-    expect(await readBalance()).toBe(3);
-    expectTtl(await readTtl('a'), day);
-  });
-
-  test('a failed effect leaves no key', async () => {
-    const { run, readBalance } = await installTogether('--window 1d');
-    await expect(run('applyOnce', message, { effect: 'failing' })).rejects.toThrow(/effect failed|not an integer/);
-    expect(await run('applyOnce', message, { effect })).toBe('applied');
-    expect(await readBalance()).toBe(1);
-  });
 
   // moto never removes an expired item, so there the condition must accept it.
   test('a key is accepted again after the window', async () => {
@@ -66,21 +39,32 @@ describe.each([...redisServers, mongodb, dynamodb])('$name', ({ id, install }) =
     expectTtl(await readTtl('order-1'), day);
   });
 
-  test('one worker gets a claim, and its completion retains the key for the window', async () => {
+  test('a client that repeats its claim keeps it', async () => {
     const { run, readTtl } = await installClaims('--window 1d --set inbox.claim.expiry=5min');
-    let token = '';
-    const outcomes = await race(async (worker) => {
-      const outcome = await run('claimKey', message, { token: `$${worker}` });
-      if (outcome === 'claimed') token = `$${worker}`;
-      return outcome;
-    });
-    expect(outcomes).toEqual(oneOf('claimed', 'busy'));
+    expect(await countOutcomes(2, () => run('claimKey', message, { token: '$first' }))).toEqual({ claimed: 2 });
     expectTtl(await readTtl('order-1'), 300);
-    expect(await run('claimKey', message, { token })).toBe('claimed');
-    expect(await run('completeClaim', message, { token })).toBe('completed');
-    expect(await run('releaseClaim', message, { token })).toBe('lost');
-    expect(await run('claimKey', message, { token: 'late' })).toBe('duplicate');
-    expectTtl(await readTtl('order-1'), day);
+  });
+
+  test.each([
+    ['applyOnce', `${inbox} --database ${id}`, { effect }],
+    ['insertKey', `${inbox} --set inbox.store=${id}`, {}],
+    ['claimKey', `--preset redis-dedup-set --design claim --set inbox.store=${id}`, { token: 'first' }],
+  ] as const)('%s fails for other data under the key, and leaves it unchanged', async (name, flags, options) => {
+    const { run, plant } = await install(await writeFiles(flags));
+    const read = await plant('order-1');
+    const planted = await read();
+    for (let attempt = 0; attempt < 2; attempt += 1)
+      await expect(run(name, message, options)).rejects.toThrow(/did not write|not a dedup key|ConditionalCheckFailed/);
+    expect(await read()).toEqual(planted);
+  });
+
+  test('code without claims does not take an unfinished claim for a duplicate', async () => {
+    const { run, deploy } = await installTogether('--set inbox.claim.expiry=5min');
+    await run('claimKey', message, { token: 'crashed' });
+    await deploy(await writeFiles(`${inbox} --database ${id}`));
+    await expect(run('applyOnce', message, { effect })).rejects.toThrow(
+      /did not write|is claimed|ConditionalCheckFailed/,
+    );
   });
 
   test('a released claim is free at once, also in an inbox', async () => {
@@ -96,34 +80,46 @@ describe.each([...redisServers, mongodb, dynamodb])('$name', ({ id, install }) =
     expectTtl(await readTtl('order-1'), 1200);
   });
 
-  test('a stalled worker can neither complete nor release a claim that was taken over', async () => {
-    const { run } = await installClaims('--window 1d --set inbox.claim.expiry=3s');
-    await run('claimKey', message, { token: 'stalled' });
-    await expect.poll(() => run('claimKey', message, { token: 'next' }), patience).toBe('claimed');
-    expect(await run('completeClaim', message, { token: 'stalled' })).toBe('lost');
-    expect(await run('releaseClaim', message, { token: 'stalled' })).toBe('lost');
-    expect(await run('completeClaim', message, { token: 'next' })).toBe('completed');
-  });
-
   test('a claim in the store of the effect is completed together with the effect', async () => {
     const { run, readBalance } = await installTogether('--window 1d --set inbox.claim.expiry=5min');
     const token = 'owner';
     await run('claimKey', message, { token });
     expect(await run('completeClaim', message, { token: 'stalled', effect })).toBe('lost');
-    await expect(run('completeClaim', message, { token, effect: 'failing' })).rejects.toThrow(/failed|not an integer/);
+    await expect(run('completeClaim', message, { token, effect: 'failing' })).rejects.toThrow(/failed|not an integer/i);
     expect(await race(() => run('completeClaim', message, { token, effect }))).toEqual(oneOf('completed', 'lost'));
     expect(await readBalance()).toBe(1);
   });
 });
 
-describe.each([mongodb, dynamodb])('$name', ({ id, install }) => {
+describe.each(moduleStores)('$name', ({ id, install }) => {
   test('the parts of a key stay apart, and a missing one is an error', async () => {
     const { run } = await install(await writeFiles(`--preset outbox-relay --for ${id}`));
     expect(await run('applyOnce', { handler: 'a:b', message_key: 'c' }, { effect })).toBe('applied');
     expect(await run('applyOnce', { handler: 'a', message_key: 'b:c' }, { effect })).toBe('applied');
     expect(await run('applyOnce', { handler: 'b', message_key: 'b:c' }, { effect })).toBe('applied');
-    await expect(run('applyOnce', message, { effect })).rejects.toThrow('needs handler, message_key');
+    expect(await run('applyOnce', message, { effect })).toBe('invalid');
   });
+
+  test.each([Number.NaN, 2 ** 53, false])('%s is no key, because different ids could give it', async (message_key) => {
+    const { run } = await install(await writeFiles(`--preset small-webhooks --for ${id}`));
+    expect(await run('applyOnce', { message_key }, { effect })).toBe('invalid');
+  });
+
+  test.each([`--database ${id} --design stored-offsets`, `--for ${id}`])(
+    'with %s, the keys of the ledger outlast its outage of 2 h and a resend after 10 min',
+    async (flags) => {
+      const { run, age, clean } = await install(await writeFiles(`--preset payments-ledger ${flags}`));
+      const partition = { consumer_group: 'ledger', topic: 'payments', log_id: 'log-1', partition_number: 0 };
+      await run('addPartition', { ...partition, offset: 0 });
+      let offset = 0;
+      const deliver = (next: Message) =>
+        run('applyOnce', { ...partition, ...next, previous: offset, offset: (offset += 1) }, { effect });
+      expect(await countOutcomes(20, deliver)).toEqual({ applied: 20 });
+      await age(130 * 60);
+      await clean();
+      expect(await countOutcomes(20, deliver)).toEqual({ duplicate: 20 });
+    },
+  );
 
   test.each([
     ['kafka', { partition_number: 0 }, '-1', ''],
@@ -163,4 +159,74 @@ describe.each([mongodb, dynamodb])('$name', ({ id, install }) => {
     expectTtl(await readTtl('a'), 62 * 60 * 1.2);
     expectTtl(await readTtl('b'), 180);
   });
+});
+
+describe.each(redisStores)('$name', ({ install }) => {
+  test('a message key can be the name of the business data that it changes', async () => {
+    const { run } = await install(await writeFiles('--source sqs --database redis --throughput 10/s'));
+    const deliver = (message_key: string) => run('applyOnce', { message_key, account: 'order:7' }, { effect });
+    expect([await deliver('other'), await deliver('order:7'), await deliver('order:7')]).toEqual([
+      'applied',
+      'applied',
+      'duplicate',
+    ]);
+  });
+});
+
+test('a counter without a TTL is not taken for a dedup key', async () => {
+  const { read } = await writeFiles('--source sqs --database redis --throughput 10/s');
+  const client = await createClient({ url: services.redis }).connect();
+  const keys = ['ddl-test:counter', 'ddl-test:account'];
+  onTestFinished(async () => {
+    await client.del(keys);
+    client.destroy();
+  });
+  await client.incr('ddl-test:counter');
+  await expect(client.eval(read('consumer.apply_once.lua'), { keys, arguments: ['1'] })).rejects.toThrow(
+    'did not write',
+  );
+});
+
+/** A released script as the files of `ddl --directory`. */
+function readReleased(store: string, design: string): Written {
+  const text = readFileSync(new URL(`../released/7136128-${store}-${design}.txt`, import.meta.url), 'utf8');
+  const [head, ...scripts] = text.split('-- name: ');
+  const files: Record<string, string> =
+    store === 'redis'
+      ? Object.fromEntries(scripts.map((script) => [`consumer.${script.split('\n')[0]}.lua`, `${head}-- ${script}`]))
+      : { 'consumer.schema.mjs': text, 'consumer.queries.mjs': text };
+  return { folder: folderWith(files), names: Object.keys(files), read: (name) => files[name] ?? '' };
+}
+
+describe.each(releasedStores)('the keys that 7136128 stored in $name', ({ id, install }) => {
+  const upgrade = id === 'redis' ? ' --upgrade' : '';
+
+  test('are duplicates in an inbox', async () => {
+    const { run, deploy, readBalance } = await install(readReleased(id, 'inbox-table'));
+    const deliver = (next: Message) => run('applyOnce', next, { effect });
+    await countOutcomes(5, deliver);
+    await deploy(await writeFiles(`--source sqs --database ${id} --throughput 10/s${upgrade}`));
+    expect(await countOutcomes(8, deliver)).toEqual({ duplicate: 5, applied: 3 });
+    expect(await countOutcomes(8, deliver)).toEqual({ duplicate: 8 });
+    // In Redis, this is the old name of a hash.
+    expect([await deliver({ message_key: 'account' }), await readBalance()]).toEqual(['applied', 9]);
+  });
+
+  test('are completed or held claims', async () => {
+    const { run, deploy } = await install(readReleased(id, 'claim'));
+    await countOutcomes(5, (next) => run('claimKey', next, { token: 'old' }));
+    await countOutcomes(2, (next) => run('completeClaim', next, { token: 'old' }));
+    await deploy(await writeFiles(`--preset redis-dedup-set --design claim --for ${id}${upgrade}`));
+    const outcomes = await countOutcomes(6, (next) => run('claimKey', next, { token: 'new' }));
+    expect(outcomes).toEqual({ duplicate: 2, busy: 3, claimed: 1 });
+  });
+});
+
+test.each(redisStores)('on $name, a caller of 7136128 can keep its key names', async ({ install }) => {
+  const released = readReleased('redis', 'inbox-table');
+  const { run, deploy } = await install(released);
+  await run('applyOnce', message, { effect });
+  const { read, ...files } = await writeFiles('--source sqs --database redis --throughput 10/s');
+  await deploy({ ...files, read: (name) => read(name).replace('dedup:CONSUMER:', '') });
+  expect(await countOutcomes(3, (next) => run('applyOnce', next, { effect }))).toEqual({ duplicate: 1, applied: 2 });
 });

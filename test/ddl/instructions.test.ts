@@ -1,0 +1,100 @@
+import { describe, expect, test } from 'vitest';
+import { runInMemory } from '../cli/program.ts';
+
+// The comments of a script must fit the profile that it was printed for.
+
+async function print(flags: string): Promise<string> {
+  const { code, stdout, stderr } = await runInMemory(['ddl', ...flags.split(' ')]);
+  if (code !== 0) throw new Error(stderr);
+  return stdout.replaceAll(/\n(?:--|\/\/| )+/g, ' ');
+}
+
+const sqs = '--source sqs --throughput 0.1/s --design inbox-table';
+
+test.each([
+  ['', 5],
+  ['--set consumer.workTime=40ms', 5],
+  ['--set consumer.workTime=8s', 16],
+  ['--set consumer.workTime=1s..8s', 16],
+  ['--set consumer.workTime=1s --set consumer.slowTime=12s', 24],
+  ['--set consumer.workTime=1s --set consumer.batch=10', 20],
+])('the idle limit with "%s" is %i s', async (flags, seconds) => {
+  expect(await print(`${sqs} --database postgres ${flags}`.trim())).toContain(`_timeout = '${seconds * 1000}ms'`);
+  expect(await print(`${sqs} --database mysql ${flags}`.trim())).toContain(`idle_transaction_timeout = ${seconds} `);
+});
+
+describe.each(['postgres', 'mysql', 'redis', 'mongodb', 'dynamodb', 'steps', 'postgres --short'])(
+  '--for %s',
+  (target) => {
+    test('says how the unique columns of the profile become the key', async () => {
+      expect(await print(`--preset webhook-ledger --for ${target}`)).toContain('[provider, event_id] as message_key');
+    });
+
+    test.each([
+      ['[event_id,received_at]', 'Pass event_id as message_key.'],
+      ['[message_key]', undefined],
+    ])('leaves the arrival time and its own names out of %s', async (columns, expected) => {
+      const script = await print(`${sqs} --for ${target} --set inbox.uniqueColumns=${columns}`);
+      expect(/Pass [\w, ]+ as message_key\./.exec(script)?.[0]).toBe(expected);
+    });
+
+    test.each([
+      ['shopify', 'return HTTP 200'],
+      ['celery', 'Celery acknowledges a task that returns or fails'],
+    ])('says what an acknowledgement is for %s', async (source, words) => {
+      expect(await print(`--source ${source} --throughput 1/s --design inbox-table --for ${target}`)).toContain(words);
+    });
+  },
+);
+
+test.each([
+  '--source stripe --database postgres --throughput 1/s',
+  '--source github --database mysql --throughput 1/s --set effect.kind=external-call',
+  '--source shopify --database postgres --throughput 1/s --design time-partitioned-inbox',
+  '--preset small-webhooks',
+  '--preset webhook-ledger',
+])('the cleanup of %s takes the current time', async (flags) => {
+  const script = await print(flags);
+  expect(script).toContain('Pass the current time.');
+  expect(script).not.toContain('has yet to acknowledge');
+});
+
+test.each(['stored-offsets', 'inbox-table', 'time-partitioned-inbox', 'claim', 'stored-offsets --for steps'])(
+  'progress on Kafka is measured against the high watermark with --design %s',
+  async (design) => {
+    expect(await print(`--preset payments-ledger --design ${design}`)).toMatch(
+      /high watermark.*? Use Admin\.listOffsets/,
+    );
+  },
+);
+
+test('a short window that a TTL would not cover is a failure only in the code for that store', async () => {
+  const flags = '--preset payments-ledger --set inbox.shortWindow.length=15min';
+  const { stderr, stdout } = await runInMemory(['ddl', ...flags.split(' '), '--for', 'mongodb']);
+  for (const text of [stderr, stdout]) expect(text).toContain('Failure (window.resend-not-covered)');
+  expect(await print(flags)).not.toContain('Failure');
+});
+
+// "dedup:", a name of 12 characters and a colon are 19 bytes.
+test.each([
+  ['--set inbox.key.type=text', 30 + 19],
+  ['--set inbox.key.type=uuid', 36 + 19],
+  ['--set inbox.key.length=40B', 40],
+])('with %s, the plan and the script have Redis keys of %i bytes', async (key, bytes) => {
+  const flags = `--source sqs --database redis --throughput 10/s ${key}`;
+  expect(await print(flags)).toContain(`dedup keys of ${bytes} bytes, including the prefix`);
+  const size = async (more: string): Promise<string> =>
+    (await runInMemory(['explain', 'inbox.bytes', ...more.split(' ')])).stdout.split('\n')[0] ?? '';
+  expect(await size(flags)).toMatch(/\d [MG]B/);
+  expect(await size(flags)).toBe(
+    await size(`--source sqs --database redis --throughput 10/s --set inbox.key.length=${bytes}B`),
+  );
+});
+
+test.each([
+  '--preset redis-dedup-set',
+  '--preset small-webhooks --for redis',
+  '--preset sqs-fifo-to-dynamodb --for redis',
+])('the scripts of %s require noeviction', async (flags) => {
+  expect((await print(flags)).match(/noeviction/g)).toHaveLength(1);
+});
