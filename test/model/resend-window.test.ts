@@ -116,6 +116,11 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     expect(renderDdl(plan, system)).toContain('13680');
   });
 
+  test.each(['none', '0 s'])('assumes nothing if the outage is stated as %s', (outage) => {
+    const plan = planOf({ ...kafka, ...offsets, producer: { upstreamHorizon: '10 min' }, horizons: { outage } });
+    expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(600 * 1.2);
+  });
+
   test('assumes an outage of an hour if none is set, and gives no tick', () => {
     const unstated = { ...kafka, ...offsets, producer: { upstreamHorizon: '10 min' } };
     const plan = planOf(unstated);

@@ -388,7 +388,7 @@ function shortWindowsOf(inputs: Inputs, retry: number, lag: number) {
   const relay = has('outbox.present') ? republishedAfter(inputs, assumed) : Number.NaN;
   let transit = firstGiven(relay, 0);
   if (read(inputs, 'narrowCheck.checksRetries') === 1) transit += retry;
-  if (has('memory.hasTtl')) transit += firstGiven(lag, 3600);
+  if (has('memory.hasTtl')) transit += firstGiven(lag, has('memory.assumesOutage') ? 3600 : 0);
   const longest = read(inputs, 'narrowCheck.upstreamDelay') + transit;
   const padded = (seconds: number): number => (seconds < 300 ? seconds + 60 : seconds * 1.2);
   const retained = (seconds: number): number =>

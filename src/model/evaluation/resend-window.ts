@@ -4,9 +4,8 @@ import { findUpstreamDelay, lacksIdempotentProducer } from '../delivery/resends.
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import type { InputPath } from '../inputs/index.ts';
-import type { Profile } from '../inputs/profile.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
-import { storeOf } from '../stores/index.ts';
+import { assumesOutage } from '../tables/retention-inputs.ts';
 import { shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { horizonWords } from './horizons.ts';
@@ -21,10 +20,6 @@ export function listMissingDelays({ profile, value }: DesignContext): readonly I
     missing.push('horizons.producerRetry');
   return missing;
 }
-
-/** Whether the short window must outlast a consumer outage that the profile does not state. */
-export const assumesOutage = (profile: Profile): boolean =>
-  storeOf(profile).ttl !== undefined && !profile.inputs.has('horizons.outage');
 
 /** Checks the short-window dedup table of a design against every delay. Undefined if it has no such table. */
 export function checkShortWindow(context: DesignContext, design: Design): ShortWindow | undefined {

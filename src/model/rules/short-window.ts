@@ -1,9 +1,10 @@
 import { hasShortWindow } from '../designs/index.ts';
-import { assumesOutage, checkShortWindow } from '../evaluation/resend-window.ts';
+import { checkShortWindow } from '../evaluation/resend-window.ts';
 import { constants } from '../formula/constants.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
+import { assumesOutage } from '../tables/retention-inputs.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 
 /** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */

@@ -32,6 +32,10 @@ const isStated = (profile: Profile, path: InputPath): boolean => {
 const generations = (profile: Profile): number =>
   quantity(profile, 'inbox.generations') ?? (expiresWhole(profile) ? 1 : Number.NaN);
 
+/** Whether the short window must outlast a consumer outage that the profile does not state. */
+export const assumesOutage = (profile: Profile): boolean =>
+  storeOf(profile).ttl !== undefined && !profile.inputs.has('horizons.outage');
+
 /** The choices that limit retention, as numbers. */
 const limitInputs = {
   'memory.hasTtl': {
@@ -40,6 +44,13 @@ const limitInputs = {
     note: '1 if the dedup store has a TTL, which does not wait for consumers. Otherwise absent.',
     from: ['inbox.store', 'inbox.retention.kind'],
     value: (profile) => (storeOf(profile).ttl === undefined ? Number.NaN : 1),
+  },
+  'memory.assumesOutage': {
+    label: 'the outage under a TTL is assumed',
+    unit: '1',
+    note: '1 if keys expire by TTL and horizons.outage is neither a duration nor none. Otherwise absent.',
+    from: ['inbox.store', 'inbox.retention.kind', 'horizons.outage'],
+    value: (profile) => (assumesOutage(profile) ? 1 : Number.NaN),
   },
   'memory.generations': {
     label: 'generations',

@@ -23,7 +23,7 @@ export const shortWindowFigures = {
     label: 'short-window dedup table: delay of any message',
     unit: 's',
     expression:
-      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? horizon.producerRetry : noTime) + total(noTime, narrowCheck.relayDelay, memory.hasTtl * either(outage.recoveryTime, oneHour)))',
+      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? horizon.producerRetry : noTime) + total(noTime, narrowCheck.relayDelay, memory.hasTtl * either(outage.recoveryTime, memory.assumesOutage * oneHour)))',
     note: 'Retries without an idempotent producer, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage and its drain, by default one hour.',
     source: sections.shortWindow,
   },

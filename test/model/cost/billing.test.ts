@@ -67,7 +67,7 @@ const bills: readonly Bill[] = [
   ['aws-elasticache', 'seven shards', flatInbox, 'monthly', 4200.42],
   ['aws-elasticache', 'hash table growth', { ...inbox, 'inbox.key.length': '30 B' }, 'monthly', 4794.64],
   ['aws-elasticache', 'Valkey', { ...flatInbox, 'inbox.store': 'valkey' }, 'monthly', 3360.34],
-  ['aws-elasticache', 'ten minutes of keys', { design: 'stored-offsets', 'horizons.outage': '0 s' }, 'monthly', 23.36],
+  ['aws-elasticache', 'ten minutes of keys', { design: 'stored-offsets', 'horizons.outage': 'none' }, 'monthly', 23.36],
   ['aws-elasticache-serverless-valkey', 'GiB-hours and ECPUs', flatInbox, 'monthly', 8301.53],
   ['gcp-cloud-sql', 'HA disk', flatInbox, 'monthly', flatGiB * 1.2 * 2 * 0.17],
   ['gcp-memorystore', 'the top band', flatInbox, 'monthly', 136 * 0.03 * 730],
