@@ -25,7 +25,11 @@ export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, { short 
     return { printed: plain, judged: plain };
   }
   const store = findStore(chooseTarget(plan, requested, 'consumer'));
-  if (store?.ttl === undefined || store === storeOf(profile)) return { printed: plan, judged: plan };
+  if (store === undefined || store === storeOf(profile)) return { printed: plan, judged: plan };
+  if (store.ttl === undefined) {
+    const conditions = selected.conditions.filter((condition) => condition.id !== 'keys-are-not-evicted');
+    return { printed: { ...plan, selected: { ...selected, conditions } }, judged: plan };
+  }
   // A TTL does not wait for consumers, so it needs a longer window than a cleanup that does.
   const moved = planAgain(plan, {
     'inbox.store': store.id,

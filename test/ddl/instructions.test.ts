@@ -98,3 +98,10 @@ test.each([
 ])('the scripts of %s require noeviction', async (flags) => {
   expect((await print(flags)).match(/noeviction/g)).toHaveLength(1);
 });
+
+test.each(['postgres', 'mysql --short', 'mongodb'])(
+  '--for %s does not pass on a requirement of Redis',
+  async (target) => {
+    expect(await print(`--preset redis-dedup-set --for ${target}`)).not.toContain('noeviction');
+  },
+);
