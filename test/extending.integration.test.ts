@@ -201,7 +201,7 @@ describe('one file and one line in the registry add', () => {
         const insertAfter = async (hours: number) => {
           await database.query(`UPDATE receipt SET stamped_at = now() - interval '${hours} hours'`);
           await database.query('CALL clean_receipt(now())');
-          return (await database.query(insert, ['0'.repeat(32)])).affectedRows;
+          return (await database.query(insert, ['1'.repeat(32)])).affectedRows;
         };
         expect([await insertAfter(0), await insertAfter(47), await insertAfter(49)]).toEqual([1, 0, 1]);
       } finally {
