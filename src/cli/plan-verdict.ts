@@ -3,8 +3,10 @@ import { type FailOn, refusedBudgetLevels, refusedFindingLevels } from '../gate/
 import { type BudgetVerdict, type Finding, type Gate, isBaselineRule } from '../model/index.ts';
 import { exitCodes, type Verdict } from './verdict.ts';
 
+type Judged = Pick<Finding, 'rule' | 'level'>;
+
 /** The findings that `--fail-on` does not accept. */
-export function refusedFindings(findings: readonly Finding[], failOn: FailOn | undefined): readonly Finding[] {
+export function refusedFindings(findings: readonly Judged[], failOn: FailOn | undefined): readonly Judged[] {
   return findings.filter(({ level }) => refusedFindingLevels(failOn).includes(level));
 }
 
@@ -17,7 +19,7 @@ function refusedBudgets(gate: Gate | undefined, failOn: FailOn | undefined): rea
 }
 
 /** The verdict on one plan and the budgets that it was held against. */
-export function planVerdict(findings: readonly Finding[], gate: Gate | undefined, failOn: FailOn | undefined): Verdict {
+export function planVerdict(findings: readonly Judged[], gate: Gate | undefined, failOn: FailOn | undefined): Verdict {
   const regressions = failOn === 'never' ? [] : findings.map(({ rule }) => rule).filter(isBaselineRule);
   const refused = refusedFindings(findings, failOn).flatMap(({ rule }) => (isBaselineRule(rule) ? [] : rule));
   const broken = refusedBudgets(gate, failOn).map(({ expression }) => expression);

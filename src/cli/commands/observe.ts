@@ -34,6 +34,7 @@ import { readQuantity } from '../numbers.ts';
 import { openOutput } from '../output.ts';
 import { cancelSignal, ProgressBar } from '../progress.ts';
 import { report } from '../skeleton.ts';
+import { planVerdict } from '../plan-verdict.ts';
 import { exitCodes, type Verdict } from '../verdict.ts';
 
 const column = (describe: string, example: string) =>
@@ -187,13 +188,8 @@ const outdatedSummary: Fault = {
 };
 
 function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, written: readonly string[]): Verdict {
-  const rules = findings.filter(({ level }) => refusedFindingLevels(failOn).includes(level)).map(({ rule }) => rule);
-  return rules.length === 0
-    ? { code: exitCodes.fine, says: written }
-    : {
-        code: exitCodes.limitBroken,
-        says: [...written, `Findings at or above --fail-on ${failOn}: ${rules.join(', ')}`],
-      };
+  const { code, says = [] } = planVerdict(findings, undefined, failOn);
+  return { code, says: [...written, ...says] };
 }
 
 /** @throws InputError if no event was usable, with the reasons. */
