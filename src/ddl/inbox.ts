@@ -1,7 +1,7 @@
 import { printQuantity } from '../units/index.ts';
 import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeUniqueColumns } from './message-key.ts';
-import { describeProgress, hidesBacklog } from './replies.ts';
+import { describeProgress, hidesBacklog } from './progress.ts';
 import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { expiringTable, plainTable } from '../model/index.ts';

@@ -1,6 +1,6 @@
 import { type LayoutColumn, readsKafka, sequenceDigits } from '../model/index.ts';
 import type { Dialect } from './dialect.ts';
-import { highWatermarkNote } from './replies.ts';
+import { highWatermarkNote } from './progress.ts';
 import type { SqlTable } from './schedule.ts';
 import { printType } from './table.ts';
 

@@ -5,17 +5,22 @@ import type { SqlTable } from './schedule.ts';
 
 const nilUuid = '00000000-0000-0000-0000-000000000000';
 
+/** In the other tables, equal keys do not discard a message. */
+export const holdsMessageKeys = ({ spec }: SqlTable): boolean => spec.role !== 'offsets' && spec.role !== 'outbox';
+
+/** The names of the columns that come from the message, without the partition, the prefix and the handler. */
+export const listKeyParts = ({ primaryKey }: Layout): readonly string[] =>
+  primaryKey.filter(({ use }) => use === 'key').map(({ name }) => name);
+
 /**
  * The value, as text, that a client sends for a field that was never set. Messages that have it would all share one
  * key. As one part of a key, 0 is an ordinary value, such as the number of a partition.
  */
 function findUnsetValue(layout: Layout, column: LayoutColumn): string | undefined {
+  if (column.use === 'partition') return undefined;
   if (isVariable(column) && column.type !== 'jsonb') return '';
   if (column.type === 'uuid') return nilUuid;
-  return ['smallint', 'int', 'bigint'].includes(column.type) &&
-    layout.primaryKey.filter(({ use }) => use === 'key').length === 1
-    ? '0'
-    : undefined;
+  return ['smallint', 'int', 'bigint'].includes(column.type) && listKeyParts(layout).length === 1 ? '0' : undefined;
 }
 
 /** The same for code that takes every part of a key as text. */
@@ -29,11 +34,11 @@ export interface KeyCheck {
   readonly condition: string;
 }
 
-export function findKeyCheck(sql: Dialect, { table, spec, layout }: SqlTable): KeyCheck | undefined {
-  // In these tables, equal keys do not discard a message.
-  if (spec.role === 'offsets' || spec.role === 'outbox') return undefined;
+export function findKeyCheck(sql: Dialect, sqlTable: SqlTable): KeyCheck | undefined {
+  if (!holdsMessageKeys(sqlTable)) return undefined;
+  const { table, layout } = sqlTable;
   const conditions = layout.primaryKey.flatMap((column) => {
-    const value = column.use === 'partition' ? undefined : findUnsetValue(layout, column);
+    const value = findUnsetValue(layout, column);
     if (value === undefined) return [];
     return `${column.name} <> ${{ '': "''", '0': '0' }[value] ?? sql.uuidLiteral(value)}`;
   });
@@ -47,7 +52,7 @@ export const describeInvalidKey = (sql: Dialect, table: SqlTable): string =>
 
 /** How the unique columns that the profile states become the printed key. */
 export function describeUniqueColumns({ spec, layout, context }: SqlTable): readonly string[] {
-  const key = layout.primaryKey.flatMap(({ name, use }) => (use === 'key' ? name : []));
+  const key = listKeyParts(layout);
   const printed = new Set(layout.primaryKey.map(({ name }) => name));
   // The time of arrival differs for a duplicate.
   const stated = uniqueColumns(context.profile).filter(

@@ -1,5 +1,5 @@
-import { type Plan, readsKafka } from '../model/index.ts';
-import { choice, flag, type Profile, quantity } from '../model/inputs.ts';
+import type { Plan } from '../model/index.ts';
+import { choice, flag } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 
 /** How a consumer answers one kind of source. */
@@ -36,14 +36,12 @@ const replies = {
   },
 } as const satisfies Record<string, Replies>;
 
-const isPushed = (profile: Profile): boolean => flag(profile, 'source.pushes') === true;
-
 /** A queue that the profile does not name could be any of several kinds. The most likely one comes first. */
 function listReplies({ profile }: Plan): readonly Replies[] {
   const system = profile.systems?.source?.id;
   if (choice(profile, 'source.kind') === 'log') return [replies.log];
   if (system?.startsWith('eventbridge') === true) return [replies.eventbridge];
-  if (isPushed(profile)) return [replies.http];
+  if (flag(profile, 'source.pushes') === true) return [replies.http];
   if (system === undefined) return [replies.queue, replies.rabbitmq, replies.http];
   if (system.startsWith('celery')) return [replies.celery];
   return [system === 'rabbitmq' ? replies.rabbitmq : replies.queue];
@@ -57,22 +55,3 @@ export const describeAcknowledgement = (plan: Plan): readonly string[] =>
 /** How to wait for a claim that another worker holds. */
 export const describeWait = (plan: Plan, seconds: number): readonly string[] =>
   listReplies(plan).map(({ wait }) => wait(printQuantity(seconds, 's'), seconds));
-
-/** A sender of webhooks has no backlog that its receiver could ask about. */
-export const hidesBacklog = (profile: Profile): boolean =>
-  isPushed(profile) && quantity(profile, 'source.retention') === undefined;
-
-export const highWatermarkNote =
-  'Use Admin.listOffsets with its default isolation level, READ_UNCOMMITTED. Do not use consumer.endOffsets: with read_committed it stops at an open transaction, and keys would expire while their resends wait behind it.';
-
-/** The time from which cleanup counts the window back, where no stored offset gives it. */
-export function describeProgress(profile: Profile): string {
-  if (hidesBacklog(profile)) return "Pass the current time. The window must cover the sender's retries.";
-  return [
-    'Pass the publish time of the oldest message that any handler has yet to acknowledge. Pass the current time only if no message is waiting, or the keys of a backlog would expire. If you do not know, pass NULL: nothing expires.',
-    ...(readsKafka(profile) ? [`Messages are waiting up to the high watermark. ${highWatermarkNote}`] : []),
-    ...(choice(profile, 'source.kind') === 'queue' && profile.systems?.source === undefined
-      ? ['A receiver of webhooks always passes the current time.']
-      : []),
-  ].join(' ');
-}

@@ -1,12 +1,13 @@
-import { designOf, hasShortWindow, type Plan, readsKafka, type Step, storeOf, type TableSpec } from '../model/index.ts';
+import { designOf, hasShortWindow, type Plan, type Step, storeOf, type TableSpec } from '../model/index.ts';
 import type { DesignId } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 import { joinBlocks, width, wrap } from './comments.ts';
 import { describeDesign, joinsEffect, listRequirements, listSpecs, printTitle, readClaimSeconds } from './design.ts';
 import { describeRetention, readKeys } from './keys.ts';
 import { describeLog } from './log.ts';
-import { describeUniqueColumns } from './message-key.ts';
-import { describeAcknowledgement, hidesBacklog, highWatermarkNote } from './replies.ts';
+import { describeUniqueColumns, holdsMessageKeys } from './message-key.ts';
+import { describeBacklogEnd, hidesBacklog } from './progress.ts';
+import { describeAcknowledgement } from './replies.ts';
 import { readMetric, type SqlTable } from './schedule.ts';
 import type { Side } from './schema.ts';
 import { layOutTable, listNames } from './table.ts';
@@ -113,7 +114,10 @@ function describeCleanup(plan: Plan, table: SqlTable): readonly string[] {
   const keys = readKeys(plan, table);
   const waits = hidesBacklog(plan.profile)
     ? 'Count the window back from the current time.'
-    : `Count the window back from the oldest message that is still unprocessed, not from the current time.${readsKafka(plan.profile) ? ` Messages are waiting up to the high watermark. ${highWatermarkNote}` : ''}`;
+    : [
+        'Count the window back from the oldest message that is still unprocessed, not from the current time.',
+        ...describeBacklogEnd(plan.profile),
+      ].join(' ');
   const method = {
     ttl: ['Give each key that TTL.'],
     delete: ['Delete older rows in batches.', spec.role === 'call-results' ? 'Keep calls without a result.' : waits],
@@ -128,9 +132,9 @@ const printItem = (mark: string, text: string): readonly string[] =>
   wrap(text, width - 8).map((line, at) => `  ${at === 0 ? mark : ' '.repeat(mark.length)} ${line}`);
 
 const describeKey = (table: SqlTable): readonly string[] =>
-  table.spec.role === 'offsets' || table.spec.role === 'outbox'
-    ? []
-    : [...describeUniqueColumns(table), 'Dead-letter a message whose key is missing or empty.'];
+  holdsMessageKeys(table)
+    ? [...describeUniqueColumns(table), 'Dead-letter a message whose key is missing or empty.']
+    : [];
 
 function describeTable(plan: Plan, table: SqlTable): readonly string[] {
   const { columns, primaryKey, indexes } = table.layout;

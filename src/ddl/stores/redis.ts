@@ -1,6 +1,5 @@
 import { countCharacters, listKeyColumns } from '../../model/inputs.ts';
-import { listUnsetValues } from '../message-key.ts';
-import { listNames } from '../table.ts';
+import { listKeyParts, listUnsetValues } from '../message-key.ts';
 import {
   describeLostClaim,
   listClaimOutcomes,
@@ -103,7 +102,7 @@ return 'released'`,
 }
 
 function describeNames({ layout, keyColumns }: StoreKeys, upgrade: boolean): readonly string[] {
-  const parts = listNames(keyColumns.filter(({ use }) => use === 'key'));
+  const parts = listKeyParts(layout);
   const owner = keyColumns.some(({ use }) => use === 'handler') ? 'handler' : 'consumer group';
   return [
     `The dedup key is dedup:CONSUMER:${parts.join(':')}. For CONSUMER, choose a name of the ${owner} that never changes. The prefix keeps its keys apart from business data and from other consumers.${parts.length > 1 ? ' Only the last part may contain a colon.' : ''}`,
