@@ -26,6 +26,7 @@ jobs:
       - run: npm ci
       - run: npm test
         env:
+          TEST_EXHAUSTIVE: '1'
           TEST_REPORT: ${{ runner.temp }}/tests.json
       - name: Fail if a test was skipped
         run: node scripts/test-summary.mjs "$RUNNER_TEMP/tests.json"
