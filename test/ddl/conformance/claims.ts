@@ -71,6 +71,16 @@ export function describeClaims({ name, id, install }: Subject): void {
       expect(await claim('third')).toBe('claimed');
     });
 
+    test('cleanup keeps a held claim, even if the window is shorter than its expiry', async () => {
+      const { claim, complete, age, clean } = await installClaims(
+        '--source sqs --window 1min --set inbox.claim.expiry=5min',
+      );
+      await claim('first');
+      await age(200);
+      await clean();
+      expect([await claim('second'), await complete('first')]).toEqual(['busy', 'completed']);
+    });
+
     // Slack delivers again after 3 s without a response.
     test('by default, a call of 4 s is made once for all deliveries of Slack', async () => {
       const { claim, complete, age } = await installClaims('--source slack');
