@@ -27,7 +27,7 @@ test.each([
   expect(shell(line)).toEqual({ status: 3, stdout: '', stderr: said });
 });
 
-test('a pipe that nobody writes to is given up', { timeout: 30_000 }, () => {
+test('a pipe that nobody writes to is given up', () => {
   const cwd = folderWith({});
   execFileSync('mkfifo', [join(cwd, 'silent')]);
   const { status, stderr } = shell(`'${process.execPath}' '${starter}' plan silent`, cwd);

@@ -54,7 +54,7 @@ describe('the profiles of a check', () => {
     expect(await planned(folderWith(files), ...operands)).toEqual(names);
   });
 
-  it('are refused when a folder holds more than any fleet has', { timeout: 60_000 }, async () => {
+  it('are refused when a folder holds more than any fleet has', async () => {
     const cwd = folderWith({ 'a/0.yaml': '' });
     for (let index = 1; index <= 50_000; index++) linkSync(join(cwd, 'a/0.yaml'), join(cwd, `a/${index}.yaml`));
     const { code, stderr } = await runInMemory(['check', 'a'], { cwd });

@@ -57,7 +57,7 @@ test.each([
   ['a pipe that nobody writes to', 'silent', ['plan', '--throughput', '5/s', '--from', 'silent']],
   ['a pipe that nobody writes to', 'silent', ['observe', '--summary', 'silent']],
   ['a pipe of events', 'silent.csv', ['observe', 'silent.csv', '--key', 'id', '--time', 'at']],
-])('%s is refused in seconds: %s %j', { timeout: 20_000 }, async (_what, pipe, argv) => {
+])('%s is refused in seconds: %s %j', async (_what, pipe, argv) => {
   const cwd = folderWith({});
   execFileSync('mkfifo', [join(cwd, pipe)]);
   // Adds up the pauses instead of sleeping. broken-output.built.test.ts waits in real time.

@@ -99,7 +99,7 @@ test('PGlite is measured with nothing installed, silently in a pipe', async () =
     parts: [{ part: 'heap' }, { part: 'unique index' }, { part: 'cleanup index' }],
     total: { modelledBytesPerRow: expect.closeTo(117.8 + 22.4, 0), measuredBytesPerRow: expect.closeTo(119 + 23.3, 0) },
   });
-}, 60_000);
+});
 
 /** Forwards to a server until the load has begun. After that it neither forwards nor closes any connection. */
 async function startFreezingProxy(address: string) {

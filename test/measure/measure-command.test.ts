@@ -96,4 +96,4 @@ test('loads the partition column of a time-partitioned inbox, with unique keys i
   expect(stderr).toBe('');
   expect(stdout).toContain('time-partitioned inbox, key (timestamp, text 30)');
   expect(stdout).toContain('with no deletes');
-}, 60_000);
+});

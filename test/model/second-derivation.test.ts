@@ -22,7 +22,7 @@ describe('the sheet and the second derivation', () => {
     expect(derived.toSorted()).toEqual(ids.toSorted());
   });
 
-  test('agree at any inputs, and on what is absent', { timeout: 30_000 }, () => {
+  test('agree at any inputs, and on what is absent', () => {
     fc.assert(
       fc.property(fc.oneof(partialInputs(), completeInputs()), (inputs) => {
         expect(differing(inputs)).toEqual([]);

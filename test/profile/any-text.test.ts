@@ -4,8 +4,6 @@ import { inputPaths } from '../../src/model/inputs/index.ts';
 import { InputError, loadProfile } from '../../src/profile/index.ts';
 import { complete, load, sourcesOf } from './sources.ts';
 
-const settings = { timeout: 60_000 };
-
 /** Lets nothing but an InputError without a stack pass for a refusal. */
 function survives(action: () => unknown): void {
   try {
@@ -58,18 +56,18 @@ const madeOf = (maxLength: number): fc.Arbitrary<string> =>
   fc.array(pieces, { maxLength }).map((parts) => parts.join(''));
 
 describe('whatever is given is a profile or an InputError', () => {
-  it('any text', settings, () => {
+  it('any text', () => {
     fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => survives(() => load(text))));
   });
 
-  it('any text of the pieces of a profile', settings, () => {
+  it('any text of the pieces of a profile', () => {
     fc.assert(
       fc.property(madeOf(60), (text) => survives(() => load(text))),
       { numRuns: 500 },
     );
   });
 
-  it('any line put into a good profile', settings, () => {
+  it('any line put into a good profile', () => {
     fc.assert(
       fc.property(madeOf(6), fc.nat(2), (line, at) => {
         const lines = complete.split('\n');
@@ -79,7 +77,7 @@ describe('whatever is given is a profile or an InputError', () => {
     );
   });
 
-  it('any flag', settings, () => {
+  it('any flag', () => {
     const flag = fc.record({
       flag: fc.constantFrom('--set', '--throughput'),
       path: fc.oneof(fc.constantFrom(...inputPaths, 'inbox.key', 'inbox', 'name', 'extends', ''), fc.string()),
@@ -91,7 +89,7 @@ describe('whatever is given is a profile or an InputError', () => {
     );
   });
 
-  it('any values of a program', settings, () => {
+  it('any values of a program', () => {
     const leaf = fc.oneof(fc.double(), fc.string(), fc.boolean(), fc.constant(null), fc.constant(undefined));
     const key = fc.oneof(fc.constantFrom(...words), fc.string());
     const section = fc.dictionary(key, fc.oneof(leaf, fc.array(leaf), fc.dictionary(key, leaf)));

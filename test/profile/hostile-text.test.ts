@@ -110,7 +110,7 @@ describe('no text takes long or takes the process down', () => {
     ['one long key', `${repeated('k', LONGEST - 10)}: 1`],
     ['one long value', `workload: {throughput: ${repeated('9')}/s}`],
     ['one long word in a choice', `effect: {harm: ${repeated('x')}}`],
-  ])('refuses a text full of %s within seconds', { timeout: 20_000 }, (_name, text) => {
+  ])('refuses a text full of %s within seconds', (_name, text) => {
     // CPU time, so that other load on the machine does not count.
     const started = process.cpuUsage();
     const error = (() => {

@@ -66,7 +66,6 @@ function violations(given: Given): readonly string[] {
 
 test.each(systemsAs('source').map((source, seed) => ({ source, seed })))(
   'from $source, every store and effect gets a design that it can run',
-  { timeout: 30_000 },
   ({ source, seed }) => {
     const cases = stores.flatMap((store) =>
       inputs['effect.kind'].choices.map((kind) => ({
@@ -82,7 +81,7 @@ test.each(systemsAs('source').map((source, seed) => ({ source, seed })))(
   },
 );
 
-test('the same is true of any effect system with any dedup store', { timeout: 30_000 }, () => {
+test('the same is true of any effect system with any dedup store', () => {
   const systems = fc.record({
     'source.system': fc.constantFrom(...systemsAs('source')),
     'effect.system': fc.constantFrom(...systemsAs('effect')),
