@@ -1,7 +1,7 @@
 import { InputError } from '../errors/input-error.ts';
 import { findStore, type Plan, type Step } from '../model/index.ts';
 import { listSpecs } from './design.ts';
-import type { Side } from './schema.ts';
+import type { DdlOptions, Side } from './schema.ts';
 
 /** What a design can be printed for. `steps` is the handler steps in words. */
 export const ddlTargets = ['postgres', 'mysql', 'redis', 'mongodb', 'dynamodb', 'steps'] as const;
@@ -38,14 +38,19 @@ export function chooseTarget(plan: Plan, requested: DdlTarget | undefined, side:
 }
 
 /** A script is often piped into a client, so it must not turn into words because a store was left out. */
-export function requireStore(plan: Plan, requested: DdlTarget | undefined): void {
+export function requireStore(plan: Plan, requested: DdlTarget | undefined, { short }: DdlOptions): void {
   if (requested !== undefined || plan.profile.inputs.has('inbox.store')) return;
   if (findStore(readStoreName(plan, 'consumer')) !== undefined) return;
+  // --short rejects every target but SQL.
+  const [targets, alternative] =
+    short === true
+      ? [ddlTargets.filter(isDialect), '']
+      : [ddlTargets, ', or use --for steps for the handler steps in words'];
   throw new InputError([
     {
       place: '--for',
-      message: 'the profile names no dedup store. Choose one, or use --for steps for the handler steps in words',
-      expected: `one of ${ddlTargets.join(', ')}`,
+      message: `the profile names no dedup store. Choose one${alternative}`,
+      expected: `one of ${targets.join(', ')}`,
       example: '--for postgres',
     },
   ]);

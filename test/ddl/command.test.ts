@@ -44,6 +44,7 @@ test.each([
   ['--preset rabbitmq-to-postgres --design stored-offsets', /--design/],
   ['--preset rabbitmq-to-postgres --schema a.b', /not a supported schema name/],
   ['--source kafka --throughput 900/s', /--for: the profile names no dedup store.*--for steps/s],
+  ['--source kafka --throughput 900/s --short', /Choose one\n +expected one of postgres, mysql\n/],
   ['--preset pubsub-to-payment-api', /--for: the profile names no dedup store/],
   ['--preset payments-ledger --short', /--short: applies only to an inbox table or claimed keys/],
   ['--preset payments-ledger-queue --design time-partitioned-inbox --short', /--design inbox-table/],

@@ -75,7 +75,7 @@ export const ddl = command({
           document: 'ddl',
           read,
           compute: (planned) => {
-            requireStore(planned, target);
+            requireStore(planned, target, options);
             return { plan: planned, target, ...options };
           },
           verdict: (_document, planned) => judge(planned),
