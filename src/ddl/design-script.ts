@@ -1,5 +1,7 @@
 import { cleanupOf, designOf, hasShortWindow, type Plan, type TableRole } from '../model/index.ts';
 import { InputError } from '../errors/input-error.ts';
+import { readBatchSize } from './batch/size.ts';
+import { buildBatchTransaction } from './batch/transaction.ts';
 import { describeDesign, listRequirements, listSpecs, printTitle } from './design.ts';
 import type { Dialect } from './dialect.ts';
 import { pauseLimit, scheduleKeys, scheduleShortWindow, type SqlTable } from './schedule.ts';
@@ -81,13 +83,15 @@ function buildConsumer(
   ];
   const calls = withRole(tables, 'call-results');
   const pause = pauseLimit(plan, handlerSeconds);
+  const batch = readBatchSize(plan);
   const parts: DdlPart[] = [];
-  if (log !== undefined) parts.push(...buildStoredOffsets(sql, { log, tables: keys, pause }));
+  if (log !== undefined) parts.push(...buildStoredOffsets(sql, { log, tables: keys, pause, batch }));
   else if (keys.length > 0) {
     parts.push(
       buildSources(sql, keys[0]),
       ...keys.flatMap((table) => buildInbox(sql, table)),
       ...(claims[0] ? buildClaimStatements(sql, plan, claims[0]) : buildInboxTransaction(sql, plan, keys, pause)),
+      ...(batch === undefined ? [] : [buildBatchTransaction(sql, { size: batch, tables: keys, pause })]),
     );
   }
   return [

@@ -47,8 +47,8 @@ export interface RelaySql {
 export interface PartitionSql {
   /** Follows the column list of CREATE TABLE. */
   readonly clause: (column: string) => string;
-  /** The value of the partition column for `:event_time`. */
-  readonly slot: (by: PartitionedBy) => string;
+  /** The value of the partition column for an event time, by default the parameter for it. */
+  readonly slot: (by: PartitionedBy, time?: string) => string;
   /** Creates the ensure, make and drop routines, starting with the one that creates a partition. */
   readonly routines: (inbox: KeyTable, by: PartitionedBy) => readonly string[];
   /** The watermark before any partition is dropped. */
@@ -56,6 +56,13 @@ export interface PartitionSql {
   readonly missingError: string;
   readonly tableNotes: readonly string[];
   readonly maintenanceNotes: readonly string[];
+}
+
+/** The statements that store the keys of a batch. One of them returns `place` and `is_new` for each message. */
+export interface KeyBatch {
+  /** Runs before the transaction, where the insert cannot return rows. */
+  readonly lookup?: WrittenStatement;
+  readonly insert: WrittenStatement;
 }
 
 /** Everything that differs between databases. */
@@ -111,6 +118,7 @@ export interface Dialect {
   readonly partitions: PartitionSql;
   /** Makes an INSERT skip an existing key; empty where the database raises an error instead. */
   readonly skipDuplicate: (columns: readonly string[]) => string;
+  readonly batchKeys: (keys: KeyTable) => KeyBatch;
   /** What the consumer sees when the key exists. */
   readonly duplicateResult: string;
   /** The errors for a key that can never be stored, given the name of the constraint on it. */

@@ -63,9 +63,9 @@ export function listLogTypes(
   return { partition: listTypes(layout.primaryKey), logId, offset };
 }
 
-/** Compares the stored position with `:offset`. */
-export const compareOffset = ({ isNumeric }: Log, operator: '<' | '>='): string =>
-  ['applied_offset', ':offset']
+/** Compares the stored position with a parameter. */
+export const compareOffset = ({ isNumeric }: Log, operator: '<' | '>=', parameter = ':offset'): string =>
+  ['applied_offset', parameter]
     .map((value) => (isNumeric ? value : `lpad(${value}, ${sequenceDigits}, '0')`))
     .join(` ${operator} `);
 

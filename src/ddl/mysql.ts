@@ -1,5 +1,6 @@
 import { contentLength, isVariable, sumOf } from '../model/inputs.ts';
 import { type LayoutColumn, mysql, type Plan } from '../model/index.ts';
+import { batchKeys } from './batch/mysql.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, RelaySql } from './dialect.ts';
 import { dayInSeconds } from './schedule.ts';
@@ -84,7 +85,7 @@ END IF;`,
 export function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
   const schemaName = schema?.replaceAll('`', "'") ?? 'database()';
-  return {
+  const dialect: Dialect = {
     name: 'MySQL and MariaDB',
     store: mysql,
     qualify,
@@ -133,9 +134,9 @@ export function createDialect(schema: string | undefined): Dialect {
     deleteBatch: printDeleteBatch,
     partitions: {
       clause: (column) => `PARTITION BY LIST COLUMNS (${column}) (PARTITION p_none VALUES IN (NULL))`,
-      slot: ({ column, lengthSeconds }) => {
+      slot: ({ column, lengthSeconds }, time = ':event_time_epoch') => {
         const seconds = column === 'event_date' ? dayInSeconds : lengthSeconds;
-        return fromEpoch(`(floor(:event_time_epoch) DIV ${seconds}) * ${seconds}`);
+        return fromEpoch(`(floor(${time}) DIV ${seconds}) * ${seconds}`);
       },
       routines: (inbox, by) => [
         printAdd(inbox, by, qualify),
@@ -151,6 +152,7 @@ export function createDialect(schema: string | undefined): Dialect {
       maintenanceNotes: ['Creating or dropping a partition briefly locks the whole table.'],
     },
     skipDuplicate: () => '',
+    batchKeys: (keys) => batchKeys(dialect, keys),
     duplicateResult: 'Error 1062',
     invalidKeyError: () => 'Error 1048, 1264, 1265, 1366, 1406, 3819 or 4025',
     keepsRow: 'ON DUPLICATE KEY UPDATE topic = topic',
@@ -176,6 +178,7 @@ export function createDialect(schema: string | undefined): Dialect {
       ],
     },
   };
+  return dialect;
 }
 
 /** The design of a plan as SQL for MySQL 8.0.16, MariaDB 10.6 and later. */

@@ -1,4 +1,5 @@
 import { printQuantity } from '../units/index.ts';
+import { buildBatchTransaction } from './batch/transaction.ts';
 import type { Dialect } from './dialect.ts';
 import type { KeyTable, PauseLimit } from './schedule.ts';
 import { buildInbox } from './inbox.ts';
@@ -14,16 +15,22 @@ export interface OffsetsDesign {
   /** The short-window dedup tables, if the design has any. */
   readonly tables: readonly KeyTable[];
   readonly pause: PauseLimit;
+  /** The messages per transaction, if there are several. */
+  readonly batch: number | undefined;
 }
 
 /** Stored offsets, with the short-window dedup tables that the design needs. */
 export function buildStoredOffsets(sql: Dialect, design: OffsetsDesign): readonly DdlPart[] {
-  const [keys] = design.tables;
+  const { log, tables, pause, batch: size } = design;
+  const [keys] = tables;
   return [
     buildSources(sql, keys),
-    buildOffsetsTable(sql, design.log, keys),
-    ...design.tables.flatMap((table) => buildInbox(sql, table)),
+    buildOffsetsTable(sql, log, keys),
+    ...tables.flatMap((table) => buildInbox(sql, table)),
     buildTransaction(sql, design),
+    ...(size === undefined
+      ? []
+      : [buildBatchTransaction(sql, { size, tables, pause, advance: advanceBatch(sql, log) })]),
     ...(keys ? [buildProgress(sql, design)] : []),
     buildDeadLetters(sql, design),
     buildRedrive(sql, design),
@@ -38,6 +45,20 @@ const advance = ({ qualify, now }: Dialect, log: Log): WrittenStatement => ({
     '0 rows: another consumer moved the offset, an earlier record was not applied, or the log changed. ROLLBACK and discard the fetched records. If you still own the partition, call resume_partition again.',
   ],
 });
+
+/** A check of the last offset alone would accept a batch that straddles the stored offset. */
+function advanceBatch(sql: Dialect, log: Log): WrittenStatement {
+  const single = advance(sql, log);
+  return {
+    name: 'advance_batch_offset',
+    sql: `${single.sql}\n  AND ${compareOffset(log, '<', ':first_record_offset')}`,
+    notes: [
+      'Pass the offset of the last record, and the "previous" and the offset of the first. Run it even if every key is a duplicate.',
+      ...single.notes,
+      'A batch that straddles the stored offset also changes 0 rows. After you resume, only its new records are delivered.',
+    ],
+  };
+}
 
 const withoutNotes = (statement: WrittenStatement): WrittenStatement => ({ ...statement, notes: [] });
 

@@ -1,4 +1,5 @@
 import { type LayoutColumn, type Plan, postgres, type TableContext } from '../model/index.ts';
+import { batchKeys } from './batch/postgres.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, RelaySql } from './dialect.ts';
 import {
@@ -62,7 +63,7 @@ function configureVacuum(table: string, { profile, section }: TableContext): Ret
 
 export function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
-  return {
+  const dialect: Dialect = {
     name: 'PostgreSQL',
     store: postgres,
     qualify,
@@ -105,10 +106,8 @@ export function createDialect(schema: string | undefined): Dialect {
     deleteBatch: printDeleteBatch,
     partitions: {
       clause: (column) => `PARTITION BY RANGE (${column})`,
-      slot: (by) =>
-        by.column === 'event_date'
-          ? `(:event_time::timestamptz AT TIME ZONE 'UTC')::date`
-          : roundToPartition(':event_time::timestamptz', by),
+      slot: (by, time = ':event_time::timestamptz') =>
+        by.column === 'event_date' ? `(${time} AT TIME ZONE 'UTC')::date` : roundToPartition(time, by),
       routines: (inbox, by) => [
         bindToSchema(printEnsure(inbox, by), schema),
         `REVOKE ALL ON FUNCTION ${qualify(`ensure_${inbox.table}_partition`)}(timestamptz) FROM PUBLIC`,
@@ -124,6 +123,7 @@ export function createDialect(schema: string | undefined): Dialect {
       maintenanceNotes: ['Dropping a partition briefly locks the whole table. Creating one does not block consumers.'],
     },
     skipDuplicate: (columns) => `ON CONFLICT (${columns.join(', ')}) DO NOTHING`,
+    batchKeys: (keys) => batchKeys(dialect, keys),
     duplicateResult: '0 rows',
     invalidKeyError: (constraint) =>
       `Error 22xxx, 23502${constraint === undefined ? ' or 54000' : `, 54000 or 23514 on ${constraint}`}`,
@@ -149,6 +149,7 @@ export function createDialect(schema: string | undefined): Dialect {
       addCheck: ['Existing rows are not checked, so the table is neither read nor rewritten.'],
     },
   };
+  return dialect;
 }
 
 /** The design of a plan as SQL for PostgreSQL 12 and later. */

@@ -10,6 +10,8 @@ export interface WrittenStatement {
   readonly query?: string;
   /** It calls a routine that returns a row. */
   readonly hasResult?: true;
+  /** It returns a row for each message of a batch. */
+  readonly hasRows?: true;
   readonly sql: string;
   readonly notes: readonly string[];
 }

@@ -1,6 +1,7 @@
 import { designOf, hasShortWindow, type Plan, type Step, storeOf, type TableSpec } from '../model/index.ts';
 import type { DesignId } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
+import { describeBatch, listBatchSteps } from './batch/words.ts';
 import { joinBlocks, width, wrap } from './comments.ts';
 import { describeDesign, joinsEffect, listRequirements, listSpecs, printTitle, readClaimSeconds } from './design.ts';
 import { describeRetention, readKeys } from './keys.ts';
@@ -131,6 +132,9 @@ function describeCleanup(plan: Plan, table: SqlTable): readonly string[] {
 const printItem = (mark: string, text: string): readonly string[] =>
   wrap(text, width - 8).map((line, at) => `  ${at === 0 ? mark : ' '.repeat(mark.length)} ${line}`);
 
+const numberSteps = (steps: readonly string[]): readonly string[] =>
+  steps.flatMap((step, at) => printItem(`${at + 1}.`, step));
+
 const describeKey = (table: SqlTable): readonly string[] =>
   holdsMessageKeys(table)
     ? [...describeUniqueColumns(table), 'Dead-letter a message whose key is missing or empty.']
@@ -156,8 +160,12 @@ const layOutInOwnStore = ({ profile }: Plan, spec: TableSpec): SqlTable =>
 export function describeSide(plan: Plan, side: Side): readonly (readonly string[])[] {
   const tables = listSpecs(plan, side).map((spec) => layOutInOwnStore(plan, spec));
   if (side === 'producer' && tables.length === 0) return [];
-  const steps = listSteps(plan, tables, side).flatMap((step, at) => printItem(`${at + 1}.`, step));
-  return [...tables.map((table) => describeTable(plan, table)), [`Steps of the ${side}`, ...steps]];
+  const batch = side === 'consumer' ? describeBatch(plan, listBatchSteps) : [];
+  return [
+    ...tables.map((table) => describeTable(plan, table)),
+    [`Steps of the ${side}`, ...numberSteps(listSteps(plan, tables, side))],
+    ...(batch.length === 0 ? [] : [['Steps for a batch', ...numberSteps(batch)]]),
+  ];
 }
 
 /** A design in words, for any store. */

@@ -53,6 +53,16 @@ describe.each(['inbox-table', 'claim'])('--short --design %s', (design) => {
   });
 });
 
+test.each(['postgres', 'mysql'] as const)('a crowded batch on %s fits too', (dialect) => {
+  const { claim: _claim, ...inbox } = crowded.inbox;
+  const values = { ...crowded, design: 'inbox-table', inbox: { ...inbox, messagesPerTransaction: 50 } };
+  for (const preset of ['outbox-to-broker', 'webhook-ledger']) {
+    const script = renderDdl(planPreset(preset, values), dialect, { short: true, schema: 'public' });
+    expect(script).toContain('insert_inbox_batch(');
+    expect(countLines(script)).toBeLessThanOrEqual(40);
+  }
+});
+
 test('a recommended time-partitioned inbox becomes a plain table, and the script says so', async () => {
   const { code, stdout } = await runInMemory(['ddl', '--preset', 'payments-ledger-queue', '--short']);
   expect(code).toBe(0);

@@ -1,3 +1,4 @@
+import type { BatchWrites } from '../batch/words.ts';
 import type { Keys } from '../keys.ts';
 import type { Log } from '../log.ts';
 import { listUnsetValues } from '../message-key.ts';
@@ -34,6 +35,8 @@ export interface StoreCode {
   readonly id: string;
   readonly subject: string;
   readonly extension: 'lua' | 'mjs';
+  /** How to run a batch with this code, where one transaction can hold several messages. */
+  readonly describeBatch?: (writes: BatchWrites) => readonly string[];
   readonly build: (design: StoreDesign) => {
     readonly notes: readonly string[];
     readonly schema: readonly Snippet[];

@@ -1,3 +1,4 @@
+import { describeDynamodbBatch } from '../batch/words.ts';
 import type { Log } from '../log.ts';
 import {
   actions,
@@ -238,6 +239,7 @@ export const dynamodbCode: StoreCode = {
   id: 'dynamodb',
   subject: 'JavaScript for DynamoDB',
   extension: 'mjs',
+  describeBatch: describeDynamodbBatch,
   build: ({ keys, log }) => ({
     notes: [
       'Each export gives the request for the API action that its comment names. Send it with the low-level client, not the document client.',

@@ -1,3 +1,4 @@
+import { describeMongodbBatch } from '../batch/words.ts';
 import type { Log } from '../log.ts';
 import {
   checkOrder,
@@ -227,6 +228,7 @@ export const mongodbCode: StoreCode = {
   id: 'mongodb',
   subject: 'JavaScript for MongoDB',
   extension: 'mjs',
+  describeBatch: describeMongodbBatch,
   build: ({ keys, log }) => ({
     notes: ['db is a Db of the Node.js driver, version 5 or later.', invalidKeyNote],
     schema: [printSchema({ keys, log })],

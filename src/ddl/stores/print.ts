@@ -1,5 +1,6 @@
 import { cleanupOf, findStore, type Plan, storeOf } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
+import { describeBatch } from '../batch/words.ts';
 import { comment, joinBlocks } from '../comments.ts';
 import { describeDesign, joinsEffect, listRequirements, listSpecs, printTitle, readClaimSeconds } from '../design.ts';
 import { describeRetention, readKeys } from '../keys.ts';
@@ -71,6 +72,7 @@ function buildCode(plan: Plan, store: StoreCode, options: DdlOptions, problems: 
     ...(design.keys ? describeKeys(plan, design.keys) : []),
     ...(design.log ? [design.log.notes.identity] : []),
     ...notes,
+    ...(store.describeBatch ? describeBatch(plan, store.describeBatch) : []),
     ...describeAcknowledgement(plan),
     ...listRequirements(plan),
   ];

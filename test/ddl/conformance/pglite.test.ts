@@ -1,4 +1,5 @@
 import { startPglite } from '../pglite.ts';
+import { describeBatches } from './batch.ts';
 import { describeClaims } from './claims.ts';
 import { describeInbox } from './inbox.ts';
 import { type Borrow, defineSql } from './sql.ts';
@@ -15,6 +16,8 @@ async function open(): Promise<Borrow> {
     return result;
   };
 }
+
+describeBatches({ name: 'PGlite', dialect: 'postgres', open });
 
 for (const subject of defineSql('PGlite', 'postgres', open)) {
   describeInbox(subject);

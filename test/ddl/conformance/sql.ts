@@ -13,14 +13,14 @@ interface Query {
   readonly sql: string;
 }
 
-interface Printed {
+export interface Printed {
   readonly schema: string;
   readonly queries: readonly Query[];
 }
 
 const unwrap = (comment = ''): string => comment.replaceAll(/\n?^-- /gm, ' ');
 
-async function printFiles(flags: string): Promise<Printed> {
+export async function printFiles(flags: string): Promise<Printed> {
   const { read } = await writeFiles(flags);
   const found = read('consumer.queries.sql').matchAll(
     /^-- name: (\w+) .*\n(?:-- Parameters: (.*)\n)?((?:--.*\n)*)([^;]+)/gm,
@@ -34,7 +34,7 @@ async function printFiles(flags: string): Promise<Printed> {
   return { schema: read('consumer.schema.sql'), queries };
 }
 
-async function printShort(flags: string): Promise<Printed> {
+export async function printShort(flags: string): Promise<Printed> {
   const { code, stdout, stderr } = await runInMemory(['ddl', '--short', ...flags.split(' ')]);
   if (code !== 0) throw new Error(stderr);
   const found = stdout.matchAll(/^(?:-- ([a-z_]+)(?:\((.*?)\))?: (.*\n(?:-- \S.*\n)*))?(-- {3}[^;]+)/gm);

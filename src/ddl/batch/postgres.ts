@@ -1,0 +1,39 @@
+import type { LayoutColumn } from '../../model/index.ts';
+import type { Dialect, KeyBatch } from '../dialect.ts';
+import type { KeyTable } from '../schedule.ts';
+import { listNames } from '../table.ts';
+
+/** One statement inserts the keys and reports which messages it inserted them for. */
+export function batchKeys(sql: Dialect, { table, layout, keyColumns, cleanup }: KeyTable): KeyBatch {
+  const names = listNames(layout.primaryKey);
+  const key = names.join(', ');
+  const printArray = (column: LayoutColumn): string =>
+    `:${column.name}s::${sql.types.key(column, keyColumns).replace(/ COLLATE .*/, '')}[]`;
+  const fields = listNames(keyColumns);
+  const inputs =
+    cleanup.kind === 'partitions'
+      ? {
+          arrays: [':event_times::timestamptz[]', ...keyColumns.map(printArray)],
+          fields: ['event_time', ...fields],
+          values: [`${sql.partitions.slot(cleanup, 'event_time')} AS ${cleanup.column}`, ...fields],
+        }
+      : { arrays: keyColumns.map(printArray), fields, values: fields };
+  return {
+    insert: {
+      name: `insert_${table}_batch`,
+      hasRows: true,
+      sql: `WITH batch AS (
+  SELECT place, ${inputs.values.join(', ')}
+  FROM unnest(${inputs.arrays.join(', ')}) WITH ORDINALITY AS message (${inputs.fields.join(', ')}, place)
+), inserted AS (
+  INSERT INTO ${sql.qualify(table)} (${key}) SELECT ${key} FROM batch ORDER BY ${key}
+  ${sql.skipDuplicate(names)} RETURNING ${key}
+)
+SELECT place, inserted.${names[0]} IS NOT NULL AND place = min(place) OVER (PARTITION BY ${key}) AS is_new
+FROM batch LEFT JOIN inserted USING (${key}) ORDER BY place`,
+      notes: [
+        'Each parameter is an array with one element per message. Returns one row per message, with its place from 1. is_new is true only for the first message with a key that was not stored.',
+      ],
+    },
+  };
+}

@@ -1,0 +1,21 @@
+import type { Plan } from '../../model/index.ts';
+import { quantity } from '../../model/inputs.ts';
+import { joinsEffect, listSpecs } from '../design.ts';
+
+/** The messages per transaction, if there are several and the design commits its state with their effects. */
+export function readBatchSize(plan: Plan): number | undefined {
+  const size = Math.ceil(quantity(plan.profile, 'inbox.messagesPerTransaction') ?? 1);
+  const sharesTransaction = listSpecs(plan, 'consumer').some(
+    (spec) => spec.role === 'offsets' || (joinsEffect(plan, spec) && spec.steps(plan.profile).includes('insert-key')),
+  );
+  return size > 1 && sharesTransaction ? size : undefined;
+}
+
+export const describeBatchSize = (size: number): string =>
+  `Process up to ${size} messages in one transaction (inbox.messagesPerTransaction).`;
+
+/** The code for one message already tells apart invalid keys, missing partitions and failing effects. */
+export const retrySinglyNote = 'After any error, roll back and retry the batch one message at a time.';
+
+export const onePartitionNote =
+  'Take the batch from one partition: consecutive records, each once. The plan assumes one offset write per batch.';
