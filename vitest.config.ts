@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
 /** `.ci/run` collects JSON reports to count the tests of all tiers. */
@@ -6,6 +7,21 @@ const report = process.env['TEST_REPORT'];
 const built = 'test/**/*.built.test.ts';
 const integration = 'test/**/*.integration.test.ts';
 const build = 'test/build-when-stale.ts';
+
+/**
+ * Integration files that use no server, or only schemas, databases, keys and topics that no other file in this list
+ * uses. All others run alone, because they read or change server-wide state, or because CPU load changes their results.
+ */
+const independent = [
+  // Of the files that create the fixed DynamoDB tables, only this one may be listed.
+  'ddl/conformance/servers',
+  'ddl/{claims,exactly-once,invalid-keys,queries,shapes,stated-indexes,transactions,upgrade,upgrade-in-place}',
+  'ddl/kafka/operations',
+  'observe/{clickhouse,postgres,recipes,spark,trino}',
+  'page/*',
+  'settings/table/replay',
+  '{extending,install,workflows}',
+].map((name) => `test/${name}.integration.test.ts`);
 
 export default defineConfig({
   test: {
@@ -26,15 +42,26 @@ export default defineConfig({
         test: { name: 'source', include: ['test/**/*.test.ts'], exclude: [built, integration], isolate: false },
       },
       { extends: true, test: { name: 'built', include: [built], globalSetup: build, isolate: false } },
-      // One file at a time: some tests read server-wide state, such as the memory of Redis.
       {
         extends: true,
         test: {
-          name: 'integration',
+          name: 'integration-parallel',
+          include: independent,
+          globalSetup: build,
+          // The files share one set of servers, with its connection limits and its disk.
+          maxWorkers: Math.min(availableParallelism(), 4),
+          sequence: { groupOrder: 1 },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'integration-serial',
           include: [integration],
+          exclude: independent,
           globalSetup: build,
           fileParallelism: false,
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 2 },
         },
       },
     ],

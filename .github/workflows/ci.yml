@@ -34,8 +34,15 @@ jobs:
       - run: npm run check --ignore-scripts
 
   integration:
+    name: Integration (${{ matrix.area }})
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        area: [ddl, drill, measure, observe, page, rest]
+    env:
+      TEST_EXHAUSTIVE: '1'
     # The tests install their servers from Debian's packages, which needs root.
     container:
       image: debian:12
@@ -57,6 +64,6 @@ jobs:
           init-shell: none
       - run: npm ci
       - name: Run the integration tests
-        run: TEST_REPORT="$RUNNER_TEMP/tests.json" npm run test:integration
+        run: TEST_REPORT="$RUNNER_TEMP/tests.json" npm run test:${{ matrix.area }}
       - name: Fail if a test was skipped
         run: node scripts/test-summary.mjs "$RUNNER_TEMP/tests.json"
