@@ -5,6 +5,7 @@ import { loadProfile, plan, type Plan, type ProfileValues } from '../../../src/i
 
 const planWith = (values: ProfileValues): Plan => plan(loadProfile({ values }));
 const listRules = ({ findings }: Plan): readonly string[] => findings.map(({ rule }) => rule);
+const read = ({ figures }: Plan, id: string): number => figures.get(id)?.value ?? Number.NaN;
 const oneShard = { shards: 1 };
 
 test('a database above its target utilization is near capacity, even if the high estimate fits', () => {
@@ -18,7 +19,7 @@ test('a database above its target utilization is near capacity, even if the high
       provision: { ...oneShard, utilization: '70%', existing: { vcpus: 4, utilization } },
     });
   const busy = planOn('65%');
-  expect(busy.figures.get('provision.vcpusHigh')?.value).toBeLessThan(4 * (1 - 0.65));
+  expect(read(busy, 'provision.vcpusHigh')).toBeLessThan(4 * (1 - 0.65));
   expect(listRules(busy)).toContain('store.near-capacity');
   expect(listRules(planOn('50%'))).not.toContain('store.near-capacity');
 });
@@ -39,9 +40,8 @@ test('wide rows in MySQL get a larger instance for their disk bandwidth alone', 
       provision: { ...oneShard, utilization: '70%' },
     });
   const [narrow, wide] = [planRows('15 B'), planRows('1500 B')];
-  expect([narrow, wide].map(({ figures }) => figures.get('provision.nodeVcpus')?.value)).toEqual([2, 4]);
-  const usageOfSmaller = (need: string, capacity: string): number =>
-    Number(wide.figures.get(need)?.value) / Number(narrow.figures.get(capacity)?.value);
+  expect([narrow, wide].map((planned) => read(planned, 'provision.nodeVcpus'))).toEqual([2, 4]);
+  const usageOfSmaller = (need: string, capacity: string): number => read(wide, need) / read(narrow, capacity);
   expect(usageOfSmaller('provision.vcpus', 'provision.nodeVcpus')).toBeLessThan(0.7);
   expect(usageOfSmaller('provision.iops', 'provision.nodeIops')).toBeLessThan(0.7);
   expect(usageOfSmaller('provision.bandwidth', 'provision.nodeBandwidth')).toBeGreaterThan(0.7);
