@@ -34,12 +34,21 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     maxWorkers: '100%',
+    // Transforming the sources again would take a tenth of every run.
+    experimental: { fsModuleCache: true },
     coverage: { include: ['src/**'] },
     projects: [
       // Importing the model takes longer than most test files, and it is pure, so files share it.
       {
         extends: true,
-        test: { name: 'source', include: ['test/**/*.test.ts'], exclude: [built, integration], isolate: false },
+        test: {
+          name: 'source',
+          include: ['test/**/*.test.ts'],
+          exclude: [built, integration],
+          isolate: false,
+          // Optimizing the WebAssembly of PGlite takes more CPU time than it saves in tests this short.
+          execArgv: ['--liftoff-only'],
+        },
       },
       { extends: true, test: { name: 'built', include: [built], globalSetup: build, isolate: false } },
       {
