@@ -4,12 +4,13 @@ import { readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runBuilt, starter } from './built-program.ts';
 import { runInMemory } from './program.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const shell = (line: string) =>
   spawnSync('bash', ['-o', 'pipefail', '-c', line], { encoding: 'utf8', maxBuffer: 2 ** 26 });
 const program = `'${process.execPath}' '${starter}'`;
 
-test.each([
+const commandLines = [
   ['plan', '--preset', 'payments-ledger'],
   ['plan', '--preset', 'payments-ledger', '--set', 'inbox.store=postgres', '--format', 'json'],
   ['plan', '--preset', 'payments-ledger-queue', '--set', 'inbox.store=redis', '--format', 'markdown'],
@@ -18,9 +19,14 @@ test.each([
   ['presets'],
   ['--version'],
   ['-V'],
-])('the built program prints what its source prints: %s %s %s %s', async (...argv) => {
-  expect(runBuilt(argv)).toEqual(await runInMemory(argv));
-});
+];
+
+test.each(sampleCases(commandLines, 3))(
+  'the built program prints what its source prints: %s %s %s %s',
+  async (...argv) => {
+    expect(runBuilt(argv)).toEqual(await runInMemory(argv));
+  },
+);
 
 test('a reader that stops reading is no error', () => {
   for (const command of ['plan --preset payments-ledger', 'schema', 'plan --help']) {

@@ -11,6 +11,7 @@ import { folderWith } from './folder.ts';
 import { malformedFlags } from './malformed/flags.ts';
 import { paste, splitAsShell } from './paste.ts';
 import { runInMemory } from './program.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const listed: Readonly<Record<string, Listed>> = commands;
 const loaded = new Map(
@@ -60,7 +61,9 @@ test('the examples are found', () => {
   expect(inErrors.length).toBeGreaterThan(15);
 });
 
-test.each(lines.filter((line) => !isParsedOnly(line)))('%s runs', async (line) => {
+const runnable = lines.filter((line) => !isParsedOnly(line));
+
+test.each(sampleCases(runnable, 4))('%s runs', async (line) => {
   const cwd = createProject(line.startsWith('sensitivity') ? { 'work/service.yaml': ranged } : {});
   // The number of samples affects only the time.
   const isSampled = /^sensitivity|^plan .*\.\./.test(line);

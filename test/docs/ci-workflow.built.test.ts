@@ -8,6 +8,7 @@ import { parse } from 'yaml';
 import { version } from '../../src/version.ts';
 import { starter } from '../cli/built-program.ts';
 import { folderWith } from '../cli/folder.ts';
+import { byEffort } from '../effort.ts';
 
 const readDoc = (file: string): string => readFileSync(new URL(`../../docs/${file}`, import.meta.url), 'utf8');
 
@@ -142,44 +143,47 @@ function runGitlab(repository: Repository): Run {
   return { ...result, artifacts: job.artifacts.paths };
 }
 
-describe.each([
-  ['GitHub', runGithub],
-  ['GitLab', runGitlab],
-])('the %s template', { timeout: 120_000 }, (_name, runPipeline) => {
-  function openPullRequest(change: string): Run & { readonly comment: string; readonly junit: string } {
-    const repository = createRepository(orders + change);
-    const run = runPipeline(repository);
-    const build = join(repository.root, 'build');
-    expect(
-      run.artifacts.filter((file) => existsSync(join(build, file))),
-      run.log,
-    ).toEqual(['comment.md', 'report.xml', 'check.json']);
-    const comment = readFileSync(join(repository.root, 'posted.md'), 'utf8');
-    return { ...run, comment, junit: readFileSync(join(build, 'report.xml'), 'utf8') };
-  }
+const github = ['GitHub', runGithub] as const;
+const gitlab = ['GitLab', runGitlab] as const;
 
-  it('fails a window that is shorter than the dead-letter delay of 3 d, and says what to do', () => {
-    const { code, log, comment, junit } = openPullRequest('inbox: { window: 1d }\n');
-    expect(code, log).toBe(1);
-    for (const report of [log, comment]) expect(report).toContain('2 passed, 1 failed');
-    expect(junit).toMatch(/<testsuites [^>]*failures="2" errors="0"/);
-    const [open = ''] = comment.split('<details>');
-    expect(open).toMatch(
-      /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*window.not-covered.*<br>→ .*`inbox.window` \| 7 d \| 1 d.*guarantee.*size.*cost/s,
-    );
-    expect(open).not.toMatch(/mail|reports/);
-  });
+describe.each(byEffort<readonly (typeof github | typeof gitlab)[]>([github], [github, gitlab]))(
+  'the %s template',
+  (_name, runPipeline) => {
+    function openPullRequest(change: string): Run & { readonly comment: string; readonly junit: string } {
+      const repository = createRepository(orders + change);
+      const run = runPipeline(repository);
+      const build = join(repository.root, 'build');
+      expect(
+        run.artifacts.filter((file) => existsSync(join(build, file))),
+        run.log,
+      ).toEqual(['comment.md', 'report.xml', 'check.json']);
+      const comment = readFileSync(join(repository.root, 'posted.md'), 'utf8');
+      return { ...run, comment, junit: readFileSync(join(build, 'report.xml'), 'utf8') };
+    }
 
-  it('fails keys that move out of the transaction', () => {
-    const { code, log, comment } = openPullRequest('effect: { transactional: false }\n');
-    expect(code, log).toBe(1);
-    expect(comment).toContain('### ✗ services/orders.yaml\n\n**The guarantee is weaker');
-  });
+    it('fails a window that is shorter than the dead-letter delay of 3 d, and says what to do', () => {
+      const { code, log, comment, junit } = openPullRequest('inbox: { window: 1d }\n');
+      expect(code, log).toBe(1);
+      for (const report of [log, comment]) expect(report).toContain('2 passed, 1 failed');
+      expect(junit).toMatch(/<testsuites [^>]*failures="2" errors="0"/);
+      const [open = ''] = comment.split('<details>');
+      expect(open).toMatch(
+        /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*window.not-covered.*<br>→ .*`inbox.window` \| 7 d \| 1 d.*guarantee.*size.*cost/s,
+      );
+      expect(open).not.toMatch(/mail|reports/);
+    });
 
-  it('passes 5% more traffic, next to a stateless service and a later change on main', () => {
-    const { code, log, comment } = openPullRequest('workload: { throughput: 420/s }\n');
-    expect(code, log).toBe(0);
-    expect(comment).toContain('## Deduplication check: 3 passed\n');
-    expect(comment).toContain('`workload.throughput` | 400 msg/s | 420 msg/s');
-  });
-});
+    it('fails keys that move out of the transaction', () => {
+      const { code, log, comment } = openPullRequest('effect: { transactional: false }\n');
+      expect(code, log).toBe(1);
+      expect(comment).toContain('### ✗ services/orders.yaml\n\n**The guarantee is weaker');
+    });
+
+    it('passes 5% more traffic, next to a stateless service and a later change on main', () => {
+      const { code, log, comment } = openPullRequest('workload: { throughput: 420/s }\n');
+      expect(code, log).toBe(0);
+      expect(comment).toContain('## Deduplication check: 3 passed\n');
+      expect(comment).toContain('`workload.throughput` | 400 msg/s | 420 msg/s');
+    });
+  },
+);

@@ -6,6 +6,7 @@ import { printExact } from '../../src/units/index.ts';
 import { figures } from './figures.ts';
 import { budgetsOf } from './reading.ts';
 import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
+import { byEffort } from '../effort.ts';
 
 function verdictOf(text: string, given = figures(), baseline: Baseline = noBaseline, limit?: string): BudgetVerdict {
   const budgets = budgetsOf(text, limit === undefined ? {} : { baseline: limit });
@@ -98,7 +99,7 @@ describe('a budget held against a plan', () => {
         expect(verdictOf(`${id} <= ${limit}`, figures({ [id]: value * 1.000_001 })).outcome, limit).toBe('broken');
         expect(verdictOf(`${limit} < ${id}`, figures({ [id]: value })).outcome, limit).toBe('broken');
       }),
-      { numRuns: 500 },
+      { numRuns: byEffort(50, 500) },
     );
   });
 

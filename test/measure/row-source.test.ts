@@ -5,6 +5,7 @@ import type { KeyOrder, RowShape } from '../../src/measure/row-shape.ts';
 import { rowSource } from '../../src/measure/row-source.ts';
 import { StoreError } from '../../src/connections/driver.ts';
 import { shapeInbox } from './tables.ts';
+import { byEffort } from '../effort.ts';
 
 interface Inbox extends KeyOrder {
   readonly keyColumns: readonly Column[];
@@ -46,7 +47,7 @@ test('keys are unique, and the same in every run', () => {
       expect(new Set(first).size).toBe(2000);
       expect(keys(any, 2000)).toEqual(first);
     }),
-    { numRuns: 60 },
+    { numRuns: byEffort(15, 60) },
   );
 });
 
@@ -64,7 +65,7 @@ test('text and bytes have exactly the length that the shape says', () => {
         }
       }
     }),
-    { numRuns: 60 },
+    { numRuns: byEffort(15, 60) },
   );
 });
 

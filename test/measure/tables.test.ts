@@ -15,6 +15,7 @@ import { plan } from '../../src/model/plan/plan.ts';
 import { runInMemory } from '../cli/program.ts';
 import { measureJson, saveProfile } from './measure-json.ts';
 import { declaredTable, designedTables, loadValues } from './tables.ts';
+import { byEffort } from '../effort.ts';
 
 const sqlite = `sqlite:${tmpdir()}/app.db`;
 const slow = { timeout: 120_000 };
@@ -67,18 +68,22 @@ describe.each(designedTables)('%s (%#)', slow, (label, values) => {
   });
 });
 
-test.each(['pglite', sqlite])('loads a declared table under generated names in %s', slow, async (store) => {
-  const file = saveProfile({ inbox: { table: declaredTable } });
-  const { table, total } = await measureJson(store, `${file} --rows 10k`);
-  expect(JSON.stringify(table)).not.toMatch(/status|message_id/);
-  expect(table?.indexes.map(({ columns }) => columns.length).toSorted((a, b) => a - b)).toEqual([
-    1,
-    1,
-    1,
-    store === sqlite ? 3 : 2,
-  ]);
-  expect(Math.abs(Number(total.error))).toBeLessThan(0.1);
-});
+test.each(byEffort([sqlite], ['pglite', sqlite]))(
+  'loads a declared table under generated names in %s',
+  slow,
+  async (store) => {
+    const file = saveProfile({ inbox: { table: declaredTable } });
+    const { table, total } = await measureJson(store, `${file} --rows 10k`);
+    expect(JSON.stringify(table)).not.toMatch(/status|message_id/);
+    expect(table?.indexes.map(({ columns }) => columns.length).toSorted((a, b) => a - b)).toEqual([
+      1,
+      1,
+      1,
+      store === sqlite ? 3 : 2,
+    ]);
+    expect(Math.abs(Number(total.error))).toBeLessThan(0.1);
+  },
+);
 
 test('loads a table that --from reads', async () => {
   const file = saveProfile({});

@@ -4,6 +4,7 @@ import { plan } from '../../src/model/plan/plan.ts';
 import type { Plan } from '../../src/model/results/plan.ts';
 import { fillTemplate } from '../../src/report/template.ts';
 import { type Given, withoutKind } from './given.ts';
+import { byEffort } from '../effort.ts';
 
 /** A balance in a database that the consumer controls. */
 const booking: Given = { 'effect.kind': 'relative', 'effect.harm': 'financial', 'effect.transactional': 'yes' };
@@ -76,7 +77,7 @@ describe('behind a log that does not number what producers send', () => {
         const others = 20 * (100 - percent) * pad(retry);
         expect(value(planned, 'narrowCheck.rows') / (resendable + others)).toBeCloseTo(1, 9);
       }),
-      { numRuns: 50 },
+      { numRuns: byEffort(10, 50) },
     );
   });
 
@@ -136,6 +137,7 @@ test('whatever the profile, a position without an idempotent producer leaves not
     'practices.publishes': one('after-commit', 'outbox'),
     'effect.transactional': one('yes', 'yes', 'no'),
   });
+  const numRuns = byEffort(100, 500);
   let seen = 0;
   fc.assert(
     fc.property(given, (values) => {
@@ -153,7 +155,7 @@ test('whatever the profile, a position without an idempotent producer leaves not
       expect(values).toMatchObject({ 'source.singleOwner': 'yes', 'effect.transactional': 'yes' });
       expect(['kinesis', 'rabbitmq-stream']).toContain(values['source.system']);
     }),
-    { numRuns: 500, seed: 5 },
+    { numRuns, seed: 5 },
   );
-  expect(seen).toBeGreaterThan(10);
+  expect(seen).toBeGreaterThan(numRuns / 50);
 });

@@ -8,6 +8,7 @@ import { Scenario } from '../../src/model/explore/scenario.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { presets, presetSources } from '../profile/presets.ts';
 import { selectedSheetFor } from '../../src/model/explore/selected-sheet.ts';
+import { byEffort } from '../effort.ts';
 
 const profiles = presets.map(({ name }) => ({ name, profile: loadProfile({ preset: name }, presetSources) }));
 
@@ -47,7 +48,7 @@ describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
             .toSorted(),
         ).toEqual(grave.toSorted());
       }),
-      { numRuns: 10 },
+      { numRuns: byEffort(2, 10) },
     );
   });
 

@@ -4,6 +4,7 @@ import { summaryOf } from '../../src/observe/summary.ts';
 import { countedSummary } from './counted.ts';
 import { generateLog, trueDuplicates } from './generated-log.ts';
 import { fewBatches, naive, observedIn, ours, type Quality, qualityOf, rarelySeen, shapes } from './trials.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const logs = 30;
 
@@ -11,7 +12,7 @@ const logs = 30;
 const isGood = ({ bias, error, coverage }: Quality): boolean => Math.abs(bias) <= 0.01 + 3 * error && holds(coverage);
 const holds = (coverage: number): boolean => coverage >= 0.85;
 
-test.each(Object.entries(shapes))(
+test.each(sampleCases(Object.entries(shapes), 3))(
   'is unbiased and its intervals cover the true rate for %s',
   (_name, { shape, windows }) => {
     for (const quality of qualityOf(ours, shape, windows, logs)) {

@@ -16,6 +16,7 @@ import {
   toLines,
   toNdjson,
 } from './small-log.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const csv = toCsv(({ id, ts }) => ({ id, ts }));
 const withNotes = toCsv(({ id, ts }) => ({ id, ts, note: 'ok' }));
@@ -32,7 +33,7 @@ const consoleOutput = toLines(
 );
 const position = '--key id --time ts --partition p --offset o';
 
-test.each<[name: string, content: string | Buffer, flags?: string]>([
+const readable: readonly [name: string, content: string | Buffer, flags?: string][] = [
   ['line breaks in cells of many lengths', multiline],
   ['line breaks in cells of a file that needs repair', `sep=,\n${multiline}`],
   ["Excel's sep= line", `\uFEFFsep=;\r\n${csv.replaceAll(',', ';')}`],
@@ -111,7 +112,9 @@ test.each<[name: string, content: string | Buffer, flags?: string]>([
     '--key id --time day,clock',
   ],
   ['slashed dates with a day above 12', csv.replaceAll('2025-07-15T', '7/15/2025 ')],
-])('reads %s', async (_name, content, flags) => {
+];
+
+test.each(sampleCases(readable, 4))('reads %s', async (_name, content, flags) => {
   expect(await observeFile(content, flags)).toMatchObject({ ...expected, skipped: [] });
 });
 
@@ -138,7 +141,7 @@ test('follows paths into Parquet structs, binary JSON and header lists', async (
 
 const insertAfterHeader = (text: string, lines: string): string => text.replace('\n', `\n${lines}`);
 
-test.each([
+const damaged = [
   ['placeholder keys', `${epochs}-,1752570000000\n"-",1752570000000\nnull,1752570000000\n`, 'no-key', 3],
   ['the nil UUID', epochs + '00000000-0000-0000-0000-000000000000,1752570000000\n'.repeat(4), 'no-key', 4],
   ['placeholder times', `${csv}a,0\nb,-1\nc,0001-01-01T00:00:00Z\nd,9999-12-31T23:59:59Z\n`, 'implausible-time', 4],
@@ -172,7 +175,9 @@ test.each([
     30_000,
   ],
   ['many lines before the first key', '{"heartbeat":1}\n'.repeat(30_000) + ndjson, 'no-key', 30_000],
-])('accounts for %s', async (_name, content, reason, count) => {
+] as const;
+
+test.each(sampleCases(damaged, 3))('accounts for %s', async (_name, content, reason, count) => {
   const flags = content.startsWith('CreateTime') ? '--key key --time ts' : undefined;
   expect(await observeFile(content, flags)).toMatchObject({ ...expected, skipped: [{ reason, count }] });
 });

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ObserveDocument } from '../../src/documents/observe.ts';
 import { folderWith } from '../cli/folder.ts';
 import { type Outcome, runInMemory } from '../cli/program.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const start = Date.UTC(2026, 10, 1, 8);
 const minute = 60_000;
@@ -47,7 +48,7 @@ afterAll(() => {
 
 const right = { events: 198, from: iso(start), duplicates: { share: { likely: expect.closeTo(0.1, 2) } } };
 
-test.each([
+const layouts = [
   ['CSV', { 'a.csv': csv() }],
   ['tabs', { 'a.tsv': csv().replaceAll(',', '\t') }],
   [
@@ -72,7 +73,9 @@ test.each([
         .join('\n'),
     },
   ],
-])('reads %s', async (_name, files) => {
+] as const;
+
+test.each(sampleCases(layouts, 3))('reads %s', async (_name, files) => {
   expect(await observed(files)).toMatchObject(right);
 });
 
@@ -140,7 +143,7 @@ test('leaves out every event without a key, wherever it stands in a long log', a
   expect(notes.join(' ')).toContain('Skipped 5,000 events (50%): no key.');
 });
 
-test.each([
+const notable = [
   ['times without a zone', { 'a.csv': csv((time) => iso(time).slice(0, 19)) }, 'were read as UTC'],
   ['numbers as times', { 'a.csv': csv(String) }, 'read as milliseconds since 1970'],
   ['the same file twice', { 'a.csv': csv(), 'copy.csv': csv() }, 'Skipped copy.csv: it is a copy of a.csv.'],
@@ -196,7 +199,9 @@ test.each([
     { 'a.csv': csv((time) => iso(time > start + 90 * minute ? time - 60 * minute : time)) },
     'jump back',
   ],
-])('adds a note for %s', async (_name, files, note) => {
+] as const;
+
+test.each(sampleCases(notable, 3))('adds a note for %s', async (_name, files, note) => {
   const { notes } = await observed(files);
   expect(notes.join(' ')).toContain(note);
 });

@@ -6,6 +6,7 @@ import { folderWith } from '../cli/folder.ts';
 import { type Outcome, runInMemory } from '../cli/program.ts';
 import { type Recurrence, recurringLog } from './recurring-log.ts';
 import { queryDuckDb } from './reference-log.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const log = 'log.csv --key id --time ts';
 const folderOf = (recurrence: Recurrence): string => folderWith({ 'log.csv': recurringLog(recurrence) });
@@ -34,31 +35,36 @@ describe('60,000 keys over 30 d, of which 300 recur, with a 7 d window', () => {
     expect(text).toContain('the 7 d window misses 300');
   });
 
-  test.each<Recurrence & { reason: string; count: number }>([
+  const recurrences: readonly (Recurrence & { reason: string; count: number })[] = [
     { after: [10], reason: 'whole-days', count: 300 },
     // No gap exceeds the window, but the second repeat is 10 d after the first occurrence.
     { after: [5, 10], reason: 'scheduled', count: 600 },
     { after: [20.3], areLast: true, reason: 'stray-repeat', count: 300 },
-  ])('repeats after $after d fail, whether set aside as $reason or counted', async (recurrence) => {
-    const { reason, count } = recurrence;
-    const cwd = folderOf(recurrence);
-    expect(await observe(cwd, check)).toMatchObject({
-      code: 1,
-      setAside: [{ reason, count }],
-      duplicates: { share: { likely: 0 } },
-      findings: [{ rule: 'set-aside-beyond-window', message: expect.stringContaining('misses 300 ') }],
-    });
-    const counted = await observe(cwd, `${check} --count-repeats`);
-    expect(counted).toMatchObject({
-      code: 1,
-      setAside: [],
-      reused: { likely: 0 },
-      findings: [{ rule: 'missed-duplicates', message: expect.stringMatching(/^300 duplicates/) }],
-    });
-    // 300 of all keys, or of the 40,000 that have 10 d of log after them.
-    expect(counted.windows.at(-1)?.escaping.likely).toBeCloseTo(recurrence.areLast ? 0.005 : 0.0075, 3);
-    expect(counted.hours.reduce((sum, { messages }) => sum + messages, 0)).toBe(60_000);
-  });
+  ];
+
+  test.each(sampleCases(recurrences, 3))(
+    'repeats after $after d fail, whether set aside as $reason or counted',
+    async (recurrence) => {
+      const { reason, count } = recurrence;
+      const cwd = folderOf(recurrence);
+      expect(await observe(cwd, check)).toMatchObject({
+        code: 1,
+        setAside: [{ reason, count }],
+        duplicates: { share: { likely: 0 } },
+        findings: [{ rule: 'set-aside-beyond-window', message: expect.stringContaining('misses 300 ') }],
+      });
+      const counted = await observe(cwd, `${check} --count-repeats`);
+      expect(counted).toMatchObject({
+        code: 1,
+        setAside: [],
+        reused: { likely: 0 },
+        findings: [{ rule: 'missed-duplicates', message: expect.stringMatching(/^300 duplicates/) }],
+      });
+      // 300 of all keys, or of the 40,000 that have 10 d of log after them.
+      expect(counted.windows.at(-1)?.escaping.likely).toBeCloseTo(recurrence.areLast ? 0.005 : 0.0075, 3);
+      expect(counted.hours.reduce((sum, { messages }) => sum + messages, 0)).toBe(60_000);
+    },
+  );
 
   test('repeats after 2 d are a warning when set aside, and caught when counted', async () => {
     const cwd = folderOf({ after: [2] });
@@ -127,7 +133,7 @@ test('counts a repeat whose original has a wrong year', async () => {
 
 const plain = recurringLog({ after: [], keys });
 
-test.each<[reason: string, files: Record<string, string>, flags: string, rules: readonly string[]]>([
+const omissions: readonly [reason: string, files: Record<string, string>, flags: string, rules: readonly string[]][] = [
   ['no-time', { 'log.csv': `${plain}k1,soon\n` }, log, ['warning unchecked-input']],
   ['filtered', { 'log.csv': plain }, `${log} --where id!=k1`, []],
   ['file-copy', { 'a.csv': plain, 'b.csv': plain }, '. --key id --time ts', []],
@@ -137,13 +143,18 @@ test.each<[reason: string, files: Record<string, string>, flags: string, rules: 
     '. b.log --key id --time ts',
     ['warning unchecked-input'],
   ],
-])('does not say "No duplicates found" after leaving out input as %s', async (reason, files, flags, rules) => {
-  const cwd = folderWith(files);
-  const found = await observe(cwd, `${flags} --window 7d`);
-  expect(found.setAside).toMatchObject([{ reason, count: 1 }]);
-  expect(listRules(found)).toEqual(rules);
-  expect((await run(cwd, flags)).stdout).toContain('No duplicates counted, but part of the input was set aside.');
-});
+];
+
+test.each(sampleCases(omissions, 2))(
+  'does not say "No duplicates found" after leaving out input as %s',
+  async (reason, files, flags, rules) => {
+    const cwd = folderWith(files);
+    const found = await observe(cwd, `${flags} --window 7d`);
+    expect(found.setAside).toMatchObject([{ reason, count: 1 }]);
+    expect(listRules(found)).toEqual(rules);
+    expect((await run(cwd, flags)).stdout).toContain('No duplicates counted, but part of the input was set aside.');
+  },
+);
 
 test('lists the events outside a sample', async () => {
   const found = await observe(folderWith({ 'log.csv': plain }), `${log} --sample 1/4 --window 7d`);
@@ -152,15 +163,20 @@ test('lists the events outside a sample', async () => {
   expect(listRules(found)).toEqual(['warning unchecked-input']);
 });
 
-test.each([
+const coverages = [
   ['45d', [], ['failure log-too-short']],
   ['30d', [], ['failure log-too-short']],
   ['20d', [], ['warning log-too-short']],
   ['15d', [], []],
   ['7d', [0], ['warning delays-unknown']],
-])('says whether a 30 d log can judge a %s window with delays of %j', async (window, after, rules) => {
-  expect(listRules(await observe(folderOf({ after, keys }), `${log} --window ${window}`))).toEqual(rules);
-});
+] as const;
+
+test.each(sampleCases(coverages, 2))(
+  'says whether a 30 d log can judge a %s window with delays of %j',
+  async (window, after, rules) => {
+    expect(listRules(await observe(folderOf({ after, keys }), `${log} --window ${window}`))).toEqual(rules);
+  },
+);
 
 test.each([
   [`${log} --fail-on failure`, 'requires --window'],

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { inputPaths } from '../../src/model/inputs/index.ts';
 import { InputError, loadProfile } from '../../src/profile/index.ts';
 import { complete, load, sourcesOf } from './sources.ts';
+import { byEffort } from '../effort.ts';
 
 /** Lets nothing but an InputError without a stack pass for a refusal. */
 function survives(action: () => unknown): void {
@@ -63,7 +64,7 @@ describe('whatever is given is a profile or an InputError', () => {
   it('any text of the pieces of a profile', () => {
     fc.assert(
       fc.property(madeOf(60), (text) => survives(() => load(text))),
-      { numRuns: 500 },
+      { numRuns: byEffort(100, 500) },
     );
   });
 
@@ -73,7 +74,7 @@ describe('whatever is given is a profile or an InputError', () => {
         const lines = complete.split('\n');
         survives(() => load(lines.toSpliced(at, 0, line).join('\n')));
       }),
-      { numRuns: 500 },
+      { numRuns: byEffort(100, 500) },
     );
   });
 
@@ -85,7 +86,7 @@ describe('whatever is given is a profile or an InputError', () => {
     });
     fc.assert(
       fc.property(flag, (value) => survives(() => load(complete, { flags: [value] }))),
-      { numRuns: 500 },
+      { numRuns: byEffort(100, 500) },
     );
   });
 
@@ -97,7 +98,7 @@ describe('whatever is given is a profile or an InputError', () => {
       fc.property(fc.dictionary(key, fc.oneof(leaf, section)), (given) =>
         survives(() => loadProfile({ values: given }, sourcesOf({}))),
       ),
-      { numRuns: 500 },
+      { numRuns: byEffort(100, 500) },
     );
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { InputError } from '../../src/profile/index.ts';
 import { complete, faultsOf, load } from './sources.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const LONGEST = 256 * 1024;
 const LONG = 64 * 1024;
@@ -89,7 +90,7 @@ describe('no text takes long or takes the process down', () => {
     expect(load(text).inputs.get('horizons.retryDelays')?.value).toHaveLength(101);
   });
 
-  it.each([
+  const floods = [
     ['keys', Array.from({ length: LONGEST / 8 }, (_, index) => `${index.toString(36)}:`).join('\n')],
     ['the same key', repeated('name: a\n', LONGEST)],
     ['unknown keys in a known section', `inbox:\n${repeated('  windw: 7 d\n', LONGEST - 10)}`],
@@ -110,7 +111,9 @@ describe('no text takes long or takes the process down', () => {
     ['one long key', `${repeated('k', LONGEST - 10)}: 1`],
     ['one long value', `workload: {throughput: ${repeated('9')}/s}`],
     ['one long word in a choice', `effect: {harm: ${repeated('x')}}`],
-  ])('refuses a text full of %s within seconds', (_name, text) => {
+  ] as const;
+
+  it.each(sampleCases(floods, 4))('refuses a text full of %s within seconds', (_name, text) => {
     // CPU time, so that other load on the machine does not count.
     const started = process.cpuUsage();
     const error = (() => {

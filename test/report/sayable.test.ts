@@ -7,6 +7,7 @@ import type { Plan } from '../../src/model/results/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { fillTemplate } from '../../src/report/template.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const sources = profileSources(process.cwd());
 const presets = readdirSync(new URL('../../presets', import.meta.url)).map((file) => file.replace('.yaml', ''));
@@ -31,7 +32,8 @@ const lowerCase = (planned: Plan): readonly string[] =>
     .filter((sentence) => /^[a-z]/.test(sentence));
 
 describe('a plan of what is known reads as sentences, with', () => {
-  test.each([...presets.map((preset) => ({ preset })), ...brokers.map((system) => ({ system }))])('%o', (start) => {
+  const starts = [...presets.map((preset) => ({ preset })), ...brokers.map((system) => ({ system }))];
+  test.each(sampleCases(starts, 4))('%o', (start) => {
     const values = { workload: { throughput: '100/s' }, consumer: { crashRate: '1/day', unacked: '10 msg' } };
     const planned = plan(
       'preset' in start ? loadProfile(start, sources) : loadProfile({ values: { ...values, source: start } }, sources),
@@ -57,11 +59,11 @@ test('a system that stands in two roles is named once where its defaults disagre
 });
 
 describe('no sentence names a number that the plan does not have', () => {
-  test.each(presets)('preset %s', (preset) => {
+  test.each(sampleCases(presets, 4))('preset %s', (preset) => {
     expect(unsayable(plan(loadProfile({ preset }, sources)))).toEqual([]);
   });
 
-  test.each(brokers)('a profile that says only a rate and %s', (system) => {
+  test.each(sampleCases(brokers, 4))('a profile that says only a rate and %s', (system) => {
     const values = { workload: { throughput: '100/s' }, source: { system } };
     expect(unsayable(plan(loadProfile({ values }, sources)))).toEqual([]);
   });

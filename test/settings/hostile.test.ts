@@ -5,6 +5,7 @@ import { readSettings } from '../../src/settings/index.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 import { printable } from './read-files.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const read = (name: string, text: string | Uint8Array) =>
   readSettings([{ name, bytes: typeof text === 'string' ? new TextEncoder().encode(text) : text }]);
@@ -22,18 +23,23 @@ async function faultOf(name: string, text: string | Uint8Array): Promise<string>
 const manyKeys = (count: number, line: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => line(index)).join('\n');
 
-test.each([
+const longFiles = [
   ['a.properties', (index: number) => `key.${index}=1`],
   ['a.yaml', (index: number) => `key${index}: 1`],
   ['a.env', (index: number) => `KEY_${index}=1`],
-])('%s with more than 100,000 keys ends at the line where it gets too long', async (name, line) => {
-  expect(
-    await faultOf(
-      name,
-      `${name === 'a.yaml' ? 'max.poll.records: 5' : 'max.poll.records=5'}\n${manyKeys(100_100, line)}`,
-    ),
-  ).toMatch(new RegExp(`^${name}:\\d{5,} has more than 100000 values`));
-});
+] as const;
+
+test.each(sampleCases(longFiles, 2))(
+  '%s with more than 100,000 keys ends at the line where it gets too long',
+  async (name, line) => {
+    expect(
+      await faultOf(
+        name,
+        `${name === 'a.yaml' ? 'max.poll.records: 5' : 'max.poll.records=5'}\n${manyKeys(100_100, line)}`,
+      ),
+    ).toMatch(new RegExp(`^${name}:\\d{5,} has more than 100000 values`));
+  },
+);
 
 test('a file of Bicep is refused with the command that makes JSON of it', async () => {
   const text = "param name string\nresource q 'Microsoft.ServiceBus/namespaces/queues@2022-10-01-preview' = {\n}\n";

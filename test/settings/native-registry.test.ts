@@ -5,6 +5,7 @@ import { readSetting } from '../../src/profile/index.ts';
 import type { Setting, SettingsKind, SettingUnit } from '../../src/systems/setting.ts';
 import { settingsKinds } from '../../src/systems/settings-registry.ts';
 import { sourcesOf } from '../profile/sources.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 /** A bare number in each unit, and its value in seconds or bytes, worked out by hand. */
 const samples: Readonly<Partial<Record<SettingUnit, readonly [text: string, value: unknown]>>> = {
@@ -67,7 +68,7 @@ const cases = settingsKinds.flatMap((kind) =>
     .flatMap((setting) => setting.names.map((name) => ({ id: kind.id, name, kind, setting }))),
 );
 
-test.each(cases)('--set $name sets an input of $id', async ({ name, kind, setting }) => {
+test.each(sampleCases(cases, 5))('--set $name sets an input of $id', async ({ name, kind, setting }) => {
   const { names, measure, reads = [], defaults } = setting;
   const [text = words[names[0] ?? ''] ?? defaults?.[0]?.value, value] = samples[measure] ?? [];
   const flags = ['workload.throughput=100/s', ...describeContext(kind, setting), `${name}=${text}`].map(readSetting);

@@ -8,6 +8,7 @@ import { plain } from '../../src/settings/tree.ts';
 import type { Setting, SettingsKind } from '../../src/systems/setting.ts';
 import { settingsKinds } from '../../src/systems/settings-registry.ts';
 import { type Given, nothing, profileOf } from '../model/given.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const numbers = ['0', '1', '2', '5', '90', '7000', '100000'];
 const words = [
@@ -315,7 +316,7 @@ function changesAPlan(path: string): boolean {
 
 const filled = [...new Set(filling.map(([, input]) => input))].toSorted();
 
-test.each(filled)('%s changes what a plan says', (path) => {
+test.each(sampleCases(filled, 8))('%s changes what a plan says', (path) => {
   expect(changesAPlan(path)).toBe(true);
 });
 

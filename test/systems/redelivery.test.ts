@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { evaluateProfile } from '../../src/model/evaluation/evaluation.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';
 import { type Given, profileOf, withoutKind } from '../model/given.ts';
+import { byEffort } from '../effort.ts';
 
 const hour = 3600;
 
@@ -89,7 +90,7 @@ describe.each(queues)('%s', (system) => {
           { ...leased, 'source.retention': `${lease + longer} s` },
         );
       }),
-      { numRuns: 25 },
+      { numRuns: byEffort(5, 25) },
     );
   });
 });

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseQuantity, printExact, printQuantity, printTogether, type Unit } from '../../src/units/index.ts';
 import { UNITS, valuesOf } from './quantities.ts';
+import { byEffort } from '../effort.ts';
 
 test.each<readonly [number, Unit, string]>([
   [604_800, 's', '7 d'],
@@ -21,7 +22,7 @@ describe.each(UNITS)('printExact in %s', (unit) => {
       fc.property(valuesOf(unit), (value) => {
         expect(parseQuantity(printExact(value, unit), unit)).toEqual({ ok: true, value: value + 0 });
       }),
-      { numRuns: 2000 },
+      { numRuns: byEffort(200, 2000) },
     );
   });
 });
@@ -78,7 +79,7 @@ describe('printTogether', () => {
           seen.set(key, value);
         }
       }),
-      { numRuns: 3000 },
+      { numRuns: byEffort(300, 3000) },
     );
   });
 

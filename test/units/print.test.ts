@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseQuantity, printQuantity, printSignificant, type Unit } from '../../src/units/index.ts';
 import { UNITS, valuesOf } from './quantities.ts';
+import { byEffort } from '../effort.ts';
 
 test.each(UNITS)('what is not zero never reads as zero, however small: %s', (unit) => {
   fc.assert(
@@ -87,7 +88,7 @@ describe.each(UNITS)('what is printed in %s', (unit) => {
         expect(Math.abs(parsed.value - value)).toBeLessThanOrEqual(5e-6 * value);
         expect(printQuantity(parsed.value, unit)).toBe(text);
       }),
-      { numRuns: 2000 },
+      { numRuns: byEffort(200, 2000) },
     );
   });
 

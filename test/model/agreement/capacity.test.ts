@@ -11,6 +11,7 @@ import { listStoreChecks } from '../../../src/model/capacity/checks.ts';
 import { isExceeded } from '../../../src/model/capacity/check.ts';
 import { listDesignsNamed } from '../../../src/model/designs/choices.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 const storeIds = stores.map(({ id }) => id);
 const resources = { 'inbox.freeDisk': 'provision.dataBytes', 'inbox.memory': 'provision.memoryBytes' };
@@ -21,7 +22,7 @@ const listNeeds = (store: string, read: (id: string) => number) =>
     .map(([input, id]) => ({ input, need: read(id) }))
     .filter(({ input, need }) => need > 0 && !(store === 'redis' && input === 'inbox.freeDisk'));
 
-test.each(combine(storeIds))(
+test.each(sampleCases(combine(storeIds), 7))(
   '$design.key in $store with $cleanup is checked at what it provisions',
   ({ design, store, given }) => {
     const profile = profileWith(given);
@@ -49,7 +50,7 @@ const named = designChoices.flatMap((name) =>
 const isConsistent = ({ name, cleanup }: (typeof named)[number]): boolean =>
   !name.includes('inbox') || (name === 'time-partitioned-inbox') === (cleanup === 'drop-partitions');
 
-test.each(named.filter(isConsistent))(
+test.each(sampleCases(named.filter(isConsistent), 7))(
   '--design $name in $store with $cleanup: finding, feasibility and remedy agree',
   ({ name, design, store, cleanup }) => {
     const { profile, figures, assessment, review } = planWith({ ...workloadFor(design, store, cleanup), design: name });

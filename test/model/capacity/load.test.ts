@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, inbox, planOn, valueOf } from '../cost/priced.ts';
 import { planWith } from '../agreement/combinations.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 const partitions: Given = { design: 'time-partitioned-inbox' };
 const ordered: Given = { ...inbox, 'inbox.key.order': 'time-ordered' };
@@ -44,7 +45,8 @@ describe('the purchase', () => {
   const rates = [10, 300, 2000, 7000, 20_000, 45_000];
   const services = ['aws-rds', 'aws-rds-mysql', 'aws-aurora', 'gcp-cloud-sql'];
 
-  test.each(services.flatMap((service) => rates.map((rate) => [service, rate] as const)))(
+  const cases = services.flatMap((service) => rates.map((rate) => [service, rate] as const));
+  test.each(sampleCases(cases, 5))(
     'on %s at %d msg/s carries the load, and no other size is cheaper',
     (service, rate) => {
       const given = { ...partitions, 'workload.throughput': `${rate}/s` };

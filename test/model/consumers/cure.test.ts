@@ -6,6 +6,7 @@ import type { Plan } from '../../../src/model/results/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { fillRounded } from '../../../src/report/template.ts';
 import { type Given, nothing } from '../given.ts';
+import { byEffort } from '../../effort.ts';
 
 function planOf(given: Given): Plan {
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
@@ -339,7 +340,8 @@ const profiles = fc.oneof(
 );
 
 test('planning again with any option of a cure removes its cause', () => {
-  const followed = fc.sample(profiles, { seed: 33, numRuns: 200 }).flatMap((given) => {
+  const numRuns = byEffort(40, 200);
+  const followed = fc.sample(profiles, { seed: 33, numRuns }).flatMap((given) => {
     const { cure, recommendation } = planOf(given);
     const overruns = recommendation.limits.filter(
       ({ rule }) => rule !== 'consumer.below-load' && !rule.startsWith('broker.'),
@@ -365,5 +367,5 @@ test('planning again with any option of a cure removes its cause', () => {
       return option;
     });
   });
-  expect(followed.length).toBeGreaterThan(100);
+  expect(followed.length).toBeGreaterThan(numRuns / 2);
 });

@@ -6,6 +6,7 @@ import type { Plan } from '../../../src/model/results/plan.ts';
 import { findSystem, type Role, systemIds } from '../../../src/systems/index.ts';
 import { type Given, withoutKind } from '../given.ts';
 import { withValues } from '../../../src/model/inputs/profile.ts';
+import { byEffort } from '../../effort.ts';
 
 // Listed here independently of the capability table that is under test.
 const withPartitions = ['postgres', 'mysql', 'sqlserver'];
@@ -64,7 +65,11 @@ function violations(given: Given): readonly string[] {
   ];
 }
 
-test.each(systemsAs('source').map((source, seed) => ({ source, seed })))(
+const sources = systemsAs('source').map((source, seed) => ({ source, seed }));
+/** A log with offsets, a log with sequence numbers, a queue and a webhook. */
+const typicalSources = sources.filter(({ source }) => ['kafka', 'kinesis', 'sqs-standard', 'webhook'].includes(source));
+
+test.each(byEffort(typicalSources, sources))(
   'from $source, every store and effect gets a design that it can run',
   ({ source, seed }) => {
     const cases = stores.flatMap((store) =>
@@ -92,6 +97,6 @@ test('the same is true of any effect system with any dedup store', () => {
     fc.property(systems, loads, (named, load) => {
       expect(violations({ ...named, ...load })).toEqual([]);
     }),
-    { seed: 1, numRuns: 200 },
+    { seed: 1, numRuns: byEffort(25, 200) },
   );
 });

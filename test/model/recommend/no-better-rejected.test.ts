@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { DesignVerdict, Plan } from '../../../src/model/results/plan.ts';
 import { type Given, profileOf } from '../given.ts';
+import { byEffort } from '../../effort.ts';
 
 /** A key that is written apart from its effect counts the messages at risk as lost, although they may be repeated instead. */
 const left = ({ figures }: Plan, verdict: DesignVerdict): number =>
@@ -65,6 +66,6 @@ test('no rejected design whose conditions hold leaves fewer duplicates that cost
         );
       }
     }),
-    { numRuns: 300, seed: 1 },
+    { numRuns: byEffort(40, 300), seed: 1 },
   );
 });

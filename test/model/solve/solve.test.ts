@@ -6,6 +6,7 @@ import { readBudget, readConstraint } from '../../../src/gate/index.ts';
 import { type Constraint, type Solution, solve } from '../../../src/model/explore/solve.ts';
 import { parseQuantity, printQuantity } from '../../../src/units/index.ts';
 import { type Given, log, profileOf } from '../given.ts';
+import { byEffort } from '../../effort.ts';
 
 const worked: Given = {
   ...log,
@@ -206,6 +207,6 @@ test('whatever is answered satisfies the condition, as printed, and a little fur
         if (from !== undefined) expect(holds(from.value * 0.99)).toBe(false);
       }
     }),
-    { numRuns: 300, seed: 1 },
+    { numRuns: byEffort(40, 300), seed: 1 },
   );
 });

@@ -6,6 +6,7 @@ import type { InputValue, Profile } from '../../../src/model/inputs/profile.ts';
 import { sheetFor } from '../../../src/model/evaluation/sheet.ts';
 import { profileWith } from './inbox-of.ts';
 import { modelledStores } from '../../../src/model/stores/index.ts';
+import { byEffort } from '../../effort.ts';
 
 const baseOf = new Map(
   modelledStores.map(({ id }) => id).map((store) => [store, profileWith({ 'inbox.store': store })]),
@@ -70,7 +71,7 @@ describe.each(modelledStores.map(({ id }) => id))('%s', (store) => {
         const peaks = [bytes(few, 'inbox.peakBytes'), bytes(many, 'inbox.peakBytes')] as const;
         expect(peaks.every((peak) => Number.isNaN(peak)) || noMore(...peaks)).toBe(true);
       }),
-      { numRuns: 200 },
+      { numRuns: byEffort(20, 200) },
     );
   });
 
@@ -87,7 +88,7 @@ describe.each(modelledStores.map(({ id }) => id))('%s', (store) => {
           expect(noMore(bytes(short, id), bytes(long, id)), id).toBe(true);
         }
       }),
-      { numRuns: 200 },
+      { numRuns: byEffort(20, 200) },
     );
   });
 
@@ -102,7 +103,7 @@ describe.each(modelledStores.map(({ id }) => id))('%s', (store) => {
         expect(noMore(fresh, steady)).toBe(true);
         expect(figure(profile, 'inbox.bytes')).toBeGreaterThan(0);
       }),
-      { numRuns: 200 },
+      { numRuns: byEffort(20, 200) },
     );
   });
 });

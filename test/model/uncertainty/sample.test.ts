@@ -4,12 +4,16 @@ import type { Sampling } from '../../../src/model/explore/ranges.ts';
 import { withUncertainty } from '../../../src/model/explore/uncertainty.ts';
 import { renderJson } from '../../../src/report/json.ts';
 import { ranged } from './ranged-profile.ts';
+import { byEffort } from '../../effort.ts';
 
 const uncertaintyOf = (profile: ReturnType<typeof ranged>, sampling: Partial<Sampling> = {}) => {
   const { uncertainty } = withUncertainty(plan(profile), { samples: 10_000, seed: 1, ...sampling });
   if (uncertainty === undefined) throw new Error('nothing varies');
   return uncertainty;
 };
+
+/** For tests that need no precise quantile or share. */
+const rough = { samples: byEffort(500, 10_000) };
 
 describe('a plan without ranges', () => {
   it('is returned as it is', () => {
@@ -26,7 +30,7 @@ describe('a plan without ranges', () => {
 
   it('is untouched when the ranges are sampled', () => {
     const planned = plan(ranged({ 'inbox.window': '1 d..7 d..30 d' }));
-    const { uncertainty, ...rest } = withUncertainty(planned);
+    const { uncertainty, ...rest } = withUncertainty(planned, byEffort({ samples: 100, seed: 1 }, undefined));
     expect(uncertainty).toBeDefined();
     expect(rest).toEqual(planned);
   });
@@ -67,7 +71,7 @@ describe('the spread of a figure', () => {
   });
 
   it('is kept for the figures that vary, and for no others', () => {
-    const { figures } = uncertaintyOf(ranged({ 'producer.retryRate': '0.02%..0.2%' }));
+    const { figures } = uncertaintyOf(ranged({ 'producer.retryRate': '0.02%..0.2%' }), rough);
     expect(figures.has('duplicates.total')).toBe(true);
     expect(figures.has('inbox.rows')).toBe(false);
     for (const { low, likely, high } of figures.values()) {
@@ -79,6 +83,7 @@ describe('the spread of a figure', () => {
   it('reaches figures through a derived input', () => {
     const { figures } = uncertaintyOf(
       ranged({ 'inbox.retention.kind': 'drop-partitions', 'inbox.retention.partition': '1 h..1 d' }),
+      rough,
     );
     expect(figures.has('inbox.peakRows')).toBe(true);
   });
@@ -86,6 +91,7 @@ describe('the spread of a figure', () => {
   it('may have no end', () => {
     const { figures } = uncertaintyOf(
       ranged({ 'horizons.outage': '1 h', 'consumer.drainRate': '1000..2500..4000 msg/s' }),
+      rough,
     );
     expect(figures.get('outage.drainTime')?.high).toBe(Infinity);
   });
@@ -93,7 +99,7 @@ describe('the spread of a figure', () => {
   it('of tied inputs is wider when they move together, and narrower when they move against each other', () => {
     const inputs = { 'workload.throughput': '1000..3000 msg/s', 'inbox.window': '5 d..15 d' };
     const widthOf = (ties?: string): number => {
-      const range = uncertaintyOf(ranged(inputs, ties)).figures.get('inbox.rows');
+      const range = uncertaintyOf(ranged(inputs, ties), rough).figures.get('inbox.rows');
       return (range?.high ?? 0) - (range?.low ?? 0);
     };
     const [together, apart, against] = [
