@@ -1,9 +1,6 @@
-import { byEffort } from './effort.ts';
+import { isExhaustive } from './effort.ts';
 
 /** Every case in an exhaustive run, and otherwise the first and then one in `step`. */
 export function sampleCases<Case>(cases: readonly Case[], step: number): readonly Case[] {
-  return byEffort(
-    cases.filter((_, index) => index % step === 0),
-    cases,
-  );
+  return isExhaustive ? cases : cases.filter((_, index) => index % step === 0);
 }
