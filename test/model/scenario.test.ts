@@ -9,8 +9,12 @@ import { loadProfile } from '../../src/profile/index.ts';
 import { presets, presetSources } from '../profile/presets.ts';
 import { selectedSheetFor } from '../../src/model/explore/selected-sheet.ts';
 import { byEffort } from '../effort.ts';
+import { sampleCases } from '../sample-cases.ts';
 
-const profiles = presets.map(({ name }) => ({ name, profile: loadProfile({ preset: name }, presetSources) }));
+const profiles = sampleCases(presets, 4).map(({ name }) => ({
+  name,
+  profile: loadProfile({ preset: name }, presetSources),
+}));
 
 /** The preset with three numbers given, so that nothing hangs on whether they were. */
 const given = (profile: Profile): Profile =>

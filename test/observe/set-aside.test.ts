@@ -23,7 +23,7 @@ const listRules = ({ findings }: ObserveDocument): readonly string[] =>
 describe('60,000 keys over 30 d, of which 300 recur, with a 7 d window', () => {
   const check = `${log} --window 7d --fail-on failure`;
 
-  test.each(['text', 'markdown', 'html'])('the %s report says what it set aside', async (format) => {
+  test.each(sampleCases(['text', 'markdown', 'html'], 3))('the %s report says what it set aside', async (format) => {
     const { code, stdout } = await run(folderOf({ after: [10] }), `${log} --window 7d --format ${format}`);
     const text = stdout.replaceAll(/\s+/g, ' ');
     expect(code).toBe(0);
