@@ -25,7 +25,9 @@ export {
   type DesignCost,
   type DesignReview,
   type DesignVerdict,
+  type CorrectedPlan,
   type Cure,
+  type Decision,
   type Feasibility,
   type Figure,
   type Acceptance,
@@ -37,6 +39,7 @@ export {
   type Level,
   type MissingInput,
   type NamedDesign,
+  type Outcome,
   plan,
   type Plan,
   type PlannedTable,
@@ -47,6 +50,8 @@ export {
   type ShortWindow,
   type SystemVerdict,
   type UnknownCause,
+  type UnknownDelay,
+  type UnusedInput,
   type WindowLimit,
 } from './model/index.ts';
 export { type Sampling, sensitivityOf, withUncertainty } from './model/explore.ts';

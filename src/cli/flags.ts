@@ -33,7 +33,8 @@ function mapped(from: Readonly<Record<string, unknown>>, map: (value: unknown) =
 function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
   const input = inputAt(path);
   const choices = input?.kind === 'choice' ? input.choices : undefined;
-  const fallback = input?.kind === 'choice' || input?.kind === 'quantity' ? input.default : undefined;
+  const hasDefault = (input?.kind === 'choice' || input?.kind === 'quantity') && input.defaultVaries !== true;
+  const fallback = hasDefault ? input.default : undefined;
   const example = input?.kind === 'quantity' ? input.example : (choices?.[0] ?? '');
   return {
     type: 'string',

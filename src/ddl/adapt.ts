@@ -1,6 +1,14 @@
-import { designOf, findStore, partitionedTable, type Plan, plan as planProfile, storeOf } from '../model/index.ts';
+import {
+  commitsWithEffect,
+  designOf,
+  findStore,
+  partitionedTable,
+  type Plan,
+  plan as planProfile,
+  storeOf,
+} from '../model/index.ts';
 import { chosen, withValues } from '../model/inputs.ts';
-import { joinsEffect, listSpecs } from './design.ts';
+import { listSpecs } from './design.ts';
 import type { DdlOptions } from './schema.ts';
 import { chooseTarget, type DdlTarget } from './targets.ts';
 
@@ -33,7 +41,7 @@ export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, { short 
   // A TTL does not wait for consumers, so it needs a longer window than a cleanup that does.
   const moved = planAgain(plan, {
     'inbox.store': store.id,
-    ...(specs.some((spec) => spec.role === 'offsets' || joinsEffect(plan, spec)) && { 'effect.system': store.id }),
+    ...(specs.some((spec) => commitsWithEffect(plan.profile, spec)) && { 'effect.system': store.id }),
     design: id === 'keyed-inbox' ? 'inbox-table' : (chosen(profile, 'design') ?? choices?.[0] ?? id),
   });
   const { figures, shortWindow } = moved;

@@ -1,4 +1,4 @@
-import { designOf, inputNumber, listTables, type Plan, type TableSpec } from '../model/index.ts';
+import { designOf, listTables, type Plan, type TableSpec } from '../model/index.ts';
 import type { Side } from './schema.ts';
 
 /** The tables of the selected design, and the producer's outbox. */
@@ -17,10 +17,6 @@ export const describeDesign = ({ selected, recommendation }: Plan): readonly str
 
 export const listRequirements = ({ selected }: Plan): readonly string[] =>
   selected.conditions.flatMap(({ brief, text }) => (brief === undefined ? [] : `Required: ${text}`));
-
-/** Whether the last write to a table of keys, its insert or the completion of its claim, commits with the effect. */
-export const joinsEffect = ({ profile }: Plan, { role }: TableSpec): boolean =>
-  (role === 'keys' || role === 'short-window') && inputNumber(profile, 'inbox.separateStore') !== 1;
 
 export const readClaimSeconds = ({ figures }: Plan): number =>
   Math.ceil(figures.get('claim.expiry')?.value ?? Number.NaN);

@@ -80,17 +80,13 @@ export function scheduleShortWindow(plan: Plan, table: SqlTable): readonly KeyTa
   const figure = (id: FigureId): number | undefined => figures.get(id)?.value;
   const perSecond = readMetric(plan, table.spec, 'insertsPerSecond') ?? 0;
   const share = quantity(profile, 'producer.upstreamShare') ?? 1;
-  const [planned, other] = [readMetric(plan, table.spec, 'window'), figure('narrowCheck.otherWindow')];
-  const known =
-    (figure('horizon.upstream') ?? 0) +
-    (other ?? figure('narrowCheck.transitDelay') ?? figure('narrowCheck.relayDelay') ?? 0);
-  const window = planned ?? dayInSeconds + known;
-  const open = [...(shortWindow?.missing ?? []), ...(shortWindow?.assumed ?? [])];
+  const [window = Number.NaN, other] = [readMetric(plan, table.spec, 'window'), figure('narrowCheck.otherWindow')];
+  const open = shortWindow?.assumed ?? [];
   const retain = (seconds: number, rate: number): KeyTable => ({
     ...schedule(table, seconds, rate),
     ...(open.length > 0 && { missingInput: open.join(' and ') }),
   });
-  if (planned === undefined || other === undefined || other >= window || share === 1) {
+  if (other === undefined || other >= window || share === 1) {
     return [{ ...retain(window, perSecond), resendableOnly: (figure('narrowCheck.share') ?? 1) < 1 }];
   }
   return [retain(window, share * perSecond), { ...retain(other, (1 - share) * perSecond), table: 'retried_inbox' }];

@@ -1,9 +1,17 @@
-import { designOf, hasShortWindow, type Plan, type Step, storeOf, type TableSpec } from '../model/index.ts';
+import {
+  commitsWithEffect,
+  designOf,
+  hasShortWindow,
+  type Plan,
+  type Step,
+  storeOf,
+  type TableSpec,
+} from '../model/index.ts';
 import type { DesignId } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 import { describeBatch, listBatchSteps } from './batch/words.ts';
 import { joinBlocks, width, wrap } from './comments.ts';
-import { describeDesign, joinsEffect, listRequirements, listSpecs, printTitle, readClaimSeconds } from './design.ts';
+import { describeDesign, listRequirements, listSpecs, printTitle, readClaimSeconds } from './design.ts';
 import { describeRetention, readKeys } from './keys.ts';
 import { describeLog } from './log.ts';
 import { describeUniqueColumns, holdsMessageKeys } from './message-key.ts';
@@ -61,8 +69,8 @@ function describeStep(plan: Plan, { table, spec }: SqlTable, step: Step): readon
       'If the key is completed, acknowledge the duplicate and stop. If another worker holds the claim, stop without acknowledging.',
     ],
     'complete-claim': [
-      `${joinsEffect(plan, spec) ? 'Begin a transaction, and apply' : 'Apply'} the effect. If it fails, delete the claim, only if it still has your token, and stop without acknowledging.`,
-      `Mark the key as completed and retain it for the window, even if your claim has expired, unless another worker holds or has completed it. ${joinsEffect(plan, spec) ? 'In that case, roll back and stop without acknowledging. Otherwise commit.' : 'That worker may repeat the effect.'}`,
+      `${commitsWithEffect(plan.profile, spec) ? 'Begin a transaction, and apply' : 'Apply'} the effect. If it fails, delete the claim, only if it still has your token, and stop without acknowledging.`,
+      `Mark the key as completed and retain it for the window, even if your claim has expired, unless another worker holds or has completed it. ${commitsWithEffect(plan.profile, spec) ? 'In that case, roll back and stop without acknowledging. Otherwise commit.' : 'That worker may repeat the effect.'}`,
     ],
     'record-call': [
       `Derive the idempotency key from the business operation. Insert it into ${table} if it is absent, and commit.`,
@@ -89,7 +97,7 @@ function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonl
   if (steps.length === 0) return listStatelessSteps(plan);
   if (steps.includes('complete-claim') || steps.includes('store-result')) return [...words, acknowledge];
   const [log] = tables.filter(({ spec }) => spec.role === 'offsets').map(describeLog);
-  if (log === undefined && !tables.some(({ spec }) => joinsEffect(plan, spec))) {
+  if (log === undefined && !tables.some(({ spec }) => commitsWithEffect(plan.profile, spec))) {
     return [...words, `Apply the effect. ${separateNote}`, acknowledge];
   }
   return [

@@ -79,7 +79,10 @@ const profile = v.object({
   ),
   protection: v.exactOptional(protection),
   unpinned: v.exactOptional(
-    described(texts, 'Which of design and inbox.window the planner chose, because the profile does not set them.'),
+    described(
+      texts,
+      'Which of design, inbox.window, inbox.messagesPerTransaction and provision.shards the planner chose, because the profile does not set them.',
+    ),
   ),
   accepted: v.exactOptional(v.array(v.object({ ...acceptance.entries, place: remark.place }))),
   findings: v.array(v.object({ rule: text, level, message: text, advice: v.exactOptional(text), ...remark })),

@@ -3,7 +3,10 @@ import { count, described, designKey, flag, number, text, texts } from './docume
 
 const money = described(v.nullable(number), 'USD per month; null if unknown.');
 const usageMonthly = v.exactOptional(described(v.nullable(number), 'The stepless share of the bill; null if unknown.'));
-const isLowerBound = described(flag, 'The retention of the short-window dedup table is not set.');
+const isLowerBound = described(
+  flag,
+  'True only in plans of earlier releases, for a short-window dedup table of unknown size.',
+);
 const weaker = described(flag, 'The guarantee is weaker than that of keys committed with the effect.');
 
 const resources = {

@@ -131,7 +131,18 @@ const assessment = described(
 );
 
 const window = described(
-  v.object({ ...namedDesign, role, covered: v.exactOptional(flag), proviso: v.exactOptional(text) }),
+  v.object({
+    ...namedDesign,
+    role,
+    covered: v.exactOptional(flag),
+    proviso: v.exactOptional(text),
+    unknownDelays: v.exactOptional(
+      described(
+        v.array(v.object({ id: text, label: text, input: text })),
+        'Causes of late duplicates whose maximum delay is not set.',
+      ),
+    ),
+  }),
   'The design that the window metrics concern, and whether its window covers every known delay.',
 );
 
@@ -229,22 +240,62 @@ const recommendation = v.object({
   uncovered: texts,
 });
 
+const correction = v.object({ input: text, value: v.union([number, text]), text });
+
+const fix = {
+  options: described(
+    v.array(v.array(correction)),
+    'The alternatives, the best first. Each lists the inputs to change together, in base units.',
+  ),
+  duplicates: v.exactOptional(
+    described(
+      v.object({ case: v.picklist(['mean', 'worst']), before: v.exactOptional(number), after: number }),
+      'Duplicates from this cause in msg/day, now and after the first option. before is absent if they are unbounded.',
+    ),
+  ),
+};
+
 const cure = described(
+  v.object({ rules: described(texts, 'The rules whose findings it removes.'), cause: text, ...fix }),
+  'The fix of the first finding that has one.',
+);
+
+const outcome = v.object({
+  ...namedDesign,
+  bytes: v.exactOptional(described(number, 'As provision.dataBytes.')),
+  monthly: v.exactOptional(described(number, 'As cost.monthly.')),
+  usageMonthly: v.exactOptional(described(number, 'As cost.usageMonthly.')),
+});
+
+const corrected = described(
   v.object({
-    rules: described(texts, 'The rules whose findings it removes.'),
-    cause: text,
-    options: described(
-      v.array(v.array(v.object({ input: text, value: v.union([number, text]), text }))),
-      'The alternatives, the best first. Each lists the inputs to change together, in base units.',
-    ),
-    duplicates: v.exactOptional(
-      described(
-        v.object({ case: v.picklist(['mean', 'worst']), before: v.exactOptional(number), after: number }),
-        'Duplicates from this cause in msg/day, now and after the first option. before is absent if they are unbounded.',
-      ),
-    ),
+    changes: v.array(correction),
+    before: outcome,
+    after: outcome,
+    failures: described(texts, 'The rules that still fail.'),
   }),
-  'Present if a setting makes the plan infeasible, or may cause most of the duplicates.',
+  'The plan with its fixes. Everything else in the document describes the stated values.',
+);
+
+const decision = described(
+  v.object({
+    input: text,
+    kind: v.picklist(['chosen', 'assumed']),
+    value: v.union([number, text]),
+    unit: v.exactOptional(unit),
+    text,
+    reason: text,
+  }),
+  'A value for an input that the profile leaves open.',
+);
+
+const unusedInput = described(
+  v.object({
+    input: text,
+    reason: text,
+    lacks: v.exactOptional(described(texts, 'The inputs with which it would be used.')),
+  }),
+  'A stated input of which no value would change the plan.',
 );
 
 const finding = v.object({
@@ -253,6 +304,14 @@ const finding = v.object({
   message: text,
   figures: described(texts, 'The ids of the metrics and inputs that decided it.'),
   advice: text,
+  inputs: v.exactOptional(described(texts, 'The inputs that trigger it, or that it asks for.')),
+  basis: v.exactOptional(
+    described(
+      v.picklist(['stated', 'assumed']),
+      'assumed if it rests on an assumption or asks for an input. Absent for a note.',
+    ),
+  ),
+  fix: v.exactOptional(described(v.object(fix), 'Input values that remove it.')),
   concerns: v.exactOptional(described(v.object({ ...namedDesign, role }), 'Absent for a finding about the workload.')),
 });
 
@@ -294,10 +353,12 @@ export const planSchema = documentSchema(
       description: v.exactOptional(text),
       inputs: v.record(text, input),
     }),
+    decisions: v.exactOptional(v.array(decision)),
     figures: v.record(text, figure),
     systems: v.array(system),
     designs: v.array(design),
     cure: v.exactOptional(cure),
+    corrected: v.exactOptional(corrected),
     recommendation,
     review: v.exactOptional(review),
     assessment: v.exactOptional(assessment),
@@ -306,11 +367,12 @@ export const planSchema = documentSchema(
     onQueue: v.exactOptional(onQueue),
     provisioning: v.exactOptional(provisioning),
     cost: v.exactOptional(cost),
-    findings: v.array(finding),
+    findings: described(v.array(finding), 'The worst first.'),
     accepted: v.exactOptional(v.array(acceptance)),
     unknownCauses: v.exactOptional(v.array(unknownCause)),
     unbounded: v.exactOptional(described(texts, 'The duplicate counts that are absent because they have no bound.')),
     missing: v.exactOptional(v.array(missingInput)),
+    unused: v.exactOptional(v.array(unusedInput)),
     budgets: v.exactOptional(v.array(budget)),
     uncertainty: v.exactOptional(uncertainty),
   },

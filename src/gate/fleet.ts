@@ -81,11 +81,14 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
   };
 }
 
-function listUnpinned({ profile, review, assessment, windowDesign, window }: Plan): readonly string[] {
+function listUnpinned({ profile, decisions, review, assessment, windowDesign, window }: Plan): readonly string[] {
   const usesWindow = windowDesign.key === assessment.key && window?.limitedBy === 'inbox.window';
   return [
     ...(review === undefined ? ['design'] : []),
     ...(usesWindow && profile.inputs.get('inbox.window')?.origin.kind === 'default' ? ['inbox.window'] : []),
+    ...decisions
+      .map(({ input }) => input)
+      .filter((input) => input === 'inbox.messagesPerTransaction' || input === 'provision.shards'),
   ];
 }
 

@@ -4,10 +4,11 @@ import { InputError } from '../errors/input-error.ts';
 import {
   assessProtection,
   isBaselineRule,
-  type Plan,
   plan,
+  type Plan,
   type PlanSnapshot,
   type SnapshotFigure,
+  withDeclaredDefaults,
 } from '../model/index.ts';
 import {
   type InputValue,
@@ -48,7 +49,7 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
     ok: true,
     document: {
       version,
-      profile,
+      profile: again === undefined ? profile : withDeclaredDefaults(profile, again.profile),
       figures: new Map(Object.entries(figures).map(([id, figure]) => [id, figureOf(figure)])),
       recommendation,
       selected: isSame ? again.assessment.name : name,

@@ -3,8 +3,7 @@ import { createDialect as createMysqlDialect } from '../ddl/mysql.ts';
 import { createDialect as createPostgresDialect } from '../ddl/postgres.ts';
 import { printType } from '../ddl/table.ts';
 import {
-  chooseDesigns,
-  contextOf,
+  configure,
   expiringTable,
   findKeyTable,
   findStatedLayout,
@@ -44,7 +43,7 @@ export interface MeasuredTable {
 
 /** The key table of the selected design, or the inbox that the profile states if the design has none. */
 export const selectTable = (profile: Profile): TableSpec =>
-  findKeyTable(chooseDesigns(contextOf(profile)).selected) ?? findStatedLayout(profile);
+  findKeyTable(configure(profile).choice.selected) ?? findStatedLayout(profile);
 
 /** @throws StoreError if no rows can be generated for the table. */
 export function prepareTable(profile: Profile, selected: TableSpec, kind: StoreKind): MeasuredTable {

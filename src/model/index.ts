@@ -6,7 +6,7 @@ export { declareBill } from './cost/billing-figures.ts';
 export { findInstance } from './inputs/prices.ts';
 export { findServiceFor } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';
-export { chooseClaim, isRelayOutageUnknown, markedBy, skipsClaimedRows, usesOutbox } from './delivery/relay.ts';
+export { chooseClaim, markedBy, skipsClaimedRows, usesOutbox } from './delivery/relay.ts';
 export { listDesignsNamed } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
 export { designMetrics, listTerms } from './designs/design-figures.ts';
@@ -15,20 +15,21 @@ export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index
 export { readsKafka } from './designs/log-conditions.ts';
 export { headlineFigures } from './evaluation/causes.ts';
 export { derivedInputs } from './evaluation/derived.ts';
-export { contextOf, evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
+export { evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
 export { windowCurve, type WindowPoint } from './evaluation/horizons.ts';
 export { inputNumber } from './evaluation/input-values.ts';
 export { commonFigures, sheetFor } from './evaluation/sheet.ts';
 export { compileSheet, type SheetFigure } from './formula/compile.ts';
 export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/figure.ts';
 export type { Constant } from './formula/store-constants.ts';
-export { listAcceptEntries } from './plan/acceptance.ts';
+export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
 export { listKnownFigures } from './plan/known-figures.ts';
 export { plan, type PlanOptions } from './plan/plan.ts';
+export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
-export { chooseDesigns } from './recommend/choice.ts';
+export { configure } from './recommend/configuration.ts';
 export { guarantees } from './recommend/guarantee.ts';
 export type * from './results/check.ts';
 export type * from './results/cost.ts';
@@ -41,7 +42,7 @@ export type * from './results/protection.ts';
 export type * from './results/uncertainty.ts';
 export { type baselineRules, isBaselineRule, ruleCatalogue, type RuleDescription } from './rules/catalogue.ts';
 export { rules, settingsRules } from './rules/index.ts';
-export type { Found } from './rules/rule.ts';
+export { createRuleContext, type Found } from './rules/rule.ts';
 export { schemaRules } from './rules/table-schema.ts';
 export type { Fields } from './schema/declared-table.ts';
 export type { Layout, LayoutColumn, LayoutIndex } from './schema/layout.ts';
@@ -64,6 +65,12 @@ export { rowSizeBasis } from './tables/row-size-basis.ts';
 export { declareTable, listTableFormulas, resolveName } from './tables/scope.ts';
 export { shortTable } from './tables/short-window.ts';
 export { comparisonFigures, statedSizeFigures, tableFigures } from './tables/table-figures.ts';
-export { cleanupOf, placeTable, type Step, type TableContext, type TableSpec } from './tables/table.ts';
-export { describeCure } from './capacity/cure.ts';
+export {
+  cleanupOf,
+  commitsWithEffect,
+  placeTable,
+  type Step,
+  type TableContext,
+  type TableSpec,
+} from './tables/table.ts';
 export type { Cure } from './results/cure.ts';

@@ -1,4 +1,4 @@
-import { chooseDesigns, contextOf, evaluateProfile, findKeyTable, resolveName, statedInbox } from '../model/index.ts';
+import { configure, findKeyTable, resolveName, statedInbox } from '../model/index.ts';
 import { applies, inputAt, type Profile, type QuantityInput, type ResolvedInput } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import { inputText, sentenceCase } from '../report/template.ts';
@@ -118,8 +118,9 @@ export function effectiveInput(profile: Profile, { path, usedAs }: MainInput): R
   const input = profile.inputs.get(path);
   // A commit interval of 0 is in effect, although it turns the timer off.
   if (input === undefined || usedAs === undefined || input.value === 0) return input;
-  const { read } = evaluateProfile(profile);
-  const table = findKeyTable(chooseDesigns(contextOf(profile, read)).selected) ?? statedInbox;
+  const { evaluation, choice } = configure(profile);
+  const { read } = evaluation;
+  const table = findKeyTable(choice.selected) ?? statedInbox;
   const used = read(resolveName(table, usedAs));
   if (used === input.value) return input;
   if (!Number.isFinite(used)) return undefined;

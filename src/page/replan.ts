@@ -1,32 +1,10 @@
 import * as v from 'valibot';
+import { origin } from '../documents/document.ts';
 import { columnTypes, type Profile } from '../model/inputs.ts';
 import { plan, type Plan } from '../model/index.ts';
 import { type Sampling, withUncertainty } from '../model/explore.ts';
 import { type Fault, InputError, loadProfile, noSources } from '../profile/index.ts';
 import { migratePath, migrateValue } from '../profile/migration.ts';
-
-const origin = v.variant('kind', [
-  v.object({ kind: v.literal('flag'), flag: v.string() }),
-  v.object({
-    kind: v.literal('file'),
-    file: v.string(),
-    line: v.number(),
-    column: v.number(),
-    counted: v.exactOptional(v.string()),
-    measured: v.exactOptional(v.string()),
-  }),
-  v.object({ kind: v.literal('preset'), preset: v.string(), line: v.number() }),
-  v.object({
-    kind: v.literal('setting'),
-    setting: v.string(),
-    file: v.string(),
-    line: v.number(),
-    isDefault: v.exactOptional(v.literal(true)),
-  }),
-  v.object({ kind: v.literal('system'), system: v.string(), fact: v.string(), source: v.string() }),
-  v.object({ kind: v.literal('program') }),
-  v.object({ kind: v.literal('default') }),
-]);
 
 const column = v.strictObject({
   type: v.picklist(columnTypes),

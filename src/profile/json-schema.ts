@@ -87,7 +87,9 @@ function leafShape(path: string, declaration: InputDeclaration): Shape {
     title: label,
     description: `${note} Expected: ${expectedOf(declaration)}.`,
     ...('example' in declaration && !isListKind(declaration) && { examples: examplesOf(path, declaration) }),
-    ...('default' in declaration && declaration.default !== undefined && { default: declaration.default }),
+    ...('default' in declaration &&
+      declaration.default !== undefined &&
+      declaration.defaultVaries !== true && { default: declaration.default }),
   });
 }
 

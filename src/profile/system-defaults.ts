@@ -31,7 +31,10 @@ export function systemDefaults(named: (path: string) => Statement | undefined): 
       continue;
     }
     layers.push(defaultsOf(statement.written, role, named));
-    found[role] = { ...system, settings: findSettingNames(system.id, role) };
+    const selectors = (system.defaults[role] ?? []).flatMap(({ onlyWhen, onlyWith = [], unless }) =>
+      [onlyWhen?.path ?? [], onlyWith, unless ?? []].flat(),
+    );
+    found[role] = { ...system, settings: findSettingNames(system.id, role), selectors };
   }
   if (found.source !== undefined) layers.push(publishingDefaults(found.source, named));
   return { layers, faults, named: found };

@@ -1,6 +1,6 @@
 import type { ExplainDocument } from '../documents/explain.ts';
 import { inputAt } from '../model/inputs.ts';
-import type { Plan, SheetFigure } from '../model/index.ts';
+import { commonFigures, inputNumber, type Plan, type SheetFigure } from '../model/index.ts';
 import { amountOf, type Block, type Cell, type TableColumn, withExactAmounts } from './content.ts';
 import { inputLines, readerBlocks, readersOf } from './explain/input.ts';
 import {
@@ -30,11 +30,18 @@ export interface Trail {
   readonly constants: Set<string>;
 }
 
+/** The names to explain below a figure. A stated value needs no explanation of what would have replaced it. */
+function listFollowed(plan: Plan, { id, reads }: SheetFigure): readonly string[] {
+  const fallback = commonFigures[id]?.fallback;
+  const isStated = fallback !== undefined && !Number.isNaN(inputNumber(plan.profile, fallback.unless));
+  return isStated ? reads.filter((name) => name !== fallback.metric) : reads;
+}
+
 /** A figure, its formula in names and in numbers, and below it every figure that it reads. */
 function explainFigure(plan: Plan, figure: SheetFigure, layout: Layout, trail: Trail, depth = 0): string[] {
   trail.figures.add(figure.id);
   for (const name of constantsIn(figure.expression)) trail.constants.add(name);
-  const below = figure.reads.flatMap((name): string[] => {
+  const below = listFollowed(plan, figure).flatMap((name): string[] => {
     const read = declaredFigure(plan, name);
     if (read === undefined) return explainInput(plan, name, layout, trail, depth + 1);
     return trail.figures.has(name) ? [] : ['', ...explainFigure(plan, read, layout, trail, depth + 1)];

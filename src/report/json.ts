@@ -7,21 +7,22 @@ import type {
   RecommendationDocument,
 } from '../documents/plan-parts.ts';
 import type { PlanDocument } from '../documents/plan.ts';
-import type {
-  Acceptance,
-  BudgetVerdict,
-  Condition,
-  DesignPart,
-  DesignReview,
-  DesignVerdict,
-  Feasibility,
-  FigureRange,
-  FlipPoint,
-  Gate,
-  Plan,
-  Recommendation,
-  Rejection,
-  SnapshotAcceptance,
+import {
+  type Acceptance,
+  type BudgetVerdict,
+  type Condition,
+  type DesignPart,
+  type DesignReview,
+  type DesignVerdict,
+  type Feasibility,
+  type FigureRange,
+  type FlipPoint,
+  type Gate,
+  type Plan,
+  type Recommendation,
+  type Rejection,
+  type SnapshotAcceptance,
+  withUsedDefaults,
 } from '../model/index.ts';
 import type { ResolvedInput } from '../model/inputs.ts';
 import { budgetSentence } from './sections/budgets.ts';
@@ -37,7 +38,7 @@ export function renderJson(plan: Plan, version: string, gate?: Gate): string {
 
 /** A plan as plain values: numbers in base units, texts filled in, nothing that does not apply. */
 export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocument {
-  const { name, description, inputs } = plan.profile;
+  const { name, description, inputs } = withUsedDefaults(plan);
   return {
     schema: 'dedup-planner/plan/v1',
     version,
@@ -46,10 +47,17 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
       ...(description === undefined ? {} : { description }),
       inputs: Object.fromEntries([...inputs].map(([path, input]) => [path, inputDocument(input)])),
     },
+    decisions: plan.decisions.map((decision) => ({
+      ...decision,
+      ...unitAt(decision.input),
+      text: fillTemplate(decision.text, plan),
+      reason: fillTemplate(decision.reason, plan),
+    })),
     figures: figureDocuments(plan),
     systems: plan.systems,
     designs: plan.designs.map((design) => designDocument(plan, design)),
     ...(plan.cure && { cure: { ...plan.cure, cause: fillTemplate(plan.cure.cause, plan) } }),
+    ...(plan.corrected && { corrected: plan.corrected }),
     recommendation: recommendationDocument(plan, plan.recommendation),
     ...(plan.review && { review: reviewDocument(plan, plan.review) }),
     assessment: plan.assessment,
@@ -58,18 +66,24 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     ...(plan.onQueue && { onQueue: plan.onQueue }),
     provisioning: plan.provisioning,
     ...(plan.cost && { cost: plan.cost }),
-    findings: plan.findings.map(({ rule, level, message, figures, advice, concerns }) => ({
-      rule,
-      level,
-      message: fillTemplate(message, plan),
-      figures,
-      advice: fillTemplate(advice, plan),
-      ...(concerns && { concerns }),
-    })),
+    findings: plan.findings.map(
+      ({ rule, level, message, figures, advice, inputs: triggers, basis, fix, concerns }) => ({
+        rule,
+        level,
+        message: fillTemplate(message, plan),
+        figures,
+        advice: fillTemplate(advice, plan),
+        ...(triggers && { inputs: triggers }),
+        ...(basis && { basis }),
+        ...(fix && { fix: { options: fix.options, ...(fix.duplicates && { duplicates: fix.duplicates }) } }),
+        ...(concerns && { concerns }),
+      }),
+    ),
     ...(plan.accepted && { accepted: plan.accepted.map((entry) => acceptanceDocument(plan, entry)) }),
     unknownCauses: plan.unknownCauses,
     ...(plan.unbounded.length > 0 && { unbounded: plan.unbounded }),
     missing: plan.missing,
+    unused: plan.unused,
     ...(gate && gate.budgets.length > 0 && { budgets: gate.budgets.map(budgetDocument) }),
     ...(plan.uncertainty && { uncertainty: uncertaintyDocument(plan.uncertainty) }),
   };
@@ -224,12 +238,13 @@ function reviewDocument(plan: Plan, review: DesignReview): NonNullable<PlanDocum
   };
 }
 
-function windowDocument({ windowDesign, horizons }: Plan): NonNullable<PlanDocument['window']> {
+function windowDocument({ windowDesign, horizons, unknownDelays }: Plan): NonNullable<PlanDocument['window']> {
   const proviso = horizons[0]?.proviso;
   return {
     ...windowDesign,
     ...(horizons.length > 0 && { covered: horizons.every(({ covered }) => covered) }),
     ...(proviso !== undefined && { proviso }),
+    ...(unknownDelays.length > 0 && { unknownDelays }),
   };
 }
 

@@ -130,12 +130,12 @@ export function renderMarkdown(plan: Plan, gate?: Gate): string {
 
 const isReview = ({ title }: Section): boolean => title === 'Your design';
 
-function renderSummary({ title, workload, cure, design, sections }: Answer, diagram: readonly string[]): string {
+function renderSummary({ title, workload, problem, design, sections }: Answer, diagram: readonly string[]): string {
   const [name = '', ...reasons] = design;
   return [
     `## ${markdownText(title)}`,
     workload.map(markdownText).join(', '),
-    ...cure.map(({ label, text }) => `**${label}:** ${markdownText(text)}`),
+    ...problem.map(({ label, text }) => `**${label}:** ${markdownText(text)}`),
     [`**Recommended:** ${markdownText(name)}`, ...reasons.map(markdownText)].join('<br>\n'),
     ...sections.filter(isReview).map(renderSummarySection),
     ...diagram,

@@ -1,10 +1,11 @@
 import type { Gate, Plan } from '../model/index.ts';
 import { acceptedSection } from './sections/accepted.ts';
 import { budgetsSection } from './sections/budgets.ts';
+import { decisionsSection } from './sections/decisions.ts';
 import { findingsSection } from './sections/findings.ts';
 import type { Review, Section } from './content.ts';
-import { cureSection } from './sections/cure.ts';
 import { designsSection } from './sections/designs.ts';
+import { problemSection } from './sections/problem.ts';
 import { recommendationSection } from './sections/recommendation.ts';
 import { duplicatesSection } from './sections/duplicates.ts';
 import {
@@ -40,9 +41,10 @@ const inOrder: readonly ((plan: Plan) => Section | undefined)[] = [
 ];
 
 const conclusions: readonly ((plan: Plan) => Section | undefined)[] = [
-  cureSection,
+  problemSection,
   designsSection,
   recommendationSection,
+  decisionsSection,
   provisioningSection,
   summarizeLoad,
   utilizationSection,

@@ -1,6 +1,8 @@
 import type { Gate, Plan } from '../model/index.ts';
 import { type Answer, answerOf, fittingAnswer, limitLines } from './answer/index.ts';
 import { type Block, joinedByCommas, piecesOf, type Section, type Text } from './content.ts';
+import { levelMarks } from './sections/findings.ts';
+import type { ProblemLine } from './sections/problem.ts';
 import { renderBlocks } from './text/blocks.ts';
 import { renderTable } from './text/table.ts';
 import { displayWidth, type Layout, onOneLine, wordsOf, wrapHanging } from './text/wrap.ts';
@@ -35,15 +37,15 @@ const isInline = (section: Section | undefined): boolean =>
   section?.blocks.length === 1 && section.blocks[0]?.kind === 'paragraph';
 
 function renderAnswer(
-  { title, workload, cure, design: [name = '', ...details], sections }: Answer,
+  { title, workload, problem, design: [name = '', ...details], sections }: Answer,
   layout: Layout,
   render: (section: Section) => readonly string[],
 ): string[] {
   return [
     ...renderTitle(title, workload, layout),
     '',
-    ...cure.flatMap(({ label, text }) => renderProse([{ strong: `${label}: ` }, text], layout)),
-    ...(cure.length > 0 ? [''] : []),
+    ...problem.flatMap((line) => renderProblem(line, layout)),
+    ...(problem.length > 0 ? [''] : []),
     ...renderProse([{ strong: 'Recommended: ' }, name], layout),
     ...details.flatMap((detail) => renderProse([detail], layout, indent)),
     ...sections.flatMap((section, index) => [
@@ -53,6 +55,12 @@ function renderAnswer(
     '',
     ...renderProse([hint], layout).map((line) => layout.color.dim(line)),
   ];
+}
+
+function renderProblem({ label, text }: ProblemLine, layout: Layout): string[] {
+  if (label === 'Fix' || label === 'Result') return renderProse([{ strong: `${label}: ` }, text], layout, indent);
+  const tone = label === 'Failure' ? 'failure' : 'warning';
+  return renderProse([{ strong: `${levelMarks[tone]} `, tone }, text], layout);
 }
 
 /** Breaks between clauses if the title line is too long. */

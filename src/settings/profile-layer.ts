@@ -1,4 +1,12 @@
-import { chooseDesigns, contextOf, type Found, type Level, rules, settingsRules, findStore } from '../model/index.ts';
+import {
+  createRuleContext,
+  evaluateProfile,
+  findStore,
+  type Found,
+  type Level,
+  rules,
+  settingsRules,
+} from '../model/index.ts';
 import { inputAt, type InputValue, type Origin, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 import type { SettingsValue } from '../profile/index.ts';
@@ -119,6 +127,8 @@ const alsoRules = new Set([
   'producer.too-many-in-flight',
   'producer.acks-with-idempotence',
   'broker.narrow-scope',
+  'lease.below-function',
+  'lease.below-time-limit',
 ]);
 
 const others = rules.filter(({ id }) => alsoRules.has(id));
@@ -154,7 +164,8 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
       return [
         {
           rule: rule.id,
-          level: rule.level,
+          // Other rules lower their level by what a profile says about the effect, which settings do not.
+          level: alsoRules.has(rule.id) ? (found.level ?? rule.level) : rule.level,
           setting,
           file,
           line,
@@ -202,8 +213,9 @@ function withoutFigures({ check, ...rule }: (typeof rules)[number]): {
   return {
     rule,
     check: ({ profile }) => {
-      const context = contextOf(profile, () => Number.NaN);
-      return check({ ...context, horizons: [], missing: [], choice: () => chooseDesigns(context) });
+      // The only metric that settings alone determine, and that one of these rules needs.
+      const read = (id: string): number => (id === 'lease.heldAtMost' ? evaluateProfile(profile).read(id) : Number.NaN);
+      return check(createRuleContext(profile, read));
     },
   };
 }

@@ -63,7 +63,12 @@ describe('a change fails', () => {
     ['a short window below the resends', offsets, `${offsets}inbox: { shortWindow: { length: 1min } }\n`, uncovered],
     ['a provider that forgets sooner', provider, `${provider}effect: { idempotencyKeyWindow: 1min }\n`, uncovered],
     ['a stronger design with a shorter window', inRedis, `${rabbit}inbox: { window: 1d }\n`, uncovered],
-    ['a delay that outgrows the window further', hook, `${hook}horizons: { replay: 90d }\n`, atRisk],
+    [
+      'a delay that outgrows the window further',
+      `${hook}inbox: { window: 7d }\n`,
+      `${hook}inbox: { window: 7d }\nhorizons: { replay: 90d }\n`,
+      atRisk,
+    ],
     ['twice the messages in flight under claims', inRedis, `${inRedis}consumer: { unacked: 500 }\n`, atRisk],
     [
       'at-most-once for an idempotent effect',

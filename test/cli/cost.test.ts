@@ -42,7 +42,8 @@ test.each([
   ['check week.yaml', '500 EUR', 2],
   ['check preset:payments-ledger', '500 USD', 1],
   ['check preset:payments-ledger --cost aws-rds', '500 USD', 0],
-  ['plan --throughput 2000/s --partitions 24 --cost aws-rds', '500 USD', 1],
+  ['plan --throughput 2000/s --partitions 24 --cost aws-rds', '500 USD', 0],
+  ['plan --partitions 24 --cost aws-rds', '500 USD', 1],
 ])('%s with a budget of %s exits with %i', async (line, limit, code) => {
   expect((await run(line, '--budget', `cost.monthly <= ${limit}`)).code).toBe(code);
 });

@@ -48,7 +48,7 @@ test('init asks, says what each answer changes, and writes a profile that plan f
   expect(text).toMatch(/ {2}window: 3 d # \S/);
   const { code, stdout, stderr } = await runInMemory(['plan'], { cwd });
   expect([code, stderr]).toEqual([0, 'Using dedup-planner.yaml from the current directory\n']);
-  expect(stdout).toMatch(/Dedup window: . 3 d /);
+  expect(stdout).toMatch(/window of 3 d |Dedup window: (. )?3 d /);
 });
 
 test('init says in a pipe what to do instead', async () => {

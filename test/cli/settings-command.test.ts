@@ -27,7 +27,8 @@ test('shows what the files say, what they leave open and what is wrong, each wit
 });
 
 test('fails a pipeline only where it is told to', async () => {
-  const { code, stderr } = await runInMemory(['settings', '.', '--fail-on', 'failure'], { cwd: terraform });
+  const { code, stderr } = await runInMemory(['settings', '.', '--fail-on', 'warning'], { cwd: terraform });
+  expect((await runInMemory(['settings', '.', '--fail-on', 'failure'], { cwd: terraform })).code).toBe(0);
   expect(code).toBe(1);
   expect(stderr).toContain('lease.below-function');
 });
@@ -41,7 +42,7 @@ test('prints a document that its own schema describes', async () => {
 
 test('annotates the line of the setting', async () => {
   const { stdout } = await runInMemory(['settings', '.', '--format', 'github'], { cwd: terraform });
-  expect(stdout).toMatch(/^::error file=infra\/queue\.tf,line=7,title=dedup-planner%3A lease\.below-function::/);
+  expect(stdout).toMatch(/^::warning file=infra\/queue\.tf,line=7,title=dedup-planner%3A lease\.below-function::/);
 });
 
 test('plans with settings below the profile and above the preset', async () => {

@@ -7,7 +7,15 @@ const vary = ['--vary', 'inbox.window=1h..30d'];
 const sweep = (...args: string[]) => runInMemory(['sweep', ...preset, ...args]);
 
 test('the command of the documentation prints 20 steps of two figures and where the window starts to cover', async () => {
-  const { code, stdout, stderr } = await sweep(...vary, '--steps', '20', '--show', 'inbox.bytes,window.coverage');
+  const { code, stdout, stderr } = await sweep(
+    ...vary,
+    '--design',
+    'inbox-table',
+    '--steps',
+    '20',
+    '--show',
+    'inbox.bytes,window.coverage',
+  );
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   expect(stdout).toMatch(/^ +inbox\.window +inbox\.bytes +window\.coverage +changes$/m);
   expect(stdout).toMatch(/^ +1 h +864 MB +0\.00595$/m);

@@ -64,7 +64,7 @@ test.each([
   ['--preset sqs-to-postgres --window 1h', 'Failure (window.not-covered)'],
   ['--preset payments-ledger --design stored-offsets-only', 'Failure (design.unsuitable)'],
   ['--preset payments-ledger --set inbox.shortWindow.length=1min', 'Failure (window.resend-not-covered)'],
-  ['--source sqs --database postgres --throughput 5/s --set horizons.replay=30d', 'Warning (window.not-covered)'],
+  ['--source kafka --database postgres --throughput 5/s --window 1d', 'Warning (window.not-covered)'],
 ])('ddl %s shows the finding in the script and on standard error', async (flags, finding) => {
   const { code, stdout, stderr } = await run(flags);
   expect(code).toBe(0);

@@ -30,6 +30,9 @@ export function profileOf(given: Given): Profile {
 /** The plan of such a profile. */
 export const planOf = (given: Given): Plan => plan(profileOf(given));
 
+/** Keeps the planner from avoiding a limit with a batch or shards. */
+export const unscaled: Given = { 'inbox.messagesPerTransaction': '1', 'provision.shards': '1' };
+
 /** What makes the source a log. */
 export const log: Given = { 'source.kind': 'log', 'consumer.rebalanceRate': '10/day', 'source.partitions': '12' };
 

@@ -81,19 +81,27 @@ describe('behind a log that does not number what producers send', () => {
     );
   });
 
-  test('it asks for the time in which clients retry where nobody gave it', () => {
+  test('it assumes 2 min of client retries if they are not set, and asks for them', () => {
     const { 'horizons.producerRetry': _retry, ...given } = kinesis;
     const planned = planOf(given);
-    expect(planned.figures.has('narrowCheck.rows')).toBe(false);
-    expect(planned.figures.get('design.storedPositionUnnumbered.rows')?.bound).toBe('at-least');
-    expect(planned.recommendation.reasons.join(' ')).toContain('Set horizons.producerRetry to size');
+    // 1,980 · (120 + 60) + 20 · (3,600 + 120) · 1.2
+    expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(445_680, 6);
+    expect(planned.decisions).toContainEqual(
+      expect.objectContaining({ input: 'horizons.producerRetry', kind: 'assumed', value: 120 }),
+    );
     expect(planned.missing.map(({ input }) => input)).toContain('horizons.producerRetry');
     expect(planned.recommendation.conditions.find(({ id }) => id === 'retries-end')?.holds).toBeUndefined();
   });
 
-  test('its size is unknown where nobody said for how long upstream resends', () => {
+  test('it assumes 10 min of upstream resends if they are not set', () => {
     const { 'producer.upstreamHorizon': _horizon, ...given } = kinesis;
-    expect(planOf({ ...given, 'producer.upstreamRetryRate': '1%' }).figures.has('narrowCheck.rows')).toBe(false);
+    const planned = planOf({ ...given, 'producer.upstreamRetryRate': '1%' });
+    // 1,980 · (120 + 60) + 20 · (600 + 120) · 1.2
+    expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(373_680, 6);
+    expect(planned.decisions).toContainEqual(
+      expect.objectContaining({ input: 'producer.upstreamHorizon', kind: 'assumed', value: 600 }),
+    );
+    expect(planOf(kinesis).decisions.map(({ input }) => input)).not.toContain('producer.upstreamHorizon');
     expect(planOf(kinesis).figures.get('narrowCheck.rows')?.bound).toBeUndefined();
   });
 });

@@ -95,6 +95,7 @@ const oftenZero = (values: fc.Arbitrary<number>): fc.Arbitrary<number> =>
 const withBranches: Readonly<Record<string, fc.Arbitrary<number>>> = {
   'run.lateShare': oftenZero(scale(1e-5, 1)),
   'run.lateShareWorst': oftenZero(scale(1e-5, 1)),
+  'load.addedMessages': oftenZero(fc.integer({ min: 1, max: 499 })),
   'retry.size': fc.oneof(fc.constant(1), fc.integer({ min: 2, max: 10 }), fc.integer({ min: 2, max: 10_000 })),
   'retry.limit': fc.oneof(fc.constantFrom(0, 1, 100), fc.integer({ min: 1, max: 100 })),
   'retry.unlimited': fc.constantFrom(100, 1000),
@@ -184,7 +185,8 @@ const alternatives: readonly (readonly string[])[] = [
     'consumer.commitInterval',
     'consumer.slowTime',
   ],
-  ['inbox.window', 'inbox.rowRetention', 'inbox.countLimit'],
+  // The planner chooses a window if none is set, so the effective window is absent only if keys do not expire by age.
+  ['inbox.window', 'memory.expiresKeys', 'inbox.rowRetention', 'inbox.countLimit'],
   ['producer.brokerWindow', 'producer.brokerCountLimit'],
   ['effect.idempotencyKeyWindow'],
   ['producer.upstreamHorizon', 'inbox.shortWindow.length'],

@@ -24,10 +24,14 @@ describe('the short dedup window', () => {
     expect(renderDdl(plan, 'postgres')).toContain(`interval '${seconds} seconds'`);
   });
 
-  test('is unknown while one delay is', () => {
+  test('rests on an assumption while one delay is unknown, and gets no tick', () => {
     const plan = behindRelay({}, { producer: { upstreamRetryRate: '1%' } });
     expect(plan.shortWindow?.covered).toBeUndefined();
-    expect(summarize(plan)).toContain('Dedup window: unknown. Set producer.upstreamHorizon.');
+    // 10 min of resends and a relay outage of 1 h.
+    expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
+    expect(summarize(plan)).toMatch(/Dedup window: 1 h 24 min covers [^.]*, as assumed/);
+    expect(summarize(plan)).toContain('Callers resend for up to 10 min (producer.upstreamHorizon).');
+    expect(levelOf(plan, 'window.resend-delay-unknown')).toBe('warning');
     expect(renderDdl(plan, 'postgres')).toContain('This window is an assumption');
   });
 
@@ -54,8 +58,15 @@ describe('the summary', () => {
   test('gives the verdict on the window that is built', () => {
     expect(summarize(ledger())).toContain('✓ 12 min covers an upstream resend (10 min) with 2 min to spare');
     expect(summarize(ledger())).not.toContain('✓ 7 d');
-    expect(summarize(ledger({ design: 'inbox-table' }))).toMatch(/✓ 7 d covers .* with no margin/);
-    expect(summarize(ledger({ inbox: { shortWindow: { length: '1 min' } } }))).toContain('✗ 1 min does not cover');
+    expect(summarize(ledger({ design: 'inbox-table' }))).toMatch(
+      /Dedup window: 7 d covers .* with no margin\. Unknown delays: dead-letter redrives\./,
+    );
+    expect(summarize(ledger({ design: 'inbox-table', horizons: { deadLetter: 'none' } }))).toMatch(
+      /✓ 7 d covers .* with no margin/,
+    );
+    expect(summarize(ledger({ inbox: { shortWindow: { length: '1 min' } } }))).toContain(
+      '✗ The short dedup window of 1 min does not cover the longest resend delay (10 min)',
+    );
     expect(summarize(behindRelay({}))).not.toContain('✓');
     expect(summarize(planPreset('telemetry'))).not.toContain('Dedup window');
   });
@@ -125,7 +136,8 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     const unstated = { ...kafka, ...offsets, producer: { upstreamHorizon: '10 min' } };
     const plan = planOf(unstated);
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
-    expect(summarize(plan)).toMatch(/Dedup window: 1 h 24 min covers .* is an assumption: set horizons.outage/);
+    expect(summarize(plan)).toMatch(/Dedup window: 1 h 24 min covers [^.]*, as assumed/);
+    expect(summarize(plan)).toContain('Consumers are down for up to 1 h (horizons.outage).');
     expect(renderDdl(plan, system)).toContain('assumption');
     const stated = planOf({ ...unstated, inbox: { shortWindow: { length: '12 min' } } });
     expect(levelOf(stated, 'window.resend-not-covered')).toBe('warning');

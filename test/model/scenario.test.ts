@@ -4,7 +4,7 @@ import { derivedInputs } from '../../src/model/evaluation/derived.ts';
 import { inputAt, inputPaths } from '../../src/model/inputs/index.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import { type Profile, withValues } from '../../src/model/inputs/profile.ts';
-import { Scenario } from '../../src/model/explore/scenario.ts';
+import { prepareScenarios, Scenario } from '../../src/model/explore/scenario.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { presets, presetSources } from '../profile/presets.ts';
 import { selectedSheetFor } from '../../src/model/explore/selected-sheet.ts';
@@ -22,9 +22,9 @@ const given = (profile: Profile): Profile =>
 
 describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
   const paths = ['inbox.window', 'workload.throughput', 'inbox.retention.partition'];
-  const scenario = new Scenario(given(profile), paths, selectedSheetFor);
 
   it('have the figures, the answer and the findings of a plan of the same numbers', () => {
+    const scenarioAt = prepareScenarios(given(profile), paths, selectedSheetFor);
     const numbers = fc.tuple(
       fc.integer({ min: 3600, max: 5_000_000 }),
       fc.integer({ min: 1, max: 20_000 }),
@@ -33,11 +33,8 @@ describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
     fc.assert(
       fc.property(numbers, (values) => {
         let changed = given(profile);
-        for (const [index, value] of values.entries()) {
-          changed = withValues(changed, { [paths[index] ?? '']: value });
-          scenario.set(index, value);
-        }
-        scenario.evaluate();
+        for (const [index, value] of values.entries()) changed = withValues(changed, { [paths[index] ?? '']: value });
+        const scenario = scenarioAt(...values);
         const planned = plan(changed);
         expect([...planned.figures.values()].filter(({ id, value }) => !Object.is(scenario.value(id), value))).toEqual(
           [],
@@ -57,6 +54,8 @@ describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
   });
 
   it('reach exactly the figures that change', () => {
+    const scenario = new Scenario(given(profile), paths, selectedSheetFor);
+    scenario.evaluate();
     const reached = new Set(scenario.reached().map(([id]) => id));
     const before = scenario.numbers.slice();
     for (const [index, value] of [123_456, 777, 54_321].entries()) scenario.set(index, value);

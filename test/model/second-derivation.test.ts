@@ -49,8 +49,10 @@ describe('the sheet and the second derivation', () => {
     expect(evaluated(inputs)['narrowCheck.writesPerSecond']).toBe(derive(inputs)['narrowCheck.writesPerSecond']);
   });
 
-  test('have nothing at all without inputs but the zeros of designs and what was measured of them', () => {
-    const present = Object.entries(evaluated({})).filter(([, value]) => !Number.isNaN(value));
+  test('have nothing at all without inputs but the default window, the zeros of designs and their measurements', () => {
+    const { 'window.configured': configured, 'window.requested': requested, ...others } = evaluated({});
+    expect([configured, requested]).toEqual([604_800, 604_800]);
+    const present = Object.entries(others).filter(([, value]) => !Number.isNaN(value));
     const measured = /^(?:(?:design\.\w+|inbox|\w+Table)\.throughput|overhead\.\w+)(?:Low|High)$|^load\.flushTime$/;
     expect(present.filter(([id, value]) => !measured.test(id) && (value !== 0 || !id.startsWith('design.')))).toEqual(
       [],
@@ -102,6 +104,7 @@ const example: Inputs = {
   'rebalance.gracefulReplay': 0,
   'inbox.rowSize': 120,
   'inbox.window': 604_800,
+  'memory.windowSaid': 1,
   'memory.expiresKeys': 1,
   'plainTable.updatesPerRow': 0,
   'plainTable.deletesRows': 1,
@@ -150,6 +153,21 @@ describe.each([
     ['design.storedPosition.hop1Left', 86_400, 'duplicates left for the producer side', example],
   ])('%s is %d: %s', (id, value, _what, inputs) => {
     expect(figuresAt(inputs)[id]).toBeCloseTo(value, 6);
+  });
+
+  test.each<[days: number, what: string, delays: Inputs]>([
+    [7, 'no known delay', {}],
+    [7, 'a replay of 1 h', { 'horizons.replay': 3600 }],
+    [30, 'a replay of 30 d', { 'horizons.replay': 30 * 86_400 }],
+    [31, 'a replay of 30 d and 1 s', { 'horizons.replay': 30 * 86_400 + 1 }],
+    [
+      7,
+      'a backlog that never drains',
+      { 'horizons.outage': 30 * 86_400, 'consumer.drainRate': 2000, 'consumer.commitInterval': Number.NaN },
+    ],
+  ])('the chosen window is %d d with %s', (days, _what, delays) => {
+    const inputs = { ...dayWindow, 'memory.windowSaid': Number.NaN, ...delays };
+    expect(figuresAt(inputs)['window.configured']).toBe(days * 86_400);
   });
 
   test('duplicates are 0.108 % of unique messages', () => {
@@ -235,7 +253,7 @@ const unmoved = words(`
   outbox.{bytesPerRow,claimsABatch,copies,refusedSend} outbox.slot.{walPerSecond,held,timeToFull}
   outbox.cleanup.{batchesPerRun,fullRunTime,ceilingBackToBack,ceiling}
   horizon.{producerRetry,upstream,outbox,redelivery,outage,replay,deadLetter}
-  window.{requested,effective,mean,required,coverage,shortfall,byGenerations} keys.{window,coverage} broker.{window,required}
+  window.{configured,requested,effective,mean,required,coverage,shortfall,byGenerations} keys.{window,coverage} broker.{window,required}
   memory.{period,surest,longest,missedShare,replayWithin} effect.{dedupWindow,repeatedByLostAnswer} retention.effective
   overhead.{transactionTime,inboxLow,inboxHigh,offsetLow,offsetHigh} inbox.itemSize outbox.relayCapacity
   position.{rowsPerPartition,bytesPerPartition} narrowCheck.{window,bytesPerRow}

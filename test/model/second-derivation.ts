@@ -192,6 +192,8 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
   const resend = longestOf(horizons['horizon.producerRetry'], horizons['horizon.upstream'], horizons['horizon.outbox']);
   const waits = read(inputs, 'memory.hasTtl') === 1 && resend > 0 && horizons['horizon.outage'] > 0;
   const delayed = waits ? resend + lag : Number.NaN;
+  const required = longestOf(delayed, ...Object.values(horizons));
+  const configured = firstGiven(statedWindow(inputs), chosenWindow(required));
   return {
     ...horizons,
     'horizon.delayedResend': delayed,
@@ -199,19 +201,27 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
     'sender.retryTime': givesUp,
     'outage.drainTime': drain,
     'outage.atRisk': rate * read(inputs, 'producer.requestTimeout'),
-    'window.requested': windowAsked(inputs, rate),
-    'window.required': longestOf(delayed, ...Object.values(horizons)),
+    'window.configured': configured,
+    'window.requested': windowAsked(inputs, rate, configured),
+    'window.required': required,
   };
 }
 
+const statedWindow = (inputs: Inputs): number =>
+  onlyWith(read(inputs, 'memory.windowSaid'), read(inputs, 'inbox.window'));
+
+/** Whole days, and at least a week. No window covers an unbounded or unknown delay, so the week applies there too. */
+function chosenWindow(required: number): number {
+  const days = Number.isFinite(required) ? roundedUp(required / DAY) : 0;
+  return Math.max(days, 7) * DAY;
+}
+
 /** A memory that goes as a whole, or by turns, says itself how long it remembers at most. */
-function windowAsked(inputs: Inputs, rate: number): number {
+function windowAsked(inputs: Inputs, rate: number, configured: number): number {
   const byTurns = read(inputs, 'memory.generations') * read(inputs, 'inbox.generationPeriod');
   const isCleared = !Number.isNaN(read(inputs, 'memory.keptByClear'));
   const byClear = isCleared ? read(inputs, 'inbox.countLimit') / rate : Number.NaN;
-  const window = read(inputs, 'inbox.window');
-  const isSaid = read(inputs, 'memory.windowSaid') === 1 && !Number.isNaN(window);
-  return isSaid ? window : firstGiven(byTurns, byClear, window);
+  return firstGiven(statedWindow(inputs), byTurns, byClear, configured);
 }
 
 type Horizons = ReturnType<typeof horizonsOf>;
@@ -387,7 +397,7 @@ function shortWindowsOf(inputs: Inputs, retry: number, lag: number) {
   const assumed = firstGiven(read(inputs, 'outbox.outage'), Math.max(3600, outage));
   const relay = has('outbox.present') ? republishedAfter(inputs, assumed) : Number.NaN;
   let transit = firstGiven(relay, 0);
-  if (read(inputs, 'narrowCheck.checksRetries') === 1) transit += retry;
+  if (read(inputs, 'narrowCheck.checksRetries') === 1) transit += firstGiven(retry, 2 * 60);
   if (has('memory.hasTtl')) transit += firstGiven(lag, has('memory.assumesOutage') ? 3600 : 0);
   const longest = read(inputs, 'narrowCheck.upstreamDelay') + transit;
   const padded = (seconds: number): number => (seconds < 300 ? seconds + 60 : seconds * 1.2);
@@ -435,13 +445,14 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
   const batch = read(commits, 'commit.every');
   const timer = read(inputs, 'commit.interval');
   const transaction = read(inputs, 'effect.transactionTime');
+  const lengthened = lengthenedTransaction(inputs);
   return {
     'position.rows': rows,
     'position.updatesPerSecond': moves,
     'position.deadRows': moves * read(inputs, 'effect.longestTransaction'),
     'position.batchedUpdatesPerSecond': longestOf(updates / batch, rows / timer),
-    'position.ceiling': (partitions * perCommit) / transaction,
-    'position.busyShare': (peak * transaction) / perCommit / partitions,
+    'position.ceiling': (partitions * perCommit) / lengthened,
+    'position.busyShare': (peak * lengthened) / perCommit / partitions,
     'position.batchedCeiling': (partitions * batch) / transaction,
     'position.batchedBusyShare': longestOf((peak * transaction) / (partitions * batch), transaction / timer),
     'position.rowsPerPartition': handlers,
@@ -470,9 +481,13 @@ function flushesOf(inputs: Inputs) {
   return { 'load.flushTime': flush, 'position.flushCeiling': read(inputs, 'source.partitions') / perMessage };
 }
 
+/** The stated time does not include the messages that the planner adds to a transaction. Each takes 0.2 ms. */
+const lengthenedTransaction = (inputs: Inputs): number =>
+  read(inputs, 'effect.transactionTime') + (0.2 * read(inputs, 'load.addedMessages')) / 1000;
+
 /** An inbox adds one statement per message, stored offsets one per transaction. Times are in milliseconds. */
 function overheadOf(inputs: Inputs) {
-  const seconds = read(inputs, 'effect.transactionTime') * read(inputs, 'overhead.isMeasured');
+  const seconds = onlyWith(read(inputs, 'overhead.isMeasured'), lengthenedTransaction(inputs));
   const messages = read(inputs, 'inbox.messagesPerTransaction');
   const relative = (added: number, reference: number): number =>
     firstGiven(1 / (1 + added / (1000 * seconds)), reference);

@@ -58,8 +58,13 @@ describe('the steps of a sweep', () => {
 });
 
 describe('a sweep', () => {
-  it('has the figures and the answer of a plan at every place', () => {
-    const profile = ranged({});
+  // A short window is a failure only if the inbox is selected.
+  const inbox = ranged({ design: 'inbox-table' });
+
+  it.each([
+    ['the recommended design', ranged({})],
+    ['an inbox', inbox],
+  ])('of %s has the figures and the answer of a plan at every place', (_, profile) => {
     const { cells, figures, verdicts } = sweepProfile(profile, [windows, rates], ['inbox.bytes', 'window.coverage']);
     expect(cells).toHaveLength(8);
     for (const { at, numbers, verdict } of cells) {
@@ -73,7 +78,7 @@ describe('a sweep', () => {
   });
 
   it('marks the place from which on the window covers a replay of seven days', () => {
-    const { cells } = sweepProfile(ranged({}), [windows]);
+    const { cells } = sweepProfile(inbox, [windows]);
     const covered = { kind: 'finding', finding: { rule: 'window.not-covered', level: 'failure' }, appears: false };
     expect(cells.map(({ changes }) => changes)).toEqual([[], [], [covered], []]);
   });
@@ -99,7 +104,7 @@ describe('a sweep', () => {
   });
 
   it('keeps each verdict once', () => {
-    const { verdicts, cells } = sweepProfile(ranged({}), [windows, rates]);
+    const { verdicts, cells } = sweepProfile(inbox, [windows, rates]);
     expect(verdicts).toHaveLength(2);
     expect(cells.map(({ verdict }) => verdict)).toEqual([0, 0, 1, 1, 0, 0, 1, 1]);
   });

@@ -48,7 +48,8 @@ describe('the JSON Schema of a profile', () => {
     const part = schemaAt(schema, path);
     expect(part?.['title']).toBe(declaration.label);
     expect(String(part?.['description'])).toContain(declaration.note);
-    if ('default' in declaration) expect(part?.['default']).toBe(declaration.default);
+    if ('default' in declaration)
+      expect(part?.['default']).toBe(declaration.defaultVaries ? undefined : declaration.default);
     if (declaration.kind === 'choice') expect(part?.['enum']).toEqual(declaration.choices);
     if (declaration.kind === 'quantity') expect(part?.['examples']).toEqual([declaration.example]);
   });

@@ -101,7 +101,9 @@ describe('presets', () => {
   it.each(byName)(
     '%s finds nothing new when it is kept as a profile, but what a client could switch on',
     (name, text) => {
-      const found = (profile: Profile) => plan(profile).findings.map(({ rule }) => rule);
+      // Only the inputs of a profile are examined for their use.
+      const found = (profile: Profile) =>
+        plan(profile).findings.flatMap(({ rule }) => (rule === 'inputs.not-used' ? [] : rule));
       const own = loadProfile({ profile: { name: 'service.yaml', text } }, presetSources);
       const fresh = found(own).filter((rule) => !found(loadProfile({ preset: name }, presetSources)).includes(rule));
       const isOffByChoice = ['payments-ledger', 'iot-ingest'].includes(name);

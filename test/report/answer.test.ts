@@ -53,7 +53,7 @@ describe.each([...presets.map((preset) => `extends: ${preset}`), sixInputs, tiny
           .filter(({ rule }) => rule !== 'design.unsuitable' && flat.includes(`(${rule})`))
           .map(({ message }) => message),
         ...recommendation.rejected.filter(({ name }) => flat.includes(`• ${name}:`)).map(({ reason }) => reason),
-        ...recommendation.flipPoints.slice(0, 1).map((point) => point.text),
+        ...recommendation.flipPoints.slice(0, flat.includes('→ corrected') ? 0 : 1).map((point) => point.text),
       ];
       for (const sentence of started) expect(flat).toContain(unwrap(fillRounded(sentence, planned)));
     });
@@ -68,17 +68,20 @@ describe('the summary', () => {
     expect(text).toContain('size 145 GB 166 GB 2.88 kB');
   });
 
-  it('gives rates where the six inputs leave a size open', () => {
+  it('sizes the six inputs with an assumed resend delay', () => {
     const text = prose(sixInputs);
-    // 2,000 msg/s × 60 s × 120 B
-    expect(text).toContain('Overhead: 14.4 MB per minute of dedup window');
-    expect(text).toContain('1 per partition 120,000/min');
+    // 2,000 msg/s × 12 min × 1.1 until the next cleanup × 120 B
+    expect(text).toContain('Overhead: 190 MB');
+    expect(text).toContain('1 per partition 1,584,000');
+    expect(text).toContain('Assumed: Callers resend for up to 10 min (producer.upstreamHorizon).');
     expect(text).toContain('On a queue: time-partitioned inbox, 166 GB');
     expect(text).not.toContain('Throughput:');
   });
 
   it('leads with the required change when nothing fits', () => {
-    expect(prose(huge)).toMatch(/Recommended: change the configuration first Nothing fits.*1,800 partitions/);
+    expect(prose(huge)).toMatch(
+      /impact ✗ .* never drains.* Fix: Use consumers that process 300,000 msg\/s\. Recommended: .* Apply the fix first/,
+    );
   });
 
   it('gives a low rate per minute', () => {
@@ -86,7 +89,7 @@ describe('the summary', () => {
   });
 
   it('explains an impossible design once', () => {
-    expect(/Your design:.*design\.unsuitable/.exec(prose(impossible))?.[0].match(/It requires/g)).toHaveLength(1);
+    expect(prose(impossible).match(/It requires/g)).toHaveLength(1);
   });
 
   it('marks the recommended tables and omits impossible ones', () => {
@@ -100,21 +103,22 @@ describe('the summary', () => {
     const text = prose(bare);
     expect(text).toContain('5 msg/s, assumed: partitioned log, non-idempotent update, financial impact');
     expect(text).toContain('(row size assumed)');
-    expect(text).toContain('Dedup window: 7 d (default)');
+    expect(text).toContain('Dedup window: 7 d (chosen)');
   });
 
   it('shows the most severe of forty findings and counts the rest', () => {
     const findings = Array.from({ length: 40 }, (_, index) => ({
       rule: `rule.number-${index}`,
-      level: index === 39 ? ('failure' as const) : ('warning' as const),
+      level: index < 2 ? ('failure' as const) : ('warning' as const),
       message: 'Something is wrong.',
       figures: [],
-      advice: '',
+      advice: `Try ${index}.`,
     }));
     const text = summary(planFixture({ findings }));
     const hidden = 40 - (text.match(/rule\.number/g)?.length ?? 0);
     expect(linesOf(text).length).toBeLessThanOrEqual(45);
-    expect(text).toContain(`Findings (${hidden} warnings not shown)\n  ✗ Something is wrong. (rule.number-39)`);
+    expect(text).toContain(`Other findings (${hidden} warnings not shown)\n  ✗ Something is wrong.`);
+    expect(text).toMatch(/^✗ Something is wrong\. \(rule\.number-0\)$/m);
   });
 
   it('omits empty sections', () => {

@@ -86,10 +86,9 @@ describe('the explanation of a figure that does not apply', () => {
 describe('the explanation of an input', () => {
   it('gives value, meaning, origin and readers', () => {
     const text = explain('inbox.window');
-    expect(text).toContain(
-      'inbox.window = 7 d\nDedup window. How long the dedup store retains a key.\nSet to 168h by service.yaml:7.\n',
-    );
-    expect(text).toMatch(/Used by\n(?:.*\n)* {2}window\.requested +requested window\n/);
+    expect(text).toContain('inbox.window = 7 d\nDedup window. How long the dedup store retains a key.');
+    expect(text).toContain('\nSet to 168h by service.yaml:7.\n');
+    expect(text).toMatch(/Used by\n(?:.*\n)* {2}window\.configured +stated or chosen window\n/);
   });
 
   it('names the fact of a system', () => {

@@ -23,6 +23,7 @@ describe('the text report', () => {
       'Cleanup',
       'Dedup window',
       'Other metrics',
+      'Worst problem',
       'Designs',
       'Recommendation',
       'Findings',
@@ -145,7 +146,7 @@ describe('colour', () => {
     const colored = report.split('\n').filter((line) => line.includes(escapeCharacter));
     const plain = colored.map(stripVTControlCharacters);
     const heads =
-      /^(?:[A-Z].*|payments-ledger)$|^ {2}(?:input|role|Duplicates that|Missed|Overhead|Limits|Deciding|Published|cause|design|Defaults|Reasons|Conditions|Remaining|Thresholds|Alternatives|stored position)| inbox, 7 d /;
+      /^(?:[A-Z].*|payments-ledger)$|^ {2}(?:input|role|Duplicates that|Missed|Overhead|Limits|Deciding|Published|cause|design|Failure|Fix|Defaults|Reasons|Conditions|Remaining|Thresholds|Alternatives|stored position)| inbox, 7 d /;
     expect(plain.filter((line) => !heads.test(line))).toEqual([
       '  ✗ failure  drain.never-ends',
       '  ! warning  window.far-too-long',

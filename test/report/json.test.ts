@@ -41,6 +41,7 @@ describe('the JSON document', () => {
       'schema',
       'version',
       'profile',
+      'decisions',
       'figures',
       'systems',
       'designs',
@@ -51,6 +52,7 @@ describe('the JSON document', () => {
       'findings',
       'unknownCauses',
       'missing',
+      'unused',
     ]);
     expect(document).toMatchObject({ schema: 'dedup-planner/plan/v1', version: '1.2.3' });
   });
@@ -103,7 +105,7 @@ describe('the JSON document', () => {
         changes: { kind: 'design' },
       },
     ]);
-    expect(findings[1]?.advice).toBe('Drain faster than 2,000 msg/s.');
+    expect(findings[0]?.advice).toBe('Drain faster than 2,000 msg/s.');
   });
 
   it.each([Infinity, -Infinity, Number.NaN])('has nothing where a number is %d', (value) => {

@@ -155,6 +155,9 @@ const withoutWindow: Plan = {
     inputs: new Map(inputs.map((resolved) => [resolved.path, resolved])),
   },
   figures: figuresById(figures),
+  decisions: [],
+  unknownDelays: [],
+  unused: [],
   horizons: [
     {
       id: 'redelivery',
@@ -200,18 +203,18 @@ const withoutWindow: Plan = {
   provisioning: { headroom: 0.2, isLoadChecked: false, designs: [] },
   findings: [
     {
-      rule: 'window.far-too-long',
-      level: 'warning',
-      message: '{window.requested} is long.',
-      figures: [],
-      advice: '',
-    },
-    {
       rule: 'drain.never-ends',
       level: 'failure',
       message: 'The backlog never drains.',
       figures: ['inbox.rows'],
       advice: 'Drain faster than {traffic.perSecond}.',
+    },
+    {
+      rule: 'window.far-too-long',
+      level: 'warning',
+      message: '{window.requested} is long.',
+      figures: [],
+      advice: '',
     },
   ],
 };

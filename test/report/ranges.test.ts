@@ -13,7 +13,7 @@ import { ranged } from '../model/uncertainty/ranged-profile.ts';
 
 const page = { width: 100, color: new Chalk({ level: 0 }) };
 const inputs = { 'inbox.window': '3.5 d..10.5 d', 'workload.throughput': '1000..2000..4000 msg/s' };
-const varying = withUncertainty(plan(ranged(inputs)), { samples: 1000, seed: 1 });
+const varying = withUncertainty(plan(ranged({ ...inputs, design: 'inbox-table' })), { samples: 1000, seed: 1 });
 const endless = withUncertainty(
   plan(ranged({ 'horizons.outage': '1 h', 'consumer.drainRate': '1000..2500..4000 msg/s' })),
 );

@@ -21,7 +21,7 @@ test.each([
   const log: unknown = JSON.parse(stdout);
   expect(validate(log), JSON.stringify(validate.errors)).toBe(true);
   const physicalLocation = { artifactLocation: { uri: 'infra/queue.tf' }, region: { startLine: 7 } };
-  const finding = { ruleId: 'lease.below-function', level: 'error', locations: [{ physicalLocation }] };
+  const finding = { ruleId: 'lease.below-function', level: 'warning', locations: [{ physicalLocation }] };
   expect(log).toMatchObject({ runs: [{ results: expect.arrayContaining([expect.objectContaining(finding)]) }] });
 });
 

@@ -22,8 +22,9 @@ const rates: SweepAxis = {
   values: [1000, 2000, 3000],
 };
 const shown = ['inbox.bytes', 'window.coverage'];
-const one = sweepProfile(ranged({}), [windows], shown);
-const two = sweepProfile(ranged({}), [windows, rates], shown);
+const inbox = { design: 'inbox-table' };
+const one = sweepProfile(ranged(inbox), [windows], shown);
+const two = sweepProfile(ranged(inbox), [windows, rates], shown);
 const endless = sweepProfile(
   ranged({ 'horizons.outage': '1 h' }),
   [{ ...rates, path: 'consumer.drainRate', values: [1000, 2500, 4000] }],

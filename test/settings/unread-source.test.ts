@@ -39,18 +39,19 @@ test.each([
   const { code, stdout } = await check({ [name]: text });
   expect(code).toBe(0);
   expect(stdout).toContain('at least 120 s');
-  expect(await check({ [name]: text }, 'source.lease=30s')).toMatchObject({ code: 1 });
+  expect(await check({ [name]: text }, 'source.lease=10s')).toMatchObject({ code: 1 });
   expect((await check({ [name]: text }, 'source.lease=2min')).stdout).not.toContain('lease.not-read');
 });
 
 test.each([
-  ['horizons.outage=8d', 'source.retention', '7d'],
-  ['effect.transactionTime=10ms', 'source.partitions', '1'],
-])('%s fails only once %s is known', async (value, input, known) => {
-  const { code, stdout } = await check(consumer, value);
+  ['horizons.outage=8d', 'source.retention', '7d', 'the default of source.retention,'],
+  ['effect.transactionTime=10ms', 'source.partitions', '1', 'one partition.'],
+])('%s fails only once %s is known', async (value, input, known, assumption) => {
+  const single = 'inbox.messagesPerTransaction=1';
+  const { code, stdout } = await check(consumer, value, single);
   expect(code).toBe(0);
-  expect(stdout).toContain(`assumes the default of ${input},`);
-  expect(await check(consumer, value, `${input}=${known}`)).toMatchObject({ code: 1 });
+  expect(stdout).toContain(`assumes ${assumption}`);
+  expect(await check(consumer, value, single, `${input}=${known}`)).toMatchObject({ code: 1 });
 });
 
 test('a failure that rests on no default still fails', async () => {

@@ -25,6 +25,7 @@ const sources: ProfileSources = {
 };
 
 const throughput = { flag: '--throughput', path: 'workload.throughput', text: '500 msg/s' };
+const log = { flag: '--set', path: 'source.kind', text: 'log' };
 
 /** All that a plan says, without the words that name where a value came from. */
 function planned(request: ProfileRequest) {
@@ -36,7 +37,8 @@ function planned(request: ProfileRequest) {
     ),
     figures: Object.fromEntries([...figures].map(([id, { value }]) => [id, value])),
     design: recommendation.design,
-    findings: findings.map(({ rule, level }) => `${level} ${rule}`),
+    // Only the inputs of a profile are examined for their use.
+    findings: findings.filter(({ rule }) => rule !== 'inputs.not-used').map(({ rule, level }) => `${level} ${rule}`),
   };
 }
 
@@ -50,8 +52,11 @@ describe('a written profile gives the same plan as the files that it was made of
     const reading = await readSettings(files);
     const text = writtenProfile(reading);
     // A profile of only comments cannot be loaded. Its settings must then leave the plan unchanged.
-    const written = planned(/^\w/m.test(text) ? { profile: { name: 'service.yaml', text } } : {});
-    expect(written).toEqual(planned({ settings: reading.layer }));
+    // Files that name no broker rule out stored offsets, whereas a profile without one is taken to describe a log.
+    const flags =
+      reading.layer.has('source.system') || reading.layer.has('source.kind') ? [throughput] : [throughput, log];
+    const written = planned({ flags, ...(/^\w/m.test(text) && { profile: { name: 'service.yaml', text } }) });
+    expect(written).toEqual(planned({ flags, settings: reading.layer }));
   });
 });
 

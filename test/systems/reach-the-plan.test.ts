@@ -72,7 +72,7 @@ function countsIn(path: string, kind: unknown): boolean {
 }
 
 test('Service Bus asks for its window, because the published defaults disagree', () => {
-  const planned = planOf({ 'producer.system': 'service-bus' });
+  const planned = planOf({ 'producer.system': 'service-bus', design: 'broker-dedup' });
   const finding = planned.findings.find(({ rule }) => rule === 'inputs.state-window');
   expect(finding?.level).toBe('warning');
   expect(fillTemplate(finding?.message ?? '', planned)).toContain('Set the window explicitly');

@@ -6,7 +6,7 @@ import { compare } from '../../measure/comparison.ts';
 import { defaultLimits, type Limits } from '../../connections/driver.ts';
 import { withoutRowSize } from '../../measure/estimate.ts';
 import { prepareTable, selectTable } from '../../measure/table.ts';
-import { findStatedLayout } from '../../model/index.ts';
+import { configure, findStatedLayout } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { parseStore } from '../../connections/store-url.ts';
 import { command } from '../command.ts';
@@ -121,7 +121,7 @@ export const measure = command({
         read: async () => {
           const store = address();
           const stated = await profileOf(args, io, { values: smallestProfile });
-          const profile = args.write === undefined ? stated : withoutRowSize(stated);
+          const { profile } = configure(args.write === undefined ? stated : withoutRowSize(stated)).context;
           const spec = describesOnlyInbox(stated) ? findStatedLayout(profile) : selectTable(profile);
           const table = prepareTable(profile, spec, store.kind);
           const load = loadOf(args);

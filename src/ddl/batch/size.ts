@@ -1,12 +1,14 @@
-import type { Plan } from '../../model/index.ts';
+import { commitsWithEffect, type Plan } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
-import { joinsEffect, listSpecs } from '../design.ts';
+import { listSpecs } from '../design.ts';
 
 /** The messages per transaction, if there are several and the design commits its state with their effects. */
 export function readBatchSize(plan: Plan): number | undefined {
   const size = Math.ceil(quantity(plan.profile, 'inbox.messagesPerTransaction') ?? 1);
   const sharesTransaction = listSpecs(plan, 'consumer').some(
-    (spec) => spec.role === 'offsets' || (joinsEffect(plan, spec) && spec.steps(plan.profile).includes('insert-key')),
+    (spec) =>
+      spec.role === 'offsets' ||
+      (commitsWithEffect(plan.profile, spec) && spec.steps(plan.profile).includes('insert-key')),
   );
   return size > 1 && sharesTransaction ? size : undefined;
 }

@@ -1,8 +1,8 @@
-import { cleanupOf, findStore, type Plan, storeOf } from '../../model/index.ts';
+import { cleanupOf, commitsWithEffect, findStore, type Plan, storeOf } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { describeBatch } from '../batch/words.ts';
 import { comment, joinBlocks } from '../comments.ts';
-import { describeDesign, joinsEffect, listRequirements, listSpecs, printTitle, readClaimSeconds } from '../design.ts';
+import { describeDesign, listRequirements, listSpecs, printTitle, readClaimSeconds } from '../design.ts';
 import { describeRetention, readKeys } from '../keys.ts';
 import { describeLog } from '../log.ts';
 import { describeUniqueColumns } from '../message-key.ts';
@@ -26,7 +26,7 @@ function readDesign(plan: Plan, { id }: StoreCode, { upgrade = false }: DdlOptio
     keys: keys && {
       ...readKeys(plan, keys),
       claimSeconds,
-      withEffect: offsets !== undefined || joinsEffect(plan, keys.spec),
+      withEffect: offsets !== undefined || commitsWithEffect(plan.profile, keys.spec),
       waitNotes: claimSeconds === undefined ? [] : describeWait(plan, claimSeconds),
     },
   };

@@ -17,12 +17,18 @@ export interface Check {
   readonly rule: string;
   /** The metrics that add up to the need, which is unknown without the first, or a function that computes it. */
   readonly needed: Terms | Measure;
+  /** The metrics and inputs of a computed need, if they are few. That speeds up the search for a threshold. */
+  readonly reads?: Terms;
   /** The metric or input with the capacity, or a fixed limit, in the same unit. */
   readonly available: string | number;
   /** Running exactly at capacity fails too, because a backlog never drains. */
   readonly needsHeadroom?: true;
-  /** Exceeding it slows a design down, but leaves it feasible. */
-  readonly isAdvisory?: true;
+  /** Exceeding it slows a design down or repeats a few messages, but leaves it feasible. */
+  readonly isAdvisory?: true | ((context: DesignContext) => boolean);
+  /** The rules that report its further consequences. */
+  readonly related?: readonly string[] | undefined;
+  /** The rule of a weaker check, which need not be reported as well. */
+  readonly implies?: string;
   readonly table?: TableSpec;
   /** A template: a clause that states the problem. */
   readonly problem: (context: DesignContext) => string;
@@ -60,4 +66,4 @@ export const isExceeded = (context: DesignContext, check: Check): boolean =>
   runCheck(context, check)?.exceeded === true;
 
 export const makesInfeasible = (context: DesignContext, check: Check): boolean =>
-  check.isAdvisory !== true && isExceeded(context, check);
+  check.isAdvisory !== true && isExceeded(context, check) && check.isAdvisory?.(context) !== true;

@@ -10,7 +10,7 @@ import { metricOf } from '../tables/metric-ids.ts';
 import { outboxTable } from '../tables/outbox.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
 import { type Check, makesInfeasible, type Terms } from './check.ts';
-import { checkDeadline, listDeadlines } from './deadlines.ts';
+import { listDeadlines } from './deadlines.ts';
 import { listStoredTables } from './demand.ts';
 import { listLoadChecks } from './load-checks.ts';
 import { holdsEffect } from './load.ts';
@@ -41,6 +41,9 @@ function checkCleanup(rule: string, table: TableSpec, available: ValueId): Check
   };
 }
 
+const hasPeak = (value: DesignContext['value']): boolean =>
+  value('traffic.peakPerSecond') !== value('traffic.perSecond');
+
 /** The checks that tell whether the consumers keep up. */
 export const throughputChecks: readonly Check[] = [
   {
@@ -65,6 +68,16 @@ export const throughputChecks: readonly Check[] = [
     threshold: byThroughput('The consumers'),
   },
 ];
+
+const consumersAtPeak: Check = {
+  rule: 'consumer.below-load',
+  needed: ({ value }) => (hasPeak(value) ? (value('consumer.peakUtilisation') ?? Number.NaN) : Number.NaN),
+  available: 1,
+  needsHeadroom: true,
+  isAdvisory: true,
+  problem: () => 'the peak loads the consumers to {consumer.peakUtilisation} of their capacity',
+  raisedBy: ['consumer.instances', 'consumer.concurrency', 'source.partitions'],
+};
 
 /** An estimate for a profile that does not say how long a transaction takes. */
 const flushCeiling: Check = {
@@ -138,6 +151,15 @@ const outboxChecks: readonly Check[] = [
     resize: batchPublishing,
     threshold: byThroughput('The outbox relay', 'keeps'),
   },
+  {
+    rule: 'outbox.relay-too-slow',
+    needed: ({ value }) => (hasPeak(value) ? (value('traffic.peakPerSecond') ?? Number.NaN) : Number.NaN),
+    available: 'outbox.relayCapacity',
+    isAdvisory: true,
+    problem: () => 'the outbox relay publishes at most {outbox.relayCapacity} of a peak of {traffic.peakPerSecond}',
+    raisedBy: ['outbox.relays'],
+    resize: batchPublishing,
+  },
   checkCleanup('outbox.cleanup-cannot-keep-up', outboxTable, 'outbox.cleanup.ceiling'),
   {
     rule: 'outbox.disk-fills-first',
@@ -152,8 +174,9 @@ const outboxChecks: readonly Check[] = [
 
 /** The checks of the pipeline itself, which no choice of design avoids. */
 export const listWorkloadChecks = (profile: Profile): readonly Check[] => [
-  ...listDeadlines(profile).map(checkDeadline),
+  ...listDeadlines(profile),
   ...throughputChecks,
+  consumersAtPeak,
   (quantity(profile, 'horizons.outage') ?? 0) > 0 ? drainAfterOutage : drainRate,
   ...(lacksTransactionTime(profile) ? [flushCeiling] : []),
   isFifo(profile) ? fifoQuota : brokerQuota,
@@ -174,6 +197,8 @@ function checkSpace(table: TableSpec, others: readonly TableSpec[], { medium }: 
     rule: table.role === 'short-window' ? 'design.table-exceeds-memory' : 'store.exceeds-memory',
     table,
     needed,
+    // With a known eviction policy, these say what happens.
+    related: ['inbox.refuses-writes', 'window.eviction-first', 'window.not-covered'],
     available: 'inbox.availableMemory',
     problem: (context) =>
       `the keys need ${describeSize(context)}, more than is available to them in {inbox.memory} of memory${onEachShard(context)}`,

@@ -6,20 +6,18 @@ import { readerOf } from '../evaluation/input-values.ts';
 import { chosen, type Profile, quantity } from '../inputs/profile.ts';
 import { findNativeSetting, nameSetting, printSetting, type SettingPath } from '../inputs/setting-names.ts';
 import type { Correction } from '../results/cure.ts';
-import type { Deadline } from './deadlines.ts';
+import { adviseLease, type Deadline } from './deadlines.ts';
 
 /** A corrected timeout is this many times what it spans. */
 const margin = 2;
-
-/** AWS recommends a visibility timeout of this many function timeouts. */
-export const leaseOverFunction = 6;
 
 const [minute, hour, day] = [60, 3600, 86_400];
 const usualTimeouts = [1, 2, 5, 10, 20, 30]
   .concat([1, 2, 3, 5, 10, 15, 20, 30].map((count) => count * minute))
   .concat([1, 2, 3, 4, 6, 8, 12].map((count) => count * hour));
 
-const roundUp = (seconds: number): number =>
+/** To a duration that people configure. */
+export const roundUp = (seconds: number): number =>
   usualTimeouts.find((usual) => usual >= seconds * (1 - 1e-9)) ?? Math.ceil(seconds / day) * day;
 
 /** To one digit and a half, such as 15, 20 or 150. */
@@ -37,9 +35,6 @@ function set(profile: Profile, input: SettingPath, value: number): Correction {
 
 const findMaximum = (profile: Profile, input: SettingPath): number =>
   findNativeSetting(profile, input)?.maximum ?? Infinity;
-
-const adviseLease = (profile: Profile, timeout: number): number =>
-  Math.ceil(leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0));
 
 /** A longer timeout, as far as the system allows one. The lease of a function's queue grows with its timeout. */
 function raise(profile: Profile, input: SettingPath, span: number): readonly Correction[] {

@@ -1,19 +1,24 @@
 import { printEstimate } from '../../units/index.ts';
 import { retriesBatch } from '../delivery/handler-errors.ts';
 import type { DesignContext } from '../designs/design.ts';
-import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
+import { causeFigures } from '../evaluation/causes.ts';
+import { evaluateProfile, evaluateWith, type FigureReader } from '../evaluation/evaluation.ts';
 import { readerOf } from '../evaluation/input-values.ts';
-import { chosen, type Profile, quantity, withValues } from '../inputs/profile.ts';
+import { inputAt } from '../inputs/index.ts';
+import { chosen, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
 import type { Correction, Cure } from '../results/cure.ts';
-import { isExceeded, makesInfeasible } from './check.ts';
+import { isExceeded } from './check.ts';
 import { listWorkloadChecks } from './checks.ts';
 import { correctRetries, proposeCorrections } from './corrections.ts';
-import { checkDeadline, type Deadline, listDeadlines, listOverruns } from './deadlines.ts';
+import { type Deadline, listDeadlines, listOverruns } from './deadlines.ts';
 
 type Option = Cure['options'][number];
 
-export const applyCorrections = (profile: Profile, option: Option): Profile =>
-  withValues(profile, Object.fromEntries(option.map(({ input, value }) => [input, value])));
+/** The values of an option, as `withValues` takes them. */
+export const toValues = (option: Option): Values =>
+  Object.fromEntries(
+    option.map(({ input, value }) => [input, inputAt(input)?.kind === 'switch' ? value === 'true' : value]),
+  );
 
 /** A correction that leaves less room than this is not offered. */
 const leastMargin = 1.1;
@@ -35,7 +40,7 @@ function* findOptions(context: DesignContext, steps = mostSteps): Generator<Opti
   if (overrun === undefined) yield [];
   if (overrun === undefined || steps === 0) return;
   for (const first of proposeCorrections(context, overrun)) {
-    const next = contextOf(applyCorrections(context.profile, first));
+    const next = evaluateWith(context.profile, toValues(first));
     const [rest] = hasRoom(next, overrun) ? findOptions(next, steps - 1) : [];
     if (rest !== undefined)
       yield [...first.filter(({ input }) => rest.every((later) => later.input !== input)), ...rest];
@@ -60,10 +65,17 @@ function chooseOptions(context: DesignContext): readonly Option[] {
   return other === undefined || best.length > 1 ? [best] : [best, other];
 }
 
-function countDuplicates(profile: Profile, option: Option, counts: readonly Deadline['counts'][]): Cure['duplicates'] {
-  const [before, after] = [profile, applyCorrections(profile, option)].map((each) => evaluateProfile(each).read);
-  const add = (read: typeof before, side: 0 | 1): number =>
-    [...new Set(counts.map((ids) => ids[side]))].reduce((sum, id) => sum + (read?.(id ?? '') || 0), 0);
+/** @param counts the metrics of the cause. By default, those of every cause that the option reduces. */
+export function countDuplicates(
+  profile: Profile,
+  option: Option,
+  counts?: readonly Deadline['counts'][],
+): Cure['duplicates'] {
+  const before = evaluateProfile(profile).read;
+  const after = evaluateProfile(withValues(profile, toValues(option))).read;
+  const pairs = counts ?? causeFigures.filter((ids) => ids.some((id) => before(id) > (after(id) || 0)));
+  const add = (read: FigureReader, side: 0 | 1): number =>
+    [...new Set(pairs.map((ids) => ids[side]))].reduce((sum, id) => sum + (read(id ?? '') || 0), 0);
   const side = add(before, 0) > 0 ? 0 : 1;
   if (add(before, side) === 0) return undefined;
   const now = add(before, side);
@@ -81,7 +93,7 @@ function cureOverruns(context: DesignContext): Cure | undefined {
   const options = main === undefined ? [] : chooseOptions(context);
   const [best] = options;
   if (main === undefined || best === undefined) return undefined;
-  const corrected = contextOf(applyCorrections(context.profile, best));
+  const corrected = evaluateWith(context.profile, toValues(best));
   // Redeliveries can be what overloads the consumers.
   const relieved = listWorkloadChecks(context.profile).filter(
     (check) => isExceeded(context, check) && !isExceeded(corrected, check),
@@ -138,15 +150,6 @@ export function listCures(context: DesignContext): readonly Cure[] {
     cures.get(context.value) ?? [cureOverruns(context), cureErrors(context)].filter((cure) => cure !== undefined);
   cures.set(context.value, known);
   return known;
-}
-
-/** The cure that a report starts with: its cause makes the plan infeasible, or may be most of the duplicates. */
-export function findLeadingCure(context: DesignContext): Cure | undefined {
-  const fatal = listOverruns(context).filter((deadline) => makesInfeasible(context, checkDeadline(deadline)));
-  return listCures(context).find(({ rules, duplicates }) => {
-    const total = context.value(duplicates?.case === 'worst' ? 'duplicates.worst' : 'duplicates.total') ?? 0;
-    return fatal.some(({ rule }) => rules.includes(rule)) || 2 * (duplicates?.before ?? Infinity) >= total;
-  });
 }
 
 export const describeOption = (option: readonly Correction[]): string =>

@@ -1,20 +1,16 @@
 import { printQuantity } from '../../units/index.ts';
-import { acknowledgesFirst, isShorter } from '../delivery/deliveries.ts';
+import { acknowledgesFirst, isRenewed, isShorter } from '../delivery/deliveries.ts';
 import { lateCounts } from '../delivery/leases.ts';
-import { findSizeInput, findTightestRun, type Stop } from '../delivery/runs.ts';
+import { findSizeInput, findTightestRun, findTimeLimit, type Stop } from '../delivery/runs.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import type { QuantityPath } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
-import { nameSetting, type SettingPath } from '../inputs/setting-names.ts';
-import type { Check } from './check.ts';
+import { findNativeSetting, nameSetting, type SettingPath } from '../inputs/setting-names.ts';
+import { type Check, isExceeded } from './check.ts';
 
-/** A timeout, and the waiting and work that it spans. The check, the finding and the cure all come from it. */
-export interface Deadline {
-  /** The rule that reports an overrun. */
-  readonly rule: string;
-  /** The rules that report its further consequences. */
-  readonly related?: readonly string[];
+/** A check of a timeout against the waiting and work that it spans. */
+export interface Deadline extends Check {
   /** The setting with the timeout. */
   readonly input: SettingPath;
   /** The setting with the number of messages that share the timeout. */
@@ -22,20 +18,26 @@ export interface Deadline {
   /** The metrics or inputs with the timeout in effect, and with the longest time that it must cover. */
   readonly limit: string;
   readonly span: string;
+  /** A longer time that the timeout should last. Below it, the overrun is only a warning. */
+  readonly advised?: (profile: Profile) => number;
   /** The metrics that count the duplicates of an overrun: the mean, if there is one, and the worst case. */
   readonly counts: readonly [mean: string | undefined, worst: string];
-  /** Whether messages still complete, and only a few are repeated. By default, an overrun makes the plan infeasible. */
-  readonly isTolerated?: (context: DesignContext) => boolean;
-  /** A template: a clause that states the overrun. */
-  readonly problem: (context: DesignContext) => string;
   /** A template: a sentence with its consequence. */
   readonly consequence: (context: DesignContext) => string;
 }
 
-function isOverrun(context: DesignContext, { span, limit }: Deadline): boolean {
-  const read = readerOf(context);
-  return isShorter(read(limit), read(span));
+function defineDeadline(deadline: Omit<Deadline, 'needed' | 'available' | 'raisedBy'>): Deadline {
+  const { span, limit, advised } = deadline;
+  const needed = (context: DesignContext): number => {
+    const read = readerOf(context);
+    const time = Math.max(read(span), advised?.(context.profile) ?? 0);
+    return isShorter(read(limit), time) ? time : Math.min(time, read(limit));
+  };
+  return { ...deadline, needed, reads: [span], available: limit, raisedBy: [] };
 }
+
+const outlasts = (context: DesignContext, span: string): boolean =>
+  isShorter(readerOf(context)('lease.firstInterval'), readerOf(context)(span));
 
 /** The name of a timeout with its value. */
 function describeLimit(context: DesignContext, input: SettingPath, limit: string): string {
@@ -43,14 +45,11 @@ function describeLimit(context: DesignContext, input: SettingPath, limit: string
 }
 
 /** The setting that ends the lease of a message: the longest renewal, the backoff schedule or the timeout itself. */
-function findLeaseInput(profile: Profile, isRenewed: boolean): SettingPath {
+function findLeaseInput(profile: Profile, withRenewal: boolean): SettingPath {
   const renewal = quantity(profile, 'consumer.leaseRenewal') ?? 0;
-  if (isRenewed && renewal > (quantity(profile, 'source.lease') ?? 0)) return 'consumer.leaseRenewal';
+  if (withRenewal && renewal > (quantity(profile, 'source.lease') ?? 0)) return 'consumer.leaseRenewal';
   return profile.inputs.has('source.backoff') ? 'source.backoff' : 'source.lease';
 }
-
-const exceedsUsually = (context: DesignContext): boolean =>
-  isShorter(readerOf(context)('lease.firstInterval'), readerOf(context)('lease.heldUsually'));
 
 function describeHold(context: DesignContext): string {
   const read = readerOf(context);
@@ -64,26 +63,31 @@ function describeHold(context: DesignContext): string {
 
 const declareLease = (profile: Profile): Deadline => {
   const input = findLeaseInput(profile, true);
-  return {
+  return defineDeadline({
     rule: profile.inputs.has('source.backoff') ? 'lease.curve-below-work' : 'lease.shorter-than-work',
     related: ['lease.never-settles', 'lease.applied-and-given-up', 'lease.copies-jump', 'lease.slow-blocks-buffer'],
     input,
     limit: 'lease.firstInterval',
     span: 'lease.held',
     counts: ['duplicates.leaseExpiry', 'duplicates.leaseExpiryWorst'],
-    isTolerated: (context) => lateCounts(context.profile) && !exceedsUsually(context),
+    isAdvisory: (context) => lateCounts(context.profile) && !outlasts(context, 'lease.heldUsually'),
+    threshold: {
+      inputs: ['consumer.slowTime'],
+      appears: 'The broker redelivers a slow message while it is still being processed.',
+      clears: 'Slow messages finish before the broker redelivers them.',
+    },
     problem: (context) => `${describeHold(context)}, but ${describeLimit(context, input, 'lease.firstInterval')}`,
     consequence: ({ value }) => {
       const copies = value('lease.copies');
       if (copies === 1) return 'The delivery counts as failed, although the handler finishes.';
       return `It is delivered again while it is being processed, and runs ${copies === undefined ? 'without end' : '{lease.copies} times'}.`;
     },
-  };
+  });
 };
 
 const declareBuffer = (profile: Profile): Deadline => {
   const input = findLeaseInput(profile, profile.inputs.get('consumer.renewsFrom')?.value !== 'handler');
-  return {
+  return defineDeadline({
     rule: 'lease.buffer-outlives-lease',
     related: ['lease.backlog-feeds-itself'],
     input,
@@ -94,12 +98,12 @@ const declareBuffer = (profile: Profile): Deadline => {
     limit: 'lease.inBuffer',
     span: 'lease.bufferTime',
     counts: [undefined, 'duplicates.fullBufferWorst'],
-    isTolerated: (context) => lateCounts(context.profile) && !((context.value('duplicates.bufferExpiry') ?? 0) > 0),
+    isAdvisory: (context) => lateCounts(context.profile) && !((context.value('duplicates.bufferExpiry') ?? 0) > 0),
     problem: (context) =>
       `the last message of a full buffer is done after {lease.bufferTime}, but ${describeLimit(context, input, 'lease.inBuffer')}`,
     consequence: ({ profile: { inputs } }) =>
       `The timeout starts on delivery, so messages expire while they wait in the client${inputs.has('source.deliveries') ? ', and can reach the delivery limit unprocessed' : ''}.`,
-  };
+  });
 };
 
 const stopRules: Readonly<Partial<Record<Stop['input'], string>>> = {
@@ -119,13 +123,18 @@ function declareRun(profile: Profile, stop: Stop): Deadline {
     if (count === 1) return isSlow ? 'a slow message' : 'a message';
     return `a ${spans} of ${printQuantity(count, '1')} messages${isSlow ? ' with a slow one' : ''}`;
   };
-  return {
+  return defineDeadline({
     rule: stopRules[input] ?? 'consumer.run-exceeds-limit',
     input,
     size: isOpenTime ? undefined : findSizeInput(profile, stop),
     limit: 'run.deadline',
     span: 'run.time',
     counts: ['duplicates.lateRun', 'duplicates.lateRunWorst'],
+    threshold: {
+      inputs: ['consumer.slowTime'],
+      appears: `A slow message outlasts ${nameSetting(profile, input)}.`,
+      clears: `Slow messages finish within ${nameSetting(profile, input)}.`,
+    },
     problem: (context) =>
       `${describeRun(context)} takes {run.time}, but ${describeLimit(context, input, 'run.deadline')}`,
     consequence: (context) => {
@@ -137,25 +146,44 @@ function declareRun(profile: Profile, stop: Stop): Deadline {
         ? 'The handler is stopped after {run.started}, and the whole batch returns.'
         : 'The handler is stopped, and the message is retried.';
     },
-  };
+  });
 }
 
+/** AWS recommends a visibility timeout of this many function timeouts. */
+export const leaseOverFunction = 6;
+
+export const adviseLease = (profile: Profile, timeout: number): number =>
+  Math.ceil(leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0));
+
 /** A handler that may run for longer than the lease, whatever its usual processing time is. */
-function declareTimeLimit(profile: Profile, limit: 'consumer.functionTimeout' | 'consumer.timeLimit'): Deadline {
+function declareTimeLimit(profile: Profile, stop: Stop): Deadline {
   const input = findLeaseInput(profile, true);
-  return {
-    rule: limit === 'consumer.timeLimit' ? 'lease.below-time-limit' : 'lease.below-function',
+  const isFunction = stop.input === 'consumer.functionTimeout';
+  const isFixed = !isRenewed(profile) && !profile.inputs.has('source.backoff');
+  const advised = (each: Profile): number =>
+    Math.min(
+      leaseOverFunction * (quantity(each, stop.input) ?? 0),
+      findNativeSetting(each, input)?.maximum ?? Infinity,
+    );
+  const isLate = (context: DesignContext): boolean => outlasts(context, 'lease.heldAtMost');
+  const hold = `the handler may run for {${stop.input}} (${nameSetting(profile, stop.input)})${(quantity(profile, 'consumer.batchWindow') ?? 0) > 0 ? ' after a batching window of {consumer.batchWindow}' : ''}`;
+  return defineDeadline({
+    rule: isFunction ? 'lease.below-function' : 'lease.below-time-limit',
     input,
     limit: 'lease.firstInterval',
     span: 'lease.heldAtMost',
+    ...(isFunction && isFixed && { advised }),
+    isAdvisory: (context) => !isLate(context),
     counts: ['duplicates.leaseExpiry', 'duplicates.leaseExpiryWorst'],
-    problem: (context) =>
-      `the handler may hold a message for {lease.heldAtMost}, but ${describeLimit(context, input, 'lease.firstInterval')}`,
-    consequence: () => 'A message that takes longer is delivered again while it is being processed.',
-  };
+    problem: (context) => `${hold}, but ${describeLimit(context, input, 'lease.firstInterval')}`,
+    consequence: (context) =>
+      isLate(context)
+        ? 'A message that takes longer is delivered again while it is being processed.'
+        : `Below ${leaseOverFunction} times the function timeout, a throttled invocation can cause a redelivery.`,
+  });
 }
 
-const claim: Deadline = {
+const claim = defineDeadline({
   rule: 'claim.shorter-than-work',
   input: 'inbox.claim.expiry',
   limit: 'claim.expiry',
@@ -164,9 +192,9 @@ const claim: Deadline = {
   problem: (context) =>
     `a claim is needed for ${printQuantity(readerOf(context)('inbox.claim.held'), 's')}, but expires after {claim.expiry}`,
   consequence: () => 'Up to {claim.atOnce} workers take it over in turn, and each applies the message.',
-};
+});
 
-const relay: Deadline = {
+const relay = defineDeadline({
   rule: 'outbox.claim-shorter-than-batch',
   input: 'outbox.claimLease',
   size: 'outbox.batch',
@@ -175,35 +203,22 @@ const relay: Deadline = {
   counts: [undefined, 'outbox.copiedPerDay'],
   problem: () => 'a relay needs {outbox.batchTime} for a batch, but its claim lasts {outbox.claimLease}',
   consequence: () => 'Other relays publish the same events.',
-};
+});
 
 /** Every deadline that the inputs of a profile allow to be compared, in the order in which to correct them. */
 export function listDeadlines(profile: Profile): readonly Deadline[] {
   const { inputs } = profile;
   const run = findTightestRun(profile);
   const isQueue = inputs.get('source.kind')?.value === 'queue';
-  const isTimed = inputs.has('consumer.workTime') || inputs.has('consumer.slowTime');
-  const timeLimit = (['consumer.functionTimeout', 'consumer.timeLimit'] as const).find((path) => inputs.has(path));
+  const timeLimit = isQueue && !acknowledgesFirst(profile) ? findTimeLimit(profile) : undefined;
   return [
     ...(run ? [declareRun(profile, run.stop)] : []),
-    ...(isQueue && isTimed ? [declareLease(profile), declareBuffer(profile)] : []),
-    ...(isQueue && timeLimit && !acknowledgesFirst(profile) ? [declareTimeLimit(profile, timeLimit)] : []),
+    ...(isQueue ? [declareLease(profile), declareBuffer(profile)] : []),
+    ...(timeLimit ? [declareTimeLimit(profile, timeLimit)] : []),
     ...(inputs.has('inbox.claim.expiry') ? [claim] : []),
     ...(inputs.has('outbox.claimLease') && (quantity(profile, 'outbox.relays') ?? Infinity) > 1 ? [relay] : []),
   ];
 }
 
 export const listOverruns = (context: DesignContext): readonly Deadline[] =>
-  listDeadlines(context.profile).filter((deadline) => isOverrun(context, deadline));
-
-export const checkDeadline = (deadline: Deadline): Check => ({
-  rule: deadline.rule,
-  needed: (context) => {
-    const read = readerOf(context);
-    if (!isOverrun(context, deadline)) return Math.min(read(deadline.span), read(deadline.limit));
-    return deadline.isTolerated?.(context) === true ? Number.NaN : read(deadline.span);
-  },
-  available: deadline.limit,
-  problem: deadline.problem,
-  raisedBy: [],
-});
+  listDeadlines(context.profile).filter((deadline) => isExceeded(context, deadline));

@@ -1,17 +1,13 @@
-import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
+import type { Design, DesignContext } from '../designs/design.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import { compileOnce, evaluateWorksheet, type FixedValues, type Worksheet } from '../evaluation/worksheet.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
-import { commitsWithEffect, type TableSpec } from '../tables/table.ts';
+import { addsNoCommit, type TableSpec } from '../tables/table.ts';
 import { declareDemand, joinKeys, selectStored } from './demand-figures.ts';
 
 export const listStoredTables = (profile: Profile, design: Design): readonly TableSpec[] =>
   design.tables.length === 0 ? design.tables : selectStored(design, keysAreSeparate(profile));
-
-/** Whether the design has a short-window table of unknown retention, and so no known size. */
-export const isUnsized = ({ value }: DesignContext, design: Design): boolean =>
-  hasTable(design, 'short-window') && value('narrowCheck.rows') === undefined;
 
 /** Evaluates the `provision.*` metrics for one design. */
 export function sizeDemand(context: DesignContext, design: Design): Worksheet {
@@ -21,7 +17,7 @@ export function sizeDemand(context: DesignContext, design: Design): Worksheet {
     'provision.inTransaction': {
       label: "writes join the effect's transaction",
       unit: '1',
-      value: Number(tables.some((table) => commitsWithEffect(profile, table))),
+      value: Number(tables.some((table) => addsNoCommit(profile, table))),
       source: '1, unless keys are claimed first or kept in a separate store',
     },
     'provision.rehashFactor': {

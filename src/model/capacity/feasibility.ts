@@ -1,12 +1,13 @@
-import type { Design, DesignContext } from '../designs/design.ts';
-import { contextOf } from '../evaluation/evaluation.ts';
+import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
+import { evaluateWith } from '../evaluation/evaluation.ts';
 import type { Correction } from '../results/cure.ts';
+import type { Finding } from '../results/finding.ts';
 import type { Change, Feasibility } from '../results/plan.ts';
-import { type Check, runCheck } from './check.ts';
-import { listFailedChecks, throughputChecks } from './checks.ts';
-import { applyCorrections, describeOption, findLeadingCure, listCures } from './cure.ts';
+import { type Check, isExceeded, makesInfeasible, runCheck } from './check.ts';
+import { listChecks, throughputChecks } from './checks.ts';
+import { describeOption, listCures, toValues } from './cure.ts';
 import { listOverruns } from './deadlines.ts';
-import { findRemedies } from './remedies.ts';
+import { findRemedies, type Remedies } from './remedies.ts';
 
 /** One option of a cure, as a change of its first input together with the others. */
 function toChange(option: readonly Correction[], limit: string): readonly Change[] {
@@ -27,13 +28,13 @@ function toChange(option: readonly Correction[], limit: string): readonly Change
 }
 
 /** Capacity for redeliveries would only hide them, so it is sized for the corrected timeouts. */
-function findRealRemedies(context: DesignContext, check: Check): ReturnType<typeof findRemedies> {
+function findRealRemedies(context: DesignContext, check: Check): Remedies {
   const [cure] = listOverruns(context).length > 0 ? listCures(context) : [];
   const [best] = cure?.options ?? [];
   if (cure === undefined || best === undefined) return findRemedies(context, check);
   if (cure.rules.includes(check.rule))
     return { changes: cure.options.flatMap((option) => toChange(option, check.rule)), choices: [] };
-  const corrected = contextOf(applyCorrections(context.profile, best));
+  const corrected = evaluateWith(context.profile, toValues(best));
   if (runCheck(corrected, check)?.needed === runCheck(context, check)?.needed) return findRemedies(context, check);
   const [own] = toChange(best, check.rule);
   const { changes, choices } = findRemedies(corrected, check);
@@ -41,36 +42,50 @@ function findRealRemedies(context: DesignContext, check: Check): ReturnType<type
   return { changes: changes.map((change) => ({ ...change, with: { ...after, ...change.with } })), choices };
 }
 
-/** Whether a design keeps up and fits and, if not, the smallest changes that remove each exceeded limit. */
-export function checkFeasibility(context: DesignContext, design: Design): Feasibility {
-  const exceeded = listFailedChecks(context, design);
+/** An exceeded check, with what would remove it. */
+export interface Shortfall {
+  readonly check: Check;
+  /** Each search takes dozens of evaluations, so it runs on demand. */
+  readonly findRemedies: () => Remedies;
+}
+
+export const listShortfalls = oncePerDesign((context, design): readonly Shortfall[] =>
+  listChecks(context.profile, design)
+    .filter((check) => isExceeded(context, check))
+    .map((check) => {
+      let remedies: Remedies | undefined;
+      return { check, findRemedies: () => (remedies ??= findRealRemedies(context, check)) };
+    }),
+);
+
+/**
+ * Whether a design keeps up and fits and, if not, the smallest changes that remove each exceeded limit.
+ * @param findings A limit that they report without a failure, because it rests on an assumption, does not count.
+ */
+export function checkFeasibility(context: DesignContext, design: Design, findings: readonly Finding[]): Feasibility {
+  const exceeded = listShortfalls(context, design).filter(({ check }) => {
+    const reports = findings.filter(
+      ({ rule, concerns }) =>
+        (rule === check.rule || check.related?.includes(rule) === true) && (concerns?.key ?? design.key) === design.key,
+    );
+    return (
+      makesInfeasible(context, check) && (reports.length === 0 || reports.some(({ level }) => level === 'failure'))
+    );
+  });
   // Without a processing time, "keeps up" would be a guess.
   const isTimed = throughputChecks.some((check) => runCheck(context, check) !== undefined);
-  if (exceeded.length === 0) return { feasible: isTimed ? true : null, limits: [], changes: [] };
-  const remedies = exceeded.map((check) => findRealRemedies(context, check));
+  const isInDoubt = listShortfalls(context, design).some(({ check }) => makesInfeasible(context, check));
+  if (exceeded.length === 0) return { feasible: isTimed && !isInDoubt ? true : null, limits: [], changes: [] };
+  const remedies = exceeded.map((shortfall) => shortfall.findRemedies());
   const choices = remedies.flatMap((each) => each.choices);
   return {
     feasible: false,
-    limits: exceeded.map(({ rule, problem }) => ({ rule, text: problem(context) })),
+    limits: exceeded.map(({ check }) => ({ rule: check.rule, text: check.problem(context) })),
     changes: remedies.flatMap(({ changes }) => changes),
     ...(choices.length > 0 && { choices }),
   };
 }
 
-/** The limits that remain after the leading cure. */
-export function listUncured(context: DesignContext, { limits }: Feasibility): Feasibility['limits'] {
-  const cured = limits.length === 0 ? [] : (findLeadingCure(context)?.rules ?? []);
-  return limits.filter(({ rule }) => !cured.includes(rule));
-}
-
-/** A template that continues "does not fit:" with each limit that the cure leaves, and what would remove it. */
-export function describeLimits(context: DesignContext, feasibility: Feasibility): string {
-  const { changes, choices = [] } = feasibility;
-  const uncured = listUncured(context, feasibility);
-  const sentences = uncured.map(({ rule, text }) => {
-    const options = [...choices, ...changes].filter(({ limit }) => limit === rule).map((change) => change.text);
-    const also = uncured.length < feasibility.limits.length ? 'After the fix, this' : 'This';
-    return `${text}. ${options.length === 0 ? 'No single setting fixes this' : `${also} needs ${options.join(', or ')}`}.`;
-  });
-  return sentences.join(' Also, ') || `${feasibility.limits[0]?.text}.`;
-}
+/** A template that continues "does not fit:". */
+export const describeLimits = (limits: Feasibility['limits']): string =>
+  `${limits.map(({ text }) => text).join('; ')}.`;

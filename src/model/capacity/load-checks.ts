@@ -105,6 +105,7 @@ export function listLoadChecks(profile: Profile, design: Design): readonly Check
       raisedBy,
       switches,
       rule: 'store.overloaded',
+      implies: 'store.near-capacity',
       needed: (context) => findHighest(listUsageAtLimit(context, design), ({ low }) => low),
       resize: (context) => resizeDatabase(context, design),
       goal: (context) => compareWithTarget(context, design),

@@ -96,6 +96,25 @@ function declareDatabase(tables: readonly TableSpec[], model: LoadModel): Scoped
   };
 }
 
+/** The rates that a machine limits. They also decide which one is bought. */
+export const rateUtilization: Declarations = {
+  'provision.cpuUtilization': declareUse(
+    'CPU',
+    '(provision.otherVcpus + provision.vcpus) / provision.nodeVcpus',
+    'At peak, on your database or on the machine that the plan chose.',
+  ),
+  'provision.iopsUtilization': declareUse(
+    'IOPS',
+    '(provision.otherIops + provision.iops) / provision.nodeIops',
+    'At peak, relative to the baseline of the machine.',
+  ),
+  'provision.bandwidthUtilization': declareUse(
+    'disk bandwidth',
+    'provision.bandwidth / provision.nodeBandwidth',
+    'At peak, relative to the baseline of the machine.',
+  ),
+};
+
 const databaseFigures: Declarations = {
   'provision.vcpusLow': declareLoad(
     'vCPUs at peak, low estimate',
@@ -133,21 +152,7 @@ const databaseFigures: Declarations = {
     'either(either(provision.existing.iopsUtilization, provision.existing.utilization) * provision.existing.iops, 0)',
     'The present load of an existing database.',
   ),
-  'provision.cpuUtilization': declareUse(
-    'CPU',
-    '(provision.otherVcpus + provision.vcpus) / provision.nodeVcpus',
-    'At peak, on your database or on the machine that the plan chose.',
-  ),
-  'provision.iopsUtilization': declareUse(
-    'IOPS',
-    '(provision.otherIops + provision.iops) / provision.nodeIops',
-    'At peak, relative to the baseline of the machine.',
-  ),
-  'provision.bandwidthUtilization': declareUse(
-    'disk bandwidth',
-    'provision.bandwidth / provision.nodeBandwidth',
-    'At peak, relative to the baseline of the machine.',
-  ),
+  ...rateUtilization,
   'provision.memoryUtilization': declareUse(
     'memory',
     'provision.memoryBytes / provision.cacheBytes',

@@ -1,12 +1,18 @@
 import type { Unit } from '../../units/index.ts';
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
-import { compileOnce, evaluateWorksheet, type FixedValue, type Worksheet } from '../evaluation/worksheet.ts';
+import {
+  compileOnce,
+  evaluateWorksheet,
+  type FixedValue,
+  type FixedValues,
+  type Worksheet,
+} from '../evaluation/worksheet.ts';
 import { constants } from '../formula/constants.ts';
 import { choice, type Profile, quantity } from '../inputs/profile.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { joinKeys } from './demand-figures.ts';
 import { listStoredTables, sizeDemand } from './demand.ts';
-import { declareStoreLoad } from './load-figures.ts';
+import { declareStoreLoad, rateUtilization } from './load-figures.ts';
 import { applyStatedLimits, findLargestMachine, type Machine, statesDatabase, typicalNodes } from './machines.ts';
 
 /** The `provision.*` metrics of a design on one machine. */
@@ -18,6 +24,22 @@ export interface Load extends Worksheet {
 /** Whether the effect is a transaction in the dedup store. */
 export const holdsEffect = (profile: Profile): boolean =>
   !keysAreSeparate(profile) && choice(profile, 'effect.kind') !== 'broker-write';
+
+function listLimits(machine: Machine): FixedValues {
+  const limit = (label: string, unit: Unit, value: number): FixedValue => ({
+    label: `${label} of the machine`,
+    unit,
+    value: value === Infinity ? Number.NaN : value,
+    source: machine.name,
+  });
+  return {
+    'provision.cacheBytes': limit('cache', 'B', machine.cache),
+    'provision.nodeVcpus': limit('vCPUs', '1', machine.vcpus),
+    'provision.nodeIops': limit('IOPS', '1', machine.iops),
+    'provision.nodeBandwidth': limit('disk bandwidth', 'B/s', machine.bandwidth),
+    'provision.nodeDiskBytes': limit('largest volume', 'B', machine.disk),
+  };
+}
 
 /** Returns the load of a design as a function of the machine. What does not depend on it is evaluated once. */
 export function prepareLoad(context: DesignContext, design: Design): (machine: Machine) => Load {
@@ -32,24 +54,7 @@ export function prepareLoad(context: DesignContext, design: Design): (machine: M
   };
   return (candidate) => {
     const machine = applyStatedLimits(profile, candidate);
-    const limit = (label: string, unit: Unit, value: number): FixedValue => ({
-      label: `${label} of the machine`,
-      unit,
-      value: value === Infinity ? Number.NaN : value,
-      source: machine.name,
-    });
-    const own = evaluateWorksheet(
-      sheet,
-      {
-        'provision.hasEffect': hasEffect,
-        'provision.cacheBytes': limit('cache', 'B', machine.cache),
-        'provision.nodeVcpus': limit('vCPUs', '1', machine.vcpus),
-        'provision.nodeIops': limit('IOPS', '1', machine.iops),
-        'provision.nodeBandwidth': limit('disk bandwidth', 'B/s', machine.bandwidth),
-        'provision.nodeDiskBytes': limit('largest volume', 'B', machine.disk),
-      },
-      demand.read,
-    );
+    const own = evaluateWorksheet(sheet, { 'provision.hasEffect': hasEffect, ...listLimits(machine) }, demand.read);
     return { machine, read: own.read, listFigures: () => [...demand.listFigures(), ...own.listFigures()] };
   };
 }
@@ -62,13 +67,19 @@ export const sizeLoadAtLimit = oncePerDesign((context, design) =>
 export const findTargetUtilization = (profile: Profile): number =>
   quantity(profile, 'provision.utilization') ?? constants.usualUtilization.value;
 
-/** The highest of the CPU, IOPS and bandwidth utilization of a machine. An unknown need does not count. */
-export const findUtilization = ({ vcpus, iops, bandwidth }: Machine, { read }: Worksheet): number =>
-  Math.max(
-    (read('provision.otherVcpus') + read('provision.vcpus')) / vcpus || 0,
-    (read('provision.otherIops') + read('provision.iops')) / iops || 0,
-    read('provision.bandwidth') / bandwidth || 0,
+/** The CPU, IOPS and bandwidth utilization that a load would cause on this machine. */
+export const placeLoad = (machine: Machine, load: Worksheet): Worksheet =>
+  evaluateWorksheet(
+    compileOnce('utilization', () => rateUtilization),
+    listLimits(machine),
+    load.read,
   );
+
+/** The highest of these. An unknown one does not count. */
+export function findUtilization(machine: Machine, load: Worksheet): number {
+  const { read } = placeLoad(machine, load);
+  return Math.max(...Object.keys(rateUtilization).map((id) => read(id) || 0));
+}
 
 /** Without prices: the load on the user's database, or on the smallest typical node that carries it. */
 export function sizeLoad(context: DesignContext, design: Design): Load {

@@ -1,26 +1,27 @@
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import type { DesignContext } from '../designs/design.ts';
-import { contextOf } from '../evaluation/evaluation.ts';
+import { evaluateWith } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { inputs, type QuantityPath } from '../inputs/index.ts';
-import { applies, type Profile, quantity, withValues } from '../inputs/profile.ts';
+import { applies, flag, isOpen, type Profile, quantity, type Values } from '../inputs/profile.ts';
 import type { Change, Choice } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { type Check, isExceeded, runCheck } from './check.ts';
 
-type Values = Parameters<typeof withValues>[1];
-
 /** Whether a check passes with these inputs. Every remedy is tested by planning it. */
 function clears(profile: Profile, check: Check, values: Values): boolean {
-  const context = contextOf(withValues(profile, values));
+  const context = evaluateWith(profile, values);
   return !isExceeded(context, check) && !((check.goal?.(context) ?? 0) > 1);
 }
 
 /** The duration of a transaction with a larger batch, if that of the present one is known. */
 function lengthenTransaction(profile: Profile, batch: number): number | undefined {
   const time = quantity(profile, 'effect.transactionTime');
-  const added = batch - (quantity(profile, 'inbox.messagesPerTransaction') ?? 1);
+  const stated = isOpen(profile, 'inbox.messagesPerTransaction')
+    ? 1
+    : quantity(profile, 'inbox.messagesPerTransaction');
+  const added = batch - (stated ?? 1);
   return time === undefined ? undefined : time + added * constants.batchedMessageTime.value;
 }
 
@@ -30,12 +31,17 @@ export function applyChange(profile: Profile, input: QuantityPath, value: number
   return { [input]: value, ...(time !== undefined && { 'effect.transactionTime': time }) };
 }
 
-function findMaximum(profile: Profile, input: QuantityPath): number {
-  if (input !== 'inbox.messagesPerTransaction') return 1e9;
-  // Each message writes an effect and a key, and the batch writes one offset.
+/** The most messages in one transaction. Each writes an effect and a key, and the batch writes one offset. */
+export function findLargestBatch(profile: Profile): number {
   const { transactionItems } = storeOf(profile);
   return transactionItems === undefined ? 1000 : Math.floor((transactionItems - 1) / 2);
 }
+
+/** Most of what a batch can save is saved at this size. */
+export const findUsualBatch = (profile: Profile): number => Math.min(50, findLargestBatch(profile));
+
+const findMaximum = (profile: Profile, input: QuantityPath): number =>
+  input === 'inbox.messagesPerTransaction' ? findLargestBatch(profile) : 1e9;
 
 /** The smallest whole number above `from` that is enough. */
 function searchCount(from: number, maximum: number, isEnough: (count: number) => boolean): number | undefined {
@@ -76,7 +82,10 @@ const implicitCounts: readonly QuantityPath[] = [
 ];
 
 export const canRaise = (profile: Profile, input: QuantityPath): boolean =>
-  applies(profile, input) && (profile.inputs.has(input) || implicitCounts.includes(input));
+  applies(profile, input) &&
+  (profile.inputs.has(input) || implicitCounts.includes(input)) &&
+  // A sender that pushes waits for the answer to each message.
+  (input !== 'inbox.messagesPerTransaction' || flag(profile, 'source.pushes') !== true);
 
 function raiseCapacity(context: DesignContext, check: Check, input: QuantityPath): Change | undefined {
   const { profile } = context;
@@ -132,10 +141,12 @@ function describeChange(profile: Profile, { rule }: Check, input: QuantityPath, 
 }
 
 /** The new values and the choices that each remove an exceeded limit alone. */
-export function findRemedies(
-  context: DesignContext,
-  check: Check,
-): { readonly changes: readonly Change[]; readonly choices: readonly Choice[] } {
+export interface Remedies {
+  readonly changes: readonly Change[];
+  readonly choices: readonly Choice[];
+}
+
+export function findRemedies(context: DesignContext, check: Check): Remedies {
   const { profile } = context;
   const resized = check.resize?.(context);
   const isResized =

@@ -1,6 +1,6 @@
 import { printSignificant } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
-import { findTargetUtilization, findUtilization, prepareLoad } from '../capacity/load.ts';
+import { findTargetUtilization, findUtilization, placeLoad, prepareLoad } from '../capacity/load.ts';
 import { hasAssumedLimits, toMachine } from '../capacity/machines.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { type Instance, isDatabaseServer, usableFraction } from '../inputs/prices.ts';
@@ -51,11 +51,9 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
     return findUtilization(machine, loadOn(machine)) / target;
   };
   const { vcpus, iops } = toMachine(service, instance);
-  const use = (other: string, own: string, limit: number): string => printPercent((read(other) + read(own)) / limit);
+  const use = placeLoad(toMachine(service, instance), quote).read;
   const disk =
-    iops === Infinity
-      ? ''
-      : ` and ${use('provision.otherIops', 'provision.iops', iops)} of its ${printCount(iops)} IOPS`;
+    iops === Infinity ? '' : ` and ${printPercent(use('provision.iopsUtilization'))} of its ${printCount(iops)} IOPS`;
   const base = quote.base?.placement?.instance;
   const cheaper = listUpgrades(context.profile, service, undefined).filter(
     ({ hourly }) => hourly.amount < instance.hourly.amount,
@@ -63,7 +61,7 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
   const smallest = base === instance ? cheaper.find((size) => rate(size) <= 1) : undefined;
   const sentences = [
     Number.isFinite(read('provision.vcpus')) &&
-      `The peak uses ${use('provision.otherVcpus', 'provision.vcpus', vcpus)} of its ${printCount(vcpus)} vCPUs${disk}; the target is ${printPercent(target)}.`,
+      `The peak uses ${printPercent(use('provision.cpuUtilization'))} of its ${printCount(vcpus)} vCPUs${disk}; the target is ${printPercent(target)}.`,
     hasAssumedLimits(service, instance) &&
       'The price file lacks its vcpu or iops, so typical values for its memory are assumed.',
     base &&

@@ -94,11 +94,20 @@ export const horizons = {
 } as const satisfies Record<string, FigureDeclaration>;
 
 export const window = {
+  'window.configured': {
+    label: 'stated or chosen window',
+    unit: 's',
+    expression:
+      'either(memory.windowSaid * inbox.window, longest(usualWindow, ceil(window.required / oneDay) * oneDay + 0 * window.required))',
+    note: 'inbox.window, or else the required window in whole days, and at least 7 d. An unbounded delay does not count.',
+    fallback: { metric: 'window.required', unless: 'memory.windowSaid' },
+    source: sections.window,
+  },
   'window.requested': {
     label: 'requested window',
     unit: 's',
     expression:
-      'either(memory.windowSaid * inbox.window, memory.generations * inbox.generationPeriod, given(memory.keptByClear) * inbox.countLimit / workload.throughput, inbox.window)',
+      'either(memory.windowSaid * inbox.window, memory.generations * inbox.generationPeriod, given(memory.keptByClear) * inbox.countLimit / workload.throughput, window.configured)',
     note: 'How long keys should be retained. For rotated or cleared sets it defaults to one full cycle.',
     source: sections.window,
   },

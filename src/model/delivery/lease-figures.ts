@@ -90,7 +90,7 @@ export const leases = {
     label: 'longest time that the handler may hold a message',
     unit: 's',
     expression:
-      'given(lease.firstInterval) * (shortest(consumer.functionTimeout, consumer.timeLimit) + total(consumer.batchWindow, consumer.acknowledgeInterval, noTime))',
+      'given(lease.firstInterval) * (run.timeLimit + total(consumer.batchWindow, consumer.acknowledgeInterval, noTime))',
     note: 'The time limit of the handler, plus the batching window and the acknowledgement interval.',
     source: sections.deadlines,
   },

@@ -1,4 +1,4 @@
-import type { Lookup } from '../inputs/ids.ts';
+import { constants } from '../formula/constants.ts';
 import { choice, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
 import type { NamedSystem } from '../inputs/system.ts';
 import { outboxPaths, usesOutbox } from './relay.ts';
@@ -21,22 +21,18 @@ export function resendsNothing(profile: Profile): string | undefined {
   return quantity(profile, 'producer.upstreamHorizon') === 0 ? 'producer.upstreamHorizon is none' : undefined;
 }
 
-/** Whether the short dedup window depends on a producer retry delay that is not set. */
-export const lacksRetries = (profile: Profile, read: Lookup<number>): boolean =>
-  lacksIdempotentProducer(profile) && Number.isNaN(read('horizon.producerRetry'));
-
-/** The metric that is missing if the short-window dedup table is written to, but its size is unknown. */
-export const findMissingShortWindow = (read: Lookup<number>): string | undefined =>
-  read('narrowCheck.insertsPerSecond') > 0 && Number.isNaN(read('narrowCheck.rows')) ? 'narrowCheck.rows' : undefined;
-
 const checksAll = (profile: Profile): boolean => lacksIdempotentProducer(profile) || usesOutbox(profile);
 
-/** The longest upstream resend delay. NaN if it is unknown, or if no cause of any kind needs the table. */
+/** Whether the short dedup window covers resends whose delay the profile does not state. */
+export const assumesResendDelay = (profile: Profile): boolean =>
+  quantity(profile, 'producer.upstreamHorizon') === undefined &&
+  resendsNothing(profile) === undefined &&
+  !(checksAll(profile) && quantity(profile, 'producer.upstreamRetryRate') === 0);
+
+/** The longest upstream resend delay, as stated or assumed. */
 export function findUpstreamDelay(profile: Profile): number {
-  const delay = quantity(profile, 'producer.upstreamHorizon');
-  if (!checksAll(profile)) return delay === undefined || delay === 0 ? Number.NaN : delay;
-  if (resendsNothing(profile) !== undefined) return 0;
-  return delay ?? (quantity(profile, 'producer.upstreamRetryRate') === 0 ? 0 : Number.NaN);
+  if (assumesResendDelay(profile)) return constants.assumedResendDelay.value;
+  return resendsNothing(profile) === undefined ? (quantity(profile, 'producer.upstreamHorizon') ?? 0) : 0;
 }
 
 const retryPaths = ['source.kind', 'source.system', 'producer.system'] as const;
@@ -61,7 +57,7 @@ export const shortWindowInputs = {
   'narrowCheck.upstreamDelay': {
     label: 'longest upstream resend delay',
     unit: 's',
-    note: 'producer.upstreamHorizon, or 0 if only a client or relay publishes messages again.',
+    note: 'producer.upstreamHorizon, or else an assumed 10 min. It is 0 if only a client or relay publishes messages again.',
     from: ['producer.upstreamHorizon', 'producer.upstreamShare', 'producer.upstreamRetryRate', ...checksAllPaths],
     value: findUpstreamDelay,
   },

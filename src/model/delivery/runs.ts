@@ -50,6 +50,17 @@ const stops: readonly Stop[] = [
   },
 ];
 
+/** The stops that interrupt a whole call of the handler, and so limit how long it holds a message. */
+const timeLimits = stops.filter(({ onExpiry, spans }) => onExpiry === 'abort' && spans === 'batch');
+
+/** The shortest time limit of the handler. */
+export function findTimeLimit(profile: Profile): Stop | undefined {
+  const limitOf = ({ input }: Stop): number => quantity(profile, input) ?? 0;
+  return timeLimits
+    .filter((stop) => limitOf(stop) > 0 && stop.applies?.(profile) !== false)
+    .toSorted((one, other) => limitOf(one) - limitOf(other))[0];
+}
+
 /** The input with the number of messages in one call of the handler. The default poll of a client is not a batch. */
 export const findBatchInput = (profile: Profile): 'consumer.batch' | 'consumer.fetch' =>
   !profile.inputs.has('consumer.batch') && precedenceOf(profile, 'consumer.fetch') > 1
@@ -173,6 +184,16 @@ const describeRun = (
 });
 
 export const runInputs = {
+  'run.timeLimit': {
+    label: 'time limit of the handler',
+    unit: 's',
+    note: `The shortest of ${timeLimits.map(({ input }) => input).join(' and ')}.`,
+    from: timeLimits.map(({ input }) => input),
+    value: (profile) => {
+      const stop = findTimeLimit(profile);
+      return (stop && quantity(profile, stop.input)) ?? Number.NaN;
+    },
+  },
   'run.deadline': describeRun(
     'deadline of a run',
     's',

@@ -36,10 +36,9 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
   const isCall = choice(profile, 'effect.kind') === 'external-call';
   const effect = isCall ? 'call' : 'effect';
   const isLost = deliversOnce(profile);
-  const assumed = profile.inputs.has('inbox.claim.expiry') ? '' : ' (assumed; set inbox.claim.expiry)';
   const isShort = (value('window.coverage') ?? 1) < 1;
   return {
-    headline: `Claim each message key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards. Another worker takes over a claim after {claim.expiry}${assumed}.${isShort ? ' Use a window of at least {window.required}.' : ''}`,
+    headline: `Claim each message key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards. Another worker takes over a claim after {claim.expiry}.`,
     reasons: [
       `This removes resends and the redeliveries of completed messages. ${isLost ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} ${isCall ? 'a call' : 'an effect'} that a crash interrupts can be ${isLost ? 'lost' : 'repeated'}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'Without it, {duplicates.total} are applied twice.'),

@@ -1,7 +1,8 @@
 import type { FigureId } from '../../generated/ids.ts';
 import { findSystemWithoutIdempotence } from '../delivery/resends.ts';
-import type { ChoiceWord, ChoicePath, InputPath } from '../inputs/index.ts';
-import { choice, chosen, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { listUnknownDelays } from '../delivery/unknown-delays.ts';
+import { type ChoicePath, type ChoiceWord, inputAt, type InputPath } from '../inputs/index.ts';
+import { choice, chosen, flag, isOpen, type Profile, quantity, type ResolvedInput } from '../inputs/profile.ts';
 import type { DesignId, Role } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
@@ -45,11 +46,32 @@ export function practice<Path extends ChoicePath>(
   return holds === false ? { ...condition, instead: because(path) } : condition;
 }
 
-export const sourceIsALog = ({ profile }: DesignContext): Condition => ({
-  id: 'source-is-a-log',
-  text: 'The source is a partitioned log.',
-  ...unless(choice(profile, 'source.kind') === 'log' ? undefined : because('source.kind')),
-});
+const saysLog = ({ path, origin }: ResolvedInput): boolean =>
+  origin.kind !== 'default' && inputAt(path)?.onlyWhen?.is.includes('log') === true;
+
+/** Whether a service's files were read, and nothing in them or in the profile says that it consumes a log. */
+function lacksSource(profile: Profile): boolean {
+  const isNamed = ['design', 'practices.reliesOn', 'producer.system', 'source.kind'] as const;
+  if (!isNamed.every((path) => isOpen(profile, path))) return false;
+  const inputs = [...profile.inputs.values()];
+  return inputs.some(({ origin }) => origin.kind === 'setting') && !inputs.some(saysLog);
+}
+
+// A sweep asks for every point, and the origins of its inputs never change.
+const withoutSource = new WeakMap<Profile, boolean>();
+
+export function sourceIsALog({ profile }: DesignContext): Condition {
+  const isUnknown = withoutSource.get(profile) ?? lacksSource(profile);
+  withoutSource.set(profile, isUnknown);
+  return {
+    id: 'source-is-a-log',
+    text: 'The source is a partitioned log.',
+    ...unless(
+      choice(profile, 'source.kind') === 'log' ? undefined : because('source.kind'),
+      isUnknown ? 'the files name no broker; set source.system' : undefined,
+    ),
+  };
+}
 
 /** A provider's key also covers the interrupted call, so it is the better design wherever it exists. */
 export const hasProviderKey = (profile: Profile): boolean =>
@@ -130,6 +152,8 @@ export const conditionalUpdate = (context: DesignContext): Condition =>
 export function windowCoversTheHorizons({ profile, value, assumed }: DesignContext): Condition {
   const coverage = value('window.coverage');
   const given = assumed.map((path) => `${path} {${path}}`).join(', ');
+  const isInDoubt = (): boolean =>
+    given !== '' || evictionProviso(profile) !== undefined || listUnknownDelays(profile, value).length > 0;
   return {
     id: 'window-covers-the-horizons',
     step: 'sizing',
@@ -138,11 +162,8 @@ export function windowCoversTheHorizons({ profile, value, assumed }: DesignConte
       coverage === undefined
         ? 'The window ({window.effective}) covers the longest duplicate delay, which has no known bound.'
         : `The window ({window.effective}) covers the longest duplicate delay ({window.required}${given === '' ? '' : `, assuming ${given}`}).`,
-    // An assumed delay can fail a window, but cannot confirm one.
-    holds:
-      coverage === undefined || (coverage >= 1 && (given !== '' || evictionProviso(profile) !== undefined))
-        ? undefined
-        : coverage >= 1,
+    // An assumed or unknown delay can fail a window, but cannot confirm one.
+    holds: coverage === undefined || (coverage >= 1 && isInDoubt()) ? undefined : coverage >= 1,
   };
 }
 

@@ -1,6 +1,5 @@
-import { deliveryIntervals } from '../delivery/deliveries.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { choice, flag, quantity } from '../inputs/profile.ts';
+import { choice, flag } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
 import { expiringTable, partitionedTable, plainTable } from '../tables/inbox.ts';
@@ -147,28 +146,8 @@ const countLimitCrossing: Crossing = {
 export const windowCrossings = (context: DesignContext): readonly Crossing[] => [
   coverageCrossing('inbox.window'),
   ...longestHorizons(context).map(coverageCrossing),
-  ...slowWork(context),
 ];
 
 function listInboxCrossings(context: DesignContext): readonly Crossing[] {
   return [...smallInboxCrossings, cleanupCrossing, countLimitCrossing, ...windowCrossings(context)];
-}
-
-/** There is no threshold if no message is slow, or if every message exceeds the timeout. */
-function slowWork({ profile }: DesignContext): readonly Crossing[] {
-  const [lease = 0] = deliveryIntervals(profile);
-  if (quantity(profile, 'consumer.slowShare') === 0 || (quantity(profile, 'consumer.workTime') ?? 0) >= lease)
-    return [];
-  return [
-    {
-      input: 'consumer.slowTime',
-      larger: 'consumer.slowTime',
-      smaller: 'lease.firstInterval',
-      finding: {
-        appears: 'The broker redelivers a slow message while it is still being processed.',
-        clears: 'Slow messages finish before the broker redelivers them.',
-        rule: profile.inputs.has('source.backoff') ? 'lease.curve-below-work' : 'lease.shorter-than-work',
-      },
-    },
-  ];
 }

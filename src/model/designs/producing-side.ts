@@ -1,7 +1,7 @@
 import { choice, flag } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { outboxTable } from '../tables/outbox.ts';
-import { shortTable } from '../tables/short-window.ts';
+import { listAssumedDelays, shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import {
   brokerHasWindow,
@@ -98,11 +98,15 @@ const shortWindowCovers = defineCoverage(
   ['the longest resend delay', 'narrowCheck.required'],
 );
 
+/** An assumed delay can fail a window, but cannot confirm one. */
+const confirmIfStated = (context: DesignContext, condition: Condition): Condition =>
+  condition.holds === true && listAssumedDelays(context).length > 0 ? { ...condition, holds: undefined } : condition;
+
 /** What the short-window dedup table needs in order to still hold a key when its resend arrives. */
 export const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
   keysExpire(context),
   ...listEvictionConditions(context),
-  shortWindowCovers(context),
+  confirmIfStated(context, shortWindowCovers(context)),
   ...(cleanupOf(context.profile, shortTable) === 'drop-partitions' ? [eventTimeIsStable(context)] : []),
 ];
 

@@ -2,7 +2,7 @@ import { lacksFetch } from '../delivery/commits.ts';
 import { bareIntervals } from '../delivery/deliveries.ts';
 import { lacksRetryLimit, repeatsOnError, retriesBatch } from '../delivery/handler-errors.ts';
 import { usesOutbox } from '../delivery/relay.ts';
-import { findMissingShortWindow, lacksRetries } from '../delivery/resends.ts';
+import { lacksIdempotentProducer } from '../delivery/resends.ts';
 import { removesRetries } from '../delivery/retries.ts';
 import { findBatchInput, findTightestRun, isLate } from '../delivery/runs.ts';
 import { findDependents } from '../formula/dependencies.ts';
@@ -100,6 +100,12 @@ const causes: readonly Cause[] = [
   },
 ];
 
+/** The metrics with the mean and the worst case of each cause. */
+export const causeFigures: readonly (readonly [mean: string, worst: string])[] = [
+  ...causes.map(({ id }) => [`duplicates.${id}`, `duplicates.${id}Worst`] as const),
+  ['duplicates.fullBuffer', 'duplicates.fullBufferWorst'],
+];
+
 /** The causes with an unknown rate, and the metrics that are therefore only bounds. */
 export interface OpenCauses {
   readonly causes: readonly UnknownCause[];
@@ -121,13 +127,10 @@ export function openCauses(profile: Profile, { figures, read: now, vary }: Evalu
       ? []
       : [{ ...cause, figure, read, readers: findDependents(figures, [figure, `${figure}Worst`]) }];
   });
-  const lacked = findMissingShortWindow(now);
-  if (unknown.length === 0 && lacked === undefined) return nothingOpen;
-  const unsized = findDependents(figures, ['narrowCheck.peakRows', 'narrowCheck.bytes', 'shortTable.leafPages']);
+  if (unknown.length === 0) return nothingOpen;
   return {
     causes: unknown.map((cause) => unknownCause(profile, cause)),
     of: (id, value) => {
-      if (lacked !== undefined && unsized.has(id)) return { bound: 'at-least', without: [lacked] };
       // An unbounded total leaves its fraction without a value.
       const open = unknown.filter(({ read, readers }) => readers.has(id) && read(id) !== value);
       const [first] = open;
@@ -225,7 +228,8 @@ const wanted: Readonly<Record<string, Wanted>> = {
 
 /** Whether the plan needs an input for something other than a cause of duplicates. */
 function isNeeded(input: string, profile: Profile, read: FigureReader): boolean {
-  if (input === 'horizons.producerRetry') return lacksRetries(profile, read);
+  if (input === 'horizons.producerRetry')
+    return lacksIdempotentProducer(profile) && Number.isNaN(read('horizon.producerRetry'));
   if (input === 'consumer.instances') return isGiven(profile, 'consumer.workTime');
   return input === throughput || input.startsWith('horizons.');
 }

@@ -1,8 +1,9 @@
 import type { DesignContext } from '../designs/design.ts';
 import type { SheetFigure } from '../formula/compile.ts';
 import type { Lookup } from '../inputs/ids.ts';
-import type { Profile } from '../inputs/profile.ts';
+import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import { inputNumber } from './input-values.ts';
+import { readInputs } from './sheet-inputs.ts';
 import { sheetFor } from './sheet.ts';
 import { Variation } from './variation.ts';
 
@@ -13,6 +14,8 @@ export type FigureReader = Lookup<number>;
 export interface Evaluation {
   /** The metrics of this profile, in dependency order. */
   readonly figures: readonly SheetFigure[];
+  /** Their values, in the same order. */
+  readonly results: Float64Array;
   readonly read: FigureReader;
   /**
    * Returns the results as a function of some inputs, one argument per path, in base units. A reader stays valid after
@@ -27,11 +30,12 @@ export interface Evaluation {
 /** @param sheetOf Pass `selectedSheetFor` to include the provisioning and cost of the selected design. */
 export function evaluateProfile(profile: Profile, sheetOf: typeof sheetFor = sheetFor): Evaluation {
   const sheet = sheetOf(profile);
-  const inputs = sheet.inputs.map((path) => inputNumber(profile, path));
+  const inputs = readInputs(profile, sheet);
   const results = new Float64Array(sheet.figures.length);
   sheet.evaluate(inputs, results);
   return {
     figures: sheet.figures,
+    results,
     read: (id) => results[sheet.positions.get(id) ?? -1] ?? inputNumber(profile, id),
     vary: (paths, wanted) => {
       const variation = new Variation(profile, paths, sheetOf, { sheet, inputs, results });
@@ -60,5 +64,8 @@ function snapshotAll(variation: Variation): FigureReader {
 export function contextOf(profile: Profile, read: FigureReader = evaluateProfile(profile).read): DesignContext {
   return { profile, value: (id) => finite(read(id)), assumed: [] };
 }
+
+/** The context of a profile with other values. Whatever the planner chose stays as it is. */
+export const evaluateWith = (profile: Profile, values: Values): DesignContext => contextOf(withValues(profile, values));
 
 export const finite = (value: number): number | undefined => (Number.isFinite(value) ? value : undefined);

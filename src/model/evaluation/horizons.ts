@@ -85,7 +85,7 @@ const senderKeyLifetime = (read: FigureReader): Limit => [
 export function inboxWindowLimit(read: FigureReader): WindowLimit | undefined {
   const takesTurns = read('memory.generations') > 1;
   const limits: readonly Limit[] = [
-    ['inbox.window', 'the configured window', read('inbox.window') * read('memory.expiresKeys')],
+    ['inbox.window', 'the configured window', read('window.configured') * read('memory.expiresKeys')],
     ['inbox.rowRetention', 'the row retention', read('inbox.rowRetention')],
     ['inbox.countLimit', 'the count limit', read('window.byCount')],
     takesTurns

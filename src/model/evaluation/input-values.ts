@@ -3,7 +3,7 @@ import type { SheetFigure } from '../formula/compile.ts';
 import { findDependencies } from '../formula/dependencies.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { saysNone } from '../inputs/index.ts';
-import { applies, type DerivedInput, type Profile } from '../inputs/profile.ts';
+import { applies, type DerivedInput, type Intermediate, type Profile } from '../inputs/profile.ts';
 import { derivedInputs } from './derived.ts';
 
 const derived: ReadonlyMap<string, DerivedInput> = new Map(Object.entries(derivedInputs));
@@ -28,6 +28,12 @@ function listReaders(path: string): readonly string[] {
 export const withDerivedInputs = (paths: readonly string[]): readonly string[] => [
   ...new Set([...paths, ...paths.flatMap(listReaders)]),
 ];
+
+/** The number through which alone these profile keys reach a derived input, if there is one. */
+export function findIntermediate(name: string, paths: readonly string[]): Intermediate | undefined {
+  const { from = [], through } = derived.get(name) ?? {};
+  return from.every((path) => !paths.includes(path) || through?.from.includes(path) === true) ? through : undefined;
+}
 
 /** Reads a metric or an input: NaN if it is unknown. */
 export const readerOf =

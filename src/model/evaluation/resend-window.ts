@@ -1,25 +1,19 @@
 import type { FigureId } from '../../generated/ids.ts';
-import { isRelayOutageUnknown, usesOutbox } from '../delivery/relay.ts';
+import { usesOutbox } from '../delivery/relay.ts';
 import { findUpstreamDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import type { InputPath } from '../inputs/index.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
-import { assumesOutage } from '../tables/retention-inputs.ts';
-import { shortTable } from '../tables/short-window.ts';
+import { listAssumedDelays, shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { horizonWords } from './horizons.ts';
 
 type Cause = keyof typeof horizonWords;
 
-/** The inputs without which the window of the short-window dedup table is unknown. */
-export function listMissingDelays({ profile, value }: DesignContext): readonly InputPath[] {
-  const missing: InputPath[] = [];
-  if (Number.isNaN(findUpstreamDelay(profile))) missing.push('producer.upstreamHorizon');
-  if (lacksIdempotentProducer(profile) && value('horizon.producerRetry') === undefined)
-    missing.push('horizons.producerRetry');
-  return missing;
-}
+/** The inputs with a delay of the resend itself, as opposed to an outage that holds it up. */
+export const listMissingDelays = (context: DesignContext): readonly InputPath[] =>
+  listAssumedDelays(context).filter((path) => !path.endsWith('.outage'));
 
 /** Checks the short-window dedup table of a design against every delay. Undefined if it has no such table. */
 export function checkShortWindow(context: DesignContext, design: Design): ShortWindow | undefined {
@@ -56,13 +50,12 @@ export function checkShortWindow(context: DesignContext, design: Design): ShortW
     ...(storesOffsets ? ifStated('replay', 'offsets') : []),
     ...ifStated('deadLetter', retainsDeadLetters ? 'dead-letters' : 'window'),
   ];
+  const missing = listMissingDelays(context);
+  const isMissed = delays.some(({ covered }) => covered === false) || compare('narrowCheck.required').covered === false;
   return {
     delays,
-    ...(delays.some(({ covered }) => covered === false) ? { covered: false } : compare('narrowCheck.required')),
-    missing: listMissingDelays(context),
-    assumed: [
-      ...(isRelayOutageUnknown(profile) ? (['outbox.outage'] as const) : []),
-      ...(assumesOutage(profile) ? (['horizons.outage'] as const) : []),
-    ],
+    ...((isMissed || (window !== undefined && missing.length === 0)) && { covered: !isMissed }),
+    missing,
+    assumed: listAssumedDelays(context),
   };
 }

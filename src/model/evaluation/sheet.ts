@@ -61,14 +61,17 @@ const isInput = (path: string): boolean =>
 /** Gives the store of each table, and the basis of its row size. */
 type Sizing = (table: TableSpec) => readonly [Store, SizeBasis];
 
+const identify = (sizing: Sizing): string =>
+  allTables
+    .map(sizing)
+    .map(([store, basis]) => store.id + basis)
+    .join();
+
 const compiled = new Map<string, Sheet>();
 
 /** The common formulas, one scope of the table formulas per table, and the totals of each design. */
 export function sheetWith(sizing: Sizing): Sheet {
-  const key = allTables
-    .map(sizing)
-    .map(([store, basis]) => store.id + basis)
-    .join();
+  const key = identify(sizing);
   const known = compiled.get(key);
   if (known !== undefined) return known;
   const all = new Map<string, ScopedDeclaration>(Object.entries(commonFigures));
@@ -82,5 +85,12 @@ export function sheetWith(sizing: Sizing): Sheet {
   return sheet;
 }
 
-export const sheetFor = (profile: Profile): Sheet =>
-  sheetWith((table) => [storeOf(profile, sectionOf(table)), findSizeBasis(profile, table)]);
+const sizingOf =
+  (profile: Profile): Sizing =>
+  (table) => [storeOf(profile, sectionOf(table)), findSizeBasis(profile, table)];
+
+export const sheetFor = (profile: Profile): Sheet => sheetWith(sizingOf(profile));
+
+/** Compares without compiling a sheet, which takes as long as a plan. */
+export const haveSameSheet = (one: Profile, other: Profile): boolean =>
+  identify(sizingOf(one)) === identify(sizingOf(other));

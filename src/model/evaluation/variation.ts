@@ -1,11 +1,19 @@
 import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import { findDependencies, findDependents } from '../formula/dependencies.ts';
-import type { InputValue, Profile, ResolvedInput } from '../inputs/profile.ts';
-import { inputNumber, withDerivedInputs } from './input-values.ts';
+import type { InputValue, Intermediate, Profile, ResolvedInput } from '../inputs/profile.ts';
+import { findIntermediate, inputNumber, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { isOfSelectedDesign } from './worksheet.ts';
 
 type VariedInput = Omit<ResolvedInput, 'value'> & { value: InputValue };
+
+/** An input of the sheet that changes. */
+interface Update {
+  readonly name: string;
+  readonly index: number;
+  /** It need not be read again while this stays the same. */
+  readonly through: Intermediate | undefined;
+}
 
 /** The input values already read from a profile, in the order of its sheet. */
 interface KnownInputs {
@@ -30,7 +38,9 @@ export class Variation {
   readonly #sheet: Sheet;
   readonly #knownResults: Float64Array | undefined;
   readonly #inputs: number[];
-  readonly #updates: readonly { readonly name: string; readonly index: number }[];
+  readonly #updates: readonly Update[];
+  /** By index, the intermediate value at which an input was last read. */
+  readonly #lastSeen: number[] = [];
 
   /**
    * @param paths The inputs to vary. `set` refers to them by index.
@@ -61,7 +71,7 @@ export class Variation {
       known?.sheet === sheet ? [...known.inputs] : sheet.inputs.map((name) => inputNumber(this.profile, name));
     this.#knownResults = known?.sheet === sheet ? known.results : undefined;
     this.#updates = this.changingInputs
-      .map((name) => ({ name, index: sheet.inputPositions.get(name) ?? -1 }))
+      .map((name) => ({ name, index: sheet.inputPositions.get(name) ?? -1, through: findIntermediate(name, paths) }))
       .filter(({ index }) => index >= 0);
   }
 
@@ -132,6 +142,15 @@ export class Variation {
   }
 
   #updateInputs(updates = this.#updates): void {
-    for (const { name, index } of updates) this.#inputs[index] = inputNumber(this.profile, name);
+    for (const { name, index, through } of updates) {
+      if (through !== undefined && !this.#hasChanged(index, through)) continue;
+      this.#inputs[index] = inputNumber(this.profile, name);
+    }
+  }
+
+  #hasChanged(index: number, through: Intermediate): boolean {
+    const [before, now] = [this.#lastSeen[index], through.value(this.profile)];
+    this.#lastSeen[index] = now;
+    return !Object.is(before, now);
   }
 }

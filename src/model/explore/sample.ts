@@ -2,7 +2,7 @@ import { Variation } from '../evaluation/variation.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { levels } from '../results/finding.ts';
-import type { DesignShare, FigureRange, FindingShare, Uncertainty } from '../results/uncertainty.ts';
+import type { DesignShare, FindingShare, Uncertainty } from '../results/uncertainty.ts';
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import { type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
@@ -25,15 +25,32 @@ export function sampleProfile(
     chooseSheet(profile),
   );
   const judged = Math.min(samples, mostJudged);
-  // Both passes share one function, because the JIT compiler needs thousands of calls to optimize it.
   const evaluate = scenario.evaluatorOf(scenario.reached().map(([id]) => id));
+  const wanted = scenario.reached().filter(([id]) => isWanted(id));
+  const positions = Int32Array.from(wanted, ([, position]) => position);
+  const columns = wanted.map(() => new Float64Array(samples));
+  const designs = new Map<string, Counted<ScenarioDesign>>();
+  const findings = new Map<string, Counted<ScenarioFinding>>();
+  eachSample(scenario, draws, { samples, seed }, (sample) => {
+    evaluate();
+    scenario.copy(positions, columns, sample);
+    if (sample >= judged) return;
+    const answer = scenario.answer();
+    count(designs, [answer.design, ...answer.parts].join(' '), answer);
+    for (const finding of scenario.findings()) count(findings, finding.rule, finding);
+  });
+  const spreads = wanted.flatMap(([id], index) => {
+    const range = spreadOf(columns[index] ?? new Float64Array());
+    return range === undefined ? [] : [[id, range] as const];
+  });
   return {
     samples,
     seed,
     judged,
     inputs: draws.map((draw) => draw.map(({ path, isReversed }) => `${isReversed ? '-' : ''}${path}`)),
-    figures: spreads(scenario, evaluate, draws, { samples, seed }, isWanted),
-    ...verdictShares(scenario, evaluate, draws, { samples: judged, seed }),
+    figures: new Map(spreads),
+    designs: designShares(designs, judged),
+    findings: findingShares(findings, judged),
   };
 }
 
@@ -58,46 +75,6 @@ export function sampleFigures(
     samples.push(new Map(known.map((id) => [id, { value: variation.read(id) }])));
   });
   return samples;
-}
-
-function spreads(
-  scenario: Scenario,
-  evaluate: () => void,
-  draws: readonly Draw[],
-  { samples, seed }: Sampling,
-  isWanted: (figureId: string) => boolean,
-): ReadonlyMap<string, FigureRange> {
-  const wanted = scenario.reached().filter(([id]) => isWanted(id));
-  const positions = Int32Array.from(wanted, ([, position]) => position);
-  const columns = wanted.map(() => new Float64Array(samples));
-  eachSample(scenario, draws, { samples, seed }, (sample) => {
-    evaluate();
-    scenario.copy(positions, columns, sample);
-  });
-  return new Map(
-    wanted.flatMap(([id], index) => {
-      const range = spreadOf(columns[index] ?? new Float64Array());
-      return range === undefined ? [] : [[id, range] as const];
-    }),
-  );
-}
-
-/** How often each design is recommended, and how often each finding appears that does not always. */
-function verdictShares(
-  scenario: Scenario,
-  evaluate: () => void,
-  draws: readonly Draw[],
-  sampling: Sampling,
-): Pick<Uncertainty, 'designs' | 'findings'> {
-  const designs = new Map<string, Counted<ScenarioDesign>>();
-  const findings = new Map<string, Counted<ScenarioFinding>>();
-  eachSample(scenario, draws, sampling, () => {
-    evaluate();
-    const answer = scenario.answer();
-    count(designs, [answer.design, ...answer.parts].join(' '), answer);
-    for (const finding of scenario.findings()) count(findings, finding.rule, finding);
-  });
-  return { designs: designShares(designs, sampling.samples), findings: findingShares(findings, sampling.samples) };
 }
 
 /** The same seed gives the same sequence, whatever its length. */

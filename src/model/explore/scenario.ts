@@ -1,15 +1,19 @@
 import { nameDesign } from '../designs/choices.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
+import type { sheetFor } from '../evaluation/sheet.ts';
 import { Variation } from '../evaluation/variation.ts';
 import { findDependents } from '../formula/dependencies.ts';
-import type { Profile, ResolvedInput } from '../inputs/profile.ts';
+import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/system.ts';
+import { watchInputs } from '../inputs/watched-inputs.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
+import { reopen } from '../recommend/configuration.ts';
+import { chooseScale } from '../recommend/scale.ts';
 import type { Level } from '../results/finding.ts';
+import { judgeLevel } from '../rules/assumptions.ts';
 import { rules } from '../rules/index.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
-import { judgeRule } from '../rules/unread-source.ts';
 
 export interface ScenarioDesign {
   readonly design: DesignId;
@@ -53,6 +57,10 @@ export class Scenario extends Variation {
     return (this.#choice ??= chooseDesigns(this.#context));
   }
 
+  chooseScale(): Values | undefined {
+    return chooseScale(this.#context, this.#choose().selected)?.values;
+  }
+
   answer(): ScenarioDesign {
     const { design, parts, name } = nameDesign(this.profile, this.#choose().recommended);
     return { design, parts, name };
@@ -63,6 +71,7 @@ export class Scenario extends Variation {
     const context: RuleContext = {
       profile: this.profile,
       value: this.#context.value,
+      read: (id) => this.read(id),
       assumed: [],
       horizons: judgeHorizons((id) => this.read(id), unprotectedBy(this.#context.profile)),
       missing: [],
@@ -72,68 +81,56 @@ export class Scenario extends Variation {
     return this.#findings.flatMap((each) => ('check' in each ? severeFindingOf(each, context) : each));
   }
 
-  /** A rule that reads nothing that changes is run only once. */
+  /** A rule that reads nothing that changes is run only once. Running every rule for every sample takes 1.7 times as long. */
   #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
     const moving = findDependents(this.figures, this.changingInputs);
-    const inputs = new WatchedInputs(context.profile.inputs, moving);
+    let sawChange = false;
+    const note = (id: string | undefined): void => void (sawChange ||= id === undefined || moving.has(id));
     const watched: RuleContext = {
       ...context,
-      profile: { ...context.profile, inputs },
-      value: (id) => {
-        inputs.sawChange ||= moving.has(id);
-        return context.value(id);
-      },
-      choice: () => {
-        inputs.sawChange = true;
-        return context.choice();
-      },
+      profile: watchInputs(context.profile, note),
+      value: (id) => (note(id), context.value(id)),
+      read: (id) => (note(id), context.read(id)),
+      choice: () => (note(undefined), context.choice()),
       get horizons() {
-        inputs.sawChange = true;
+        note(undefined);
         return context.horizons;
       },
     };
     return severeRules.flatMap((rule): readonly PossibleFinding[] => {
-      inputs.sawChange = false;
+      sawChange = false;
       const found = severeFindingOf(rule, watched);
-      return inputs.sawChange ? [rule] : found;
+      return sawChange ? [rule] : found;
     });
   }
 }
 
-function severeFindingOf(rule: Rule, context: RuleContext): readonly ScenarioFinding[] {
-  const level = judgeRule(rule, context)?.level ?? 'info';
-  return level === 'info' ? [] : [{ rule: rule.id, level }];
+/** Returns the scenario at some values, with the batch and the shards that a plan would choose for them. */
+export function prepareScenarios(
+  stated: Profile,
+  paths: readonly string[],
+  sheetOf: typeof sheetFor,
+): (...values: readonly number[]) => Scenario {
+  const profile = reopen(stated);
+  const scenarios = new Map<string, Scenario>();
+  const evaluate = (scale: Values, values: readonly number[]): Scenario => {
+    const key = JSON.stringify(scale);
+    const scenario = scenarios.get(key) ?? new Scenario(withValues(profile, scale, 'default'), paths, sheetOf);
+    scenarios.set(key, scenario);
+    values.forEach((value, index) => scenario.set(index, value));
+    scenario.evaluate();
+    return scenario;
+  };
+  return (...values) => {
+    const open = evaluate({}, values);
+    const scale = open.chooseScale();
+    return scale === undefined ? open : evaluate(scale, values);
+  };
 }
 
-/** Records whether a rule reads an input that changes. Running every rule for every sample takes 1.7 times as long. */
-class WatchedInputs extends Map<string, ResolvedInput> {
-  sawChange = false;
-  readonly #moving: ReadonlySet<string>;
-
-  constructor(inputs: Profile['inputs'], moving: ReadonlySet<string>) {
-    super();
-    for (const [path, input] of inputs) this.set(path, input);
-    this.#moving = moving;
-  }
-
-  override get(path: string): ResolvedInput | undefined {
-    this.sawChange ||= this.#moving.has(path);
-    return super.get(path);
-  }
-
-  override [Symbol.iterator](): MapIterator<[string, ResolvedInput]> {
-    return this.entries();
-  }
-
-  override entries(): MapIterator<[string, ResolvedInput]> {
-    this.sawChange = true;
-    return super.entries();
-  }
-
-  override values(): MapIterator<ResolvedInput> {
-    this.sawChange = true;
-    return super.values();
-  }
+function severeFindingOf(rule: Rule, context: RuleContext): readonly ScenarioFinding[] {
+  const level = judgeLevel(rule, context) ?? 'info';
+  return level === 'info' ? [] : [{ rule: rule.id, level }];
 }
 
 const severeRules = rules.filter(({ level }) => level !== 'info');

@@ -1,6 +1,7 @@
 import type { Unit } from '../../units/index.ts';
 import { Variation } from '../evaluation/variation.ts';
 import type { Profile } from '../inputs/profile.ts';
+import { configure } from '../recommend/configuration.ts';
 import type { FigureRange } from '../results/uncertainty.ts';
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
@@ -94,11 +95,8 @@ export interface Sensitivity {
  * evaluations to compute sensitivity indices" (Computer Physics Communications 145, 2002).
  * @param figureIds metrics of the sheet of this profile
  */
-export function sensitivityOf(
-  profile: Profile,
-  figureIds: readonly string[],
-  { samples, seed }: Sampling,
-): Sensitivity {
+export function sensitivityOf(stated: Profile, figureIds: readonly string[], { samples, seed }: Sampling): Sensitivity {
+  const { profile } = configure(stated).context;
   const draws = drawsOf(profile);
   const runner = new Runner(profile, draws, figureIds, samples);
   const generator = new SplitMix64(seed);

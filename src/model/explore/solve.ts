@@ -5,6 +5,7 @@ import { boundariesOf, domainOf, type Interval, intervalsWhere, sampled, usualSt
 import { inputAt } from '../inputs/index.ts';
 import type { QuantityInput } from '../inputs/input.ts';
 import { applies, type Profile } from '../inputs/profile.ts';
+import { configure } from '../recommend/configuration.ts';
 import { selectedSheetFor } from './selected-sheet.ts';
 
 const fewestDigits = 4;
@@ -77,9 +78,9 @@ export interface Solution {
   readonly closest?: SolvedPoint;
 }
 
-/** All values of a numeric input for which a constraint holds, the rest of the profile unchanged. */
+/** All values of a numeric input for which a constraint holds, with the rest of the profile and its chosen batch unchanged. */
 export function solve(profile: Profile, input: string, constraint: Constraint): Solution {
-  const evaluation = evaluateProfile(profile, selectedSheetFor);
+  const evaluation = evaluateProfile(configure(profile).context.profile, selectedSheetFor);
   const declaration = inputAt(input);
   const figureNow = constraint.measure(evaluation.read);
   const valueNow = evaluation.read(input);

@@ -1,7 +1,7 @@
 import type { Unit } from '../../units/index.ts';
 import { headlineFigures } from '../evaluation/causes.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
+import { prepareScenarios, type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
 import { chooseSheet } from './selected-sheet.ts';
 
 /** How the steps of a sweep are spaced: by equal differences or by equal factors. */
@@ -83,11 +83,8 @@ const mostUsual = { 1: 4, 2: 2 } as const;
 
 /** Plans a profile at every value of one or two inputs. By default it reports the headline metrics that vary. */
 export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figureIds?: readonly string[]): Sweep {
-  const scenario = new Scenario(
-    profile,
-    axes.map(({ path }) => path),
-    chooseSheet(profile, figureIds),
-  );
+  const [paths, sheetOf] = [axes.map(({ path }) => path), chooseSheet(profile, figureIds)];
+  const [scenario, planAt] = [new Scenario(profile, paths, sheetOf), prepareScenarios(profile, paths, sheetOf)];
   const candidates = figureIds ?? usualFigures(profile, axes);
   const figures = candidates.flatMap((id): readonly SweepFigure[] => {
     const declared = scenario.figures[scenario.position(id) ?? -1];
@@ -96,7 +93,7 @@ export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figur
   const verdicts = new Verdicts();
   const [first, second] = axes;
   const cells = (second?.values ?? [undefined]).flatMap((outer) =>
-    cellsAlong(first?.values ?? [], outer, scenario, figures, verdicts),
+    cellsAlong(first?.values ?? [], outer, planAt, figures, verdicts),
   );
   const kept =
     figureIds === undefined
@@ -114,20 +111,19 @@ export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figur
 function cellsAlong(
   values: readonly number[],
   outer: number | undefined,
-  scenario: Scenario,
+  planAt: (...values: readonly number[]) => Scenario,
   figures: readonly SweepFigure[],
   verdicts: Verdicts,
 ): SweepCell[] {
-  if (outer !== undefined) scenario.set(1, outer);
   let before: SweepVerdict | undefined;
   return values.map((value) => {
-    scenario.set(0, value);
-    scenario.evaluate();
+    const at = outer === undefined ? [value] : [value, outer];
+    const scenario = planAt(...at);
     const verdict: SweepVerdict = { answer: scenario.answer(), findings: scenario.findings() };
     const changes = before === undefined ? [] : changesBetween(before, verdict);
     before = verdict;
     return {
-      at: outer === undefined ? [value] : [value, outer],
+      at,
       numbers: figures.map(({ id }) => scenario.numbers[scenario.position(id) ?? -1] ?? Number.NaN),
       verdict: verdicts.indexOf(verdict),
       changes,

@@ -9,6 +9,8 @@ export interface FigureDeclaration {
   /** One sentence: what the number means. */
   readonly note: string;
   readonly source: string;
+  /** A metric that counts only while an input is absent. */
+  readonly fallback?: { readonly metric: string; readonly unless: string };
 }
 
 export type Declarations = Readonly<Record<string, FigureDeclaration>>;

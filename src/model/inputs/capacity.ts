@@ -6,7 +6,7 @@ export const capacity = {
     kind: 'quantity',
     unit: '1',
     label: 'shards',
-    note: 'Databases that share the messages evenly, each with its own effects and dedup tables; 1 if not set. Memory, disk and other limits are then per shard.',
+    note: 'Databases that share the messages evenly, each with its own effects and dedup tables. Memory, disk and other limits are then per shard. If it is not set, the plan uses 1, or more where one node is not enough.',
     example: '4',
     positive: true,
     whole: true,

@@ -11,6 +11,8 @@ interface Described {
   /** One sentence for help, schema and documentation. */
   readonly note: string;
   readonly onlyWhen?: Applicability;
+  /** A plan can use another value than the default. The note says which, and references do not list the default. */
+  readonly defaultVaries?: boolean;
 }
 
 /** A number with a unit. `default` and `example` are written as a person would write them in a profile. */

@@ -15,6 +15,13 @@ function alike<Declaration extends InputDeclaration>(declaration: Declaration): 
   };
 }
 
+/** The planner chooses nothing for the outbox, so its default is always the one in use. */
+const unchosen = <Declaration extends InputDeclaration>(declaration: Declaration): Declaration => ({
+  ...alike(declaration),
+  note: alike(declaration).note.replace(/ If it is not set, .*/, ''),
+  defaultVaries: false,
+});
+
 export const outboxTableInputs = {
   'outbox.store': {
     ...alike(inbox['inbox.store']),
@@ -35,11 +42,11 @@ export const outboxTableInputs = {
   'outbox.table.key': alike(declaredTable['inbox.table.key']),
   'outbox.table.storage': alike(declaredTable['inbox.table.storage']),
   'outbox.table.highestId': alike(declaredTable['inbox.table.highestId']),
-  'outbox.messagesPerTransaction': alike(inbox['inbox.messagesPerTransaction']),
+  'outbox.messagesPerTransaction': unchosen(inbox['inbox.messagesPerTransaction']),
   'outbox.checkpointInterval': alike(inbox['inbox.checkpointInterval']),
   'outbox.freeDisk': alike(memory['inbox.freeDisk']),
-  'outbox.retention.kind': alike(retention['inbox.retention.kind']),
-  'outbox.retention.partition': alike(retention['inbox.retention.partition']),
+  'outbox.retention.kind': unchosen(retention['inbox.retention.kind']),
+  'outbox.retention.partition': unchosen(retention['inbox.retention.partition']),
   'outbox.retention.interval': alike(retention['inbox.retention.interval']),
   'outbox.retention.batch': alike(retention['inbox.retention.batch']),
   'outbox.retention.batchTime': alike(retention['inbox.retention.batchTime']),

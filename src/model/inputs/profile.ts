@@ -10,7 +10,7 @@ import {
   type TextPath,
   type InputPath,
 } from './index.ts';
-import type { QuantityRange, Unit } from '../../units/index.ts';
+import { printExact, type QuantityRange, type Unit } from '../../units/index.ts';
 import type { NamedSystems } from './system.ts';
 import type { Pricing } from './prices.ts';
 
@@ -133,9 +133,13 @@ export interface DerivedInput {
   readonly unit: Unit;
   readonly note: string;
   readonly from: readonly InputPath[];
+  /** Some of those count only through a number that seldom changes, which saves sampling most of the work. */
+  readonly through?: Intermediate | undefined;
   /** NaN when it does not apply. */
   readonly value: (profile: Profile) => number;
 }
+
+export type Intermediate = Pick<DerivedInput, 'from' | 'value'>;
 
 /** The user's values override presets, which override system defaults. */
 const precedences: Readonly<Record<Origin['kind'], number>> = {
@@ -154,6 +158,10 @@ export function precedenceOf<Path extends string>(profile: Profile, path: Checke
   return origin === undefined ? 0 : precedences[origin.kind];
 }
 
+/** Whether neither the user, a preset nor a system gives this input, so that the planner may choose or assume it. */
+export const isOpen = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
+  precedenceOf<string>(profile, path) === 0;
+
 /** Whether an input must agree with others, because each is stated with at least the same precedence. */
 export function mustAgreeWith(profile: Profile, path: InputPath, others: readonly InputPath[]): boolean {
   const least = Math.max(precedenceOf(profile, path), precedences.preset);
@@ -163,11 +171,22 @@ export function mustAgreeWith(profile: Profile, path: InputPath, others: readonl
 /** The section of a profile that describes a table and its store. */
 export type TableSection = 'inbox' | 'outbox';
 
-/** A copy of the profile with these inputs set, in their base units. */
-export function withValues(profile: Profile, values: Readonly<Record<string, string | number | boolean>>): Profile {
+function printValue(path: string, value: InputValue): string {
+  const declaration = inputAt(path);
+  if (typeof value === 'object') return JSON.stringify(value);
+  const hasUnit = typeof value === 'number' && declaration?.kind === 'quantity' && declaration.unit === 's';
+  return hasUnit ? printExact(value, 's') : String(value);
+}
+
+/** Values by input path, in base units. Undefined removes an input. */
+export type Values = Readonly<Record<string, InputValue | undefined>>;
+
+/** A copy of the profile with these inputs set. */
+export function withValues(profile: Profile, values: Values, kind: 'program' | 'default' = 'program'): Profile {
   const changed = new Map(profile.inputs);
   for (const [path, value] of Object.entries(values)) {
-    changed.set(path, { path, value, written: String(value), origin: { kind: 'program' } });
+    if (value === undefined) changed.delete(path);
+    else changed.set(path, { path, value, written: printValue(path, value), origin: { kind } });
   }
   return { ...profile, inputs: changed };
 }

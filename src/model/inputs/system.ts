@@ -105,6 +105,8 @@ export interface NamedSystem {
   /** By the path of the input. */
   readonly settings?: Readonly<Record<string, NativeSetting>>;
   readonly facts: readonly Fact[];
+  /** The inputs that decide which of its defaults apply. */
+  readonly selectors?: readonly string[];
 }
 
 export type NamedSystems = Readonly<Partial<Record<Role, NamedSystem>>>;

@@ -1,27 +1,25 @@
 import { printSignificant } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
-import { isUnsized, listStoredTables } from '../capacity/demand.ts';
+import { listStoredTables } from '../capacity/demand.ts';
 import { billing } from '../cost/billing-figures.ts';
 import { describeMemory, explainInstance } from '../cost/instance-choice.ts';
 import { evaluateDesign, type Quote, quoteDesign } from '../cost/quote.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
-import { contextOf } from '../evaluation/evaluation.ts';
-import { listMissingDelays } from '../evaluation/resend-window.ts';
 import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
 import type { Figure } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
 import { GiB, isDatabaseServer, type Price, type Pricing } from '../inputs/prices.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { chooseDesigns } from '../recommend/choice.ts';
+import { configure } from '../recommend/configuration.ts';
 import { components, type CostEstimate, type CostLine, knownOrNull } from '../results/cost.ts';
 import { compareServices, findSaving } from './savings.ts';
 
 /** A metric of the selected design, even if its value is unknown. */
 export function findCostFigure(profile: Profile, id: string): Figure | undefined {
   if (!isOfSelectedDesign(id) || inputAt(id) !== undefined) return undefined;
-  const context = contextOf(profile);
-  return evaluateDesign(context, chooseDesigns(context).selected)
+  const { context, choice } = configure(profile);
+  return evaluateDesign(context, choice.selected)
     .listFigures()
     .find((figure) => figure.id === id);
 }
@@ -47,10 +45,10 @@ export function estimateCost(
     basis: describeBasis(quote),
     monthly: knownOrNull(quote.monthly),
     usageMonthly: knownOrNull(quote.read('cost.usageMonthly')),
-    isLowerBound: isUnsized(context, design),
+    isLowerBound: false,
     weaker: hasSeparateKeys(profile, design),
     lines: hasState ? listLines(quote) : [],
-    ...(!Number.isFinite(quote.monthly) && { problem: `${pricing.place}: ${explainUnknown(context, design, quote)}` }),
+    ...(!Number.isFinite(quote.monthly) && { problem: `${pricing.place}: ${explainUnknown(quote)}` }),
     ...(instance && { instance }),
     ...(saving && { saving }),
     notes: hasState
@@ -139,12 +137,10 @@ function describeUnusedPrices({ service, listFigures }: Quote): readonly string[
     );
 }
 
-function explainUnknown(context: DesignContext, design: Design, quote: Quote): string {
-  const missingDelays = isUnsized(context, design) ? listMissingDelays(context) : [];
-  if (missingDelays.length > 0) return `the size of the dedup table is unknown. Set ${missingDelays.join(' and ')}.`;
+function explainUnknown(quote: Quote): string {
   const { service, placement, read } = quote;
   if (!Number.isFinite(read('provision.dataBytes') + read('provision.writesPerSecond'))) {
-    return 'the size of the design is unknown. Set workload.throughput and inbox.window, and source.partitions for stored offsets.';
+    return 'the size of the design is unknown. Set workload.throughput.';
   }
   if (quote.excessiveBytes !== undefined) {
     const [needed, limit] = [quote.excessiveBytes, (service.rules.maximumGiB ?? 0) * GiB].map((bytes) =>

@@ -1,12 +1,15 @@
-import { isUnsized } from '../capacity/demand.ts';
-import { describeCure, findLeadingCure, listCures } from '../capacity/cure.ts';
 import { evaluateDesign } from '../cost/quote.ts';
+import { listUnknownDelays } from '../delivery/unknown-delays.ts';
 import { isCandidate } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { allDesigns, allTables } from '../designs/index.ts';
+import { allDesigns, allTables, hasShortWindow } from '../designs/index.ts';
+import { acceptFindings } from '../diagnosis/acceptance.ts';
+import { correctPlan } from '../diagnosis/corrected.ts';
+import { diagnose } from '../diagnosis/diagnosis.ts';
+import { listUnusedInputs } from '../diagnosis/unused.ts';
 import { missingInputs, openCauses } from '../evaluation/causes.ts';
-import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
 import {
   assumedBy,
   brokerWindowLimit,
@@ -19,19 +22,17 @@ import { checkShortWindow, listMissingDelays } from '../evaluation/resend-window
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { roles } from '../inputs/system.ts';
-import { chooseDesigns, designToBuild } from '../recommend/choice.ts';
+import { designToBuild } from '../recommend/choice.ts';
+import { configure } from '../recommend/configuration.ts';
 import { decide } from '../recommend/decide.ts';
+import { listDecisions } from '../recommend/parameters.ts';
 import { judgeDesigns } from '../recommend/verdicts.ts';
 import { designParts } from '../results/design.ts';
-import { type Finding, levels } from '../results/finding.ts';
 import type { Plan, SystemVerdict } from '../results/plan.ts';
-import { rules } from '../rules/index.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { describeConcern, windowDesignOf } from '../rules/scope.ts';
-import { judgeRule } from '../rules/unread-source.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { outboxTable } from '../tables/outbox.ts';
-import { acceptFindings } from './acceptance.ts';
 import { assessDesign } from './assessment.ts';
 import { estimateCost } from './cost-estimate.ts';
 import { recommendOnQueue } from './on-queue.ts';
@@ -49,8 +50,10 @@ export interface PlanOptions {
 const mostFlipPoints = 8;
 
 /** Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan. */
-export function plan(profile: Profile, { comparison = true, flipPoints = mostFlipPoints }: PlanOptions = {}): Plan {
-  const evaluation = evaluateProfile(profile);
+export function plan(stated: Profile, { comparison = true, flipPoints = mostFlipPoints }: PlanOptions = {}): Plan {
+  const configuration = configure(stated);
+  const { evaluation, choice } = configuration;
+  const { profile } = configuration.context;
   const open = openCauses(profile, evaluation);
   const all = new Map<string, Figure>();
   for (const declaration of evaluation.figures) {
@@ -66,21 +69,31 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
   const context: DesignContext = { profile, value: (id) => all.get(id)?.value, assumed: assumedBy(horizons) };
   const window = inboxWindowLimit(evaluation.read);
   const brokerWindow = brokerWindowLimit(evaluation.read);
-  const choice = chooseDesigns(context);
   const { recommended, selected } = choice;
   const missing = missingInputs(
     profile,
     evaluation,
     open,
-    [recommended, selected].flatMap((design) => (isUnsized(context, design) ? listMissingDelays(context) : [])),
+    [recommended, selected].flatMap((design) => (hasShortWindow(design) ? listMissingDelays(context) : [])),
     (tried) => decide(contextOf(profile, tried)) !== recommended,
   );
-  const ruleContext: RuleContext = { ...context, horizons, missing, choice: () => choice };
+  const unused = listUnusedInputs(profile, evaluation);
+  const ruleContext: RuleContext = {
+    ...context,
+    read: evaluation.read,
+    horizons,
+    missing,
+    unused,
+    choice: () => choice,
+  };
+  const diagnosis = diagnose(ruleContext);
+  const { findings, accepted } = acceptFindings(profile, diagnosis);
   const judged = allDesigns.filter((design) => isCandidate(context, design));
   const verdicts = judgeDesigns(context, comparison ? judged : [recommended], recommended);
   const thresholds = comparison ? findThresholds(context, recommended, evaluation, flipPoints) : [];
-  const recommendation = recommend(context, recommended, verdicts, thresholds);
-  const cure = findLeadingCure(context);
+  const recommendation = recommend(context, recommended, verdicts, thresholds, diagnosis);
+  const cure = findings.find(({ fix }) => fix !== undefined)?.fix;
+  const corrected = correctPlan(configuration, findings);
   const onQueue = comparison ? recommendOnQueue(profile) : undefined;
   const load = evaluateDesign(context, selected);
   // These stay out of the context, where they would stand in for a metric that another design lacks.
@@ -89,46 +102,33 @@ export function plan(profile: Profile, { comparison = true, flipPoints = mostFli
   const shortWindow = checkShortWindow(context, selected) ?? checkShortWindow(context, designToBuild(choice));
   return {
     profile,
+    decisions: listDecisions(configuration),
     figures,
     assessment: assessDesign(context, selected),
     horizons,
+    unknownDelays: listUnknownDelays(profile, context.value),
     ...(window && { window }),
     ...(brokerWindow && { brokerWindow }),
     systems: systemsOf(profile),
     designs: verdicts,
     ...(cure && { cure }),
+    ...(corrected && { corrected }),
     recommendation,
-    ...selectDesign(context, choice, recommendation),
+    ...selectDesign(context, choice, recommendation, diagnosis),
     windowDesign: describeConcern(choice, windowDesignOf(ruleContext)),
     ...(shortWindow && { shortWindow }),
     ...(onQueue && { onQueue }),
     provisioning: planProvisioning(context, evaluation, selected, load, verdicts),
     ...(profile.pricing && { cost: estimateCost(context, selected, profile.pricing, comparison) }),
-    ...acceptFindings(profile, findingsOf(ruleContext)),
+    findings,
+    ...(accepted && { accepted }),
     unknownCauses: open.causes,
     unbounded: evaluation.figures
       .map(({ id }) => id)
       .filter((id) => id.startsWith('duplicates.') && evaluation.read(id) === Infinity),
     missing,
+    unused,
   };
-}
-
-/** The most severe first, each with only those metrics that the plan has. */
-function findingsOf(context: RuleContext): readonly Finding[] {
-  return rules
-    .flatMap((rule): readonly Finding[] => {
-      const finding = judgeRule(rule, context);
-      if (finding === undefined) return [];
-      const cure = listCures(context).find((each) => each.rules.includes(rule.id));
-      return [
-        {
-          ...finding,
-          ...(cure && { advice: describeCure(cure) }),
-          figures: finding.figures.filter((id) => context.value(id) !== undefined),
-        },
-      ];
-    })
-    .toSorted((a, b) => levels.indexOf(b.level) - levels.indexOf(a.level));
 }
 
 /** The metrics of designs that are no candidates here, and of tables that only they have, would be noise. */

@@ -2,7 +2,7 @@ import { type Coverage, letsThrough } from '../designs/coverage.ts';
 import { type Design, type DesignContext } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
-import { contextOf, evaluateProfile, type FigureReader } from '../evaluation/evaluation.ts';
+import { evaluateProfile, type FigureReader } from '../evaluation/evaluation.ts';
 import { judgeHorizons } from '../evaluation/horizons.ts';
 import { checkShortWindow } from '../evaluation/resend-window.ts';
 import type { Profile } from '../inputs/profile.ts';
@@ -10,6 +10,7 @@ import { failsAt } from '../recommend/criteria.ts';
 import { guaranteeOf, weaknessOf } from '../recommend/guarantee.ts';
 import type { Guarantee } from '../results/plan.ts';
 import type { Protection, ProtectionSummary, UncoveredDelay } from '../results/protection.ts';
+import { createRuleContext } from '../rules/rule.ts';
 import { listRisks } from './risks.ts';
 
 export const guaranteeWords: Readonly<Record<Guarantee, string>> = {
@@ -28,7 +29,7 @@ export function assessProtection(profile: Profile, key: string): Protection {
   const known = assessed.get(profile);
   if (known?.key === key) return known;
   const { read } = evaluateProfile(profile);
-  const context = contextOf(profile, read);
+  const context = createRuleContext(profile, read);
   const design = findEffective(context, designOf({ key }));
   const protection: Protection = {
     profile,

@@ -1,7 +1,7 @@
-import { isExceeded, runCheck } from '../capacity/check.ts';
+import { isExceeded, makesInfeasible, runCheck } from '../capacity/check.ts';
 import { listChecks } from '../capacity/checks.ts';
 import { defaultHeadroom, joinKeys } from '../capacity/demand-figures.ts';
-import { isUnsized, listStoredTables } from '../capacity/demand.ts';
+import { listStoredTables } from '../capacity/demand.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
 import { findTargetUtilization, findUtilization, type Load, prepareLoad, sizeLoad } from '../capacity/load.ts';
 import { toMachine } from '../capacity/machines.ts';
@@ -83,7 +83,7 @@ function listResources(context: DesignContext, design: Design): Resources {
     ...Object.fromEntries(Object.entries(amounts).filter(([, amount]) => Number.isFinite(amount))),
     ...(quote?.placement && { instance: namePlacement(quote.placement, read('load.shards')) }),
     ...(quote && { monthly: knownOrNull(quote.monthly), usageMonthly: knownOrNull(read('cost.usageMonthly')) }),
-    isLowerBound: isUnsized(context, design),
+    isLowerBound: false,
   };
 }
 
@@ -127,7 +127,7 @@ function findFirstLimit(contextIn: (month: number) => DesignContext, design: Des
   for (let month = 0; month <= searchedMonths; month++) {
     const context = contextIn(month);
     const exceeded = listChecks(today.profile, design).filter((check) => isExceeded(context, check));
-    const first = exceeded.find(({ isAdvisory }) => isAdvisory !== true) ?? exceeded[0];
+    const first = exceeded.find((check) => makesInfeasible(context, check)) ?? exceeded[0];
     if (first?.rule === 'store.index-exceeds-memory') {
       return { month, limit: 'inbox.memory', text: 'the hot index exceeds inbox.memory' };
     }

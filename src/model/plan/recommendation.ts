@@ -1,5 +1,4 @@
-import { isUnsized } from '../capacity/demand.ts';
-import { checkFeasibility, describeLimits, listUncured } from '../capacity/feasibility.ts';
+import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
 import { nameDesign } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
@@ -8,6 +7,7 @@ import type { DesignChoice } from '../recommend/choice.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { reviewDesign } from '../recommend/review.ts';
 import type { DesignPart } from '../results/design.ts';
+import type { Finding } from '../results/finding.ts';
 import type { DesignVerdict, Feasibility, FlipPoint, Plan, Recommendation } from '../results/plan.ts';
 import { storeName } from '../stores/index.ts';
 import { explainDesign } from './rationale.ts';
@@ -22,15 +22,16 @@ export function recommend(
   design: Design,
   verdicts: readonly DesignVerdict[],
   flipPoints: readonly FlipPoint[],
+  findings: readonly Finding[],
 ): Recommendation {
   const { profile, value } = context;
   const isKnown = (id: string): boolean => value(id) !== undefined || (profile.inputs.has(id) && applies(profile, id));
   const { headline, reasons, decidedBy, uncovered } = design.explain?.(context) ?? explainDesign(context, design);
-  const feasibility = checkFeasibility(context, design);
+  const feasibility = checkFeasibility(context, design, findings);
   const price = describeOverhead(context, design);
   return {
     ...nameDesign(profile, design),
-    headline: qualify(context, design, headline, feasibility),
+    headline: qualify(context, design, headline, feasibility, findings),
     guarantee: guaranteeOf(context, design),
     ...feasibility,
     ...(price !== undefined && { price }),
@@ -54,11 +55,18 @@ function uncheckedThroughput({ profile }: DesignContext, design: Design, { feasi
   return [`To check that the consumers keep up with {traffic.peakPerSecond} at peak, set ${inputs}.`];
 }
 
-function qualify(context: DesignContext, design: Design, headline: string, feasibility: Feasibility): string {
+function qualify(
+  context: DesignContext,
+  design: Design,
+  headline: string,
+  { limits }: Feasibility,
+  findings: readonly Finding[],
+): string {
   const { profile } = context;
-  if (listUncured(context, feasibility).length > 0)
-    return `Nothing fits as configured: ${describeLimits(context, feasibility)}`;
-  const first = feasibility.feasible === false ? 'Apply the fix first. ' : '';
+  const unfixed = limits.filter(({ rule }) => !findings.some(({ fix }) => fix?.rules.includes(rule)));
+  if (unfixed.length > 0)
+    return `Nothing fits as configured: ${describeLimits(unfixed)} After that is solved: ${headline}`;
+  const first = limits.length > 0 ? 'Apply the fix first. ' : '';
   return hasSeparateKeys(profile, design)
     ? `${first}${headline} This is a weaker guarantee, because ${storeName(profile)} cannot join the effect's transaction.`
     : first + headline;
@@ -69,9 +77,10 @@ export function selectDesign(
   context: DesignContext,
   { recommended, stated, requested }: DesignChoice,
   recommendation: Recommendation,
+  findings: readonly Finding[],
 ): Pick<Plan, 'review' | 'selected'> {
-  const review = stated && reviewDesign(context, stated, recommended);
-  const reviewed = requested === stated ? review : requested && reviewDesign(context, requested, recommended);
+  const review = stated && reviewDesign(context, stated, recommended, findings);
+  const reviewed = requested === stated ? review : requested && reviewDesign(context, requested, recommended, findings);
   const { key, design, parts, name, headline, conditions } =
     reviewed === undefined || reviewed.verdict === 'recommended' ? recommendation : reviewed;
   const chosenBy = reviewed === undefined ? 'planner' : 'user';
@@ -104,9 +113,7 @@ function overheadOf(context: DesignContext, design: Design): string | undefined 
     value(designFigure(design, part)) === undefined ? undefined : `{${designFigure(design, part)}}`;
   const [writes, low, high] = [amount('writesPerSecond'), amount('throughputLow'), amount('throughputHigh')];
   if (writes === undefined) return undefined;
-  const size = isUnsized(context, design)
-    ? '{narrowCheck.bytesPerMinute} per minute of dedup window'
-    : (amount('bytes') ?? amount('rows'));
+  const size = amount('bytes') ?? amount('rows');
   const isEstimated = low !== undefined && high !== undefined && value('overhead.transactionTime') !== undefined;
   return `writes ${writes}${size === undefined ? '' : ` and stores ${size}`}${isEstimated ? `, at ${low} to ${high} of the throughput without dedup` : ''}`;
 }

@@ -2,7 +2,6 @@ import { deliversOnce } from '../delivery/loss.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
-import { chooseDesigns } from '../recommend/choice.ts';
 import { unhandledCauses } from '../recommend/guarantee.ts';
 import type { Risk } from '../results/protection.ts';
 import { rules } from '../rules/index.ts';
@@ -32,12 +31,11 @@ const ruleRisks: ReadonlyMap<string, RiskKind> = new Map([
 ]);
 
 /** The ways in which messages are lost or applied twice, apart from duplicates that arrive after the window. */
-export function listRisks(context: DesignContext, design: Design): readonly Risk[] {
+export function listRisks(context: RuleContext, design: Design): readonly Risk[] {
   if (!isHarmful(context.profile)) return [];
-  const ruleContext: RuleContext = { ...context, horizons: [], missing: [], choice: () => chooseDesigns(context) };
   const ofRules = rules.flatMap(({ id, check }) => {
     const kind = ruleRisks.get(id);
-    return kind === undefined || check(ruleContext) === undefined ? [] : [kind];
+    return kind === undefined || check(context) === undefined ? [] : [kind];
   });
   return [...new Set([...listDesignRisks(context, design), ...ofRules])].flatMap((kind) => {
     const [text, figure = '', unit = 'msg/day'] = kind;

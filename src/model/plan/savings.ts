@@ -1,21 +1,17 @@
 import { printExact } from '../../units/index.ts';
 import { listFailedChecks } from '../capacity/checks.ts';
-import { isUnsized } from '../capacity/demand.ts';
-import { applyChange } from '../capacity/remedies.ts';
+import { applyChange, canRaise, findUsualBatch } from '../capacity/remedies.ts';
 import { type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
 import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
-import { contextOf } from '../evaluation/evaluation.ts';
 import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
-import { choice, type Profile, quantity, text, withValues } from '../inputs/profile.ts';
-import { chooseDesigns } from '../recommend/choice.ts';
+import { choice, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
+import { reconfigure } from '../recommend/configuration.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { knownOrNull, type Saving, type ServiceCost } from '../results/cost.ts';
 import { storeOf, findStore, keysAreSeparate } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
-
-type Values = Parameters<typeof withValues>[1];
 
 interface Proposal extends Omit<Saving, 'monthly'> {
   readonly values: Values;
@@ -25,8 +21,8 @@ interface Proposal extends Omit<Saving, 'monthly'> {
 const smallestSaving = 1;
 
 function replan(profile: Profile, values: Values): { readonly context: DesignContext; readonly design: Design } {
-  const context = contextOf(withValues(profile, values));
-  return { context, design: chooseDesigns(context).selected };
+  const { context, choice: designs } = reconfigure(profile, values);
+  return { context, design: designs.selected };
 }
 
 function proposeChange(input: string, value: string | number, advice: string): Proposal {
@@ -35,7 +31,7 @@ function proposeChange(input: string, value: string | number, advice: string): P
 
 function listChanges({ profile, value }: DesignContext, design: Design, { service, read }: Quote): readonly Proposal[] {
   const changes: Proposal[] = [];
-  const { timePartitions, transactionItems } = storeOf(profile);
+  const { timePartitions } = storeOf(profile);
   const table = findKeyTable(design);
   if (isDatabaseServer(service) && choice(profile, 'inbox.key.order') === 'random') {
     changes.push(proposeChange('inbox.key.order', 'time-ordered', 'Use time-ordered keys, such as UUIDv7'));
@@ -46,10 +42,10 @@ function listChanges({ profile, value }: DesignContext, design: Design, { servic
   if (timePartitions && table === shortTable) {
     changes.push(proposeChange('inbox.shortWindow.retention', 'drop-partitions', 'Partition the dedup table by time'));
   }
-  // A message can take two items of a transaction, its key and its effect, and the offset takes one more.
-  const batch = transactionItems === undefined || table === undefined ? 50 : Math.floor((transactionItems - 1) / 2);
+  const batch = findUsualBatch(profile);
   if (
     read('cost.writes') + read('cost.instance') > 0 &&
+    canRaise(profile, 'inbox.messagesPerTransaction') &&
     (quantity(profile, 'inbox.messagesPerTransaction') ?? 1) < batch
   ) {
     const input = 'inbox.messagesPerTransaction';
@@ -123,7 +119,7 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
       service: service.id,
       design: design.name,
       monthly: knownOrNull(quoteDesign(context, design, service).monthly),
-      isLowerBound: isUnsized(context, design),
+      isLowerBound: false,
       weaker: hasSeparateKeys(context.profile, design),
     };
     return [{ cost, weakness: weaknessOf(context, design) }];

@@ -15,7 +15,6 @@ import {
 import { designs, hasShortWindow } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
-import { listMissingDelays } from '../evaluation/resend-window.ts';
 import { choice, flag } from '../inputs/profile.ts';
 import { decide } from '../recommend/decide.ts';
 import { compareWith } from '../recommend/review.ts';
@@ -73,13 +72,8 @@ function describeCode({ profile }: DesignContext, design: Design): string {
 }
 
 function explainKeyTable(context: DesignContext): readonly string[] {
-  const { profile, value } = context;
+  const { profile } = context;
   const coversRetries = lacksIdempotentProducer(profile);
-  if (value('narrowCheck.rows') === undefined) {
-    return [
-      `Set ${listMissingDelays(context).join(' and ') || 'workload.throughput'} to size the short-window dedup table.`,
-    ];
-  }
   return [
     `The short-window dedup table holds ${rowsAndBytes(context, 'narrowCheck.rows', 'narrowCheck.bytes')}.`,
     ...when(coversRetries, 'It retains every key for the {horizon.producerRetry} in which clients retry.'),
@@ -123,7 +117,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
   const late =
     method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
-    headline: `${keys}, and ${cleanup}.${isShort ? ' Use a window of at least {window.required}.' : ''}`,
+    headline: `${keys}, and ${cleanup}.`,
     reasons: [
       ...explainInboxChoice(context, design, method),
       `It takes {${listTerms(table).bytes}} at {inbox.insertsPerSecond}.`,

@@ -3,12 +3,24 @@ import { listStoreChecks, listWorkloadChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
 import { type Crossing, type Design, type DesignContext, hasTable } from '../designs/design.ts';
 import { smallInboxCrossings } from '../designs/thresholds.ts';
-import { contextOf, type Evaluation, type FigureReader } from '../evaluation/evaluation.ts';
+import {
+  contextOf,
+  evaluateProfile,
+  evaluateWith,
+  type Evaluation,
+  type FigureReader,
+} from '../evaluation/evaluation.ts';
 import { type Boundary, boundariesOf, domainOf } from '../evaluation/intervals.ts';
 import { inputAt, type QuantityPath } from '../inputs/index.ts';
-import { applies, type Profile, withValues } from '../inputs/profile.ts';
+import { applies, type Profile, quantity } from '../inputs/profile.ts';
+import { type Configuration, reconfigure, reopen } from '../recommend/configuration.ts';
 import { decide } from '../recommend/decide.ts';
+import { batchInput } from '../recommend/scale.ts';
+import { levels } from '../results/finding.ts';
 import type { FlipPoint } from '../results/plan.ts';
+import { judgeLevel } from '../rules/assumptions.ts';
+import { rules } from '../rules/index.ts';
+import { createRuleContext } from '../rules/rule.ts';
 
 /** Each pair of metrics crosses once, so a coarse scan finds the place. */
 const stepsPerDecade = 1;
@@ -22,8 +34,8 @@ const margin = 1e-6;
 const digits = 6;
 
 /**
- * The input values at which the recommendation or a verdict changes. A design says which metrics may cross; the
- * pipeline is then run just past each crossing to see whether anything changes there.
+ * The input values at which the recommendation or a verdict changes. A design says which metrics may cross; a
+ * plan on each side of a crossing then shows whether anything changes there.
  */
 export function findThresholds(
   context: DesignContext,
@@ -35,14 +47,25 @@ export function findThresholds(
   const own = (design.crossings?.(context) ?? []).filter((crossing) => isBinding(crossing, evaluation.read));
   // The summary shows the first few, so capacity comes before the delays.
   const first = own.filter((crossing) => smallInboxCrossings.includes(crossing) || crossing.input === 'inbox.window');
-  const crossings = new Set<Candidate>([...first, ...listCheckCrossings(context, design), ...own]);
+  const ofChecks = listCheckCrossings(context, design);
+  const crossings = new Set<Candidate>([...first, ...ofChecks.filter((each) => !isDelay(each)), ...own, ...ofChecks]);
+  const open = reopen(context.profile);
+  // Where the design changes, the load is another, and a batch may not be needed.
+  const unscaled = open === context.profile ? evaluation : evaluateProfile(open);
   for (const crossing of crossings) {
     if (found.length >= most) break;
-    const point = thresholdOf(context, design, crossing, evaluation);
+    const point = thresholdOf(
+      context,
+      design,
+      crossing,
+      smallInboxCrossings.some((each) => each === crossing) ? unscaled : evaluation,
+    );
     if (point !== undefined && !found.some((other) => isSame(other, point))) found.push(point);
   }
   return found;
 }
+
+const isDelay = ({ input }: Candidate): boolean => input === 'consumer.slowTime';
 
 /** A crossing of two metrics, or of the need and the capacity of a check. */
 interface Candidate extends Crossing<string> {
@@ -59,11 +82,13 @@ function listCheckCrossings(context: DesignContext, design: Design): readonly Ca
   ];
   return checks.flatMap((check) => {
     const { rule, available, threshold } = check;
-    const [larger = rule] = listNeeded(check);
+    const [larger = rule] = check.reads ?? listNeeded(check);
     const isKnown = runCheck(context, check) !== undefined;
-    // The longest transaction that keeps up is worth knowing before it has been measured.
+    // The longest transaction or handler that causes no problem is worth knowing before it has been measured.
     const isUseful = (input: QuantityPath): boolean =>
-      isKnown || (commits && input === 'effect.transactionTime' && applies(profile, 'source.partitions'));
+      isKnown ||
+      (commits && input === 'effect.transactionTime' && applies(profile, 'source.partitions')) ||
+      (input === 'consumer.slowTime' && quantity(profile, 'consumer.slowShare') !== 0);
     if (threshold === undefined) return [];
     const finding = { rule, appears: threshold.appears, clears: threshold.clears };
     return threshold.inputs
@@ -107,31 +132,42 @@ function thresholdOf(
   if (boundary === undefined) return undefined;
   const { input, finding } = crossing;
   const side = boundary.holds > boundary.fails ? 'above' : 'below';
-  let evaluateAt: ((value: number) => FigureReader) | undefined;
-  const decideAt = (value: number): Design => {
-    evaluateAt ??= evaluation.vary([input]);
-    return decide(contextOf(withValues(context.profile, { [input]: value }), evaluateAt(value)));
-  };
   const outward = side === 'above' ? 1 + margin : 1 - margin;
   const point = { input, value: Number(boundary.fails.toPrecision(digits)), side } as const;
-  // Of the findings, only a limit on the design's own table takes part in the selection.
-  const mayDecide = finding === undefined || crossing.check?.table !== undefined;
-  const beyond = mayDecide ? decideAt(boundary.holds * outward) : design;
+  const planAt = (value: number): Configuration => reconfigure(context.profile, { [input]: value });
+  // Most crossings change nothing, which one decision shows.
+  if (
+    finding === undefined &&
+    decide(evaluateWith(reopen(context.profile), { [input]: boundary.holds * outward })) === design
+  )
+    return undefined;
+  const [within, beyond] = [planAt(boundary.fails / outward), planAt(boundary.holds * outward)];
+  // Otherwise the recommendation has already changed at a nearer threshold.
+  if (within.choice.recommended !== design) return undefined;
   const appears = !exceeds(context.profile, crossing, evaluation.read);
-  if (beyond !== design) {
-    const [larger, smaller] = appears ? [crossing.larger, crossing.smaller] : [crossing.smaller, crossing.larger];
-    const changes = { kind: 'design', larger, smaller } as const;
-    // Otherwise the recommendation has already changed at a nearer threshold.
-    return decideAt(boundary.fails / outward) === design
-      ? { ...point, text: `The recommendation changes to ${beyond.name}.`, changes }
-      : undefined;
-  }
+  const [larger, smaller] = appears ? [crossing.larger, crossing.smaller] : [crossing.smaller, crossing.larger];
+  const other = beyond.choice.recommended;
+  if (other !== design)
+    return {
+      ...point,
+      text: `The recommendation changes to ${other.name}.`,
+      changes: { kind: 'design', larger, smaller },
+    };
   if (finding === undefined) return undefined;
-  return {
-    ...point,
-    text: appears ? finding.appears : finding.clears,
-    changes: { kind: 'finding', rule: finding.rule, appears },
-  };
+  const { rule } = finding;
+  if (Math.sign(rateFinding(beyond, rule) - rateFinding(within, rule)) === (appears ? 1 : -1))
+    return { ...point, text: appears ? finding.appears : finding.clears, changes: { kind: 'finding', rule, appears } };
+  // The planner avoids the finding.
+  const [before, after] = [within, beyond].map((each) => quantity(each.context.profile, batchInput) ?? 1);
+  const text = `The plan needs ${after} messages per transaction.`;
+  return appears && before !== after ? { ...point, text, changes: { kind: 'figures', larger, smaller } } : undefined;
+}
+
+/** 0 without a warning or failure of this rule, and more for a graver one. */
+function rateFinding({ context, evaluation, choice }: Configuration, id: string): number {
+  const ruleContext = createRuleContext(context.profile, evaluation.read, () => choice);
+  const rule = rules.find((each) => each.id === id);
+  return levels.indexOf((rule && judgeLevel(rule, ruleContext)) ?? 'info');
 }
 
 function nearestCrossing(profile: Profile, crossing: Candidate, { read, vary }: Evaluation): Boundary | undefined {
@@ -141,7 +177,7 @@ function nearestCrossing(profile: Profile, crossing: Candidate, { read, vary }: 
   const isIncomplete = (reading: FigureReader): boolean => readSides(profile, crossing, reading).some(Number.isNaN);
   // Another value of an input that is already set cannot supply a missing metric.
   if (declaration?.kind !== 'quantity' || (!Number.isNaN(now) && isIncomplete(read))) return undefined;
-  const needed = crossing.check === undefined ? [larger] : listNeeded(crossing.check);
+  const needed = crossing.check === undefined ? [larger] : (crossing.check.reads ?? listNeeded(crossing.check));
   // A need that is computed can read any metric.
   const at = vary([input], needed.length === 0 ? undefined : [...needed, smaller]);
   const today = exceeds(profile, crossing, read);

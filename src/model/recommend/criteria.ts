@@ -11,6 +11,7 @@ import type { Rejection } from '../results/plan.ts';
 import { storeName, storeOf } from '../stores/index.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
+import { clearlyBelow } from './price.ts';
 
 /** A design with its conditions, evaluated for one profile. */
 export interface Candidate {
@@ -132,10 +133,10 @@ const fits: Criterion = {
   },
 };
 
-/** With a TTL an inbox has one write per message and no cleanup job, so offsets and a key table must write less. */
+/** With a TTL an inbox has one write per message and no cleanup job, so it wins if it writes clearly less. */
 const outwritesInbox = ({ profile, value }: DesignContext): boolean =>
   storeOf(profile).ttl !== undefined &&
-  (value('position.updatesPerSecond') ?? 0) + (value('narrowCheck.writesPerSecond') ?? 0) >=
+  clearlyBelow((value('position.updatesPerSecond') ?? 0) + (value('narrowCheck.writesPerSecond') ?? 0)) >=
     (value('expiringTable.writesPerSecond') ?? Infinity);
 
 /** The limits of a small inbox assume a database with some room. */

@@ -6,6 +6,13 @@ import type { Rejection } from '../results/plan.ts';
 /** The least saving that overturns a choice, as a fraction and in USD per month. */
 const clearSaving = { fraction: 0.25, dollars: 100 };
 
+/** The most that is clearly less than this amount. */
+export const clearlyBelow = (amount: number): number => amount * (1 - clearSaving.fraction);
+
+/** The most that is clearly less than this monthly cost. */
+export const clearlyCheaper = (dollars: number): number =>
+  Math.min(clearlyBelow(dollars), dollars - clearSaving.dollars);
+
 /**
  * Returns why a design loses to a rival on price, if it does by a clear margin. The stepless cost is compared, because
  * the bill jumps at each instance size. Undefined if no rival can save enough.
@@ -18,7 +25,7 @@ export function comparePrice(
   if (service === undefined || design.ignoresPrice === true) return undefined;
   const { read } = quoteDesign(context, design, service);
   const usage = read('cost.usageMonthly');
-  const limit = Math.min(usage * (1 - clearSaving.fraction), usage - clearSaving.dollars);
+  const limit = clearlyCheaper(usage);
   if (!(limit >= 0)) return undefined;
   return (rival) => {
     const other = quoteDesign(context, rival, service).read;

@@ -1,6 +1,7 @@
 import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
 import { nameDesign } from '../designs/choices.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import type { Finding } from '../results/finding.ts';
 import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
 import { storeName } from '../stores/index.ts';
 import type { StatedDesign } from './choice.ts';
@@ -19,9 +20,10 @@ export function reviewDesign(
   context: DesignContext,
   { design, input }: StatedDesign,
   recommended: Design,
+  findings: readonly Finding[],
 ): DesignReview {
   const rejection = compareWith(context, design, recommended);
-  const feasibility = checkFeasibility(context, design);
+  const feasibility = checkFeasibility(context, design, findings);
   return {
     ...nameDesign(context.profile, design),
     input,
@@ -50,7 +52,7 @@ function verdictOf(
   if (feasibility.feasible === false) {
     return {
       verdict: 'over-capacity',
-      headline: `This design does not fit as configured: ${describeLimits(context, feasibility)}`,
+      headline: `This design does not fit as configured: ${describeLimits(feasibility.limits)}`,
     };
   }
   if (hasSeparateKeys(profile, design) || (rejection?.step === 'correct' && hasTable(design, 'claims'))) {

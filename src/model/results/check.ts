@@ -132,7 +132,7 @@ export interface FleetRow {
   /** The design that `provision.*`, cost and findings describe: the user's own if stated, otherwise the recommended one. */
   readonly selected?: Pick<FleetRecommendation, 'design' | 'parts' | 'name'>;
   readonly protection?: ProtectionSummary;
-  /** Which of `design` and `inbox.window` the planner chose, because the profile does not say what runs. */
+  /** Which of the design, the window, the batch size and the shards the planner chose, because the profile does not say what runs. */
   readonly unpinned?: readonly string[];
   readonly findings: readonly FleetFinding[];
   readonly accepted?: readonly FleetAcceptance[];

@@ -13,7 +13,7 @@ export interface Resources {
   /** In USD. Absent without a service, null if unknown. */
   readonly monthly?: number | null;
   readonly usageMonthly?: number | null;
-  /** The retention of the short-window table is not set, so sizes and cost are unknown, and the load is a lower bound. */
+  /** Always false, because a delay that a size needs is assumed. */
   readonly isLowerBound: boolean;
 }
 

@@ -1,13 +1,13 @@
 /** A new value of one input. */
 export interface Correction {
   readonly input: string;
-  /** In the base unit of the input. */
+  /** In the base unit of the input. A switch is `true` or `false`, as text. */
   readonly value: number | string;
   /** An instruction in the terms of the user's system, such as `set max.poll.records to 150`. */
   readonly text: string;
 }
 
-/** A setting that causes duplicates, and how to correct it. */
+/** A problem, and the input values that remove it. */
 export interface Cure {
   /** The rules whose findings it removes, the main one first. */
   readonly rules: readonly string[];

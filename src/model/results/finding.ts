@@ -1,4 +1,5 @@
 import type { DesignId } from '../inputs/system.ts';
+import type { Cure } from './cure.ts';
 
 /** The severity of a finding: a `failure` breaks the guarantee or a limit, and a `warning` may do so. */
 export type Level = (typeof levels)[number];
@@ -17,6 +18,10 @@ export interface Finding {
   readonly advice: string;
   /** The inputs that caused it. The first is the one to change, and gives the finding its location. */
   readonly inputs?: readonly string[];
+  /** Of a failure or warning: `assumed` if it rests on an assumption or asks for an input. */
+  readonly basis?: 'stated' | 'assumed';
+  /** Input values that remove it, where there are any. Each option was tested by planning it. */
+  readonly fix?: Cure;
   /** Absent for a finding about the workload or its settings. */
   readonly concerns?: ConcernedDesign;
 }

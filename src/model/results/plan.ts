@@ -4,7 +4,7 @@ import type { IdMap } from '../inputs/ids.ts';
 import type { Profile } from '../inputs/profile.ts';
 import type { DedupWindow, DesignId, Grade, Hops, Role } from '../inputs/system.ts';
 import type { CostEstimate, Provisioning } from './cost.ts';
-import type { Cure } from './cure.ts';
+import type { Correction, Cure } from './cure.ts';
 import type { Condition, DesignPart } from './design.ts';
 import type { Acceptance, ConcernedDesign, Finding } from './finding.ts';
 import type { Uncertainty } from './uncertainty.ts';
@@ -26,6 +26,16 @@ export interface HorizonVerdict {
   readonly proviso?: string;
   /** A practice that lets these duplicates through, however long the window is. */
   readonly unprotectedBy?: string;
+}
+
+/** A cause of late duplicates whose maximum delay is unknown. */
+export interface UnknownDelay {
+  /** As in `HorizonVerdict`. */
+  readonly id: string;
+  /** A plural, such as `replays`. */
+  readonly label: string;
+  /** The input that states it. */
+  readonly input: string;
 }
 
 /** One cause of late duplicates, and the part of a design that removes it. */
@@ -203,7 +213,7 @@ export type FlipChange =
 /** The recommended design, with its reasons and alternatives. */
 export interface Recommendation extends NamedDesign, Feasibility {
   readonly guarantee: Guarantee;
-  /** A template: what to build or, if nothing fits, what to change. */
+  /** A template: what to build, and whether a fix must come first. */
   readonly headline: string;
   /** A template with its overhead in writes and storage, if that is known. */
   readonly price?: string;
@@ -272,12 +282,55 @@ export interface MissingInput {
   readonly decides: boolean;
 }
 
+/** A value for an input that the profile left open. */
+export interface Decision {
+  readonly input: string;
+  /** A chosen value is part of what to build. An assumed one stands in for a fact about the service. */
+  readonly kind: 'chosen' | 'assumed';
+  /** In the base unit of the input. A switch is `true` or `false`, as text. */
+  readonly value: number | string;
+  /** A template: a sentence with the value. */
+  readonly text: string;
+  /** A template: a sentence that says why. */
+  readonly reason: string;
+}
+
+/** The selected design of one configuration, with its size and price where they are known. */
+export interface Outcome extends NamedDesign {
+  /** As `provision.dataBytes`, `cost.monthly` and `cost.usageMonthly`. */
+  readonly bytes?: number;
+  readonly monthly?: number;
+  readonly usageMonthly?: number;
+}
+
+/** A plan with the fixes of its findings. Its metrics and its SQL still describe what the user stated. */
+export interface CorrectedPlan {
+  readonly changes: readonly Correction[];
+  readonly before: Outcome;
+  readonly after: Outcome;
+  /** The rules that still fail. */
+  readonly failures: readonly string[];
+}
+
+export interface UnusedInput {
+  readonly input: string;
+  /** A clause, such as `it needs source.messageSize`. */
+  readonly reason: string;
+  /** The inputs with which it would be used. */
+  readonly lacks?: readonly string[];
+}
+
 /** Everything that a report reads: inputs with their origins, metrics, verdicts, findings. */
 export interface Plan {
+  /** With the window, batch size and shards that the planner chose. */
   readonly profile: Profile;
+  /** What the planner chose or assumed, where the profile left it open. */
+  readonly decisions: readonly Decision[];
   /** By id, in reading order; a metric that does not apply is absent. */
   readonly figures: IdMap<FigureId, Figure>;
   readonly horizons: readonly HorizonVerdict[];
+  /** No window is known to cover these. */
+  readonly unknownDelays: readonly UnknownDelay[];
   /** The limit that determines the inbox window. */
   readonly window?: WindowLimit;
   /** The limit that determines the broker's dedup window, if it has one. */
@@ -285,8 +338,10 @@ export interface Plan {
   /** The systems that the profile names, in the order of a message's path. */
   readonly systems: readonly SystemVerdict[];
   readonly designs: readonly DesignVerdict[];
-  /** Present if a setting makes the plan infeasible, or may cause most of the duplicates. */
+  /** The fix of the first finding that has one. */
   readonly cure?: Cure;
+  /** Present with `cure`: the plan after the fixes, next to the plan as stated. */
+  readonly corrected?: CorrectedPlan;
   readonly recommendation: Recommendation;
   readonly review?: DesignReview;
   readonly assessment: Assessment;
@@ -300,7 +355,7 @@ export interface Plan {
   readonly provisioning: Provisioning;
   /** Present if `cost.service` is set. */
   readonly cost?: CostEstimate;
-  /** Without the accepted ones. */
+  /** The worst first: by level, then stated before assumed, then by duplicates. Without the accepted ones. */
   readonly findings: readonly Finding[];
   /** Present if the profile accepts findings. */
   readonly accepted?: readonly Acceptance[];
@@ -310,6 +365,8 @@ export interface Plan {
   readonly unbounded: readonly string[];
   /** The most important first. */
   readonly missing: readonly MissingInput[];
+  /** Stated inputs of which no value would change the plan. */
+  readonly unused: readonly UnusedInput[];
   /** Added by `withUncertainty` if any input is a range. */
   readonly uncertainty?: Uncertainty;
 }

@@ -13,6 +13,7 @@ export const atomicityRules: readonly Rule[] = [
             message:
               'Duplicates are detected by a read before the write. If a redelivery ({duplicates.hop2}) overlaps the first attempt, both find no key and both apply. The check must be one atomic write.',
             figures: ['duplicates.hop2'],
+            fix: { 'practices.uniqueness': 'constraint' },
             advice: 'Enforce the key with a unique constraint, in the same transaction as the effect.',
           }
         : undefined,
@@ -28,6 +29,7 @@ export const atomicityRules: readonly Rule[] = [
             message:
               'The key is stored before the effect. A crash in between leaves a key without an effect, so up to {loss.atMostOnce} are skipped without ever being applied.',
             figures: ['loss.atMostOnce'],
+            fix: { 'practices.marker': 'same-transaction' },
             advice:
               'Write the key and the effect in one transaction. If that is impossible, store the outcome with the key.',
           }
@@ -44,6 +46,7 @@ export const atomicityRules: readonly Rule[] = [
             message:
               'The key is stored after the effect: a crash in between leaves an effect without a key, and up to {duplicates.hop2} are applied again.',
             figures: ['duplicates.hop2'],
+            fix: { 'practices.marker': 'same-transaction' },
             advice: 'Write the key and the effect in one transaction.',
           }
         : undefined,
@@ -59,6 +62,7 @@ export const atomicityRules: readonly Rule[] = [
             message:
               'Detected duplicates ({duplicates.total}) are not acknowledged, so each is redelivered until it is dead-lettered.',
             figures: ['duplicates.total'],
+            fix: { 'practices.duplicates': 'acknowledged' },
             advice: 'Acknowledge a duplicate like any completed message.',
           }
         : undefined,
@@ -73,6 +77,7 @@ export const atomicityRules: readonly Rule[] = [
         ? {
             message: `Nothing in the dedup set expires: it grows by {inbox.dayRows}${clause(context, 'inbox.dayBytes', ' ({inbox.dayBytes})')} per day without limit.`,
             figures: ['inbox.dayRows'],
+            fix: { 'practices.expiry': 'each-key' },
             advice: 'Give each key an expiry of at least the required window, or drop whole partitions.',
           }
         : undefined,

@@ -1,6 +1,6 @@
 import { quantity } from '../inputs/profile.ts';
 import { softenIfCaught } from './consumer-dedup.ts';
-import { failsCheck } from './report-check.ts';
+import { reportCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
 
 export const brokerRules: readonly Rule[] = [
@@ -41,20 +41,17 @@ export const brokerRules: readonly Rule[] = [
         : undefined;
     },
   },
-  {
+  reportCheck({
     id: 'position.partition-ceiling',
     level: 'failure',
     concerns: 'design',
     when: 'Messages arrive faster than each partition can commit its transactions.',
     why: 'Each partition is processed sequentially, so the transaction time limits its throughput.',
-    check: (context) =>
-      failsCheck(context, 'position.partition-ceiling')
-        ? {
-            message:
-              'With transactions of {effect.transactionTime} and a batch size of {inbox.messagesPerTransaction}, {source.partitions} process at most {position.ceiling}. The peak is {traffic.peakPerSecond}.',
-            figures: ['position.ceiling', 'traffic.peakPerSecond'],
-            advice: 'Process more messages per transaction (inbox.messagesPerTransaction), or add partitions.',
-          }
-        : undefined,
-  },
+    describe: () => ({
+      message:
+        'With transactions of {effect.transactionTime} and a batch size of {inbox.messagesPerTransaction}, {source.partitions} process at most {position.ceiling}. The peak is {traffic.peakPerSecond}.',
+      figures: ['position.ceiling', 'traffic.peakPerSecond'],
+      advice: 'Process more messages per transaction (inbox.messagesPerTransaction), or add partitions.',
+    }),
+  }),
 ];

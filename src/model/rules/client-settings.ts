@@ -1,6 +1,4 @@
-import { printQuantity } from '../../units/index.ts';
-import { leaseOverFunction } from '../capacity/corrections.ts';
-import { acknowledgesFirst, deliveryIntervals, isRenewed } from '../delivery/deliveries.ts';
+import { leaseOverFunction } from '../capacity/deadlines.ts';
 import type { DesignContext } from '../designs/design.ts';
 import {
   chosen,
@@ -35,24 +33,6 @@ export const isConfigured = (input: ResolvedInput | undefined): boolean =>
 /** What a client of the new group protocol leaves to the broker. */
 const ofTheBroker = ['consumer.sessionTimeout', 'consumer.heartbeat', 'consumer.assignment'] as const;
 
-/** Whether renewal or a backoff schedule decides when a message is redelivered. */
-const replacesLease = (profile: Profile): boolean => isRenewed(profile) || profile.inputs.has('source.backoff');
-
-function outlastsInterval(
-  profile: Profile,
-  path: 'consumer.functionTimeout' | 'consumer.timeLimit',
-): Found | undefined {
-  const [renewed = Infinity] = deliveryIntervals(profile);
-  const held = (quantity(profile, path) ?? Number.NaN) + (quantity(profile, 'consumer.batchWindow') ?? 0);
-  return held > renewed
-    ? {
-        message: `The handler may run for {${path}} (${nameOf(profile, path)}), but its message is redelivered after ${printQuantity(renewed, 's')}.`,
-        inputs: [path, 'consumer.leaseRenewal', 'source.backoff'],
-        advice: 'Renew or raise the timeout, so that it lasts as long as the handler may run.',
-      }
-    : undefined;
-}
-
 export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'settings.misspelled',
@@ -71,26 +51,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     },
   },
   {
-    id: 'lease.below-function',
-    level: 'failure',
-    when: `The visibility timeout is less than ${leaseOverFunction} times the function timeout, or less than the function timeout plus the batching window.`,
-    why: 'Throttling, retries and batching use up the visibility timeout, so a message can be redelivered while the function is still processing it.',
-    check: ({ profile }) => {
-      const lease = quantity(profile, 'source.lease');
-      const timeout = quantity(profile, 'consumer.functionTimeout');
-      const window = quantity(profile, 'consumer.batchWindow') ?? 0;
-      if (lease === undefined || timeout === undefined) return undefined;
-      if (replacesLease(profile)) return outlastsInterval(profile, 'consumer.functionTimeout');
-      if (lease >= leaseOverFunction * timeout && lease >= timeout + window) return undefined;
-      const gathered = window > 0 ? ' after a batching window of {consumer.batchWindow}' : '';
-      return {
-        message: `${subjectOf(profile, 'source.lease')} is {source.lease}, and the function may run for {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')})${gathered}. Below ${leaseOverFunction} times the function timeout plus any batching window, a retried invocation can cause a redelivery.`,
-        inputs: ['source.lease', 'consumer.functionTimeout'],
-        advice: `Set the visibility timeout to at least ${leaseOverFunction} times the function timeout, plus the batching window.`,
-      };
-    },
-  },
-  {
     id: 'lease.not-read',
     level: 'warning',
     when: 'A function reads a queue whose visibility timeout is declared elsewhere.',
@@ -105,26 +65,6 @@ export const clientSettingsRules: readonly SettingsRule[] = [
         inputs: ['consumer.functionTimeout'],
         advice: 'Set source.lease, or add the file that declares the queue.',
       };
-    },
-  },
-  {
-    id: 'lease.below-time-limit',
-    level: 'failure',
-    when: 'The task time limit exceeds the visibility timeout.',
-    why: 'The broker redelivers the task to a second worker while the first is still running it.',
-    check: ({ profile }) => {
-      const lease = quantity(profile, 'source.lease');
-      const limit = quantity(profile, 'consumer.timeLimit');
-      if (acknowledgesFirst(profile)) return undefined;
-      if (replacesLease(profile)) return outlastsInterval(profile, 'consumer.timeLimit');
-      return lease !== undefined && limit !== undefined && limit > lease
-        ? {
-            message: `${subjectOf(profile, 'source.lease')} is {source.lease}, but a task may run for {consumer.timeLimit} (${nameOf(profile, 'consumer.timeLimit')}). A task that outlasts the visibility timeout is started again by a second worker.`,
-            inputs: ['source.lease', 'consumer.timeLimit'],
-            advice:
-              'Set the visibility timeout above the time limit, including retries and countdowns, or lower the time limit.',
-          }
-        : undefined;
     },
   },
   {

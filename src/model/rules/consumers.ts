@@ -1,38 +1,33 @@
 import type { FigureId } from '../../generated/ids.ts';
 import { choice, chosen, quantity } from '../inputs/profile.ts';
-import { failsCheck } from './report-check.ts';
+import { reportCheck } from './report-check.ts';
 import { clause, type Rule } from './rule.ts';
 
 export const consumerRules: readonly Rule[] = [
-  {
+  reportCheck({
     id: 'consumer.below-load',
     level: 'failure',
     when: 'The load exceeds consumer capacity.',
     why: 'The backlog and the processing delay keep growing, and prefetch buffers stay full.',
-    check: (context) => {
-      const { profile, value } = context;
-      const atPeak = value('consumer.peakUtilisation') ?? 0;
+    describe: ({ isFailure }, { profile, value }) => {
       const copies = (value('lease.copies') ?? 1) > 1 ? ', including redeliveries' : '';
       const grows = (figure: FigureId): string =>
         (value(figure) ?? 0) > 0 ? `the backlog grows by {${figure}} per hour` : 'the backlog does not drain';
       const isLog = choice(profile, 'source.kind') === 'log';
       const isAssumed = profile.inputs.get('consumer.concurrency')?.origin.kind === 'default';
-      if (failsCheck(context, 'consumer.below-load'))
+      if (isFailure)
         return {
-          message: `The load is {consumer.utilisation} of consumer capacity${copies}, so ${grows('consumer.backlogPerHour')}.`,
+          message: `The load is {consumer.utilisation} of consumer capacity${copies}, so ${grows('consumer.backlogPerHour')}.${isAssumed ? ' This assumes one handler per instance (consumer.concurrency).' : ''}`,
           figures: ['consumer.utilisation', 'consumer.backlogPerHour', 'consumer.handlersNeeded'],
-          advice: `Run {consumer.handlersNeeded} handlers in total${isLog ? ', with at least as many partitions' : ''}.${isAssumed ? ' The plan assumes one handler per instance; set consumer.concurrency if there are more.' : ''}`,
+          advice: `Run {consumer.handlersNeeded} handlers in total${isLog ? ', with at least as many partitions' : ''}.`,
         };
-      return atPeak >= 1
-        ? {
-            level: 'warning',
-            message: `The peak load is {consumer.peakUtilisation} of consumer capacity${copies}, so ${grows('consumer.peakBacklogPerHour')} until the peak ends.`,
-            figures: ['consumer.peakUtilisation', 'consumer.peakBacklogPerHour'],
-            advice: 'Add handlers for the peak, or accept a backlog. Prefetch buffers stay full until it drains.',
-          }
-        : undefined;
+      return {
+        message: `The peak load is {consumer.peakUtilisation} of consumer capacity${copies}, so ${grows('consumer.peakBacklogPerHour')} until the peak ends.`,
+        figures: ['consumer.peakUtilisation', 'consumer.peakBacklogPerHour'],
+        advice: 'Add handlers for the peak, or accept a backlog. Prefetch buffers stay full until it drains.',
+      };
     },
-  },
+  }),
   {
     id: 'consumer.batch-above-prefetch',
     level: 'failure',

@@ -1,66 +1,99 @@
-import { makesInfeasible } from '../capacity/check.ts';
 import { describeOverrun, describeRetries } from '../capacity/cure.ts';
-import { checkDeadline, listOverruns } from '../capacity/deadlines.ts';
+import { leaseOverFunction, listOverruns } from '../capacity/deadlines.ts';
 import { retriesBatch } from '../delivery/handler-errors.ts';
 import { readerOf } from '../evaluation/input-values.ts';
+import { type CheckRule, reportCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
 
-/** A rule that reports the overrun of its deadline. `advice` is used if no single correction removes it. */
-function reportDeadline({ advice, ...rule }: Omit<Rule, 'check' | 'level'> & { readonly advice: string }): Rule {
-  const check: Rule['check'] = (context) => {
-    const deadline = listOverruns(context).find((each) => each.rule === rule.id);
+/** The overrun of a deadline with its duplicates. `advice` is used if no correction removes it. */
+const describeDeadline =
+  (advice: string): CheckRule['describe'] =>
+  ({ rule }, context) => {
+    const deadline = listOverruns(context).find((each) => each.rule === rule);
     if (deadline === undefined) return undefined;
     const { span, input, size, counts } = deadline;
     const [mean, worst] = counts.map((id) => (id !== undefined && (context.value(id) ?? 0) > 0 ? id : undefined));
     const count =
       mean === undefined ? worst && ` This adds up to {${worst}} during a backlog.` : ` This adds {${mean}}.`;
     return {
-      level: makesInfeasible(context, checkDeadline(deadline)) ? 'failure' : 'warning',
       message: describeOverrun(context, deadline) + (count ?? ''),
       related: [span, mean ?? worst ?? span],
       inputs: [input, ...(size === undefined ? [] : [size])],
       advice,
     };
   };
-  return { ...rule, level: 'failure', check };
-}
 
 export const deadlineRules: readonly Rule[] = [
-  reportDeadline({
+  reportCheck({
     id: 'lease.shorter-than-work',
+    level: 'failure',
     when: 'Processing takes longer than the visibility timeout (ack deadline, lock duration). It is a warning if only slow messages do, and their late acknowledgement counts.',
     why: 'The broker redelivers the message while the first consumer is still processing it.',
-    advice: 'Set the timeout above the longest processing time, or extend it during processing.',
+    describe: describeDeadline('Set the timeout above the longest processing time, or extend it during processing.'),
   }),
-  reportDeadline({
+  reportCheck({
     id: 'lease.curve-below-work',
+    level: 'failure',
     when: 'The first redelivery backoff intervals are shorter than the processing time.',
     why: 'The backoff schedule replaces the ack timeout, so short intervals redeliver messages that are still being processed.',
-    advice: 'Make the first interval longer than the longest processing time.',
+    describe: describeDeadline('Make the first interval longer than the longest processing time.'),
   }),
-  reportDeadline({
+  reportCheck({
     id: 'consumer.poll-interval-below-work',
+    level: 'failure',
     when: 'Processing one poll takes longer than the maximum poll interval.',
     why: 'The consumer is removed from the group mid-batch, and the next owner of its partitions processes the same records.',
-    advice: 'Lower max.poll.records, or raise max.poll.interval.ms.',
+    describe: describeDeadline('Lower max.poll.records, or raise max.poll.interval.ms.'),
   }),
-  reportDeadline({
+  reportCheck({
     id: 'consumer.run-exceeds-limit',
+    level: 'failure',
     when: 'A batch or message outlasts the function timeout, the task time limit, the idle transaction timeout, or a session timeout that spans processing.',
     why: 'No attempt finishes, and each one repeats the work of the last.',
-    advice: 'Use smaller batches, or raise the limit.',
+    describe: describeDeadline('Use smaller batches, or raise the limit.'),
   }),
-  reportDeadline({
+  reportCheck({
     id: 'transaction.open-beyond-timeout',
+    level: 'failure',
     when: 'A transaction stays open for longer than its timeout.',
     why: 'The broker aborts it and the work is retried, indefinitely if every attempt takes as long.',
-    advice: "Commit more often, or raise the timeout (up to the broker's maximum).",
+    describe: describeDeadline("Commit more often, or raise the timeout (up to the broker's maximum)."),
   }),
-  reportDeadline({
+  reportCheck({
     id: 'claim.shorter-than-work',
+    level: 'failure',
     when: 'An in-progress claim expires before processing finishes.',
     why: 'A redelivery can claim the same message, and both attempts are applied.',
-    advice: 'Set the claim expiry above the longest wait plus processing time, or renew the claim during processing.',
+    describe: describeDeadline(
+      'Set the claim expiry above the longest wait plus processing time, or renew the claim during processing.',
+    ),
+  }),
+  reportCheck({
+    id: 'lease.below-function',
+    level: 'failure',
+    when: `The visibility timeout is less than the function timeout plus the batching window. Below ${leaseOverFunction} times the function timeout, it is a warning.`,
+    why: 'Throttling, retries and batching use up the visibility timeout, so a message can be redelivered while the function is still processing it.',
+    describe: describeDeadline(
+      `Set the visibility timeout to at least ${leaseOverFunction} times the function timeout, plus the batching window, or renew it for as long as the handler may run.`,
+    ),
+  }),
+  reportCheck({
+    id: 'lease.below-time-limit',
+    level: 'failure',
+    when: 'The task time limit exceeds the visibility timeout.',
+    why: 'The broker redelivers the task to a second worker while the first is still running it.',
+    describe: describeDeadline(
+      'Set the visibility timeout above the time limit, including retries and countdowns, or lower the time limit.',
+    ),
+  }),
+  reportCheck({
+    id: 'outbox.claim-shorter-than-batch',
+    level: 'failure',
+    when: "A relay's claim expires before it finishes publishing the batch.",
+    why: 'Another relay claims the same rows and publishes them again, and its claim also expires.',
+    describe: describeDeadline(
+      'Claim smaller batches, renew the claim while publishing, or publish each batch in one request.',
+    ),
   }),
   {
     id: 'consumer.errors-repeat-work',

@@ -41,6 +41,7 @@ export const designRules: readonly Rule[] = [
         message: `The design under review (${design.name}) is not suitable. ${reason}`,
         related: rejection.figure === undefined ? [] : [rejection.figure],
         inputs: ['design'],
+        fix: { design: recommended.choices?.[0] ?? recommended.id },
         advice: `Use the recommended design: ${recommended.name}.`,
       };
     },

@@ -1,6 +1,7 @@
+import { causeFigures } from '../evaluation/causes.ts';
 import { commonFigures } from '../evaluation/sheet.ts';
-import { inputAt } from '../inputs/index.ts';
-import { applies, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { isInputPath } from '../inputs/ids.ts';
+import { flag, type Profile, quantity } from '../inputs/profile.ts';
 import type { MissingInput } from '../results/plan.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
@@ -33,24 +34,45 @@ function howToGive({ input, readOff, changes }: MissingInput): string {
 /** If observed and estimated duplicates differ by this factor, a cause is wrong. */
 const unexplained = 3;
 
-const causeFigures = [
-  'producerRetry',
-  'upstreamResend',
-  'outboxRelay',
-  'rebalance',
-  'consumerCrash',
-  'leaseExpiry',
-].map((cause) => `duplicates.${cause}`);
+const findLargest = ({ read }: RuleContext, side: 0 | 1): string | undefined =>
+  causeFigures
+    .map((ids) => ids[side])
+    .filter((id) => read(id) > 0)
+    .toSorted((one, other) => Math.sign(read(other) - read(one)) || 0)[0];
 
-/** A missing input, or else the largest cause. */
-function firstCandidate({ value, missing }: RuleContext, tooFew: boolean): string {
-  const notGiven = missing.filter(({ changes: [figure = ''] }) => causeFigures.includes(figure));
-  if (tooFew && notGiven.length > 0) return `the missing inputs: ${listed(notGiven.map(({ label }) => label))}`;
-  const [largest] = causeFigures.toSorted((one, other) => (value(other) ?? 0) - (value(one) ?? 0));
-  return largest === undefined || (value(largest) ?? 0) === 0
-    ? 'a cause whose rate is set to 0'
-    : `${labelOf(largest)} ({${largest}})`;
+const nameCause = (id: string): string => labelOf(id).replace(/, worst$/, '');
+
+const atLeastOnce = 'An at-least-once broker can also redeliver acknowledged messages, which no setting prevents.';
+
+/** Attributes more duplicates than the mean estimate to the worst case of a cause, or else to causes without a rate. */
+function attributeExcess(context: RuleContext, observed: number): Found {
+  const { read, missing } = context;
+  const lead = 'The observed duplicate rate is {observed.duplicatesPerDay}';
+  const worst = findLargest(context, 1);
+  if (worst !== undefined && read('duplicates.worst') * (1 + agreement) >= observed) {
+    return {
+      level: 'info',
+      message: `${lead}. One cause can explain it in its worst case: ${nameCause(worst)}, with up to {${worst}}.`,
+      related: ['observed.duplicatesPerDay', worst],
+      advice: 'Correct that cause first, then count again.',
+    };
+  }
+  const unrated = missing.filter(({ changes: [figure] }) => causeFigures.some(([mean]) => mean === figure));
+  const names = [...new Set(unrated.map(({ changes: [figure = ''] }) => nameCause(figure)))];
+  const largest = findLargest(context, 0);
+  const known = largest === undefined ? 'none' : '{duplicates.total}';
+  const suspect =
+    names.length > 0
+      ? `Causes without a rate can explain the rest: ${listed(names)}.`
+      : `First check ${largest === undefined ? 'a cause whose rate is set to 0' : `${labelOf(largest)} ({${largest}})`}. ${atLeastOnce}`;
+  return {
+    message: `${lead}, but the known rates explain ${known}. ${suspect}`,
+    figures: ['observed.duplicatesPerDay', ...(largest === undefined ? [] : (['duplicates.total'] as const))],
+    advice: `${trace}${names.length === 0 ? '' : ` Missing: ${listed(unrated.map(({ input }) => input))}.`}`,
+  };
 }
+
+const trace = 'Trace a few observed duplicates to the producer or consumer side, then correct the rate of that cause.';
 
 /** A backlog is not drained faster than the handlers work. */
 function drainAboveCapacity({ profile, value }: RuleContext): Found | undefined {
@@ -82,8 +104,6 @@ function delayBelowInputs({ profile, value }: RuleContext): Found | undefined {
     advice: `Correct the inputs, or remove horizons.${short} to derive it from ${ingredients}.`,
   };
 }
-
-const atLeastOnce = ' An at-least-once broker can also redeliver acknowledged messages, which no setting prevents.';
 
 export const inputRules: readonly Rule[] = [
   {
@@ -133,7 +153,7 @@ export const inputRules: readonly Rule[] = [
   {
     id: 'observed.unexplained',
     level: 'warning',
-    when: `Observed duplicates are more than ${unexplained} times the estimate, or less than a third of it.`,
+    when: `Observed duplicates are more than ${unexplained} times the estimate, or less than a third of it. It is a note if the worst case of a known cause explains them.`,
     why: 'The design may not cover a cause that the profile omits.',
     check: (context) => {
       const counted = context.value('observed.duplicatesPerDay');
@@ -141,14 +161,12 @@ export const inputRules: readonly Rule[] = [
       if (counted === undefined || (counted <= unexplained * explained && counted >= explained / unexplained)) {
         return undefined;
       }
-      const tooFew = counted > explained;
-      const known =
-        explained === 0 ? 'the modelled causes explain none' : 'the modelled causes explain {duplicates.total}';
+      if (counted > explained) return attributeExcess(context, counted);
+      const largest = findLargest(context, 0) ?? 'duplicates.total';
       return {
-        message: `The observed duplicate rate is {observed.duplicatesPerDay}, but ${known}. ${tooFew ? 'First check' : 'Probably overestimated:'} ${firstCandidate(context, tooFew)}.${tooFew ? atLeastOnce : ''}`,
-        figures: ['observed.duplicatesPerDay', ...(explained === 0 ? [] : (['duplicates.total'] as const))],
-        advice:
-          'Trace a few observed duplicates to the producer or consumer side, then correct the rate of that cause.',
+        message: `The observed duplicate rate is {observed.duplicatesPerDay}, but the known rates give {duplicates.total}. Probably overestimated: ${labelOf(largest)} ({${largest}}).`,
+        figures: ['observed.duplicatesPerDay', 'duplicates.total'],
+        advice: trace,
       };
     },
   },
@@ -213,24 +231,15 @@ export const inputRules: readonly Rule[] = [
   {
     id: 'inputs.not-used',
     level: 'info',
-    when: 'An input does not apply to this profile, such as partitions for a queue.',
+    when: 'No value of a stated input would change the plan, such as partitions for a queue.',
     why: 'Readers of the profile may assume that the value affects the plan.',
-    check: ({ profile }) => {
-      const ignored = [...profile.inputs.values()].filter(
-        ({ path, origin }) =>
-          (origin.kind === 'flag' || origin.kind === 'file' || origin.kind === 'program') && !applies(profile, path),
-      );
-      const conditions = new Set(
-        ignored
-          .map(({ path }) => inputAt(path)?.onlyWhen)
-          .map((when) => (when ? `${when.path}: ${when.is.join(' or ')}` : '')),
-      );
-      return ignored.length > 0
-        ? {
-            message: `Ignored inputs: ${ignored.map(({ path }) => path).join(', ')} (used only with ${[...conditions].join('; ')}).`,
-            advice: 'Remove these inputs, or correct the input they depend on.',
-          }
-        : undefined;
-    },
+    check: ({ unused = [] }) =>
+      unused.length === 0
+        ? undefined
+        : {
+            message: `Ignored inputs: ${unused.map(({ input, reason }) => `${input} (${reason})`).join('; ')}.`,
+            inputs: unused.map(({ input }) => input).filter(isInputPath),
+            advice: 'Remove these inputs, or set what they depend on.',
+          },
   },
 ];

@@ -16,6 +16,7 @@ export const keyRules: readonly Rule[] = [
             message:
               'The key is an id that the broker assigns, so producer-side duplicates ({duplicates.hop1}) arrive with new ids and are applied.',
             figures: ['duplicates.hop1'],
+            fix: { 'practices.key': 'business' },
             advice: 'Create a business key before the first attempt, and carry it in the event.',
           }
         : undefined,
@@ -31,6 +32,7 @@ export const keyRules: readonly Rule[] = [
             message:
               'The key is a hash of the content. Among {traffic.perDay}, identical messages within {window.effective} are silently dropped even if they are intended.',
             figures: ['window.effective', 'traffic.perDay'],
+            fix: { 'practices.key': 'business' },
             advice: 'Use a business key. Until then, keep timestamps and trace ids out of the hash.',
           }
         : undefined,
@@ -46,6 +48,7 @@ export const keyRules: readonly Rule[] = [
             message:
               'Each attempt generates a new random id, so producer-side duplicates ({duplicates.hop1}) are missed even within the window of {window.effective}.',
             figures: ['duplicates.hop1', 'window.effective'],
+            fix: { 'practices.key': 'business' },
             advice: 'Generate the id once, before the first attempt, and store it with the business operation.',
           }
         : undefined,

@@ -1,9 +1,8 @@
 import { printQuantity } from '../../units/index.ts';
-import { listOverruns } from '../capacity/deadlines.ts';
 import { bufferOf, deliveryIntervals } from '../delivery/deliveries.ts';
 import { lateCounts, neverSettles } from '../delivery/leases.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
-import { failsCheck } from './report-check.ts';
+import { reportCheck } from './report-check.ts';
 import { clause, type Rule } from './rule.ts';
 
 /** This close to a multiple of the timeout, the number of deliveries varies by one. */
@@ -88,32 +87,26 @@ export const leaseRules: readonly Rule[] = [
             advice: "Set consumer.slowShare and consumer.slowTime from the handler's tail latency.",
           },
   },
-  {
+  reportCheck({
     id: 'lease.buffer-outlives-lease',
     level: 'warning',
     when: 'Processing a full prefetch buffer takes longer than the visibility timeout.',
     why: 'The timeout starts on delivery, so messages expire while they wait in the client.',
-    check: (context) => {
-      const { profile, value } = context;
-      if ((value('lease.firstLateShare') ?? 0) <= 0) return undefined;
-      const refused = !lateCounts(profile);
+    describe: (_excess, context) => {
+      const { profile } = context;
       const held = bufferOf(profile);
-      // An unbounded buffer overruns with a long enough backlog, which the profile may not state.
-      const overruns = listOverruns(context).some(({ rule }) => rule === 'lease.buffer-outlives-lease');
-      if (!overruns && (held < Infinity || value('lease.backlog') !== undefined)) return undefined;
       const buffer =
         held === Infinity ? 'An unbounded prefetch buffer' : `A prefetch buffer of ${printQuantity(held, 'msg')}`;
       const copies = clause(context, 'lease.bufferCopies', ', with up to {lease.bufferCopies} deliveries each');
       return {
-        level: failsCheck(context, 'lease.buffer-outlives-lease') ? 'failure' : 'warning',
-        message: `${buffer} outlasts the visibility timeout: only {lease.safePrefetch} are processed in time. During a backlog, {lease.lateShare} of messages are redelivered${copies}${refused ? '. The broker rejects their late acknowledgements' : ''}.`,
+        message: `${buffer} outlasts the visibility timeout: only {lease.safePrefetch} are processed in time. During a backlog, {lease.lateShare} of messages are redelivered${copies}${lateCounts(profile) ? '' : '. The broker rejects their late acknowledgements'}.`,
         figures: ['lease.safePrefetch', 'lease.lateShare', ...(copies === '' ? [] : (['lease.bufferCopies'] as const))],
         inputs: ['source.lease', 'consumer.prefetch'],
         advice:
           'Limit the prefetch or batch size to {lease.safePrefetch}, raise the timeout, or renew it from the moment of receipt.',
       };
     },
-  },
+  }),
   {
     id: 'lease.backlog-feeds-itself',
     level: 'failure',
@@ -177,6 +170,7 @@ export const leaseRules: readonly Rule[] = [
         ? {
             message:
               'The maximum redelivery delay is unknown, because neither a delivery limit nor a source retention is set.',
+            inputs: ['source.deliveries', 'source.retention'],
             advice: 'Set source.deliveries (the delivery limit) or source.retention.',
           }
         : undefined,

@@ -39,6 +39,7 @@ export const outboxRules: readonly Rule[] = [
             ? 'Events ({traffic.perDay}) are published after the commit. A crash in between loses the event for a committed change.'
             : 'Events ({traffic.perDay}) are published before the commit. A rollback leaves an event for a change that never happened.',
         figures: ['traffic.perDay'],
+        fix: { 'practices.publishes': 'outbox' },
         advice: 'Insert the event into an outbox table in the same transaction, and publish it with a relay.',
       };
     },
@@ -54,6 +55,7 @@ export const outboxRules: readonly Rule[] = [
             message:
               'The relay marks rows before it publishes them, so each crash ({outbox.restartRate}) loses up to {outbox.batch}.',
             figures: ['duplicates.outboxRelayWorst'],
+            fix: { 'practices.relayOrder': 'publish-then-mark' },
             advice: 'Publish first, then mark the rows. Deduplicate at the consumer.',
           }
         : undefined,
@@ -67,6 +69,7 @@ export const outboxRules: readonly Rule[] = [
       chosen(profile, 'outbox.claim') === 'permanent-mark'
         ? {
             message: 'Relay claims never expire, so a crash leaves up to {outbox.batch} permanently unpublished.',
+            fix: { 'outbox.claim': 'skip-locked' },
             advice: 'Claim rows with a session-level lock or an expiring lease.',
           }
         : undefined,
@@ -82,9 +85,11 @@ export const outboxRules: readonly Rule[] = [
       const isCounted = value('outbox.copiedPerDay') !== undefined;
       return {
         message: isCounted
-          ? `All {outbox.relays} relays read the same rows without locking them, and republish up to {outbox.copiedPerDay}${unrecognised(profile)}.`
+          ? `The {outbox.relays} relays read the same rows without locking them, and republish up to {outbox.copiedPerDay}${unrecognised(profile)}.`
           : `Several relays read the same rows without locking them. Each extra relay republishes up to {traffic.perDay}${unrecognised(profile)}.`,
         figures: isCounted ? ['outbox.copiedPerDay', 'outbox.copies'] : ['traffic.perDay'],
+        inputs: ['outbox.claim', 'outbox.relays'],
+        fix: { 'outbox.claim': 'skip-locked' },
         advice: 'Lock rows with SELECT ... FOR UPDATE SKIP LOCKED before publishing, or run one relay.',
       };
     },
@@ -103,20 +108,6 @@ export const outboxRules: readonly Rule[] = [
             inputs: ['outbox.relays', 'outbox.claim', 'source.order'],
             advice:
               'Run one active relay that publishes in batches, or give each relay its own share of the record keys. If order does not matter, set source.order to none.',
-          }
-        : undefined,
-  },
-  {
-    id: 'outbox.claim-shorter-than-batch',
-    level: 'failure',
-    when: "A relay's claim expires before it finishes publishing the batch.",
-    why: 'Another relay claims the same rows and publishes them again, and its claim also expires.',
-    check: ({ profile, value }) =>
-      value('outbox.claimsABatch') !== undefined && (value('outbox.copies') ?? 0) > 1
-        ? {
-            message: `Publishing a batch of {outbox.batch} at {outbox.publishTime} per event outlasts the claim of {outbox.claimLease}. Up to {outbox.copies} relays publish each event, adding {outbox.copiedPerDay}${unrecognised(profile)}.`,
-            figures: ['outbox.copies', 'outbox.copiedPerDay', 'outbox.claimsABatch'],
-            advice: 'Claim smaller batches, renew the claim while publishing, or publish each batch in one request.',
           }
         : undefined,
   },

@@ -33,6 +33,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
         ? {
             message: `${subjectOf(profile, 'practices.acks')} waits for ${acks === 'leader' ? "only the leader's" : 'no'} acknowledgement, which silently disables idempotence. Retries can be stored twice, and records can be lost.`,
             inputs: ['practices.acks', 'producer.idempotent'],
+            fix: { 'practices.acks': 'all', 'producer.idempotent': true },
             advice:
               'Set acks=all and enable.idempotence=true. The client then rejects conflicting settings at startup.',
           }
@@ -56,6 +57,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
         ...(isHarmless && { level: 'info' }),
         message: `${subjectOf(profile, 'producer.idempotent')} is ${isDefault ? 'not set and defaults to off in this client' : 'off'}, so any send that times out may be stored twice.`,
         inputs: ['producer.idempotent'],
+        fix: { 'producer.idempotent': true },
         advice: 'Set enable.idempotence=true, with at most five requests in flight.',
       };
     },
@@ -70,6 +72,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
         ? {
             message: `${subjectOf(profile, 'practices.acks')} does not wait for replicas, so records can be lost when the leader fails.`,
             inputs: ['practices.acks'],
+            fix: { 'practices.acks': 'all' },
             advice: 'Set acks=all, which idempotence also requires.',
           }
         : undefined,
@@ -89,6 +92,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
         ? {
             message: `${subjectOf(profile, 'practices.inFlight')} is {practices.inFlight}, but idempotence allows at most 5. The client silently disables idempotence or fails to start.`,
             inputs: ['practices.inFlight'],
+            fix: { 'practices.inFlight': 5, 'producer.idempotent': true },
             advice: 'Allow at most 5 requests in flight, and set enable.idempotence=true.',
           }
         : undefined;

@@ -49,6 +49,7 @@ export const producerRules: readonly Rule[] = [
             message: `Idempotence requires acks=all, but the producer waits for ${acks === 'leader' ? "only the leader's" : 'no'} acknowledgement. The client fails to start, or retries {producer.retryRate} of sends without idempotence.`,
             figures: ['duplicates.producerRetry'],
             inputs: ['practices.acks'],
+            fix: { 'practices.acks': 'all' },
             advice: 'Set acks=all, with min.insync.replicas of at least 2.',
           }
         : undefined;
@@ -65,6 +66,7 @@ export const producerRules: readonly Rule[] = [
             message: `The producer allows {practices.inFlight} requests in flight, but the broker tracks only the last ${mostInFlight} batches. The client disables idempotence or fails to start.`,
             figures: ['duplicates.producerRetry'],
             inputs: ['practices.inFlight'],
+            fix: { 'practices.inFlight': mostInFlight },
             advice: `Keep at most ${mostInFlight} requests in flight.`,
           }
         : undefined,

@@ -1,7 +1,8 @@
 import { reliesOn } from '../designs/choices.ts';
-import { hasTable } from '../designs/design.ts';
+import { type DesignContext, hasTable } from '../designs/design.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
-import { choice, chosen, flag, quantity } from '../inputs/profile.ts';
+import { longestHorizons } from '../designs/thresholds.ts';
+import { choice, chosen, flag, precedenceOf, quantity } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
 import { clause, isHarmful, type Rule } from './rule.ts';
 
@@ -13,6 +14,11 @@ const machinery: ReadonlySet<string> = new Set([
   'claim',
   'broker-dedup',
 ]);
+
+function isStatedDelay(context: DesignContext): boolean {
+  const [longest] = longestHorizons(context);
+  return longest !== undefined && precedenceOf(context.profile, longest) > 1;
+}
 
 export const relianceRules: readonly Rule[] = [
   {
@@ -134,12 +140,16 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'provider.key-window-too-short',
     level: 'failure',
-    when: "The provider's keys expire before the last duplicate can arrive.",
+    when: "The provider's keys expire before the last duplicate can arrive. If the design reconciles those duplicates, it is a warning for a stated delay and a note for any other.",
     why: 'After the key expires, a redelivery, dead-letter resubmission or replay is executed as a new call.',
-    check: ({ profile, value }) => {
+    check: (context) => {
+      const { profile, value } = context;
       const isReplayed = (value('keys.escaping') ?? 0) > 0;
       return isHarmful(profile) && (value('keys.coverage') ?? 1) < 1
         ? {
+            ...(context.choice().selected.guarantee?.(profile) === 'reconciled' && {
+              level: isStatedDelay(context) ? 'warning' : 'info',
+            }),
             message: `The provider retains a key for {effect.idempotencyKeyWindow}, but a duplicate can be {window.required} late${isReplayed ? ': a replay of {horizon.replay} repeats the calls for {keys.escaping}' : ''}.`,
             figures: ['keys.coverage', ...(isReplayed ? (['keys.escaping'] as const) : []), 'window.required'],
             advice:

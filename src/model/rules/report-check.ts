@@ -1,5 +1,6 @@
-import { type Check, isExceeded, listNeeded } from '../capacity/check.ts';
+import { type Check, isExceeded, listNeeded, makesInfeasible } from '../capacity/check.ts';
 import { listChecks, listWorkloadChecks } from '../capacity/checks.ts';
+import type { Design } from '../designs/design.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import { failsAt } from '../recommend/criteria.ts';
@@ -7,38 +8,48 @@ import { metricOf } from '../tables/metric-ids.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 import { concernOf } from './scope.ts';
 
-/** Whether the workload exceeds the check that this rule reports. */
-export const failsCheck = (context: RuleContext, rule: string): boolean =>
-  listWorkloadChecks(context.profile).some((check) => check.rule === rule && isExceeded(context, check));
-
 /** An exceeded check: its clause, and the ids of the metrics of its table. */
 export interface Excess {
+  readonly rule: string;
   readonly problem: string;
+  readonly isFailure: boolean;
   readonly metric: (name: string) => string;
 }
 
-interface CheckRule extends Omit<Rule, 'check'> {
-  /** Whether the profile gives the capacity. Testing it first spares sampling a decision. */
-  readonly hasCapacity: (profile: Profile) => boolean;
+export interface CheckRule extends Omit<Rule, 'check'> {
+  /** For a check of a design: whether the profile gives the capacity. Testing it first spares sampling a decision. */
+  readonly hasCapacity?: (profile: Profile) => boolean;
   readonly describe: (excess: Excess, context: RuleContext) => Found | undefined;
 }
 
-/** A rule that words the result of a table check. For an inbox that is not selected, it gives only a note. */
+/** A rule that words the result of a check. The check alone decides whether there is a finding, and its level. */
 export function reportCheck({ hasCapacity, describe, ...rule }: CheckRule): Rule {
+  const findExceeded = (context: RuleContext, checks: readonly Check[]): Check | undefined => {
+    const exceeded = checks.find((each) => each.rule === rule.id && isExceeded(context, each));
+    const isImplied = exceeded && checks.some((each) => each.implies === rule.id && isExceeded(context, each));
+    return isImplied ? undefined : exceeded;
+  };
+  const report = (context: RuleContext, check: Check, about?: Design): Found | undefined => {
+    const { table, problem } = check;
+    const isFailure = makesInfeasible(context, check);
+    const metric = (name: string): string => (table === undefined ? name : metricOf(table, name));
+    const found = describe({ rule: rule.id, problem: problem(context), isFailure, metric }, context);
+    const related = [...listNeeded(check).slice(0, table === undefined ? 0 : 1), ...(found?.related ?? [])];
+    const level = isFailure ? 'failure' : 'warning';
+    return found && { ...found, level, related, ...(about && table?.role !== 'outbox' && { about }) };
+  };
   const check: Rule['check'] = (context) => {
-    if (!hasCapacity(context.profile)) return undefined;
-    const chosenDesigns = [context.choice().selected, designToBuild(context.choice())];
-    const fails = (each: Check): boolean => each.rule === rule.id && isExceeded(context, each);
-    for (const about of new Set([...chosenDesigns, concernOf(rule, context) ?? context.choice().selected])) {
-      const failed = listChecks(context.profile, about).find(fails);
-      const isChosen = chosenDesigns.includes(about);
-      if (!failed?.table || (!isChosen && about.conditions(context).some(failsAt('possible')))) continue;
-      const { table, problem } = failed;
-      const found = describe({ problem: problem(context), metric: (name) => metricOf(table, name) }, context);
-      // A delete job that the profile describes runs, whichever design is selected.
-      const level = isChosen || rule.concerns === 'deletes' ? rule.level : 'info';
-      const related = [...listNeeded(failed).slice(0, 1), ...(found?.related ?? [])];
-      return found && { ...found, level, related, ...(table.role !== 'outbox' && { about }) };
+    const { profile } = context;
+    if (hasCapacity === undefined) {
+      const exceeded = findExceeded(context, listWorkloadChecks(profile));
+      return exceeded && report(context, exceeded);
+    }
+    if (!hasCapacity(profile)) return undefined;
+    const inUse = [context.choice().selected, designToBuild(context.choice())];
+    for (const about of new Set([...inUse, concernOf(rule, context) ?? context.choice().selected])) {
+      const exceeded = findExceeded(context, listChecks(profile, about));
+      if (exceeded && (inUse.includes(about) || !about.conditions(context).some(failsAt('possible'))))
+        return report(context, exceeded, about);
     }
     return undefined;
   };

@@ -1,6 +1,6 @@
-import { chosen, quantity } from '../inputs/profile.ts';
+import { chosen, precedenceOf, quantity } from '../inputs/profile.ts';
 import { hasTable } from '../designs/design.ts';
-import { failsCheck } from './report-check.ts';
+import { reportCheck } from './report-check.ts';
 import { clause, type Rule } from './rule.ts';
 
 /** Counted false positives this many times the expected ones are no accident. */
@@ -105,14 +105,13 @@ export const retentionRules: readonly Rule[] = [
           }
         : undefined,
   },
-  {
+  reportCheck({
     id: 'broker.dedup-ceiling',
     level: 'failure',
     when: "Peak throughput exceeds the broker's limit with deduplication enabled.",
     why: 'The broker throttles sends, and retries that outlast its dedup window can be stored twice.',
-    check: (context) => {
+    describe: (_excess, context) => {
       const { profile } = context;
-      if (!failsCheck(context, 'broker.dedup-ceiling')) return undefined;
       const { producer, source } = profile.systems ?? {};
       const without = [producer, source]
         .flatMap((system) => system?.facts ?? [])
@@ -129,18 +128,22 @@ export const retentionRules: readonly Rule[] = [
           'Send in batches (producer.sendBatch), use the high-throughput mode of a FIFO queue (source.groupThroughput), shard across queues by business key, or deduplicate at the consumer instead.',
       };
     },
-  },
+  }),
   {
     id: 'effect.block-window-too-short',
     level: 'warning',
-    when: "An insert can be retried after the target store's insert dedup window ends.",
+    when: "An insert can be retried after the target store's insert dedup window ends. It is a note unless the profile describes that window.",
     why: 'The store accepts the late retry and writes its rows twice.',
     check: ({ profile, value }) => {
       const retained = value('effect.dedupWindow');
       const required = value('window.required');
       const isRecut = chosen(profile, 'effect.tokenOf') === 'redelivered-batch';
+      const isReliedOn = (['effect.dedupTime', 'effect.dedupBlocks', 'effect.tokenOf'] as const).some(
+        (path) => precedenceOf(profile, path) > 1,
+      );
       return !isRecut && retained !== undefined && required !== undefined && required > retained
         ? {
+            ...(!isReliedOn && { level: 'info' }),
             message:
               'The store deduplicates inserts for {effect.dedupWindow}, but a duplicate can arrive {window.required} later. Its rows would be written twice.',
             figures: ['effect.dedupWindow', 'window.required'],

@@ -1,17 +1,30 @@
 import type { ValueId, FigureId } from '../../generated/ids.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
+import { contextOf, type FigureReader } from '../evaluation/evaluation.ts';
+import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { choice, nameOf, type Profile } from '../inputs/profile.ts';
-import type { DesignChoice } from '../recommend/choice.ts';
+import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
 import type { Finding, Level } from '../results/finding.ts';
-import type { HorizonVerdict, MissingInput } from '../results/plan.ts';
+import type { HorizonVerdict, MissingInput, UnusedInput } from '../results/plan.ts';
 
 export interface RuleContext extends DesignContext {
   readonly horizons: readonly HorizonVerdict[];
+  /** Unlike `value`, it tells an unbounded metric from an absent one. */
+  readonly read: FigureReader;
   /** The most important first. */
   readonly missing: readonly MissingInput[];
+  readonly unused?: readonly UnusedInput[];
   /** A function, so that a sweep decides only where a rule asks. */
   readonly choice: () => DesignChoice;
+}
+
+/** The context of the rules for an evaluated profile, without the texts that only a whole plan needs. */
+export function createRuleContext(profile: Profile, read: FigureReader, choose?: () => DesignChoice): RuleContext {
+  const context = contextOf(profile, read);
+  let designs: DesignChoice | undefined;
+  const horizons = judgeHorizons(read, unprotectedBy(profile));
+  return { ...context, read, horizons, missing: [], choice: choose ?? (() => (designs ??= chooseDesigns(context))) };
 }
 
 /** The result of a rule. `level` overrides the rule's own. */
@@ -19,7 +32,10 @@ export type Found = Pick<Finding, 'message' | 'advice'> & {
   readonly figures?: readonly ValueId[];
   /** Further metrics, whose ids are built at run time. */
   readonly related?: readonly string[];
+  /** The inputs that trigger it or, if none of them is set, that it asks for. By default, those that the rule read. */
   readonly inputs?: readonly InputPath[];
+  /** Values that follow the advice. They are offered if a plan with them no longer has the finding. */
+  readonly fix?: Readonly<Partial<Record<InputPath, number | string | boolean>>>;
 } & Partial<Pick<Finding, 'level'>> & {
     /** The design that the finding concerns, if the rule itself determines it. */
     readonly about?: Design;

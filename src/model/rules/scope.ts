@@ -1,10 +1,9 @@
 import { type Design, usesWindow } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { toleratesDuplicates } from '../designs/stateless.ts';
 import { configuredInbox, type DesignChoice } from '../recommend/choice.ts';
 import type { ConcernedDesign, Finding } from '../results/finding.ts';
 import { cleanupOf } from '../tables/table.ts';
-import { findingOf, type Rule, type RuleContext } from './rule.ts';
+import { findingOf, type Found, type Rule, type RuleContext } from './rule.ts';
 
 /** The design whose table retains keys for `inbox.window`. It is an alternative if no design in use has such a table. */
 export function windowDesignOf(context: RuleContext): Design {
@@ -28,33 +27,33 @@ export function concernOf({ concerns }: Pick<Rule, 'concerns'>, context: RuleCon
   return concerns === 'window' || deletes ? design : designs.keyedInbox;
 }
 
-/** Runs a rule, names the design that its finding concerns, and sets the level by whether anybody chose that design. */
-export function applyRule(rule: Rule, context: RuleContext): Finding | undefined {
+/** A finding before its triggers and its fix are known. */
+export interface Judged extends Finding {
+  readonly proposed?: Found['fix'];
+  /** The assumed inputs that it rests on, and a sentence that asks for them. */
+  readonly assumed?: readonly string[];
+  readonly question?: string;
+}
+
+/** Runs a rule and names the design that its finding concerns. A problem of a design that nobody chose is a note. */
+export function applyRule(rule: Rule, context: RuleContext): Judged | undefined {
   const found = findingOf(rule, context);
   if (found === undefined) return undefined;
-  const { about = concernOf(rule, context), related = [], ...texts } = found;
-  const finding = { rule: rule.id, level: rule.level, ...texts, figures: [...(found.figures ?? []), ...related] };
+  const { about = concernOf(rule, context), related = [], fix, ...texts } = found;
+  const figures = [...(found.figures ?? []), ...related];
+  const finding = { rule: rule.id, level: rule.level, ...texts, figures, ...(fix && { proposed: fix }) };
   if (about === undefined) return finding;
   const choice = context.choice();
-  const isInUse = about === choice.selected;
   const concerns = describeConcern(choice, about);
-  if (choice.stated?.input === 'design') return isInUse ? { ...finding, concerns } : undefined;
+  if (about === choice.selected) return { ...finding, concerns };
+  if (choice.stated?.input === 'design') return undefined;
+  // A delete job that the profile describes runs whichever design is selected, as does a design that the rule found in use.
+  const isIdle =
+    concerns.role === 'alternative' && rule.concerns !== 'deletes' && !(rule.concerns === 'design' && found.about);
   return {
     ...finding,
     concerns,
-    ...(followsFromDefault(rule, context, isInUse) && { level: 'info' }),
-    ...(!isInUse && {
-      message: `With the ${about.name} (${concerns.role === 'recommended' ? '' : 'not '}recommended): ${finding.message}`,
-    }),
+    ...(isIdle && { level: 'info' }),
+    message: `With the ${about.name} (${concerns.role === 'recommended' ? '' : 'not '}recommended): ${finding.message}`,
   };
-}
-
-/** A default window must not fail a gate. */
-function followsFromDefault({ id, concerns }: Rule, { profile, value }: RuleContext, isInUse: boolean): boolean {
-  const origin = profile.inputs.get('inbox.window')?.origin.kind;
-  // A preset whose effect needs no inbox has a window only to size the comparison.
-  const isUnstated = origin === 'default' || (origin === 'preset' && toleratesDuplicates(profile));
-  const isDefault = isUnstated && value('window.effective') === profile.inputs.get('inbox.window')?.value;
-  if (!isDefault || concerns !== 'window') return false;
-  return !isInUse || id === 'window.not-covered' || id === 'window.far-too-long';
 }

@@ -1,10 +1,8 @@
 import { hasShortWindow } from '../designs/index.ts';
 import { checkShortWindow } from '../evaluation/resend-window.ts';
-import { constants } from '../formula/constants.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
-import { assumesOutage } from '../tables/retention-inputs.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 
 /** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
@@ -22,16 +20,6 @@ const withShortWindow =
     return found && { ...found, about };
   };
 
-/** The part of the longest delay that rests on no assumption. */
-function sumStatedDelays({ profile, value }: RuleContext): number {
-  const relay = value('horizon.outbox') ?? 0;
-  const assumed =
-    (value('narrowCheck.relayDelay') ?? relay) - relay + (assumesOutage(profile) ? constants.oneHour.value : 0);
-  return (
-    (value('narrowCheck.required') ?? value('narrowCheck.transitDelay') ?? value('horizon.upstream') ?? 0) - assumed
-  );
-}
-
 export const shortWindowRules: readonly Rule[] = [
   {
     id: 'window.resend-not-covered',
@@ -40,28 +28,18 @@ export const shortWindowRules: readonly Rule[] = [
     why: 'A resend has a new offset, so only its key identifies it as a duplicate.',
     check: withShortWindow(
       ({ profile }) => profile.inputs.has('inbox.shortWindow.length'),
-      ({ assumed, missing }, context) => {
-        const window = context.value('narrowCheck.window') ?? Infinity;
-        const isFailure = window < sumStatedDelays(context);
-        if (!isFailure && window >= (context.value('narrowCheck.safeWindow') ?? 0)) return undefined;
-        const verdict =
-          window < (context.value('narrowCheck.required') ?? Infinity)
-            ? 'does not cover'
-            : 'has too little margin over';
-        const delay =
-          missing.length > 0
-            ? ''
-            : ` ({narrowCheck.required}${assumed.map((path) => `, with ${path} assumed`).join('')})`;
-        const lags = storeOf(context.profile).ttl !== undefined && (context.value('outage.recoveryTime') ?? 0) > 0;
+      (_window, { profile, value }) => {
+        const [window = Infinity, safe = 0] = [value('narrowCheck.window'), value('narrowCheck.safeWindow')];
+        if (window >= safe) return undefined;
+        const isFailure = window < (value('narrowCheck.required') ?? 0);
+        const lags = storeOf(profile).ttl !== undefined && (value('outage.recoveryTime') ?? 0) > 0;
         return {
           level: isFailure ? 'failure' : 'warning',
-          message: `The short dedup window of {narrowCheck.window} ${verdict} the longest resend delay${delay}.${lags ? ' A TTL runs on while consumers lag after an outage ({outage.recoveryTime}).' : ''}`,
+          message: `The short dedup window of {narrowCheck.window} ${isFailure ? 'does not cover' : 'has too little margin over'} the longest resend delay ({narrowCheck.required}).${lags ? ' A TTL runs on while consumers lag after an outage ({outage.recoveryTime}).' : ''}`,
           figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
           inputs: ['inbox.shortWindow.length'],
-          advice:
-            missing.length > 0
-              ? `Set ${missing.join(' and ')} to find the window that is needed.`
-              : 'Retain keys for at least {narrowCheck.safeWindow}.',
+          fix: { 'inbox.shortWindow.length': Math.ceil(safe / 60) * 60 },
+          advice: 'Retain keys for at least {narrowCheck.safeWindow}.',
         };
       },
     ),
@@ -70,7 +48,7 @@ export const shortWindowRules: readonly Rule[] = [
     id: 'window.resend-delay-unknown',
     level: 'warning',
     when: 'Upstream resends reach a short-window dedup table, and their maximum delay is not set.',
-    why: 'The window can be neither sized nor checked.',
+    why: 'The window rests on an assumed delay.',
     check: withShortWindow(
       ({ value }) => (value('duplicates.upstreamResend') ?? 0) > 0,
       ({ missing }) =>
@@ -78,6 +56,7 @@ export const shortWindowRules: readonly Rule[] = [
           ? {
               message: 'Upstream resends {duplicates.upstreamResend}, and the profile does not say how late.',
               figures: ['duplicates.upstreamResend'],
+              inputs: ['producer.upstreamHorizon'],
               advice: 'Set producer.upstreamHorizon, or measure it with observe.',
             }
           : undefined,

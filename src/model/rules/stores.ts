@@ -155,14 +155,14 @@ export const storeRules: readonly Rule[] = [
   },
   {
     id: 'store.expiry-lag',
-    level: 'warning',
+    level: 'info',
     concerns: 'window',
     when: 'Expired rows remain visible until the store deletes them.',
     check: ({ value }) =>
       (value('inbox.expiryLag') ?? 0) > 0
         ? {
             message:
-              'Expired items remain visible for about {inbox.expiryLag} and still fail a conditional put. The table holds up to {inbox.peakRows}, of which {inbox.rows} are within the dedup window.',
+              'Expired items remain visible for about {inbox.expiryLag}. The table holds up to {inbox.peakRows}, of which {inbox.rows} are within the dedup window.',
             figures: ['inbox.expiryLag', 'inbox.peakRows', 'inbox.rows'],
             advice:
               'Make the put conditional on the key being absent or expired, and size storage for {inbox.peakRows}.',

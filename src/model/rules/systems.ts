@@ -1,3 +1,4 @@
+import { isInputPath } from '../inputs/ids.ts';
 import { inputAt } from '../inputs/index.ts';
 import { applies, flag, type Profile, type ResolvedInput } from '../inputs/profile.ts';
 import { type Fact, isAssumption, type NamedSystem, roles } from '../inputs/system.ts';
@@ -43,13 +44,17 @@ export const systemRules: readonly Rule[] = [
   {
     id: 'inputs.state-window',
     level: 'warning',
-    when: 'A system has conflicting published defaults for a window, and the profile does not set it.',
+    when: 'A system has conflicting published defaults for a window, and the profile does not set it. It is a note unless the design relies on that window.',
     why: 'SDKs, templates and documentation use different defaults, so the actual window depends on how the resource was created.',
-    check: ({ profile }) => {
+    check: ({ profile, choice }) => {
       const [first, ...others] = unstated(profile);
       if (first === undefined) return undefined;
       const further = others.map(({ name, path }) => `${name}: ${path}`).join('; ');
+      const { id, parts } = choice().selected;
       return {
+        // The window of the broker matters only to a design that relies on it.
+        ...(![id, ...parts].includes('broker-dedup') && { level: 'info' }),
+        inputs: [first.path].filter(isInputPath),
         message: `${first.name} has conflicting published defaults for the ${first.label}: ${first.values.join(' or ')}. Set the window explicitly${further === '' ? '' : ` (also ${further})`}.`,
         advice: `Configure it when you create the resource, and set ${first.path} in the profile.`,
       };

@@ -1,8 +1,9 @@
+import { roundUp } from '../capacity/corrections.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, flag, isOpen, type Profile, quantity } from '../inputs/profile.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
-import { failsCheck } from './report-check.ts';
+import { reportCheck } from './report-check.ts';
 import { clause, type Rule, type RuleContext } from './rule.ts';
 import { windowDesignOf } from './scope.ts';
 
@@ -66,6 +67,7 @@ export const windowRules: readonly Rule[] = [
           : `The window of {window.effective} is too short: ${longest.label} has no maximum delay${others} and is not covered.`,
         figures: ['window.effective'],
         related: bounded ? [longest.figure, ...outcome.figures] : [],
+        ...(bounded && { fix: { 'inbox.window': roundUp(longest.seconds) } }),
         advice: bounded
           ? `Lengthen the window to at least {${longest.figure}}, or limit that delay.`
           : 'Raise the drain rate above the throughput, so that the backlog ends.',
@@ -85,6 +87,7 @@ export const windowRules: readonly Rule[] = [
             message:
               'The profile does not say how late a duplicate can arrive, so the window of {window.requested} cannot be checked.',
             figures: ['window.requested'],
+            inputs: ['horizons.redelivery', 'horizons.outage', 'horizons.replay', 'horizons.deadLetter'],
             advice:
               'Set horizons.producerRetry, horizons.redelivery, horizons.outage, horizons.replay or horizons.deadLetter.',
           },
@@ -96,7 +99,9 @@ export const windowRules: readonly Rule[] = [
     when: `The window is more than ${farTooLong} times the longest duplicate delay, and the outage, replay and dead-letter delays are all set.`,
     why: 'The extra rows take storage and never match a duplicate.',
     check: ({ profile, value }) =>
-      (value('window.coverage') ?? 0) > farTooLong && longestOnes.every((path) => isStated(profile, path))
+      (value('window.coverage') ?? 0) > farTooLong &&
+      !isOpen(profile, 'inbox.window') &&
+      longestOnes.every((path) => isStated(profile, path))
         ? {
             message:
               'The window of {window.effective} is {window.coverage} times the required {window.required}, which wastes storage.',
@@ -132,9 +137,9 @@ export const windowRules: readonly Rule[] = [
     concerns: 'window',
     when: 'Rows are deleted before the window ends.',
     why: 'Cleanup removes keys that are still needed to detect duplicates.',
-    check: ({ profile }) => {
+    check: ({ profile, value }) => {
       const kept = quantity(profile, 'inbox.rowRetention');
-      const asked = quantity(profile, 'inbox.window');
+      const asked = value('window.configured');
       return kept !== undefined && asked !== undefined && kept < asked
         ? {
             message:
@@ -206,21 +211,18 @@ export const windowRules: readonly Rule[] = [
         : undefined;
     },
   },
-  {
+  reportCheck({
     id: 'drain.never-ends',
     level: 'failure',
     when: 'The backlog of an outage is never drained.',
     why: 'With unbounded lag, a duplicate can arrive after any window.',
-    check: (context) =>
-      failsCheck(context, 'drain.never-ends')
-        ? {
-            message:
-              'After an outage of {horizons.outage} the backlog never drains: {consumer.drainRate} is not above the {workload.throughput} that still arrive.',
-            figures: ['traffic.perSecond'],
-            advice: 'Plan a drain rate well above the throughput; until then no window is long enough.',
-          }
-        : undefined,
-  },
+    describe: () => ({
+      message:
+        'After an outage of {horizons.outage} the backlog never drains: {consumer.drainRate} is not above the {workload.throughput} that still arrive.',
+      figures: ['traffic.perSecond'],
+      advice: 'Plan a drain rate well above the throughput; until then no window is long enough.',
+    }),
+  }),
   {
     id: 'drain.unknown',
     level: 'info',

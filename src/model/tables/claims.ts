@@ -89,7 +89,7 @@ export const claimFigures = {
     label: 'claim expiry',
     unit: 's',
     expression:
-      'claim.applies * either(inbox.claim.expiry, longest(either((2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held), consumer.functionTimeout, consumer.timeLimit), shortest(longest(oneMinute, 2 * lease.ofTheDead), lease.waits - either(lease.ofTheDead, lease.waits) / 2)))',
+      'claim.applies * either(inbox.claim.expiry, longest(either((2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held), run.timeLimit), shortest(longest(oneMinute, 2 * lease.ofTheDead), lease.waits - either(lease.ofTheDead, lease.waits) / 2)))',
     note: 'inbox.claim.expiry, or else a minute and at least twice the visibility timeout, but ending half a timeout before the last delivery. It is never below twice the longest processing time, or else the time limit of the handler.',
     source: sections.claims,
   },

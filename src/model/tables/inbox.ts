@@ -1,4 +1,12 @@
-import { choice, chosen, type DerivedInput, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  chosen,
+  type DerivedInput,
+  type Intermediate,
+  precedenceOf,
+  type Profile,
+  quantity,
+} from '../inputs/profile.ts';
 import { type CleanupMethod, defineColumn, defineIndex, type Layout, type LayoutColumn } from '../schema/layout.ts';
 import { isVariable } from '../schema/sql-types.ts';
 import { storeOf } from '../stores/index.ts';
@@ -18,6 +26,8 @@ export function partitionLength(profile: Profile): number {
   const window = quantity(profile, 'inbox.window') ?? Infinity;
   return usualPartitionLengths.find((length) => 3 * length <= window) ?? minute;
 }
+
+const inboxPartitions: Intermediate = { from: ['inbox.retention.partition', 'inbox.window'], value: partitionLength };
 
 /** In Redis, "dedup:" and a consumer name of 12 characters precede the key. A stated length already includes them. */
 function listPrefix({ profile, store }: TableContext, { key }: StatedColumns): readonly LayoutColumn[] {
@@ -75,9 +85,9 @@ export const partitionedTable: TableSpec = {
   key: 'partitionedTable',
   label: 'time-partitioned inbox',
   heading: 'time-partitioned',
-  from: [...plainTable.from, 'inbox.retention.partition', 'inbox.window'],
+  from: [...plainTable.from, ...inboxPartitions.from],
   cleanup: () => 'drop-partitions',
-  partitionLength,
+  partitionLength: inboxPartitions,
   isComparedAtPeak: true,
   appliesTo: (profile) => storeOf(profile).ttl === undefined,
 };
@@ -109,7 +119,7 @@ export const statedInbox: TableSpec = {
       (!isPlain && choice(profile, 'inbox.retention.kind') === 'drop-partitions');
     return asksForPartitions && store.timePartitions ? 'drop-partitions' : chooseRowCleanup(profile, store);
   },
-  partitionLength,
+  partitionLength: inboxPartitions,
 };
 
 export const inboxCleanup = (profile: Profile): CleanupMethod => cleanupOf(profile, statedInbox);

@@ -1,7 +1,7 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { findInstance, GiB, isDatabaseServer, usableFraction } from '../inputs/prices.ts';
-import { type DerivedInput, type Profile, quantity, type TableSection, text } from '../inputs/profile.ts';
+import { type DerivedInput, isOpen, type Profile, quantity, type TableSection, text } from '../inputs/profile.ts';
 
 /** A memory-optimized instance has 8 GiB per vCPU, of which 75% is taken to be cache. */
 export const cachePerVcpu = 6 * GiB;
@@ -28,6 +28,16 @@ export const loadInputs = {
     note: 'inbox.memory, or else 6 GiB per stated vCPU, or else the usable memory of the existing instance, or else 12 GiB.',
     from: ['inbox.memory', 'provision.existing.vcpus', 'cost.service', 'cost.existing.instance'],
     value: (profile) => findStatedCache(profile) ?? findInstanceCache(profile) ?? 2 * cachePerVcpu,
+  },
+  'load.addedMessages': {
+    label: 'messages that the planner adds to a transaction',
+    unit: '1',
+    note: 'The chosen batch size minus 1, or 0 if inbox.messagesPerTransaction is set.',
+    from: ['inbox.messagesPerTransaction'],
+    value: (profile) =>
+      isOpen(profile, 'inbox.messagesPerTransaction')
+        ? (quantity(profile, 'inbox.messagesPerTransaction') ?? 1) - 1
+        : 0,
   },
   'load.shards': {
     label: 'shards',

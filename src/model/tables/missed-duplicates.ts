@@ -76,7 +76,7 @@ const escapes = {
   'memory.replayWithin': {
     label: 'part of a replay within the key TTL',
     unit: 's',
-    expression: 'shortest(horizon.replay, inbox.window * memory.expiresKeys)',
+    expression: 'shortest(horizon.replay, window.configured * memory.expiresKeys)',
     note: 'Keys up to this age may still be present. Older keys have expired.',
     source: sections.missed,
   },

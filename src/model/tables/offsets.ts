@@ -56,8 +56,8 @@ export const offsetFigures = {
     label: 'maximum throughput with stored offsets',
     unit: 'msg/s',
     expression:
-      'source.partitions * messagePerPartition * either(inbox.messagesPerTransaction, 1) / effect.transactionTime',
-    note: 'Each partition runs one transaction at a time.',
+      'source.partitions * messagePerPartition * either(inbox.messagesPerTransaction, 1) / (effect.transactionTime + load.addedMessages * batchedMessageTime)',
+    note: 'Each partition runs one transaction at a time. A batch that the planner chose lengthens the stated transaction.',
     source: sections.offsets,
   },
   'position.busyShare': {

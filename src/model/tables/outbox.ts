@@ -120,7 +120,10 @@ export const outboxTable: TableSpec = {
     const isPartitioned = store.timePartitions && choice(profile, 'outbox.retention.kind') === 'drop-partitions';
     return isPartitioned ? 'drop-partitions' : chooseRowCleanup(profile, store, 'outbox');
   },
-  partitionLength: (profile) => quantity(profile, 'outbox.retention.partition') ?? Number.NaN,
+  partitionLength: {
+    from: ['outbox.retention.partition'],
+    value: (profile) => quantity(profile, 'outbox.retention.partition') ?? Number.NaN,
+  },
   steps: (profile) => [
     'write-event',
     ...(leasesRows(profile) ? (['lease-event'] as const) : []),

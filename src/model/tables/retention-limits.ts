@@ -38,7 +38,7 @@ export const sharedKeys = {
 } as const satisfies Record<string, FigureDeclaration>;
 
 /** The TTL of a key, if keys expire individually. */
-const ownAge = 'inbox.window * memory.expiresKeys';
+const ownAge = 'window.configured * memory.expiresKeys';
 
 /** The limits on the retention of a dedup store, each as a window. The shortest one applies. */
 export const retentionLimits = {
@@ -52,7 +52,7 @@ export const retentionLimits = {
   'memory.period': {
     label: 'length of a generation',
     unit: 's',
-    expression: 'either(inbox.generationPeriod, inbox.window / memory.generations) * given(memory.generations)',
+    expression: 'either(inbox.generationPeriod, window.configured / memory.generations) * given(memory.generations)',
     note: 'After this time a new filter or set is started and the oldest is dropped.',
     source: sections.limits,
   },
@@ -119,7 +119,7 @@ export const retentionLimits = {
     label: 'maximum keys retained',
     unit: 'row',
     expression:
-      'shortest(inbox.insertsPerSecond * shortest(total(inbox.window, inbox.lateness) * memory.expiresKeys, inbox.rowRetention, memory.generations * memory.period, memory.fits), inbox.countLimit * rowPerMessage, inbox.sizeLimit / inbox.bytesPerRow)',
+      'shortest(inbox.insertsPerSecond * shortest(total(window.configured, inbox.lateness) * memory.expiresKeys, inbox.rowRetention, memory.generations * memory.period, memory.fits), inbox.countLimit * rowPerMessage, inbox.sizeLimit / inbox.bytesPerRow)',
     note: 'The key count at the mean rate, with allowed lateness and all generations full.',
     source: sections.limits,
   },

@@ -1,9 +1,14 @@
+import { isRelayOutageUnknown } from '../delivery/relay.ts';
+import { assumesResendDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, flag, quantity } from '../inputs/profile.ts';
+import type { Lookup } from '../inputs/ids.ts';
+import type { InputPath } from '../inputs/index.ts';
+import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
 import type { CleanupMethod } from '../schema/layout.ts';
 import type { Store } from '../stores/store.ts';
 import { layOutKeys } from './inbox.ts';
+import { assumesOutage } from './retention-inputs.ts';
 import { backlogFigures } from './table-figures.ts';
 import type { TableSpec } from './table.ts';
 
@@ -23,15 +28,15 @@ export const shortWindowFigures = {
     label: 'short-window dedup table: delay of any message',
     unit: 's',
     expression:
-      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? horizon.producerRetry : noTime) + total(noTime, narrowCheck.relayDelay, memory.hasTtl * either(outage.recoveryTime, memory.assumesOutage * oneHour)))',
-    note: 'Retries without an idempotent producer, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage and its drain, by default one hour.',
+      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? either(horizon.producerRetry, assumedRetryDelay) : noTime) + total(noTime, narrowCheck.relayDelay, memory.hasTtl * either(outage.recoveryTime, memory.assumesOutage * oneHour)))',
+    note: 'Retries without an idempotent producer, by default 2 min, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage and its drain, by default one hour.',
     source: sections.shortWindow,
   },
   'narrowCheck.required': {
     label: 'short-window dedup table: longest delay',
     unit: 's',
     expression: 'narrowCheck.upstreamDelay + narrowCheck.transitDelay',
-    note: 'The delays add up, because the last upstream resend can itself be delayed. The sum is unknown if one of them is.',
+    note: 'The delays add up, because the last upstream resend can itself be delayed.',
     source: sections.shortWindow,
   },
   'narrowCheck.safeWindow': {
@@ -67,7 +72,7 @@ export const shortWindowFigures = {
     label: 'short-window dedup table: rows assumed for its row size',
     unit: 'row',
     expression: 'narrowCheck.rows > 0 * oneRow ? narrowCheck.rows : inbox.rows',
-    note: 'The rows of the inbox stand in while the window is unknown.',
+    note: 'The rows of the inbox stand in if the table is empty.',
     source: sections.shortWindow,
   },
   'narrowCheck.bytesPerRow': {
@@ -122,6 +127,23 @@ export const shortWindowFigures = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
+/** The inputs for which the short window assumes a delay. */
+export function listAssumedDelays({
+  profile,
+  value,
+}: {
+  readonly profile: Profile;
+  readonly value: Lookup<number | undefined>;
+}): readonly InputPath[] {
+  const assumed: InputPath[] = [];
+  if (assumesResendDelay(profile)) assumed.push('producer.upstreamHorizon');
+  if (lacksIdempotentProducer(profile) && value('horizon.producerRetry') === undefined)
+    assumed.push('horizons.producerRetry');
+  if (isRelayOutageUnknown(profile)) assumed.push('outbox.outage');
+  if (assumesOutage(profile)) assumed.push('horizons.outage');
+  return assumed;
+}
+
 const ownMetrics = ['window', 'insertsPerSecond', 'rows', 'peakRows', 'backlogRows'];
 
 /** A cleanup that follows the consumers exists only in SQL, whatever the profile states for its inbox. */
@@ -147,7 +169,10 @@ export const shortTable: TableSpec = {
     flag(profile, 'producer.stableEventTime') !== false
       ? 'drop-partitions'
       : chooseRemoval(store),
-  partitionLength: (profile) => (quantity(profile, 'inbox.shortWindow.length') ?? Number.NaN) / 10,
+  partitionLength: {
+    from: ['inbox.shortWindow.length'],
+    value: (profile) => (quantity(profile, 'inbox.shortWindow.length') ?? Number.NaN) / 10,
+  },
   steps: () => ['insert-key'],
   layOut: layOutKeys,
   bindings: {

@@ -10,7 +10,7 @@ import type { LayoutInput, SizeModel } from '../stores/store.ts';
 import { countShards } from './load-settings.ts';
 import { hasFlatRowSize } from './row-size-basis.ts';
 import { labelFor, resolveName } from './scope.ts';
-import { commitsWithEffect, placeTable, sectionOf, stepWrites, type TableContext, type TableSpec } from './table.ts';
+import { addsNoCommit, placeTable, sectionOf, stepWrites, type TableContext, type TableSpec } from './table.ts';
 
 interface TableInput extends Omit<DerivedInput, 'from' | 'value'> {
   /** Further inputs that it reads, without their section. */
@@ -36,7 +36,7 @@ const tableInputs: Readonly<Record<string, TableInput>> = {
     note: "0 if its writes join the effect's transaction, otherwise one for each step.",
     paths: ['effect.system', 'effect.kind', 'effect.transactional'],
     value: ({ profile, steps, section }, table) =>
-      section === 'outbox' || commitsWithEffect(profile, table) ? 0 : steps.length,
+      section === 'outbox' || addsNoCommit(profile, table) ? 0 : steps.length,
   },
   'table.shards': {
     label: 'shards',
@@ -145,7 +145,10 @@ export function listTableInputs(table: TableSpec): readonly (readonly [string, D
   const layOut = memoize(ofLayout, (profile) => table.layOut(placeTable(profile, table)));
   const inputs: [string, DerivedInput][] = [];
   const add = (name: string, { label, unit, note, from, value }: DerivedInput): void =>
-    void inputs.push([resolveName(table, name), { label: labelFor(table, label), unit, note, from, value }]);
+    void inputs.push([
+      resolveName(table, name),
+      { label: labelFor(table, label), unit, note, from, through: table.partitionLength, value },
+    ]);
   for (const [name, input] of Object.entries(tableInputs)) {
     const value = (profile: Profile): number => input.value(placeTable(profile, table), table);
     if (!table.figures?.[name])

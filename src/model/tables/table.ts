@@ -1,6 +1,6 @@
 import type { Declarations } from '../formula/figure.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { choice, precedenceOf, type Profile, type TableSection } from '../inputs/profile.ts';
+import { choice, type Intermediate, precedenceOf, type Profile, type TableSection } from '../inputs/profile.ts';
 import type { CleanupMethod, Layout } from '../schema/layout.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import type { Store, TableRole } from '../stores/store.ts';
@@ -44,7 +44,8 @@ export interface TableSpec {
   /** The inputs that the functions below read, other than the store, key, columns, indexes and cleanup method. */
   readonly from: readonly InputPath[];
   readonly cleanup: (profile: Profile, store: Store) => CleanupMethod;
-  readonly partitionLength?: (profile: Profile) => number;
+  /** The length in seconds, and those of the inputs that nothing else of the table reads. */
+  readonly partitionLength?: Intermediate;
   readonly steps: (profile: Profile) => readonly Step[];
   readonly layOut: (context: TableContext) => Layout;
   /** The metrics or inputs that stand for names of the table formulas. Most tables bind `window` and `insertsPerSecond`. */
@@ -72,16 +73,18 @@ export function placeTable(
   const isForeign = store !== storeOf(profile, sectionOf(table));
   const isMissing = wanted === 'ttl' ? store.ttl === undefined : wanted === 'drop-partitions' && !store.timePartitions;
   const cleanup = isForeign && isMissing ? chooseRowCleanup(profile, store) : wanted;
-  const length = cleanup === 'drop-partitions' ? table.partitionLength?.(profile) : undefined;
+  const length = cleanup === 'drop-partitions' ? table.partitionLength?.value(profile) : undefined;
   const steps = table.steps(profile);
   return { profile, store, section: sectionOf(table), cleanup, partitionLength: length ?? Number.NaN, steps };
 }
 
-/** Whether the writes to a table commit in the transaction of the effect. */
-export const commitsWithEffect = (profile: Profile, table: TableSpec): boolean =>
-  table
-    .steps(profile)
-    .some((step) => step === 'advance-offset' || (step === 'insert-key' && !keysAreSeparate(profile)));
+/** Whether the last write to a table commits with the effect: its offset, its key or the completion of its claim. */
+export const commitsWithEffect = (profile: Profile, { role }: TableSpec): boolean =>
+  role === 'offsets' || ((role === 'keys' || role === 'short-window') && !keysAreSeparate(profile));
+
+/** Whether that is its only write. */
+export const addsNoCommit = (profile: Profile, table: TableSpec): boolean =>
+  commitsWithEffect(profile, table) && table.steps(profile).length === 1;
 
 /** Removal row by row: by TTL where the store has one, unless the profile asks for deletes. */
 export function chooseRowCleanup(profile: Profile, { ttl }: Store, section: TableSection = 'inbox'): CleanupMethod {

@@ -12,7 +12,7 @@ export function summarizeDuplicates(plan: Plan): Section | undefined {
       return amount === undefined ? describeAbsent(plan, id) : { ...amount, bare: true };
     }),
   ];
-  const known = listCauses()
+  const known = listCauses(plan)
     .filter(({ ids }) => ids.some((id) => (plan.figures.get(id)?.value ?? 0) > 0 || plan.unbounded.includes(id)))
     .map(({ label, ids }) => row(label, ids));
   const unknown = plan.unknownCauses.map(({ words }) => words);

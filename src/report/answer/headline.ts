@@ -1,28 +1,36 @@
 import { designOf, type DesignVerdict, hasShortWindow, hasTable, type Plan } from '../../model/index.ts';
 import { type Amount, amountOf, type Inline, isSlowRate, joinedByCommas, type Text, toDaily } from '../content.ts';
-import { needsOtherChanges } from '../sections/cure.ts';
+import { findProblem } from '../sections/problem.ts';
 import { recommendedName } from '../sections/recommendation.ts';
 import { present, templateText } from '../template.ts';
 import { isAssumed } from './workload.ts';
 
 /** The name of the recommended design, then what to build, why, and its overhead. */
-export function describeRecommendation(plan: Plan, withReason: boolean): readonly Text[] {
-  const { headline, reasons } = plan.recommendation;
-  const isBlocked = needsOtherChanges(plan);
+export function describeRecommendation(plan: Plan, withReason: boolean, withSizes: boolean): readonly Text[] {
+  const { headline, reasons, feasible } = plan.recommendation;
   const design = plan.designs.find(({ rejected }) => rejected === undefined);
   // The second reason for stored offsets is what they cost in code.
   const count = hasTable(designOf(plan.recommendation), 'offsets') ? 2 : 1;
-  const reason = withReason ? reasons.slice(0, count).join(' ') : '';
-  const name = recommendedName(plan);
+  const reason = withReason && withSizes && findProblem(plan) === undefined ? reasons.slice(0, count).join(' ') : '';
   return present<Text>([
-    { strong: isBlocked ? 'change the configuration first' : name },
+    { strong: recommendedName(plan) },
     templateText(headline, plan),
-    isBlocked ? `Then use: ${name}.` : reason === '' ? undefined : templateText(reason, plan),
+    ...describeScale(plan),
+    reason === '' ? undefined : templateText(reason, plan),
     design && describeResidual(plan, design),
-    design && describeOverhead(plan, design),
-    design && !isBlocked ? describeThroughput(plan, design) : undefined,
+    design && withSizes ? describeOverhead(plan, design) : undefined,
+    design && withSizes && feasible !== false ? describeThroughput(plan, design) : undefined,
   ]);
 }
+
+/** The other chosen values are in the headline, or have their own line. */
+const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);
+
+/** The batch size and the shards that the planner chose, each with its reason. */
+export const describeScale = (plan: Plan): readonly Text[] =>
+  plan.decisions
+    .filter(({ input }) => scaleInputs.has(input))
+    .map(({ text, reason }) => templateText(`${text} ${reason}`, plan));
 
 const describeWrites = (writes: Amount): Text =>
   isSlowRate(writes.value)
@@ -38,15 +46,11 @@ function describeOverhead(plan: Plan, design: DesignVerdict): Text | undefined {
   return clauses.length === 0 ? undefined : ['Overhead: ', ...joinedByCommas(clauses), '.'];
 }
 
-/** The storage of a design, as a rate where its window or partition count is unknown. */
+/** The storage of a design, per partition where their count is unknown. */
 export function describeSize(plan: Plan, { id, key, figures }: DesignVerdict): Text | undefined {
   const design = designOf({ key });
   const outbox = hasTable(design, 'outbox') ? amountOf(plan, 'outbox.bytes') : undefined;
   const hasKeys = hasShortWindow(design);
-  if (hasKeys && !plan.figures.has('narrowCheck.rows')) {
-    const rate = amountOf(plan, 'narrowCheck.bytesPerMinute');
-    return rate && [rate, ' per minute of dedup window', ...(outbox ? [', ', outbox, ' in the outbox'] : [])];
-  }
   const size = amountOf(plan, figures.bytes ?? '') ?? amountOf(plan, figures.rows ?? '');
   if (size === undefined || size.value === 0) return undefined;
   if (outbox !== undefined) return [size, ' (including the outbox)'];

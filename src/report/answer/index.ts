@@ -1,7 +1,8 @@
 import { type Gate, headlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
 import { acceptedSection } from '../sections/accepted.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
-import { type CureLine, describeCureLines } from '../sections/cure.ts';
+import { summarizeAssumptions, summarizeUnused } from '../sections/decisions.ts';
+import { correctedSection, describeProblem, type ProblemLine } from '../sections/problem.ts';
 import { queueLine, reviewLine } from '../sections/recommendation.ts';
 import { fewDigits, type Section, type Text } from '../content.ts';
 import { applicableInputs, paragraph, present } from '../template.ts';
@@ -69,41 +70,61 @@ export interface Answer {
   readonly title: string;
   /** Clauses, the most telling first. */
   readonly workload: readonly Text[];
-  readonly cure: readonly CureLine[];
+  readonly problem: readonly ProblemLine[];
   readonly design: readonly Text[];
   readonly sections: readonly Section[];
 }
 
 export function answerOf(plan: Plan, extent: Extent, gate?: Gate): Answer {
-  const [window, conditions] = [describeWindow(plan), describeConditions(plan)];
+  const conditions = describeConditions(plan);
+  const corrected = correctedSection(plan);
   return {
     title: plan.profile.name ?? 'Deduplication plan',
     workload: describeWorkload(plan),
-    cure: describeCureLines(plan),
-    design: describeRecommendation(plan, extent.withReason),
+    problem: describeProblem(plan),
+    design: describeRecommendation(plan, extent.withReason, corrected === undefined),
     sections: present([
-      plan.review && { title: 'Your design', blocks: [paragraph(reviewLine(plan, plan.review))] },
+      summarizeReview(plan),
       summarizeDuplicates(plan),
-      summarizeStorage(plan),
-      summarizeProvisioning(plan),
-      summarizeLoad(plan),
-      summarizeGrowth(plan),
-      costSection(plan),
-      servicesSection(plan),
-      plan.onQueue && { title: 'On a queue', blocks: [paragraph(queueLine(plan.onQueue))] },
-      window === undefined ? undefined : { title: 'Dedup window', blocks: [paragraph(window)] },
+      // The numbers of a configuration that must change would contradict the advice.
+      ...(corrected ? [corrected] : summarizeSizes(plan)),
       summarizeTable(plan),
       conditions === undefined ? undefined : { title: 'Requires', blocks: [paragraph(conditions)] },
       gate && budgetsLine(gate),
       plan.uncertainty && { title: 'Ranges', blocks: [paragraph(rangesLine(plan, plan.uncertainty))] },
       countedLine(plan),
+      summarizeAssumptions(plan),
+      summarizeUnused(plan),
       summarizeFindings(plan, extent.findings, extent.withNotes),
       acceptedSection(plan),
       summarizeMissing(plan, extent.missing),
-      summarizeAlternatives(plan, extent.rejected),
-      summarizeThresholds(plan, extent.flipPoints),
+      ...(corrected
+        ? []
+        : [summarizeAlternatives(plan, extent.rejected), summarizeThresholds(plan, extent.flipPoints)]),
     ]),
   };
+}
+
+/** A failure that names the design as its trigger gives the same reason. */
+function summarizeReview(plan: Plan): Section | undefined {
+  const isReported = plan.findings.some(({ level, inputs = [] }) => level === 'failure' && inputs.join() === 'design');
+  return plan.review && !isReported
+    ? { title: 'Your design', blocks: [paragraph(reviewLine(plan, plan.review))] }
+    : undefined;
+}
+
+function summarizeSizes(plan: Plan): readonly (Section | undefined)[] {
+  const window = describeWindow(plan);
+  return [
+    summarizeStorage(plan),
+    summarizeProvisioning(plan),
+    summarizeLoad(plan),
+    summarizeGrowth(plan),
+    costSection(plan),
+    servicesSection(plan),
+    plan.onQueue && { title: 'On a queue', blocks: [paragraph(queueLine(plan.onQueue))] },
+    window === undefined ? undefined : { title: 'Dedup window', blocks: [paragraph(window)] },
+  ];
 }
 
 /** How many inputs were measured from event logs. */

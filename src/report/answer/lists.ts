@@ -1,8 +1,8 @@
-import { levels } from '../../model/inputs.ts';
 import type { DesignVerdict, Finding, Plan } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinedByCommas, type ListItem, type Section } from '../content.ts';
 import { findingCounts, levelMarks } from '../sections/findings.ts';
+import { findProblem } from '../sections/problem.ts';
 import { inputText, paragraph, templateText } from '../template.ts';
 import { isNeedlessCleanup } from './storage.ts';
 
@@ -56,30 +56,25 @@ export function summarizeTable(plan: Plan): Section | undefined {
   return blocks.length === 0 ? undefined : { title: 'Your table', blocks };
 }
 
-/** Replaces a finding that repeats the review word for word. */
-const seeReview = 'Your design is not suitable; see above.';
-
-/** No design cures a loss, so the recommendation is not the fix for these findings. */
-const lossRules: readonly string[] = ['outage.exceeds-retries', 'outage.exceeds-retention', 'delivery.not-retried'];
-
-function describeFinding({ rule, message, advice }: Finding): string {
-  if (rule === 'design.unsuitable') return seeReview;
-  return lossRules.includes(rule) ? `${message} ${advice}` : message;
-}
-
-/** The most severe findings; the title counts the rest. */
+/** The findings after the one that opens the summary, each problem with its fix. The title counts those left out. */
 export function summarizeFindings(plan: Plan, most: number, withNotes: boolean): Section {
-  const title = plan.cure === undefined ? 'Findings' : 'Other findings';
-  // The cure, the user's table and missing inputs have their own sections.
+  const problem = findProblem(plan);
+  const title = problem === undefined ? 'Findings' : 'Other findings';
+  // The user's table, and missing and ignored inputs have their own sections.
   const found = plan.findings.filter(
-    ({ rule }) =>
-      plan.cure?.rules.includes(rule) !== true &&
+    ({ rule, level }) =>
+      rule !== problem?.rule &&
+      (level === 'failure' || problem?.fix?.rules.includes(rule) !== true) &&
       !tableNotes.includes(rule) &&
+      rule !== 'inputs.not-used' &&
       (rule !== 'inputs.missing' || plan.missing.length === 0),
   );
-  const sorted = levels.toReversed().flatMap((level) => found.filter((finding) => finding.level === level));
-  const shown = sorted.filter(({ level }) => withNotes || level !== 'info').slice(0, most);
-  const hidden = sorted.slice(shown.length);
+  const shown = found.filter(
+    ({ level }, index) => level === 'failure' || (index < most && (withNotes || level !== 'info')),
+  );
+  const hidden = found.filter((finding) => !shown.includes(finding));
+  const describeFinding = ({ level, message, advice }: Finding): string =>
+    level === 'info' || advice === problem?.advice ? message : `${message} ${advice}`;
   const rest = `${findingCounts({ findings: hidden })} not shown`;
   const items = shown.map((finding): ListItem => ({
     mark: levelMarks[finding.level],
@@ -110,7 +105,8 @@ export function summarizeMissing({ missing }: Plan, explained: number): Section 
 export function summarizeThresholds(plan: Plan, most: number): Section | undefined {
   const items = plan.recommendation.flipPoints.slice(0, most).map(({ input, side, value, text }): ListItem => {
     const origin = plan.profile.inputs.get(input)?.origin.kind;
-    const assumed = origin === 'default' || origin === 'system' ? ' (currently assumed)' : '';
+    const kind = plan.decisions.find((each) => each.input === input)?.kind ?? 'assumed';
+    const assumed = origin === 'default' || origin === 'system' ? ` (currently ${kind})` : '';
     return {
       mark: '•',
       about: [{ code: input }, ` ${side} ${inputText({ path: input, value }, printEstimate)}${assumed}`],

@@ -84,19 +84,13 @@ function describeTable(plan: Plan, table: TableSpec): Cells {
   };
 }
 
-/** Given as a rate where the partition count or the window is unknown. */
+/** Given as a rate where the partition count is unknown. */
 function describeSize(plan: Plan, table: TableSpec): Pick<Cells, 'rows' | 'size'> {
   const { rows = '', bytes = '' } = listTerms(table);
   if (table === offsetsTable && isAssumed(plan, 'source.partitions')) {
     return {
       rows: cellOf(plan, 'position.rowsPerPartition', ' per partition'),
       size: cellOf(plan, 'position.bytesPerPartition', '/partition'),
-    };
-  }
-  if (table === shortTable && !plan.figures.has(rows)) {
-    return {
-      rows: cellOf(plan, 'narrowCheck.rowsPerMinute', '/min'),
-      size: cellOf(plan, 'narrowCheck.bytesPerMinute', '/min'),
     };
   }
   return { rows: cellOf(plan, rows), size: cellOf(plan, bytes) };

@@ -3,11 +3,11 @@ import {
   findStatedLayout,
   hasShortWindow,
   type HorizonVerdict,
-  isRelayOutageUnknown,
   partitionedTable,
   type Plan,
 } from '../../model/index.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
+import { markFor } from '../sections/findings.ts';
 import { describeMargin, describeShortWindow } from '../sections/short-window.ts';
 import { fillRounded } from '../template.ts';
 import { isAssumed } from './workload.ts';
@@ -45,7 +45,7 @@ function describeLength(plan: Plan): readonly Inline[] | undefined {
   if (plan.profile.inputs.get('inbox.window')?.isMeasured === true) return [effective, ' (measured)'];
   const isDefault =
     isAssumed(plan, 'inbox.window') && effective.value === plan.profile.inputs.get('inbox.window')?.value;
-  return isDefault ? [effective, ' (default)'] : [effective];
+  return isDefault ? [effective, ' (chosen)'] : [effective];
 }
 
 function describeVerdict(plan: Plan, window: readonly Inline[], horizon: HorizonVerdict): readonly Inline[] {
@@ -53,7 +53,12 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
   const length = amountOf(plan, figure);
   const required = amountOf(plan, 'window.required');
   const margin = length && required && required.value > length.value ? ['; ', required, ' required'] : [];
-  const delay = [`the longest duplicate delay (${label}, `, length ?? 'unbounded', ...margin, ')'];
+  const delay = [
+    `the longest ${plan.unknownDelays.length === 0 ? 'duplicate' : 'known'} delay (${label}, `,
+    length ?? 'unbounded',
+    ...margin,
+    ')',
+  ];
   const stating = (path: string): string => fillRounded(`${path} is {${path}}`, plan);
   if (!covered) {
     // The metric describes the stated layout, and a dropped partition rejects what a plain table would apply.
@@ -62,19 +67,37 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
       findStatedLayout(plan.profile) !== partitionedTable;
     const twice = rejects ? undefined : amountOf(plan, escapes);
     return [
-      { strong: '✗ ', tone: 'failure' },
+      ...markFor(plan, unprotectedBy ?? 'window.effective'),
       ...window,
       ' does not cover ',
       ...(unprotectedBy === undefined ? delay : [`${label}, because ${stating(unprotectedBy)}`]),
       ...(twice !== undefined && twice.value > 0 ? [': ', twice, ' applied twice'] : []),
     ];
   }
-  // A verdict that rests on an assumption names it and gets no tick.
+  // A verdict that rests on an assumption or lacks a delay says so, and gets no tick.
   const conditions = [...(proviso === undefined ? [] : [proviso]), ...(assumed ?? []).map(stating)];
   const seconds = plan.figures.get('window.effective')?.value ?? 0;
-  if (isRelayOutageUnknown(plan.profile)) conditions.push('the relay is never down for longer');
   const spare = describeMargin(seconds, horizon.seconds);
-  return conditions.length === 0
-    ? [{ strong: '✓ ', tone: 'good' }, ...window, ' covers ', ...delay, ` with ${spare}`]
-    : [...window, ' covers ', ...delay, ' ', { strong: 'only if', tone: 'warning' }, ` ${conditions.join(' and ')}`];
+  const unknown =
+    plan.unknownDelays.length === 0
+      ? []
+      : [`. Unknown delays: ${plan.unknownDelays.map((each) => each.label).join(', ')}`];
+  if (conditions.length > 0)
+    return [
+      ...window,
+      ' covers ',
+      ...delay,
+      ' ',
+      { strong: 'only if', tone: 'warning' },
+      ` ${conditions.join(' and ')}`,
+      ...unknown,
+    ];
+  return [
+    ...(unknown.length === 0 ? [{ strong: '✓ ', tone: 'good' } as const] : []),
+    ...window,
+    ' covers ',
+    ...delay,
+    ` with ${spare}`,
+    ...unknown,
+  ];
 }

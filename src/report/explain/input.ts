@@ -1,7 +1,7 @@
-import { derivedInputs, type Plan, type SheetFigure, sheetFor } from '../../model/index.ts';
+import { derivedInputs, type Plan, type SheetFigure, sheetFor, withUsedDefaults } from '../../model/index.ts';
 import { applies, type InputDeclaration, type ResolvedInput } from '../../model/inputs.ts';
 import type { Block } from '../content.ts';
-import { inputText, labelColumns, originText, sentenceCase, tableOf } from '../template.ts';
+import { fillRounded, inputText, labelColumns, originText, sentenceCase, tableOf } from '../template.ts';
 import { type Layout, wrap } from '../text/wrap.ts';
 import { whyAbsent } from './origins.ts';
 
@@ -12,13 +12,26 @@ export function inputLines(
   { label, note }: InputDeclaration,
   { width, color }: Layout,
 ): string[] {
-  const input = plan.profile.inputs.get(path);
+  const input = withUsedDefaults(plan).inputs.get(path);
   const given = input !== undefined && applies(plan.profile, path) ? input : undefined;
-  const value = given === undefined ? 'n/a' : inputText(given);
+  const decision = plan.decisions.find((each) => each.input === path);
+  const known = decision ?? given;
+  const value = known === undefined ? 'n/a' : inputText({ path, value: known.value });
+  const isModelled = given === undefined && plan.profile.inputs.has(path) && applies(plan.profile, path);
+  const absence = isModelled ? "not set, so the store's size model applies" : whyAbsent(plan, path);
+  const source = given === undefined ? `${sentenceCase(absence)}.` : provenance(given);
+  const unused = plan.unused.find((each) => each.input === path);
   return [
     ...wrap(`${path} = ${value}`, width, 0).map((line) => color.bold(line)),
     ...wrap(`${sentenceCase(label)}. ${note}`, width, 0),
-    ...wrap(given === undefined ? `${sentenceCase(whyAbsent(plan, path))}.` : provenance(given), width, 0),
+    ...wrap(
+      decision === undefined
+        ? source
+        : `Not set, and ${decision.kind} by the planner. ${fillRounded(decision.reason, plan)}`,
+      width,
+      0,
+    ),
+    ...(unused === undefined || given === undefined ? [] : wrap(`Ignored: ${unused.reason}.`, width, 0)),
   ];
 }
 

@@ -20,7 +20,7 @@ export function describeAtRisk({ atRisk, exceededWindow }: ProtectionSummary): s
 /** Says that a verdict is about the planner's choice, which follows each edit, and not about what runs. */
 export function describeUnpinned({ unpinned = [], selected }: FleetRow): string | undefined {
   if (unpinned.length === 0) return undefined;
-  const subject = unpinned.includes('design') ? `the recommended design (${selected?.name})` : 'the default window';
+  const subject = unpinned.includes('design') ? `the recommended design (${selected?.name})` : 'what the planner chose';
   return `This checks ${subject}, which may not be what you run. Set ${unpinned.join(' and ')} in the profile.`;
 }
 

@@ -1,13 +1,13 @@
 import { levels } from '../../model/inputs.ts';
 import type { DesignReview, Plan } from '../../model/index.ts';
-import { describeSize } from '../answer/headline.ts';
+import { describeScale, describeSize } from '../answer/headline.ts';
 import { describeConditions } from '../answer/lists.ts';
 import { describeWorkload } from '../answer/workload.ts';
 import { amountOf, joinedByCommas, plainText, type Text, type Tone } from '../content.ts';
 import { findRecommended, labelRecommendation } from '../diagram/subjects.ts';
 import { printCost } from '../sections/cost.ts';
 import { findingCounts } from '../sections/findings.ts';
-import { describeCureLines, needsOtherChanges } from '../sections/cure.ts';
+import { describeProblem, findProblem } from '../sections/problem.ts';
 import { recommendedName } from '../sections/recommendation.ts';
 import { present, sentenceCase, templateText } from '../template.ts';
 import { type Html, html, templateHtml, textHtml } from './markup.ts';
@@ -45,18 +45,13 @@ function listHeadlineNumbers(plan: Plan): readonly HeadlineNumber[] {
 /** The first card of the page: what to build or change, its overhead, and any failures. */
 export function renderDecision(plan: Plan): Html {
   const { headline } = plan.recommendation;
-  const cure = describeCureLines(plan).map(
+  const problem = describeProblem(plan).map(
     ({ label, text }) => html`<p class="lead"><strong>${label}:</strong> ${textHtml(plan, text)}</p>`,
   );
-  const name = recommendedName(plan);
-  const opening = needsOtherChanges(plan)
-    ? html`<p class="kicker level failure">Not feasible</p>
-        <p class="answer">Change the configuration first</p>
-        <p class="lead">${templateHtml(plan, headline)}</p>
-        <p class="lead">Then use: <strong>${name}</strong>.</p>`
-    : html`<p class="kicker">Recommended</p>
-        <p class="answer">${sentenceCase(name)}</p>
-        <p class="lead">${templateHtml(plan, headline)}</p>`;
+  const opening = html`<p class="kicker">${labelRecommendation(plan)}</p>
+    <p class="answer">${sentenceCase(recommendedName(plan))}</p>
+    <p class="lead">${templateHtml(plan, headline)}</p>
+    ${describeScale(plan).map((text) => html`<p class="lead">${textHtml(plan, text)}</p>`)}`;
   const tiles = listHeadlineNumbers(plan).map(
     ({ label, text }) =>
       html`<div class="tile">
@@ -66,7 +61,7 @@ export function renderDecision(plan: Plan): Html {
   );
   const conditions = describeConditions(plan);
   const severity = levels.findLast((level) => plan.findings.some((finding) => finding.level === level));
-  return html`${cure}${opening}
+  return html`${problem}${opening}
     <dl class="tiles">${tiles}</dl>
     ${plan.review && renderReview(plan, plan.review)} ${renderFailures(plan)}
     ${conditions === undefined ? undefined : html`<p><strong>Requires:</strong> ${conditions}</p>`}
@@ -90,15 +85,10 @@ const renderReview = (plan: Plan, { name, verdict, headline }: DesignReview): Ht
     <strong>Your design: ${name}.</strong> ${templateHtml(plan, headline)}
   </p>`;
 
-/** The failures that neither the headline nor the review has stated. */
+/** The failures after the one that opens the card. */
 function renderFailures(plan: Plan): readonly Html[] {
-  const limits = [
-    ...plan.recommendation.limits,
-    ...(plan.review?.verdict === 'over-capacity' ? plan.review.limits : []),
-  ];
-  const stated = new Set(['design.unsuitable', ...limits.map(({ rule }) => rule)]);
   return plan.findings
-    .filter(({ level, rule }) => level === 'failure' && !stated.has(rule))
+    .filter((finding) => finding.level === 'failure' && finding !== findProblem(plan))
     .map(
       ({ message }) => html`<p class="outcome failure"><strong>Failure:</strong> ${templateHtml(plan, message)}</p>`,
     );
@@ -108,7 +98,7 @@ function renderFailures(plan: Plan): readonly Html[] {
 export function announceDecision(plan: Plan): string {
   const { recommendation, review } = plan;
   const sentences = present<Text>([
-    ...describeCureLines(plan).map(({ label, text }) => `${label}: ${plainText(text)}`),
+    ...describeProblem(plan).map(({ label, text }) => `${label}: ${plainText(text)}`),
     recommendation.feasible === false ? templateText(recommendation.headline, plan) : undefined,
     `${labelRecommendation(plan)}: ${recommendedName(plan)}.`,
     ...listHeadlineNumbers(plan).map(({ label, text }) => `${label}: ${plainText(text)}.`),

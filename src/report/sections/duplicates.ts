@@ -53,14 +53,21 @@ function labelOf(id: string): string {
   return (commonFigures[id] ?? commonFigures[`${id}Worst`])?.label.replace(/, worst$/, '') ?? id;
 }
 
+/** The worst case of the relay includes what other relays publish again, for which nothing has to crash. */
+function nameCause({ figures }: Plan, cause: string): string {
+  const has = (id: string): boolean => (figures.get(id)?.value ?? 0) > 0;
+  if (cause !== 'outboxRelay' || !has('outbox.copiedPerDay')) return labelOf(`duplicates.${cause}`);
+  return has('duplicates.outboxRelay') ? 'competing relays and relay crashes' : 'competing relays';
+}
+
 /** Every cause, with the ids of its mean and its worst case. */
-export const listCauses = (): readonly { readonly label: string; readonly ids: readonly string[] }[] =>
-  hops.flatMap(({ causes }) => causes.map((cause) => ({ label: labelOf(`duplicates.${cause}`), ids: idsOf(cause) })));
+export const listCauses = (plan: Plan): readonly { readonly label: string; readonly ids: readonly string[] }[] =>
+  hops.flatMap(({ causes }) => causes.map((cause) => ({ label: nameCause(plan, cause), ids: idsOf(cause) })));
 
 export const describeAbsent = ({ unbounded }: Plan, id: string): string => (unbounded.includes(id) ? 'unbounded' : '–');
 
 function causeRow(plan: Plan, cause: string): Cell[] | undefined {
-  const [label, ids] = [`· ${labelOf(`duplicates.${cause}`)}`, idsOf(cause)];
+  const [label, ids] = [`· ${nameCause(plan, cause)}`, idsOf(cause)];
   return ids.some((id) => plan.unbounded.includes(id))
     ? [label, ...ids.map((id) => amountOf(plan, id) ?? describeAbsent(plan, id))]
     : figureRow(plan, label, ids);

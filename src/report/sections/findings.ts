@@ -1,15 +1,14 @@
 import type { Finding, Level, Plan } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
-import type { FindingBlock, Section } from '../content.ts';
+import type { FindingBlock, Inline, Section } from '../content.ts';
 import { paragraph, templateText } from '../template.ts';
 
 const gravestFirst = levels.toReversed();
 
 /** What a reviewer should know, the gravest first. */
 export function findingsSection(plan: Plan): Section {
-  const sorted = gravestFirst.flatMap((level) => plan.findings.filter((finding) => finding.level === level));
   const none = paragraph('None.');
-  const blocks = sorted.map((finding) => findingBlock(plan, finding));
+  const blocks = plan.findings.map((finding) => findingBlock(plan, finding));
   return { title: 'Findings', blocks: blocks.length === 0 ? [none] : blocks };
 }
 
@@ -19,6 +18,13 @@ export function findingBlock(plan: Plan, { level, rule, message, advice }: Findi
 
 /** How grave a finding is, at a glance. */
 export const levelMarks: Readonly<Record<Level, string>> = { failure: '✗', warning: '!', info: 'i' };
+
+/** The mark of the worst finding that names this metric or input. A verdict never looks worse than its findings. */
+export function markFor({ findings }: Plan, id: string): readonly Inline[] {
+  const level =
+    findings.find(({ figures, inputs = [] }) => figures.includes(id) || inputs.includes(id))?.level ?? 'info';
+  return level === 'info' ? [] : [{ strong: `${levelMarks[level]} `, tone: level }];
+}
 
 const levelWords: Readonly<Record<Level, readonly [one: string, many: string]>> = {
   failure: ['failure', 'failures'],

@@ -1,11 +1,11 @@
-import type { Plan } from '../../model/index.ts';
+import { type Plan, withUsedDefaults } from '../../model/index.ts';
 import type { ResolvedInput } from '../../model/inputs.ts';
 import type { Cell, Section, Table } from '../content.ts';
 import { applicableInputs, inputText, labelColumns, originText, writtenText } from '../template.ts';
 
 /** What the plan was made from. What somebody gave stands out, a line each; defaults follow in few lines. */
 export function inputsSection(plan: Plan): Section | undefined {
-  const inputs = applicableInputs(plan.profile);
+  const inputs = applicableInputs(withUsedDefaults(plan));
   const given = inputs.filter(({ origin }) => origin.kind !== 'default');
   const defaults = inputs.filter(({ origin }) => origin.kind === 'default');
   const blocks = [

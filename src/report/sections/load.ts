@@ -33,9 +33,6 @@ function roughly({ figures }: Plan, id: string): Amount | undefined {
 const printPercent = (fraction: number): string =>
   fraction > 0 && fraction < 0.005 ? '<1%' : `${printSignificant(Math.round(fraction * 100), '1', 3)}%`;
 
-const isLowerBound = ({ provisioning }: Plan): boolean =>
-  provisioning.designs.some((design) => design.selected && design.isLowerBound);
-
 /** An estimate that was within this fraction of every measurement is given as one number. */
 const goodEnough = 0.3;
 
@@ -50,11 +47,7 @@ function describeDatabase(plan: Plan, { iops: limit }: ComparedMachine): readonl
   const [low, high, iops] = ['vcpusLow', 'vcpusHigh', 'iops'].map((name) => roughly(plan, `provision.${name}`));
   if (low === undefined || high === undefined || iops === undefined) return undefined;
   const cpu: readonly Inline[] = high.value < 0.1 ? ['under 0.1 vCPU'] : [low, '–', high, ' vCPUs'];
-  return [
-    isLowerBound(plan) ? 'at least ' : '',
-    ...cpu,
-    ...(limit === undefined ? [] : [' and ', ...describeIops(plan, iops), ' IOPS']),
-  ];
+  return [...cpu, ...(limit === undefined ? [] : [' and ', ...describeIops(plan, iops), ' IOPS'])];
 }
 
 /** Only where draining needs more than the peak. */
@@ -110,12 +103,9 @@ export function listUtilized({ provisioning }: Plan): {
   return { designs, resources: resourceNames.filter(isUsed) };
 }
 
-export function printUtilization(
-  { utilization, isLowerBound: isPartial }: DesignResources,
-  name: ResourceName,
-): string {
+export function printUtilization({ utilization }: DesignResources, name: ResourceName): string {
   const fraction = utilization?.[name];
-  return fraction === undefined ? '–' : `${isPartial ? '≥ ' : ''}${printPercent(fraction)}`;
+  return fraction === undefined ? '–' : printPercent(fraction);
 }
 
 /** The machine that the percentages refer to. */

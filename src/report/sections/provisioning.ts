@@ -25,14 +25,11 @@ interface ResourceColumn {
   readonly read: (resources: Resources) => Amount | string | undefined;
 }
 
-function toAmount(value: number | undefined, unit: Unit, isLowerBound = false): Amount | undefined {
-  return value === undefined ? undefined : { value, unit, ...(isLowerBound && { bound: 'at-least' }) };
-}
+const toAmount = (value: number | undefined, unit: Unit): Amount | undefined =>
+  value === undefined ? undefined : { value, unit };
 
-function toRoughAmount(value: number | undefined, digits: number, isLowerBound: boolean): Amount | undefined {
-  const amount = toAmount(value, '1', isLowerBound);
-  return amount && { ...amount, digits };
-}
+const toRoughAmount = (value: number | undefined, digits: number): Amount | undefined =>
+  value === undefined ? undefined : { value, unit: '1', digits };
 
 const needs: readonly ResourceColumn[] = [
   { head: 'disk', read: ({ diskBytes }) => toAmount(diskBytes, 'B') },
@@ -48,14 +45,14 @@ const needs: readonly ResourceColumn[] = [
     head: 'hot index',
     read: ({ memoryBytes, diskBytes }) => (diskBytes === undefined ? undefined : toAmount(memoryBytes, 'B')),
   },
-  { head: 'WAL', read: ({ walPerSecond, isLowerBound }) => toAmount(walPerSecond, 'B/s', isLowerBound) },
+  { head: 'WAL', read: ({ walPerSecond }) => toAmount(walPerSecond, 'B/s') },
   { head: 'write units/s at peak', read: ({ peakWriteUnits: units }) => toAmount(units && Math.ceil(units), '1') },
 ];
 
 /** The summary has a line of its own for these. */
 const load: readonly ResourceColumn[] = [
-  { head: 'vCPUs', read: ({ vcpus, isLowerBound }) => toRoughAmount(vcpus && Math.max(vcpus, 0.01), 2, isLowerBound) },
-  { head: 'IOPS', read: ({ iops, isLowerBound }) => toRoughAmount(iops && Math.ceil(iops), 3, isLowerBound) },
+  { head: 'vCPUs', read: ({ vcpus }) => toRoughAmount(vcpus && Math.max(vcpus, 0.01), 2) },
+  { head: 'IOPS', read: ({ iops }) => toRoughAmount(iops && Math.ceil(iops), 3) },
 ];
 
 const price: ResourceColumn = {
@@ -80,7 +77,7 @@ function tabulate(head: string, rows: readonly (readonly [Cell, Resources])[]): 
 }
 
 const listSized = ({ provisioning }: Plan): readonly DesignResources[] =>
-  provisioning.designs.filter(({ dataBytes, isLowerBound }) => dataBytes !== undefined || isLowerBound);
+  provisioning.designs.filter(({ dataBytes }) => dataBytes !== undefined);
 
 const countReplicas = (replicas: number): string => `${replicas} ${replicas === 1 ? 'replica' : 'replicas'}`;
 
@@ -114,9 +111,6 @@ export function summarizeProvisioning(plan: Plan): Section | undefined {
   if (plan.cost !== undefined) return provisioningSection(plan);
   const design = listSized(plan).find(({ selected }) => selected);
   if (design === undefined) return undefined;
-  if (design.isLowerBound) {
-    return { title: 'Provisioning', blocks: [paragraph(`depends on the dedup window. ${costHint}`)] };
-  }
   const clauses = needs.flatMap(({ head, read }): Text[] => {
     const amount = read(design);
     return typeof amount === 'object' && amount.value > 0 ? [[amount, ` ${head}`]] : [];

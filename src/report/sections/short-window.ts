@@ -1,7 +1,8 @@
-import type { DelayCheck, Plan, ShortWindow } from '../../model/index.ts';
+import { type DelayCheck, type Plan, type ShortWindow, storeOf } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import { amountOf, type Inline, type Section } from '../content.ts';
 import { paragraph, present, tableOf, templateText } from '../template.ts';
+import { markFor } from './findings.ts';
 
 const mechanisms: Readonly<Record<DelayCheck['removedBy'], string>> = {
   window: 'covered',
@@ -12,34 +13,29 @@ const mechanisms: Readonly<Record<DelayCheck['removedBy'], string>> = {
 
 /** How the selected design deals with one delay. An assumed delay gets no tick. */
 export function describeDelayCheck({ assumed }: ShortWindow, { id, covered, removedBy }: DelayCheck): string {
-  if (covered === undefined) return 'not checked';
+  if (covered === undefined) return removedBy === 'window' ? 'covered as assumed' : 'not checked';
   if (!covered) return '✗ not covered';
   const isAssumed = assumed.includes('horizons.outage')
     ? removedBy === 'window'
-    : id === 'outbox' && assumed.length > 0;
+    : id === 'outbox' && assumed.includes('outbox.outage');
   return isAssumed ? 'covered as assumed' : `✓ ${mechanisms[removedBy]}`;
 }
 
-function describeCoverage(plan: Plan, { delays, covered, missing, assumed }: ShortWindow): string {
-  if (covered === undefined) {
-    const length = plan.figures.has('narrowCheck.window') ? '{narrowCheck.window}, not checked' : 'unknown';
-    return `${length}. Set ${missing.join(' and ')}.`;
-  }
+function describeCoverage(plan: Plan, { delays, covered, assumed }: ShortWindow): string {
   const missed = delays.find((delay) => delay.covered === false);
   if (missed !== undefined) return `{narrowCheck.window} does not cover ${missed.label} ({${missed.figure}}).`;
   const causes = delays.filter(({ id, removedBy }) => removedBy === 'window' && id !== 'deadLetter');
   const [window = 0, required = 0] = ['narrowCheck.window', 'narrowCheck.required'].map(
     (id) => plan.figures.get(id)?.value,
   );
-  const isLagged = required > causes.reduce((sum, { figure }) => sum + (plan.figures.get(figure)?.value ?? 0), 1);
+  const isLagged =
+    assumed.includes('horizons.outage') ||
+    (storeOf(plan.profile).ttl !== undefined && plan.figures.has('outage.recoveryTime'));
   const isDrained = (plan.figures.get('outage.drainTime')?.value ?? 0) > 0;
   const lag = `a consumer outage${isDrained ? ' and its drain' : ''}`;
   const delay = `${[...causes.map(({ label }) => label), ...(isLagged ? [lag] : [])].join(' plus ')} ({narrowCheck.required})`;
-  if (!covered) return `{narrowCheck.window} does not cover ${delay}.`;
-  const proviso = assumed
-    .map((path) => ` The ${path === 'outbox.outage' ? 'relay' : 'consumer'} outage is an assumption: set ${path}.`)
-    .join('');
-  return `{narrowCheck.window} covers ${delay} with ${describeMargin(window, required)}.${proviso}`;
+  if (covered === false) return `{narrowCheck.window} does not cover ${delay}.`;
+  return `{narrowCheck.window} covers ${delay}${assumed.length === 0 ? '' : ', as assumed,'} with ${describeMargin(window, required)}.`;
 }
 
 /** How much longer a window is than the delay that it covers. */
@@ -56,7 +52,7 @@ export function describeShortWindow(plan: Plan, window: ShortWindow): readonly I
     sentences.push('A consumer outage of {horizons.outage} grows the dedup table to {narrowCheck.outageBytes}.');
   }
   const text = [templateText(sentences.join(' '), plan)].flat();
-  if (window.covered === false) return [{ strong: '✗ ', tone: 'failure' }, ...text];
+  if (window.covered === false) return [...markFor(plan, 'narrowCheck.window'), ...text];
   return window.covered === true && window.assumed.length === 0 ? [{ strong: '✓ ', tone: 'good' }, ...text] : text;
 }
 

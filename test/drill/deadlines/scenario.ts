@@ -1,4 +1,5 @@
-import { applyCorrections } from '../../../src/model/capacity/cure.ts';
+import { toValues } from '../../../src/model/capacity/cure.ts';
+import { withValues } from '../../../src/model/inputs.ts';
 import { type Profile, quantity } from '../../../src/model/inputs/profile.ts';
 import type { QuantityPath } from '../../../src/model/inputs/index.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
@@ -23,7 +24,7 @@ export function planScenario(given: Given): Scenario {
     predict: (metric) => figures.get(metric)?.value,
     cures: (cure?.options ?? []).map((option) => ({
       fix: option.map(({ text }) => text).join(', and '),
-      profile: applyCorrections(profile, option),
+      profile: withValues(profile, toValues(option)),
     })),
   };
 }

@@ -132,9 +132,13 @@ describe('provider calls', () => {
 });
 
 describe('cost', () => {
-  test('is unknown while the short dedup window is', () => {
+  test('is that of 10 min of upstream resends if they are not set', () => {
     const { cost, recommendation } = kafka({ 'cost.service': 'aws-rds' });
-    expect(cost).toMatchObject({ monthly: null, problem: expect.stringContaining('producer.upstreamHorizon') });
+    const costWith = (delay: string) =>
+      kafka({ 'cost.service': 'aws-rds', 'producer.upstreamHorizon': delay }).cost?.monthly;
+    expect(cost?.problem).toBeUndefined();
+    expect(cost?.monthly).toBe(costWith('10 min'));
+    expect(cost?.monthly).toBeLessThan(costWith('1 d') ?? 0);
     expect(recommendation.key).toBe(kafka({}).recommendation.key);
   });
 

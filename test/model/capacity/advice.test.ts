@@ -3,6 +3,7 @@ import { presetNames, profileSources } from '../../../src/files/profile-files.ts
 import { type Profile, quantity, withValues } from '../../../src/model/inputs/profile.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
+import { unscaled } from '../given.ts';
 
 function load(preset: string, times: number, given: Record<string, string> = {}): Profile {
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
@@ -43,10 +44,10 @@ test.each(['kafka-to-postgres', 'sqs-to-postgres', 'payments-ledger'])(
 
 test('a larger batch is advised with its longer transaction', () => {
   // 12 partitions and a peak of 15,000 msg/s allow 0.8 ms per message: b ÷ (3 ms + (b − 1) × 0.2 ms) needs b ≥ 4.7.
-  const { changes } = plan(load('kafka-to-postgres', 10)).recommendation;
+  const { changes } = plan(load('kafka-to-postgres', 10, unscaled)).recommendation;
   expect(changes).toContainEqual(expect.objectContaining({ value: 5, text: expect.stringContaining('3.8 ms') }));
   // No batch reaches 50,000 msg/s per partition.
-  const advised = plan(load('kafka-to-postgres', 400)).recommendation.changes;
+  const advised = plan(load('kafka-to-postgres', 400, unscaled)).recommendation.changes;
   expect(advised.filter(({ limit }) => limit === 'position.partition-ceiling').map(({ input }) => input)).toEqual([
     'source.partitions',
   ]);
@@ -54,7 +55,7 @@ test('a larger batch is advised with its longer transaction', () => {
 
 test('a small database is told the size that carries its present load as well', () => {
   // (1 vCPU in use + 1.47 for the consumer) ÷ 70%.
-  const given = { 'provision.existing.vcpus': '1.25', 'provision.existing.utilization': '80%' };
+  const given = { ...unscaled, 'provision.existing.vcpus': '1.25', 'provision.existing.utilization': '80%' };
   expect(plan(load('payments-ledger', 1, given)).recommendation.changes.at(-1)).toMatchObject({
     text: 'a database with 4 vCPUs',
     with: { 'provision.existing.utilization': 0.25 },

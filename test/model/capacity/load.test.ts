@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, inbox, planOn, valueOf } from '../cost/priced.ts';
 import { planWith } from '../agreement/combinations.ts';
+import { unscaled } from '../given.ts';
 import { sampleCases } from '../../sample-cases.ts';
 
 const partitions: Given = { design: 'time-partitioned-inbox' };
@@ -90,8 +91,8 @@ describe('the purchase', () => {
   });
 
   test('two shards cost twice as much as one with half the throughput', () => {
-    const one = planOn('aws-rds', { ...inbox, 'workload.throughput': '5000/s' });
-    const two = planOn('aws-rds', { ...inbox, 'workload.throughput': '10000/s', 'provision.shards': '2' });
+    const one = planOn('aws-rds', { ...inbox, ...unscaled, 'workload.throughput': '5000/s' });
+    const two = planOn('aws-rds', { ...inbox, ...unscaled, 'workload.throughput': '10000/s', 'provision.shards': '2' });
     expect(valueOf(two, 'provision.iops')).toSatisfy(near(valueOf(one, 'provision.iops'), 0.001));
     expect(valueOf(two, 'cost.total')).toSatisfy(near(2 * valueOf(one, 'cost.total'), 0.001));
   });
@@ -121,7 +122,7 @@ describe('the verdict', () => {
     'inbox.store': 'postgres',
   };
   const rulesOf = (given: Given) =>
-    planWith(given)
+    planWith({ ...unscaled, ...given })
       .findings.map(({ rule }) => rule)
       .filter((rule) => rule === 'store.overloaded' || rule === 'store.near-capacity');
 
@@ -137,16 +138,17 @@ describe('the verdict', () => {
   });
 
   test('names the bottleneck and the way out', () => {
-    const headlineOf = (given: Given): string => {
-      const planned = planWith(given);
-      return fillTemplate(planned.recommendation.headline, planned);
+    const overloadOf = (given: Given): string => {
+      const planned = planWith({ ...unscaled, ...given });
+      const finding = planned.findings.find(({ rule }) => rule === 'store.overloaded');
+      return fillTemplate(`${finding?.message} ${finding?.advice}`, planned);
     };
-    expect(headlineOf({ ...log, 'workload.throughput': '500000/s' })).toMatch(/245 to 734 vCPUs.* 6 shards\./);
+    expect(overloadOf({ ...log, 'workload.throughput': '500000/s' })).toMatch(/245 to 734 vCPUs.* 6 shards\./);
     const small = { 'inbox.store': 'postgres', 'provision.existing.iops': '1000', 'inbox.memory': '1 GB' };
-    expect(headlineOf(small)).toMatch(/IOPS, and your database has 1,000\. This needs time-ordered keys, or /);
+    expect(overloadOf(small)).toMatch(/IOPS, and your database has 1,000\. Use time-ordered keys, or /);
   });
 
-  test('counts the load of a design whose dedup window is unknown', () => {
+  test('counts the load of a design whose dedup window is assumed', () => {
     const { 'producer.upstreamHorizon': _, ...unsized } = log;
     expect(rulesOf({ ...unsized, 'workload.throughput': '500000/s' })).toEqual(['store.overloaded']);
   });

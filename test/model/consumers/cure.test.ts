@@ -20,7 +20,7 @@ const textsOf = ({ cure }: Plan) => cure?.options.map((option) => option.map(({ 
 /** The advice as a user would enter it. */
 function follow(given: Given, option: Cure['options'][number]): Given {
   const entered = option.map(({ input, value }) => {
-    const isCount = /batch$|fetch|prefetch|retry|deliveries/.test(input);
+    const isCount = /batch$|fetch|prefetch|retry|deliveries|instances|concurrency|partitions/.test(input);
     return [input, isCount ? String(value) : input === 'source.backoff' ? `[${value} s]` : `${value} s`];
   });
   // The two are one setting, and a profile should state only one of them.
@@ -76,7 +76,7 @@ describe('a visibility timeout below the processing time', () => {
     expect(planned.cure?.duplicates).toEqual({ case: 'mean', before: 864, after: 0 });
   });
 
-  test('does not lead if other causes are far larger', () => {
+  test('leads as the first warning, and counts only its own duplicates if other causes are far larger', () => {
     const planned = planOf({
       'source.kind': 'queue',
       'workload.throughput': '1/s',
@@ -85,7 +85,9 @@ describe('a visibility timeout below the processing time', () => {
       'consumer.slowShare': '0.01%',
       'producer.upstreamRetryRate': '5%',
     });
-    expect(planned.cure).toBeUndefined();
+    expect(planned.findings[0]).toMatchObject({ rule: 'lease.shorter-than-work', level: 'warning' });
+    // 0.01% of 86,400 messages run twice. The 4,320 upstream resends cause no finding.
+    expect(planned.cure?.duplicates).toEqual({ case: 'mean', before: expect.closeTo(8.64), after: 0 });
     expect(planned.findings.find(({ rule }) => rule === 'lease.shorter-than-work')?.advice).toMatch(
       /source.lease to 2 min/,
     );
@@ -363,6 +365,7 @@ test('planning again with any option of a cure removes its cause', () => {
         ids.filter(
           (id) => (valueOf(after, `duplicates.${id}`) ?? 0) > 0 || after.unbounded.includes(`duplicates.${id}`),
         ),
+        JSON.stringify([given, option]),
       ).toEqual([]);
       return option;
     });

@@ -59,7 +59,7 @@ type Busy = ReturnType<typeof busyOf>;
 /** From delivery to acknowledgement: as long as the work takes, and as long as the handler is allowed to take. */
 export function holdsOf(inputs: Inputs) {
   const underLease = (seconds: number): number => onlyWith(read(inputs, 'lease.firstInterval'), seconds);
-  const stoppedAfter = shortestOf(read(inputs, 'consumer.functionTimeout'), read(inputs, 'consumer.timeLimit'));
+  const stoppedAfter = read(inputs, 'run.timeLimit');
   const before = firstGiven(read(inputs, 'consumer.batchWindow'), 0);
   const after = firstGiven(read(inputs, 'consumer.acknowledgeInterval'), 0);
   return {

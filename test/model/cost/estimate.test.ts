@@ -3,6 +3,7 @@ import { presetNames, profileSources } from '../../../src/files/profile-files.ts
 import { plan } from '../../../src/model/plan/plan.ts';
 import { Variation } from '../../../src/model/evaluation/variation.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
+import { unscaled } from '../given.ts';
 import { flatInbox, type Given, inbox, loadExample, planOn, valueOf } from './priced.ts';
 import { selectedSheetFor } from '../../../src/model/explore/selected-sheet.ts';
 
@@ -70,7 +71,7 @@ test.each<[string, string, Given]>([
 });
 
 test('has no cost if nothing is large enough', () => {
-  const { cost, figures } = planOn('aws-rds', { ...inbox, 'workload.throughput': '80000/s' });
+  const { cost, figures } = planOn('aws-rds', { ...inbox, ...unscaled, 'workload.throughput': '80000/s' });
   expect(cost?.problem).toMatch(/^--set cost.service: no instance of aws-rds is large enough/);
   expect([cost?.monthly, figures.has('cost.monthly')]).toEqual([null, false]);
 });
@@ -78,8 +79,9 @@ test('has no cost if nothing is large enough', () => {
 test.each(['aws-rds', 'aws-dynamodb', 'aws-elasticache'])(
   'a variation on %s selects design and size anew',
   (service) => {
+    // A variation keeps the batch and the shards.
     const variation = new Variation(
-      loadExample({ 'cost.service': service }),
+      loadExample({ ...unscaled, 'cost.service': service }),
       ['workload.throughput'],
       selectedSheetFor,
     );
@@ -88,7 +90,7 @@ test.each(['aws-rds', 'aws-dynamodb', 'aws-elasticache'])(
       variation.set(0, rate);
       evaluate();
       expect(variation.read('cost.monthly')).toBeCloseTo(
-        valueOf(planOn(service, { 'workload.throughput': `${rate}/s` })),
+        valueOf(planOn(service, { ...unscaled, 'workload.throughput': `${rate}/s` })),
         6,
       );
     }

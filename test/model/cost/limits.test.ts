@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { flatInbox, type Given, planOn, valueOf } from './priced.ts';
 
-/** An inbox of this many GiB: 1,024 msg/s of 1 KiB rows, for 1,024 s per GiB. */
+/** An inbox of this many GiB on one shard: 1,024 msg/s of 1 KiB rows, for 1,024 s per GiB. */
 const sized = (gibibytes: number): Given => ({
   ...flatInbox,
   'workload.throughput': '1024/s',
   'inbox.rowSize': '1024 B',
   'inbox.window': `${gibibytes * 1024} s`,
   'provision.headroom': '0%',
+  'provision.shards': '1',
 });
 
 describe('storage limits', () => {

@@ -87,11 +87,12 @@ test.each<[string, Given, number]>([
   expect(valueOf({ ...email, ...given }, 'claim.expiry')).toBe(seconds);
 });
 
-test('the recommendation says whether the claim expiry is assumed', () => {
-  expect(planOf(email).recommendation.headline).toContain('after {claim.expiry} (assumed; set inbox.claim.expiry).');
-  expect(planOf({ ...email, 'inbox.claim.expiry': '2 min' }).recommendation.headline).toContain(
-    'after {claim.expiry}.',
-  );
+test('the recommendation names the claim expiry, and the decisions say whether it is chosen', () => {
+  const plans = [planOf(email), planOf({ ...email, 'inbox.claim.expiry': '2 min' })];
+  for (const { recommendation } of plans) expect(recommendation.headline).toContain('after {claim.expiry}.');
+  const [chosen, stated] = plans.map(({ decisions }) => decisions.find(({ input }) => input === 'inbox.claim.expiry'));
+  expect(chosen).toMatchObject({ kind: 'chosen', value: 60 });
+  expect(stated).toBeUndefined();
 });
 
 describe('keys in another store', () => {

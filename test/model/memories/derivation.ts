@@ -42,7 +42,7 @@ function inboxMemoryOf(inputs: Inputs, known: Inputs) {
   const peakFactor = read(inputs, 'workload.peakFactor');
   const handlers = read(inputs, 'workload.handlers');
   const bytesPerRow = read(known, 'inbox.bytesPerRow');
-  const window = read(inputs, 'inbox.window');
+  const window = read(known, 'window.configured');
   const asked = read(known, 'window.requested');
   const ownAge = onlyWith(read(inputs, 'memory.expiresKeys'), window);
   const rows = read(inputs, 'inbox.rowRetention');
@@ -332,7 +332,7 @@ function defaultExpiryOf(inputs: Inputs): number {
   const latest = present(timeout) ? waits - timeout / 2 : waits / 2;
   const twice = 2 * read(inputs, 'inbox.claim.held');
   const work = twice >= 60 ? 60 * roundedUp(twice / 60) : twice;
-  const needed = firstGiven(work, read(inputs, 'consumer.functionTimeout'), read(inputs, 'consumer.timeLimit'));
+  const needed = firstGiven(work, read(inputs, 'run.timeLimit'));
   const allowed = latest < wanted ? latest : wanted;
   return needed > allowed ? needed : allowed;
 }

@@ -19,6 +19,11 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'any one of the memories stands for a horizon that nobody gave: it is within the longest of them',
   },
   {
+    figures: /^window\.configured$/,
+    change: /^(?<days>.+) \+ 0 \* window\.required → \k<days> - 0 \* window\.required$/,
+    because: 'the last term is zero, or absent for an unbounded delay, so its sign has no effect',
+  },
+  {
     figures: /^window\.required$/,
     change:
       /→ longest\((?:horizon\.\w+, ){0,2}broker\.required, (?:horizon\.\w+, ){0,2}horizon\.redelivery, horizon\.outage, /,

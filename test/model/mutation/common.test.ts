@@ -44,6 +44,17 @@ const corners: readonly Inputs[] = [
   // The last buffered message is done at its timeout: exactly, and but for a rounding error.
   { ...fullBuffer, 'consumer.buffer': 4, 'consumer.workTime': 2, 'lease.inBuffer': 8 },
   { ...fullBuffer, 'consumer.buffer': 3, 'consumer.workTime': 0.1, 'lease.inBuffer': 0.3, 'lease.refusesLate': 1 },
+  // Keys expire after the chosen window, before their generation is dropped, and no other limit hides the difference.
+  {
+    'memory.windowSaid': Number.NaN,
+    'memory.generations': 2,
+    'inbox.generationPeriod': 1e9,
+    'inbox.lateness': 60,
+    'inbox.rowRetention': Number.NaN,
+    'inbox.countLimit': Number.NaN,
+    'inbox.sizeLimit': Number.NaN,
+    'inbox.availableMemory': Number.NaN,
+  },
   // A backlog that the handlers cannot drain in a day.
   {
     ...fullBuffer,

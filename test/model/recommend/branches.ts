@@ -8,6 +8,8 @@ export interface Branch {
   readonly parts: readonly string[];
   /** Words of the headline. */
   readonly headline: string;
+  /** Words of the advice of the first finding, if the plan needs a fix. */
+  readonly advice?: string;
   /** Words of a reason. */
   readonly reason: string;
   /** A condition that a code review has to check, or that decides. */
@@ -255,10 +257,11 @@ export const branches: readonly Branch[] = [
   },
   {
     about: 'a queue, and a window that is too short',
-    given: { ...crashes, 'horizons.redelivery': '10 d' },
+    given: { ...crashes, 'inbox.window': '7 d', 'horizons.redelivery': '10 d' },
     design: 'keyed-inbox',
     parts: ['drop-partitions'],
-    headline: 'Use a window of at least 10 d',
+    headline: 'drop old partitions by event time',
+    advice: 'at least 10 d',
     reason: 'The window is too short: it is 7 d, and 10 d is required',
     condition: 'window-covers-the-horizons',
   },
@@ -290,7 +293,8 @@ export const branches: readonly Branch[] = [
     },
     design: 'keyed-inbox',
     parts: [],
-    headline: 'Use a window of at least 5 min',
+    headline: 'delete old rows in batches',
+    advice: 'at least 5 min',
     reason: 'The window is too short',
     condition: 'window-covers-the-horizons',
   },

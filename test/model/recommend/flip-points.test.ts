@@ -2,11 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { evaluateProfile } from '../../../src/model/evaluation/evaluation.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { FlipPoint, Plan } from '../../../src/model/results/plan.ts';
-import { type Given, log, profileOf } from '../given.ts';
-import { withValues } from '../../../src/model/inputs/profile.ts';
+import { type Given, log, profileOf, unscaled } from '../given.ts';
+import { quantity, withValues } from '../../../src/model/inputs/profile.ts';
 
 const call: Given = { 'effect.kind': 'external-call', 'effect.transactional': 'false' };
 const topics: Given = { ...log, 'effect.kind': 'broker-write', 'effect.transactional': 'false' };
+const busy: Given = { ...log, 'workload.throughput': '5000/s', 'effect.transactionTime': '4 ms' };
 
 const profiles: Readonly<Record<string, Given>> = {
   'the worked example': {
@@ -24,7 +25,8 @@ const profiles: Readonly<Record<string, Given>> = {
     'producer.upstreamHorizon': '1 h',
     'horizons.producerRetry': '2 min',
   },
-  'a position too slow already': { ...log, 'workload.throughput': '5000/s', 'effect.transactionTime': '4 ms' },
+  'a position too slow already': { ...busy, ...unscaled },
+  'a position that keeps up with a chosen batch': busy,
   'commits by count': { ...log, 'consumer.commitEvery': '500 msg', 'producer.retryRate': '0.05%' },
   'commits by a timer and a count': {
     ...log,
@@ -78,10 +80,19 @@ const profiles: Readonly<Record<string, Given>> = {
     'producer.brokerCountLimit': '1M msg',
     'horizons.producerRetry': '1 min',
   },
+  'a broker window that is longer than the stated window': {
+    ...call,
+    'inbox.window': '2 min',
+    'producer.retryRate': '0.1%',
+    'producer.brokerWindow': '5 min',
+    'horizons.producerRetry': '1 min',
+  },
 };
 
 /** Just beside a value, well beyond its rounding. */
 const beside = 1e-3;
+
+const batchOf = ({ profile }: Plan): number => quantity(profile, 'inbox.messagesPerTransaction') ?? 1;
 
 const every = Object.entries(profiles).flatMap(([about, given]) =>
   plan(profileOf(given)).recommendation.flipPoints.map((crossing): [string, string, Given, FlipPoint] => [
@@ -107,6 +118,12 @@ describe.each(every)('%s: %s', (_about, _name, given, crossing) => {
     if (changes.kind === 'finding') {
       const speaks = ({ findings }: Plan): boolean => findings.some(({ rule }) => rule === changes.rule);
       expect([speaks(before), speaks(beyond)]).toEqual([!changes.appears, changes.appears]);
+    } else if (changes.kind === 'figures') {
+      // The planner avoids a finding with a larger batch.
+      expect(batchOf(beyond)).toBeGreaterThan(batchOf(before));
+      expect(crossing.text).toBe(`The plan needs ${batchOf(beyond)} messages per transaction.`);
+      expect(beyond.recommendation.name).toBe(before.recommendation.name);
+      expect(beyond.recommendation.limits).toEqual([]);
     } else {
       expect(changes.kind).toBe('design');
       expect(before.recommendation.name).toBe(plan(profileOf(given)).recommendation.name);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Given } from '../given.ts';
+import { type Given, unscaled } from '../given.ts';
 import { failuresOf, findingOf, planned, rejectionOf } from './planned.ts';
 import { stores } from '../../../src/model/stores/index.ts';
 
@@ -44,11 +44,14 @@ describe('capacity', () => {
   const huge: Given = { 'workload.throughput': '200000/s', 'consumer.drainRate': '1M/s' };
 
   test('each change is the smallest that removes the limit', () => {
-    const large: Given = { ...huge, 'workload.throughput': '6200/s' };
-    const { feasible, changes = [], headline } = planned(large, 'kafka-to-postgres').recommendation;
+    const large: Given = { ...huge, ...unscaled, 'workload.throughput': '6200/s' };
+    const plan = planned(large, 'kafka-to-postgres');
+    const { feasible, changes = [] } = plan.recommendation;
     expect(feasible).toBe(false);
     // 18,600 msg/s at peak × 3 ms is 55.8 messages in progress. On 12 partitions, b ÷ (2.8 ms + b × 0.2 ms) needs b = 6.3.
-    expect(headline).toContain('56 partitions, or 7 messages per transaction (about 4.2 ms each)');
+    expect(findingOf(plan, 'position.partition-ceiling')?.advice).toContain(
+      '56 partitions, or 7 messages per transaction (about 4.2 ms each)',
+    );
     expect(changes).toHaveLength(2);
     for (const { input, value } of changes) {
       const at = (count: number): Given => ({
@@ -64,7 +67,12 @@ describe('capacity', () => {
 
   test("a batch beyond DynamoDB's 100 items per transaction is not offered", () => {
     const { changes } = planned({ ...huge, 'effect.system': 'dynamodb' }, 'kafka-to-postgres').recommendation;
-    expect(changes).toMatchObject([{ input: 'source.partitions' }]);
+    expect(changes).toMatchObject([
+      // 600,000 msg/s at peak take two write units each, and an offset item is sized for 70% of 1,000.
+      { limit: 'store.overloaded', input: 'source.partitions', value: 1715 },
+      // 600,000 msg/s × 3 ms.
+      { limit: 'position.partition-ceiling', input: 'source.partitions', value: 1800 },
+    ]);
   });
 
   test('is unknown without a transaction or processing time', () => {

@@ -6,7 +6,7 @@ import { branches } from './branches.ts';
 /** With this limit, the 7 GB of the test workload are not a small inbox. */
 const strict: Given = { 'inbox.small.bytes': '1 GB' };
 
-describe.each(branches)('$about', ({ given, design, parts, headline, reason, condition }) => {
+describe.each(branches)('$about', ({ given, design, parts, headline, advice, reason, condition }) => {
   const planned = planOf({ ...strict, ...given });
   const { recommendation } = planned;
   const filled = (text: string): string => fillTemplate(text, planned);
@@ -19,6 +19,11 @@ describe.each(branches)('$about', ({ given, design, parts, headline, reason, con
     expect(filled(recommendation.headline)).toContain(headline);
     expect(recommendation.reasons.map(filled).join(' ')).toContain(reason);
   });
+
+  if (advice !== undefined)
+    test('gives the fix in its first finding', () => {
+      expect(filled(planned.findings[0]?.advice ?? '')).toContain(advice);
+    });
 
   test('names three numbers that decide it, each in the plan', () => {
     expect(recommendation.decidedBy).toHaveLength(3);

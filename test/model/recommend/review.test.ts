@@ -29,9 +29,9 @@ test.each(inputs.design.choices)('%s can be reviewed even where it makes no sens
 });
 
 describe('a window that is too short', () => {
-  test('fails if the user stated it, and the finding names the rejected inbox', () => {
+  test('is a note if the inbox is not selected, and the finding names the rejected inbox', () => {
     const finding = findingOf(ledger({ 'inbox.window': '1 h' }), 'window.not-covered');
-    expect(finding).toMatchObject({ level: 'failure', concerns: { design: 'keyed-inbox', role: 'alternative' } });
+    expect(finding).toMatchObject({ level: 'info', concerns: { design: 'keyed-inbox', role: 'alternative' } });
     expect(finding?.message).toContain('inbox table (not recommended)');
   });
 
@@ -39,10 +39,23 @@ describe('a window that is too short', () => {
     expect(failuresOf(ledger({ 'inbox.window': '1 h', design: 'stored-offsets' }))).toEqual([]);
   });
 
-  test.each(['log', 'queue'])('is a note on a %s if it is the default, until an inbox is reviewed', (kind) => {
-    const given = { 'workload.throughput': '2000/s', 'source.kind': kind, 'horizons.replay': '30 d' };
-    expect(findingOf(planned(given), 'window.not-covered')?.level).toBe('info');
+  const replayed: Given = { 'workload.throughput': '2000/s', 'horizons.replay': '30 d' };
+
+  test.each([
+    ['log', 'info'],
+    ['queue', 'failure'],
+  ])('on a %s has the level %s, and fails if an inbox is reviewed', (kind, level) => {
+    const given = { ...replayed, 'source.kind': kind, 'inbox.window': '7 d' };
+    expect(findingOf(planned(given), 'window.not-covered')?.level).toBe(level);
     expect(failuresOf(planned({ ...given, design: 'keyed-inbox' }))).toEqual(['window.not-covered']);
+  });
+
+  test.each(['log', 'queue'])('is never chosen by the planner on a %s', (kind) => {
+    const given = { ...replayed, 'source.kind': kind };
+    const reviewed = planned({ ...given, design: 'keyed-inbox' });
+    expect(findingOf(planned(given), 'window.not-covered')).toBeUndefined();
+    expect(failuresOf(reviewed)).toEqual([]);
+    expect(reviewed.decisions).toContainEqual(expect.objectContaining({ input: 'inbox.window', value: 30 * 86_400 }));
   });
 });
 

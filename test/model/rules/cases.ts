@@ -1,4 +1,4 @@
-import { type Given, log } from '../given.ts';
+import { type Given, log, unscaled } from '../given.ts';
 import { memoryCases } from './memory-cases.ts';
 
 /** One rule with a profile in which it speaks and one in which it is silent, told apart by what it is about. */
@@ -47,8 +47,8 @@ const window: readonly RuleCase[] = [
   {
     // 12 partitions, each with one commit per 3.2 ms.
     rule: 'position.flush-ceiling',
-    speaks: { ...log, 'inbox.store': 'postgres', 'workload.throughput': '4000/s' },
-    silent: { ...log, 'inbox.store': 'postgres', 'workload.throughput': '3700/s' },
+    speaks: { ...log, ...unscaled, 'inbox.store': 'postgres', 'workload.throughput': '4000/s' },
+    silent: { ...log, ...unscaled, 'inbox.store': 'postgres', 'workload.throughput': '3700/s' },
     says: 'only 3,750 msg/s',
   },
   {
@@ -211,8 +211,8 @@ const broker: readonly RuleCase[] = [
   },
   {
     rule: 'position.partition-ceiling',
-    speaks: { ...log, 'workload.throughput': '5000/s', 'effect.transactionTime': '4 ms' },
-    silent: { ...log, 'workload.throughput': '2000/s', 'effect.transactionTime': '4 ms' },
+    speaks: { ...log, ...unscaled, 'workload.throughput': '5000/s', 'effect.transactionTime': '4 ms' },
+    silent: { ...log, ...unscaled, 'workload.throughput': '2000/s', 'effect.transactionTime': '4 ms' },
     says: '3,000 msg/s',
   },
   {
@@ -306,6 +306,19 @@ const consumers: readonly RuleCase[] = [
     speaks: { 'source.backoff': '[1 s, 5 s, 30 s]', 'consumer.slowTime': '8 s', 'consumer.slowShare': '1%' },
     silent: { 'source.backoff': '[10 s, 30 s]', 'consumer.slowTime': '8 s', 'consumer.slowShare': '1%' },
     says: 'takes 8 s, but source.backoff is 1 s',
+  },
+  {
+    // Six times 30 s are 180 s: 179 s are too short.
+    rule: 'lease.below-function',
+    speaks: { 'source.lease': '179 s', 'consumer.functionTimeout': '30 s' },
+    silent: { 'source.lease': '180 s', 'consumer.functionTimeout': '30 s' },
+    says: '6 times',
+  },
+  {
+    rule: 'lease.below-time-limit',
+    speaks: { 'source.lease': '30 min', 'consumer.timeLimit': '1 h' },
+    silent: { 'source.lease': '61 min', 'consumer.timeLimit': '1 h' },
+    says: 'may run for 1 h (consumer.timeLimit), but source.lease is 30 min',
   },
   {
     rule: 'lease.never-settles',
@@ -559,7 +572,8 @@ const practices: readonly RuleCase[] = [
     rule: 'outbox.claim-shorter-than-batch',
     speaks: { 'outbox.claimLease': '1 min', 'outbox.publishTime': '1 s', 'outbox.relays': '5' },
     silent: { 'outbox.claimLease': '2 min', 'outbox.publishTime': '1 s', 'outbox.relays': '5' },
-    says: 'Up to 2 relays publish each event',
+    // A batch of 100 takes 100 s, so a second relay publishes each of 8,640,000 events a day.
+    says: 'needs 1 min 40 s for a batch, but its claim lasts 1 min. Other relays publish the same events. This adds up to 8,640,000 msg/day',
   },
   {
     rule: 'outbox.disk-fills-first',
@@ -665,7 +679,7 @@ const reliance: readonly RuleCase[] = [
     rule: 'observed.unexplained',
     speaks: { 'producer.retryRate': '0.1%', 'observed.unique': '1000 msg', 'observed.duplicates': '10 msg' },
     silent: { 'producer.retryRate': '0.1%', 'observed.unique': '1000 msg', 'observed.duplicates': '3 msg' },
-    says: 'is 86,400 msg/day, but the modelled causes explain 8,640 msg/day',
+    says: 'is 86,400 msg/day, but the known rates explain 8,640 msg/day',
   },
   {
     rule: 'inputs.disagree',

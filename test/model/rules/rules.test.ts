@@ -62,6 +62,8 @@ test('a profile that breaks none is silent', () => {
     'horizons.producerRetry': '2 min',
     'source.lease': '1 min',
     'consumer.slowTime': '5 s',
+    'consumer.crashRate': '10/day',
+    'consumer.unacked': '10 msg',
     'practices.key': 'business',
     'practices.reliesOn': 'keyed-inbox',
     'practices.progress': 'after-effect',

@@ -18,10 +18,8 @@ const clients: readonly RuleCase[] = [
     silent: { 'practices.acks': 'all' },
     says: 'no effect',
   },
-  // Six times 30 s are 180 s: 179 s are too short.
-  about('lease.below-function', 'source.lease', '179 s', '180 s', '6 times', { 'consumer.functionTimeout': '30 s' }),
+  // Six times 30 s are 180 s.
   about('lease.not-read', 'practices.sourceRead', 'no', 'yes', '180 s', { 'consumer.functionTimeout': '30 s' }),
-  about('lease.below-time-limit', 'source.lease', '30 min', '61 min', 'second worker', { 'consumer.timeLimit': '1 h' }),
   about('consumer.batch-comes-back-whole', 'consumer.acknowledge', 'batch', 'each', 'whole batch', {
     'source.system': 'sqs-standard',
     'consumer.batch': '10',

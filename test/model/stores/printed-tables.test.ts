@@ -34,9 +34,10 @@ describe('short-window dedup table', () => {
     expect(read('narrowCheck.writesPerSecond')).toBe(16_000);
   });
 
-  test('has a size per minute when its window is unknown', () => {
+  test('has a size per minute, and a size for the assumed resend delay', () => {
     const read = figuresWith({ 'source.kind': 'log', 'workload.throughput': '2000/s' });
-    expect(read('narrowCheck.bytes')).toBeNaN();
+    // 10 min of resends with a margin of 20%.
+    expect(read('narrowCheck.bytes')).toBeCloseTo(12 * 14.4e6);
     expect(read('narrowCheck.bytesPerMinute')).toBe(14.4e6);
   });
 });

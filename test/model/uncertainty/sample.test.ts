@@ -114,7 +114,7 @@ describe('the spread of a figure', () => {
 
 describe('what the samples come to', () => {
   it('is the share of each finding: a window from 3.5 to 10.5 days misses a replay of 7 days half the time', () => {
-    const { findings } = uncertaintyOf(ranged({ 'inbox.window': '3.5 d..10.5 d' }));
+    const { findings } = uncertaintyOf(ranged({ design: 'inbox-table', 'inbox.window': '3.5 d..10.5 d' }));
     const found = findings.find(({ rule }) => rule === 'window.not-covered');
     expect(found?.level).toBe('failure');
     expect(Math.abs((found?.share ?? 0) - 0.5)).toBeLessThan(0.02);

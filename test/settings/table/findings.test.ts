@@ -86,9 +86,9 @@ test('the summary names the message key, and a stated key may have a default', a
 });
 
 test.each([
-  ['6 h', [], '✗ 6 h (measured)'],
-  ['6.998 d', [], '✓ 7 d (measured)'],
-  ['30 d', [], '✓ 30 d (measured)'],
+  ['6 h', [], '✗ The window of 6 h is too short'],
+  ['6.998 d', [], 'Dedup window: 7 d (measured) covers'],
+  ['30 d', [], 'Dedup window: 30 d (measured) covers'],
   ['6 h', ['inbox.window=7d'], 'only if the table, which holds less, is still filling'],
 ])('a measured retention of %s with %j gives "%s"', async (retention, set, verdict) => {
   const { plan } = await planTable(sound, [

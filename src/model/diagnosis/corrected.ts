@@ -1,0 +1,47 @@
+import { toValues } from '../capacity/cure.ts';
+import { evaluateDesign } from '../cost/quote.ts';
+import { nameDesign } from '../designs/choices.ts';
+import { type Configuration, reconfigure } from '../recommend/configuration.ts';
+import type { Correction } from '../results/cure.ts';
+import type { Finding } from '../results/finding.ts';
+import type { CorrectedPlan, Outcome } from '../results/plan.ts';
+import { createRuleContext } from '../rules/rule.ts';
+import { acceptFindings } from './acceptance.ts';
+import { diagnose } from './diagnosis.ts';
+
+function describeOutcome({ context, choice: { selected } }: Configuration): Outcome {
+  const { read } = evaluateDesign(context, selected);
+  const amounts = {
+    bytes: read('provision.dataBytes'),
+    monthly: read('cost.monthly'),
+    usageMonthly: read('cost.usageMonthly'),
+  };
+  const known = Object.entries(amounts).filter(([, amount]) => Number.isFinite(amount));
+  return { ...nameDesign(context.profile, selected), ...Object.fromEntries(known) };
+}
+
+/** One fix can expose the next problem: a longer window needs more disk. */
+const mostFixes = 6;
+
+/** Applies the first fix and then those of the remaining failures, one at a time. Undefined if no finding has a fix. */
+export function correctPlan(stated: Configuration, ranked: readonly Finding[]): CorrectedPlan | undefined {
+  const changes = new Map<string, Correction>();
+  let [configuration, findings] = [stated, ranked];
+  for (let step = 0; step < mostFixes; step++) {
+    const next = findings.find(({ level, fix }) => fix !== undefined && (step === 0 || level === 'failure'));
+    const [option] = next?.fix?.options ?? [];
+    if (option === undefined) break;
+    for (const correction of option) changes.set(correction.input, correction);
+    configuration = reconfigure(configuration.context.profile, toValues(option));
+    const { context, evaluation, choice } = configuration;
+    const all = diagnose(createRuleContext(context.profile, evaluation.read, () => choice));
+    findings = acceptFindings(context.profile, all).findings;
+  }
+  if (changes.size === 0) return undefined;
+  return {
+    changes: [...changes.values()],
+    before: describeOutcome(stated),
+    after: describeOutcome(configuration),
+    failures: findings.filter(({ level }) => level === 'failure').map(({ rule }) => rule),
+  };
+}

@@ -1,0 +1,57 @@
+import { isOpen } from '../inputs/profile.ts';
+import { type Finding, levels } from '../results/finding.ts';
+import { judgeRule } from '../rules/assumptions.ts';
+import { rules } from '../rules/index.ts';
+import type { Rule, RuleContext } from '../rules/rule.ts';
+import type { Judged } from '../rules/scope.ts';
+import { findFix } from './fixes.ts';
+import { listTriggers } from './reads.ts';
+
+/** Adds the triggering inputs and the fix to a failure or warning. */
+function complete(judged: Judged, rule: Rule, context: RuleContext): Finding {
+  const { proposed = {}, assumed = [], question, ...found } = judged;
+  const finding = { ...found, figures: found.figures.filter((id) => context.value(id) !== undefined) };
+  if (finding.level === 'info') return finding;
+  const { profile } = context;
+  const triggers = listTriggers(finding, Object.keys(proposed), rule, context);
+  const isAsked = finding.level === 'warning' && triggers.every((path) => isOpen<string>(profile, path));
+  const { fix, advice = finding.advice } = findFix(judged, rule, context) ?? {};
+  return {
+    ...finding,
+    advice: question === undefined ? advice : `${question} If the assumption is right: ${advice}`,
+    inputs: [...new Set([...triggers, ...assumed])],
+    basis: isAsked || assumed.length > 0 ? 'assumed' : 'stated',
+    ...(fix && { fix }),
+  };
+}
+
+/** Metrics with duplicates or lost messages per day. */
+const perDay = /^(?:duplicates\.(?!share)|loss\.atMostOnce)/;
+
+function countDuplicates({ fix, figures }: Finding, { value }: RuleContext): number {
+  if (fix?.duplicates !== undefined) return fix.duplicates.before ?? Number.MAX_VALUE;
+  return Math.max(0, ...figures.filter((id) => perDay.test(id)).map((id) => value(id) ?? 0));
+}
+
+/** Notes keep the order of the rules. Of the findings that share a cure, its main one comes first. */
+const rate = (finding: Finding, context: RuleContext): readonly number[] =>
+  finding.level === 'info'
+    ? [0]
+    : [
+        levels.indexOf(finding.level),
+        Number(finding.basis === 'stated'),
+        countDuplicates(finding, context),
+        Number(finding.fix?.rules[0] === finding.rule),
+      ];
+
+/** Every finding, the worst first: by level, then stated before assumed, then by duplicates. */
+export function diagnose(context: RuleContext): readonly Finding[] {
+  return rules
+    .flatMap((rule) => {
+      const judged = judgeRule(rule, context);
+      const finding = judged && complete(judged, rule, context);
+      return finding === undefined ? [] : { finding, rating: rate(finding, context) };
+    })
+    .toSorted((one, other) => other.rating.map((part, at) => part - (one.rating[at] ?? 0)).find(Boolean) ?? 0)
+    .map(({ finding }) => finding);
+}

@@ -1,0 +1,79 @@
+import { printEstimate } from '../../units/index.ts';
+import { countDuplicates, describeCure, listCures, toValues } from '../capacity/cure.ts';
+import { listShortfalls } from '../capacity/feasibility.ts';
+import { designOf } from '../designs/index.ts';
+import { inputAt } from '../inputs/index.ts';
+import { reconfigure } from '../recommend/configuration.ts';
+import type { Correction, Cure } from '../results/cure.ts';
+import { levels } from '../results/finding.ts';
+import type { Change, Choice } from '../results/plan.ts';
+import { createRuleContext, type Rule, type RuleContext } from '../rules/rule.ts';
+import { applyRule, type Judged } from '../rules/scope.ts';
+
+type Option = Cure['options'][number];
+
+/** The values that remove a finding, and the advice that goes with them. */
+export interface Fix {
+  readonly fix: Cure;
+  readonly advice: string;
+}
+
+const toCorrection = (input: string, value: number | string | boolean, text: string): Correction => ({
+  input,
+  value: typeof value === 'boolean' ? String(value) : value,
+  text,
+});
+
+const toOption = (remedy: Change | Choice): Option =>
+  Object.entries({ [remedy.input]: remedy.value, ...('with' in remedy && remedy.with) }).map(([input, value]) =>
+    toCorrection(input, value, `use ${remedy.text}`),
+  );
+
+/** The remedies of the check that the finding reports, or of which it is a consequence. */
+function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): Fix | undefined {
+  const design = concerns === undefined ? context.choice().selected : designOf(concerns);
+  const shortfall = listShortfalls(context, design).find(
+    ({ check }) => check.rule === rule || (check.table !== undefined && check.related?.includes(rule) === true),
+  );
+  if (shortfall === undefined) return undefined;
+  const { changes, choices } = shortfall.findRemedies();
+  const remedies = [...choices, ...changes];
+  if (remedies.length === 0) return undefined;
+  return {
+    fix: { rules: [rule], cause: message, options: remedies.map(toOption) },
+    advice: `Use ${remedies.map(({ text }) => text).join(', or ')}.`,
+  };
+}
+
+function describeValue(input: string, value: number | string | boolean): string {
+  const declaration = inputAt(input);
+  const isQuantity = typeof value === 'number' && declaration?.kind === 'quantity';
+  return `set ${input} to ${isQuantity ? printEstimate(value, declaration.unit) : String(value)}`;
+}
+
+/** The values that the rule proposes, if a plan with them no longer has the finding. */
+function testProposal(
+  { proposed = {}, level, message, advice }: Judged,
+  rule: Rule,
+  { profile }: RuleContext,
+): Fix | undefined {
+  const option = Object.entries(proposed).map(([input, value]) =>
+    toCorrection(input, value, describeValue(input, value)),
+  );
+  if (option.length === 0) return undefined;
+  const { context, evaluation, choice } = reconfigure(profile, toValues(option));
+  const after = applyRule(
+    rule,
+    createRuleContext(context.profile, evaluation.read, () => choice),
+  );
+  if (levels.indexOf(after?.level ?? 'info') >= levels.indexOf(level)) return undefined;
+  const duplicates = countDuplicates(profile, option);
+  return { fix: { rules: [rule.id], cause: message, options: [option], ...(duplicates && { duplicates }) }, advice };
+}
+
+/** A cure comes first: capacity for redeliveries, or a window that covers them, would only hide their cause. */
+export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
+  const cure = listCures(context).find(({ rules }) => rules.includes(rule.id));
+  if (cure !== undefined) return { fix: cure, advice: describeCure(cure) };
+  return testProposal(finding, rule, context) ?? findRemedy(finding, context);
+}

@@ -1,0 +1,139 @@
+import { listTables } from '../designs/design.ts';
+import { derivedInputs } from '../evaluation/derived.ts';
+import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
+import { withDerivedInputs } from '../evaluation/input-values.ts';
+import { inputAt } from '../inputs/index.ts';
+import { applies, isOpen, type Profile, type Values, withValues } from '../inputs/profile.ts';
+import { chooseDesigns } from '../recommend/choice.ts';
+import type { UnusedInput } from '../results/plan.ts';
+import { rules } from '../rules/index.ts';
+import { createRuleContext } from '../rules/rule.ts';
+import { cleanupOf, placeTable } from '../tables/table.ts';
+import { changesMetric, changesVerdict, createResult, listValues, matters, type Result, type Test } from './probes.ts';
+import { watchReads } from './reads.ts';
+
+/** The inputs that formulas read together with this one. A metric that is absent stands for what it reads. */
+function listFormulaNeighbours(
+  { evaluation: { figures, read } }: Result,
+  path: string,
+): readonly (readonly string[])[] {
+  const names = withDerivedInputs([path]);
+  const expand = (name: string): readonly string[] =>
+    inputAt(name) !== undefined || !Number.isNaN(read(name))
+      ? [name]
+      : (derivedInputs[name]?.from ?? figures.find(({ id }) => id === name)?.reads ?? []);
+  return [
+    ...names.map((name) => derivedInputs[name]?.from ?? []),
+    ...figures
+      .filter(({ reads }) => reads.some((name) => names.includes(name)))
+      .map(({ reads }) => reads.flatMap(expand)),
+  ];
+}
+
+function listRuleNeighbours({ profile, evaluation }: Result, path: string): readonly (readonly string[])[] {
+  const context = createRuleContext(profile, evaluation.read);
+  return rules.map(watchReads(context)).filter((reads) => reads.includes(path));
+}
+
+const mostCandidates = 16;
+
+const sectionOf = (path: string): string => path.slice(0, path.indexOf('.'));
+
+/** The fewest unset inputs with which this one would be used, or else the input that is used in its place. */
+function findCompanions(
+  base: Result,
+  input: string,
+  groups: readonly (readonly string[])[],
+  test: Test,
+): UnusedInput | undefined {
+  const { profile } = base;
+  const worksWith = (values: Values): boolean => test(createResult(withValues(profile, values)), input);
+  const works = (names: readonly string[]): boolean =>
+    names.length > 0 && worksWith(Object.fromEntries(names.map((name) => [name, listValues(profile, name)[0]])));
+  const isFar = (name: string): number => Number(sectionOf(name) !== sectionOf(input));
+  // An input of the same section or of a small group is the most likely one.
+  const near = [...new Set(groups.toSorted((one, other) => one.length - other.length).flat())]
+    .filter((name) => name !== input && inputAt(name) !== undefined && applies(profile, name))
+    .toSorted((one, other) => isFar(one) - isFar(other));
+  let unset = near
+    .filter((name) => !profile.inputs.has(name) && listValues(profile, name).length > 0)
+    .slice(0, mostCandidates);
+  const single = unset.find((name) => works([name]));
+  if (single !== undefined) return describeLack(input, [single]);
+  if (works(unset)) {
+    for (const name of unset.toReversed()) {
+      const rest = unset.filter((other) => other !== name);
+      if (works(rest)) unset = rest;
+    }
+    return describeLack(input, unset);
+  }
+  const rival = near.find(
+    (name) => !isOpen(profile, name) && inputAt(name)?.kind !== 'choice' && worksWith({ [name]: undefined }),
+  );
+  return rival === undefined ? undefined : { input, reason: `used only without ${rival}` };
+}
+
+const describeLack = (input: string, lacks: readonly string[]): UnusedInput => ({
+  input,
+  reason: `needs ${lacks.join(' and ')}`,
+  lacks,
+});
+
+/** Each opens its section, and has no value that could be tried. */
+const sectionHeads = ['cost.service', 'inbox.table.columns', 'outbox.table.columns'];
+
+const listMissingHeads = ({ inputs }: Profile, input: string): readonly string[] =>
+  sectionHeads.filter(
+    (head) => input.startsWith(head.replace(/\w+$/, '')) && !input.endsWith('.table.name') && !inputs.has(head),
+  );
+
+function explain(base: Result, input: string): UnusedInput {
+  const { profile } = base;
+  const condition = inputAt(input)?.onlyWhen;
+  if (condition !== undefined && !applies(profile, input))
+    return { input, reason: `used only with ${condition.path}: ${condition.is.join(' or ')}` };
+  const heads = listMissingHeads(profile, input);
+  if (heads.length > 0) return describeLack(input, heads);
+  return (
+    findCompanions(base, input, listFormulaNeighbours(base, input), changesMetric) ??
+    findCompanions(base, input, listRuleNeighbours(base, input), changesVerdict) ?? {
+      input,
+      reason: 'nothing depends on it with the other inputs',
+    }
+  );
+}
+
+/** The loader, the gates, sampling and the projection of growth read these. */
+const readByAll =
+  /\.(?:system|store|table\.name)$|^(?:cost\.(?:service|prices)|inbox\.measured\.retention|budgets|accept|ties|workload\.growth)$/;
+
+/** Whether an input is read outside the formulas and the rules, where no probe shows its effect. */
+function isReadElsewhere({ profile, evaluation }: Result, path: string): boolean {
+  if (readByAll.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
+    return true;
+  // The printed code answers a sender that pushes, and has a delete job with its vacuum settings.
+  if (path === 'source.pushes') return true;
+  const [, section] = /^(\w+)\.retention\.(?:batch|batchesPerRun|interval|vacuum\w+)$/.exec(path) ?? [];
+  if (section === undefined) return false;
+  const tables = listTables(profile, chooseDesigns(contextOf(profile, evaluation.read)).selected);
+  return tables.some(
+    (table) => placeTable(profile, table).section === section && cleanupOf(profile, table) === 'delete',
+  );
+}
+
+function isUsed(base: Result, path: string): boolean {
+  const { profile } = base;
+  if (!applies(profile, path) || listMissingHeads(profile, path).length > 0) return matters(base, path);
+  if (isReadElsewhere(base, path) || matters(base, path)) return true;
+  // No other value of a text or list can be made up, so one that a rule reads counts as checked.
+  return listValues(profile, path).length === 0 && listRuleNeighbours(base, path).length > 0;
+}
+
+/** The inputs that the user stated and that the plan does not depend on, found by evaluating it with other values. */
+export function listUnusedInputs(profile: Profile, evaluation: Evaluation): readonly UnusedInput[] {
+  const base = createResult(profile, evaluation);
+  return [...profile.inputs.values()]
+    .filter(({ origin, isMeasured }) => ['flag', 'file', 'program'].includes(origin.kind) && isMeasured !== true)
+    .filter(({ path }) => !isUsed(base, path))
+    .map(({ path }) => explain(base, path));
+}

@@ -1,0 +1,49 @@
+import type { Sheet } from '../formula/compile.ts';
+import { inputAt } from '../inputs/index.ts';
+import type { InputValue, Origin, Profile } from '../inputs/profile.ts';
+import { inputNumber, withDerivedInputs } from './input-values.ts';
+
+/** What was read from a profile. A Variation changes values in place, so they are copied. */
+interface Reading extends Pick<Profile, 'systems' | 'pricing'> {
+  readonly sheet: Sheet;
+  readonly stated: ReadonlyMap<string, readonly [InputValue, Origin]>;
+  readonly numbers: readonly number[];
+}
+
+let last: Reading | undefined;
+
+/** The paths at which a profile differs from a reading, provided that all are quantities. */
+function listChanges(
+  { inputs, systems, pricing }: Profile,
+  sheet: Sheet,
+  known: Reading,
+): readonly string[] | undefined {
+  if (sheet !== known.sheet || systems !== known.systems || pricing !== known.pricing) return undefined;
+  const changed = [...known.stated.keys()].filter((path) => !inputs.has(path));
+  for (const { path, value, origin } of inputs.values()) {
+    const before = known.stated.get(path);
+    if (before?.[0] !== value || before[1] !== origin) changed.push(path);
+  }
+  return changed.every((path) => inputAt(path)?.kind === 'quantity') ? changed : undefined;
+}
+
+/**
+ * The inputs of a sheet, in its order. Deriving them takes several times as long as the formulas, and one plan evaluates
+ * hundreds of profiles that differ in a few numbers, so only what follows from those is derived again.
+ */
+export function readInputs(profile: Profile, sheet: Sheet): readonly number[] {
+  const changed = last && listChanges(profile, sheet, last);
+  if (last === undefined || changed === undefined) {
+    const stated = new Map(Array.from(profile.inputs, ([path, { value, origin }]) => [path, [value, origin] as const]));
+    const numbers = sheet.inputs.map((name) => inputNumber(profile, name));
+    const { systems, pricing } = profile;
+    last = { sheet, stated, numbers, ...(systems && { systems }), ...(pricing && { pricing }) };
+    return numbers;
+  }
+  const numbers = [...last.numbers];
+  for (const name of withDerivedInputs(changed)) {
+    const position = sheet.inputPositions.get(name);
+    if (position !== undefined) numbers[position] = inputNumber(profile, name);
+  }
+  return numbers;
+}

@@ -1,0 +1,48 @@
+import type { DesignContext } from '../designs/design.ts';
+import { contextOf, evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
+import { constants } from '../formula/constants.ts';
+import { isOpen, type Profile, type Values, withValues } from '../inputs/profile.ts';
+import { chooseDesigns, type DesignChoice } from './choice.ts';
+import { batchInput, chooseScale, type Scale, shardInput } from './scale.ts';
+
+/** A profile with the planner's choices in it, evaluated. Everything that follows reads this one configuration. */
+export interface Configuration {
+  readonly evaluation: Evaluation;
+  readonly context: DesignContext;
+  readonly choice: DesignChoice;
+  readonly scale?: Scale | undefined;
+}
+
+const unchosen: Values = { [batchInput]: 1, [shardInput]: undefined, 'inbox.window': constants.usualWindow.value };
+
+/** The profile of a plan holds its choices as defaults. They are made anew, because other inputs may have changed. */
+export function reopen(profile: Profile): Profile {
+  const earlier = Object.entries(unchosen).filter(
+    ([path, value]) => profile.inputs.get(path)?.origin.kind === 'default' && profile.inputs.get(path)?.value !== value,
+  );
+  return earlier.length === 0 ? profile : withValues(profile, Object.fromEntries(earlier), 'default');
+}
+
+function evaluate(profile: Profile): Configuration {
+  const evaluation = evaluateProfile(profile);
+  const context = contextOf(profile, evaluation.read);
+  return { evaluation, context, choice: chooseDesigns(context) };
+}
+
+/**
+ * Chooses what the profile leaves open. The windows and the claim expiry are formulas, and the cleanup method is part of
+ * the design, so only the batch and the shards need a search.
+ */
+export function configure(stated: Profile): Configuration {
+  const profile = reopen(stated);
+  const open = evaluate(profile);
+  const scale = chooseScale(open.context, open.choice.selected);
+  const window = open.evaluation.read('window.configured');
+  const isLonger = isOpen(profile, 'inbox.window') && window !== constants.usualWindow.value;
+  if (scale === undefined && !isLonger) return open;
+  const values = { ...scale?.values, ...(isLonger && { 'inbox.window': window }) };
+  return { ...evaluate(withValues(profile, values, 'default')), scale };
+}
+
+/** Plans again with these values, as if the user had stated them. */
+export const reconfigure = (profile: Profile, values: Values): Configuration => configure(withValues(profile, values));

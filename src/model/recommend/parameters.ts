@@ -1,0 +1,223 @@
+import { printEstimate } from '../../units/index.ts';
+import { retriesBatch } from '../delivery/handler-errors.ts';
+import { type Design, type DesignContext, findKeyTable, hasTable, usesWindow } from '../designs/design.ts';
+import { hasShortWindow } from '../designs/index.ts';
+import { evaluateWith } from '../evaluation/evaluation.ts';
+import { horizonWords } from '../evaluation/horizons.ts';
+import { constants } from '../formula/constants.ts';
+import type { InputPath } from '../inputs/index.ts';
+import { applies, choice, isOpen, quantity } from '../inputs/profile.ts';
+import type { Decision } from '../results/plan.ts';
+import { storeName } from '../stores/index.ts';
+import { partitionLength } from '../tables/inbox.ts';
+import { listAssumedDelays } from '../tables/short-window.ts';
+import { cleanupOf } from '../tables/table.ts';
+import { designToBuild } from './choice.ts';
+import type { Configuration } from './configuration.ts';
+import { batchInput, shardInput } from './scale.ts';
+
+/** An input that the planner chooses or assumes if the profile leaves it open. */
+interface Parameter {
+  readonly input: InputPath;
+  readonly kind: Decision['kind'];
+  /** Undefined if this design has no use for it. */
+  readonly decide: (context: DesignContext, design: Design, configuration: Configuration) => Decided | undefined;
+}
+
+type Decided = Pick<Decision, 'value' | 'text' | 'reason'>;
+
+const printTime = (seconds: number): string => printEstimate(seconds, 's');
+
+/** A metric as the value, if the plan has it. */
+function fromMetric({ value }: DesignContext, id: string, text: string, reason: string): Decided | undefined {
+  const number = value(id);
+  return number === undefined ? undefined : { value: number, text, reason };
+}
+
+function explainWindow({ value }: DesignContext): string {
+  const required = value('window.required');
+  const [, cause] = Object.entries(horizonWords).find(([id]) => value(`horizon.${id}`) === required) ?? [];
+  if (required === undefined) return 'This is the usual window. No delay with a bound is known.';
+  return required < constants.usualWindow.value
+    ? 'This is the usual window, and no known delay is longer than {window.required}.'
+    : `The longest known delay is ${cause} after {window.required}.`;
+}
+
+function decideCleanup({ profile }: DesignContext, design: Design): Decided | undefined {
+  const table = findKeyTable(design);
+  if (table === undefined || !usesWindow(design)) return undefined;
+  const value = cleanupOf(profile, table);
+  if (value === 'ttl')
+    return { value, text: 'Let keys expire by TTL.', reason: `${storeName(profile)} needs no cleanup job for that.` };
+  return value === 'drop-partitions'
+    ? { value, text: 'Drop old partitions.', reason: 'That avoids a delete for each row.' }
+    : {
+        value,
+        text: 'Delete old rows in batches.',
+        reason: 'The table has no time partitions, so the key alone is unique.',
+      };
+}
+
+/** The reason describes the plan without the value, so its numbers come from there. */
+function decideScale(input: string, describe: (count: number) => string): Parameter['decide'] {
+  return (_context, _design, { scale }) => {
+    const value = scale?.values[input];
+    if (scale === undefined || typeof value !== 'number') return undefined;
+    const reason = (scale.reasons[input] ?? '').replaceAll(/\{(position\.\w+)\}/g, (_match, id: string) =>
+      printEstimate(scale.without.value(id) ?? Number.NaN, 'msg/s'),
+    );
+    return { value, text: describe(value), reason };
+  };
+}
+
+const assumeDelay = (input: InputPath, seconds: (context: DesignContext) => number, subject: string): Parameter => ({
+  input,
+  kind: 'assumed',
+  decide: (context, design) =>
+    hasShortWindow(design) && listAssumedDelays(context).includes(input)
+      ? {
+          value: seconds(context),
+          text: `${subject} for up to ${printTime(seconds(context))}.`,
+          reason: 'The size of the short-window dedup table depends on this delay.',
+        }
+      : undefined,
+});
+
+function decideRetryScope({ profile, value }: DesignContext): Decided | undefined {
+  if ((quantity(profile, 'consumer.errorRate') ?? 0) === 0 || retriesBatch(profile)) return undefined;
+  const other = evaluateWith(profile, { 'consumer.retryScope': 'batch' }).value('duplicates.handlerError');
+  if (other === undefined || other === value('duplicates.handlerError')) return undefined;
+  return {
+    value: 'item',
+    text: `Only the failed message is retried; retrying its whole batch would repeat ${printEstimate(other, 'msg/day')}.`,
+    reason: 'Nothing in the profile says that the batch is acknowledged as a whole, as a function does by default.',
+  };
+}
+
+const assumeChoice = (
+  input: 'source.kind' | 'effect.kind' | 'effect.harm',
+  text: string,
+  reason: string,
+): Parameter => ({
+  input,
+  kind: 'assumed',
+  decide: ({ profile }) => ({ value: choice(profile, input), text, reason }),
+});
+
+/** In the order in which a report names them. */
+const parameters: readonly Parameter[] = [
+  {
+    input: batchInput,
+    kind: 'chosen',
+    decide: decideScale(batchInput, (count) => `Commit ${count} messages per transaction.`),
+  },
+  {
+    input: shardInput,
+    kind: 'chosen',
+    decide: decideScale(shardInput, (count) => `Spread the load over ${count} shards.`),
+  },
+  {
+    input: 'inbox.window',
+    kind: 'chosen',
+    decide: (context, design) =>
+      usesWindow(design) && context.value('window.requested') === context.value('window.configured')
+        ? fromMetric(context, 'window.configured', 'Keep keys for {window.configured}.', explainWindow(context))
+        : undefined,
+  },
+  {
+    input: 'inbox.shortWindow.length',
+    kind: 'chosen',
+    decide: (context, design) =>
+      hasShortWindow(design)
+        ? fromMetric(
+            context,
+            'narrowCheck.window',
+            'Keep keys for {narrowCheck.window}.',
+            'That is the longest resend delay ({narrowCheck.required}) with a margin.',
+          )
+        : undefined,
+  },
+  {
+    input: 'inbox.claim.expiry',
+    kind: 'chosen',
+    decide: (context, design) =>
+      hasTable(design, 'claims')
+        ? fromMetric(
+            context,
+            'claim.expiry',
+            'Let a claim expire after {claim.expiry}.',
+            'It must outlast the handler, and end before the last redelivery.',
+          )
+        : undefined,
+  },
+  { input: 'inbox.retention.kind', kind: 'chosen', decide: decideCleanup },
+  {
+    input: 'inbox.retention.partition',
+    kind: 'chosen',
+    decide: (context, design) => {
+      if (decideCleanup(context, design)?.value !== 'drop-partitions') return undefined;
+      const value = partitionLength(context.profile);
+      return {
+        value,
+        text: `Use partitions of ${printTime(value)}.`,
+        reason: 'It is the longest usual length that fits three times in the window.',
+      };
+    },
+  },
+  { input: 'consumer.retryScope', kind: 'assumed', decide: decideRetryScope },
+  assumeDelay('producer.upstreamHorizon', () => constants.assumedResendDelay.value, 'Callers resend'),
+  assumeDelay('horizons.producerRetry', () => constants.assumedRetryDelay.value, 'The producer retries'),
+  assumeDelay('outbox.outage', ({ value }) => value('narrowCheck.relayDelay') ?? Number.NaN, 'The relay is down'),
+  assumeDelay('horizons.outage', () => constants.oneHour.value, 'Consumers are down'),
+  {
+    input: 'horizons.replay',
+    kind: 'assumed',
+    decide: (context, design) =>
+      usesWindow(design) || context.value('keys.window') !== undefined
+        ? fromMetric(
+            context,
+            'horizon.replay',
+            'A replay goes back {horizon.replay}.',
+            'An operator can replay whatever the source retains.',
+          )
+        : undefined,
+  },
+  {
+    input: 'source.partitions',
+    kind: 'assumed',
+    decide: ({ profile }, design) =>
+      hasTable(design, 'offsets') ||
+      profile.inputs.has('effect.transactionTime') ||
+      profile.inputs.has('consumer.workTime')
+        ? {
+            value: 1,
+            text: 'The log has one partition.',
+            reason: 'Offset rows and the capacity of the consumers grow with the partitions.',
+          }
+        : undefined,
+  },
+  {
+    input: 'producer.idempotent',
+    kind: 'assumed',
+    decide: () => ({
+      value: 'false',
+      text: 'The producer is not idempotent.',
+      reason: 'Its retries then count as duplicates.',
+    }),
+  },
+  assumeChoice('source.kind', 'The source is a partitioned log.', 'No broker is named.'),
+  assumeChoice('effect.kind', 'The effect is not idempotent.', 'That needs the most protection in a database.'),
+  assumeChoice('effect.harm', 'A duplicate has a financial impact.', 'That needs the strongest guarantee.'),
+];
+
+/** What the planner chose and assumed for the design that it describes, and for the one to build. */
+export function listDecisions(configuration: Configuration): readonly Decision[] {
+  const { context, choice: designs } = configuration;
+  return parameters.flatMap(({ input, kind, decide }) => {
+    const { profile } = context;
+    if (!isOpen(profile, input) || (kind === 'assumed' && !applies(profile, input))) return [];
+    const decided =
+      decide(context, designs.selected, configuration) ?? decide(context, designToBuild(designs), configuration);
+    return decided === undefined ? [] : { input, kind, ...decided };
+  });
+}

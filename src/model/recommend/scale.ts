@@ -1,0 +1,162 @@
+import { type Check, isExceeded, makesInfeasible } from '../capacity/check.ts';
+import { listChecks } from '../capacity/checks.ts';
+import { holdsEffect, sizeLoad } from '../capacity/load.ts';
+import { statesDatabase } from '../capacity/machines.ts';
+import { canRaise, findLargestBatch, findUsualBatch } from '../capacity/remedies.ts';
+import { evaluateDesign } from '../cost/quote.ts';
+import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
+import { choice, flag, isOpen, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
+import { storeOf } from '../stores/index.ts';
+import { chooseDesigns } from './choice.ts';
+import { clearlyBelow, clearlyCheaper } from './price.ts';
+
+export const batchInput = 'inbox.messagesPerTransaction';
+export const shardInput = 'provision.shards';
+
+/** The batch size and the shards that a load needs. */
+export interface Scale {
+  readonly values: Values;
+  /** For each of the values, a template with the reason. It describes the plan without them. */
+  readonly reasons: Readonly<Record<string, string>>;
+  readonly without: DesignContext;
+}
+
+/** One batch size and shard count, with the design that they lead to. */
+interface Trial {
+  readonly batch: number;
+  readonly shards: number;
+  readonly context: DesignContext;
+  readonly design: Design;
+  /** The exceeded checks that a batch or shards can relieve, the failures first. */
+  readonly exceeded: readonly Check[];
+  /** 0 if none is exceeded. A failure weighs more than all warnings. */
+  readonly penalty: number;
+}
+
+const isScalable = ({ raisedBy }: Check): boolean => raisedBy.includes(batchInput) || raisedBy.includes(shardInput);
+
+function judge(context: DesignContext, design: Design, batch: number, shards: number): Trial {
+  const { profile } = context;
+  const checks = listChecks(profile, design).filter(isScalable);
+  // A price list can end below the largest node, and a plan needs an instance that can be bought.
+  const buys = profile.pricing !== undefined && !statesDatabase(profile);
+  const failed = checks.filter((check) => makesInfeasible(context, check));
+  const near = checks.filter((check) => isExceeded(context, check) || (buys && (check.goal?.(context) ?? 0) > 1));
+  const exceeded = [...new Set([...failed, ...near])];
+  return { batch, shards, context, design, exceeded, penalty: checks.length * failed.length + exceeded.length };
+}
+
+const listValues = ({ batch, shards }: Pick<Trial, 'batch' | 'shards'>): Values => ({
+  ...(batch > 1 && { [batchInput]: batch }),
+  ...(shards > 1 && { [shardInput]: shards }),
+});
+
+function tryScale(profile: Profile, batch: number, shards: number): Trial {
+  const context = contextOf(withValues(profile, listValues({ batch, shards }), 'default'));
+  return judge(context, chooseDesigns(context).selected, batch, shards);
+}
+
+/** Only a transaction can hold several messages. */
+const canBatch = ({ profile }: DesignContext, design: Design): boolean =>
+  holdsEffect(profile) &&
+  flag(profile, 'effect.transactional') === true &&
+  choice(profile, 'effect.kind') !== 'external-call' &&
+  !hasTable(design, 'claims');
+
+/** The sizes to try, up to what the source delivers at once and the store commits at once. */
+function listBatches({ profile }: DesignContext): readonly number[] {
+  if (!isOpen(profile, batchInput) || !canRaise(profile, batchInput)) return [];
+  const delivered = (['consumer.batch', 'consumer.fetch', 'consumer.prefetch'] as const).map(
+    (path) => quantity(profile, path) || Infinity,
+  );
+  const most = Math.floor(Math.min(findLargestBatch(profile), ...delivered));
+  const sizes = [1, 2, 4, 10].map((factor) => Math.min(most, factor * findUsualBatch(profile)));
+  return [...new Set(sizes)].filter((size) => size > 1);
+}
+
+/** These describe one server, which the user has. More of them are a fix to propose, and not a choice. */
+const serverInputs = ['inbox.memory', 'inbox.freeDisk', 'cost.existing.instance', 'cost.existing.storage'] as const;
+
+const canShard = (profile: Profile): boolean =>
+  isOpen(profile, shardInput) && !statesDatabase(profile) && serverInputs.every((path) => isOpen(profile, path));
+
+const mostShards = 1024;
+
+const needsShards = ({ exceeded }: Trial): boolean => exceeded.some(({ raisedBy }) => raisedBy.includes(shardInput));
+
+/** The trial with the smallest power of two up to `most` that is enough, if there is one. */
+function addShards(profile: Profile, unsharded: Trial, most: number): Trial {
+  if (most < 2 || !canShard(profile) || !needsShards(unsharded)) return unsharded;
+  let [tooFew, enough] = [1, tryScale(profile, unsharded.batch, most)];
+  if (needsShards(enough)) return unsharded;
+  while (enough.shards > 2 * tooFew) {
+    const trial = tryScale(profile, unsharded.batch, 2 ** Math.round(Math.log2(tooFew * enough.shards) / 2));
+    if (needsShards(trial)) tooFew = trial.shards;
+    else enough = trial;
+  }
+  return enough;
+}
+
+/** The fewest exceeded checks, then the fewest shards, then the smallest batch. */
+function relieve(start: Trial): Trial {
+  const { profile } = start.context;
+  const trials = [start];
+  for (const batch of canBatch(start.context, start.design) ? listBatches(start.context) : []) {
+    const trial = tryScale(profile, batch, 1);
+    if (trial.penalty === 0) return trial;
+    trials.push(trial);
+  }
+  let best = start;
+  for (const unsharded of trials) {
+    // Once the checks pass, only fewer shards are an improvement.
+    const trial = addShards(profile, unsharded, best.penalty === 0 ? best.shards / 2 : mostShards);
+    if ((trial.penalty - best.penalty || trial.shards - best.shards) < 0) best = trial;
+  }
+  return best;
+}
+
+/** Below this rate, a commit per message is cheap enough to keep the handler simple. */
+const manyCommits = 5000;
+
+/** What a batch saves by a clear margin, as a clause. Without prices, the machine and the data stand in for them. */
+function describeSaving(single: Trial, batched: Trial): string | undefined {
+  if (single.context.profile.pricing !== undefined) {
+    const cost = ({ context, design }: Trial): number => evaluateDesign(context, design).read('cost.usageMonthly');
+    return cost(batched) <= clearlyCheaper(cost(single)) ? 'costs clearly more' : undefined;
+  }
+  const [before, after] = [sizeLoad(single.context, single.design), sizeLoad(batched.context, batched.design)];
+  if (storeOf(single.context.profile).load !== undefined && after.machine.vcpus <= clearlyBelow(before.machine.vcpus))
+    return 'needs a larger machine';
+  const isSmaller = after.read('provision.dataBytes') < clearlyBelow(before.read('provision.dataBytes'));
+  return isSmaller ? `needs the larger ${single.design.name}` : undefined;
+}
+
+function findSaving(single: Trial): Scale | undefined {
+  const { context, design } = single;
+  const isBusy = (context.value('traffic.peakPerSecond') ?? 0) > manyCommits && canBatch(context, design);
+  const [batch] = isBusy ? listBatches(context) : [];
+  if (batch === undefined) return undefined;
+  const batched = tryScale(context.profile, batch, 1);
+  const saving = batched.penalty <= single.penalty ? describeSaving(single, batched) : undefined;
+  if (saving === undefined) return undefined;
+  const reason = `At {traffic.peakPerSecond}, a commit for each message ${saving}.`;
+  return { values: listValues(batched), reasons: { [batchInput]: reason }, without: context };
+}
+
+/** A batch and shards where a check needs them, or a batch where it saves much. Undefined if the plan needs neither. */
+export function chooseScale(context: DesignContext, design: Design): Scale | undefined {
+  const start = judge(context, design, 1, 1);
+  const best = start.penalty === 0 ? start : relieve(start);
+  if (best === start) return findSaving(start);
+  const explain = (input: typeof batchInput | typeof shardInput, lead: string): string => {
+    const check = start.exceeded.find(({ raisedBy }) => raisedBy.includes(input)) ?? start.exceeded[0];
+    const isTooLarge = check !== undefined && !isExceeded(context, check);
+    return `${lead}, ${isTooLarge ? 'no instance of the service is large enough' : check?.problem(context)}.`;
+  };
+  return {
+    values: listValues(best),
+    reasons: { [batchInput]: explain(batchInput, 'Without a batch'), [shardInput]: explain(shardInput, 'On one node') },
+    without: context,
+  };
+}

@@ -1,0 +1,99 @@
+import { evaluateProfile } from '../evaluation/evaluation.ts';
+import type { InputPath } from '../inputs/index.ts';
+import { applies, flag, isOpen, type Values, withValues } from '../inputs/profile.ts';
+import { listAssumedDelays } from '../tables/short-window.ts';
+import { createRuleContext, type Rule, type RuleContext } from './rule.ts';
+import { applyRule, type Judged } from './scope.ts';
+
+/** A value that the plan uses without evidence. */
+interface Assumption {
+  readonly input: InputPath;
+  /** The value at which it can cause no problem. Undefined removes the input. */
+  readonly harmless: number | undefined;
+  /** A template that continues "This assumes". */
+  readonly words: string;
+}
+
+/** A resend delay of 0 would say that there are no resends, and so change the design. */
+const instant = 1e-6;
+
+/** A log without partitions would have no offsets and no dedup table to find fault with. */
+const manyPartitions = 10_000;
+
+/** What the owner of a queue or topic configures, unlike the fixed limits of a broker. */
+const resourceSettings = ['source.lease', 'source.retention', 'source.deliveries'] as const;
+
+function listAssumptions(context: RuleContext): readonly Assumption[] {
+  const { profile, value } = context;
+  const isUnread = flag(profile, 'practices.sourceRead') === false;
+  const assumptions: Assumption[] = [];
+  if (isOpen(profile, 'horizons.replay') && value('horizon.replay') !== undefined)
+    assumptions.push({ input: 'horizons.replay', harmless: 0, words: 'a replay of all that the source retains' });
+  if (isOpen(profile, 'source.partitions') && applies(profile, 'source.partitions'))
+    assumptions.push({ input: 'source.partitions', harmless: manyPartitions, words: 'one partition' });
+  for (const input of value('narrowCheck.window') === undefined ? [] : listAssumedDelays(context))
+    assumptions.push({ input, harmless: input === 'horizons.outage' ? 0 : instant, words: `a value for ${input}` });
+  for (const input of isUnread ? resourceSettings : []) {
+    const words = `the default of ${input}, because the queue or topic was not read`;
+    if (profile.inputs.get(input)?.origin.kind === 'system') assumptions.push({ input, harmless: undefined, words });
+  }
+  return assumptions;
+}
+
+/** The designs stay as they are, so that only the assumptions differ. */
+function suspend({ profile, choice }: RuleContext, assumptions: readonly Assumption[]): RuleContext {
+  const values: Values = Object.fromEntries(assumptions.map(({ input, harmless }) => [input, harmless]));
+  const changed = withValues(profile, values);
+  return createRuleContext(changed, evaluateProfile(changed).read, choice);
+}
+
+const withoutAssumptions = new WeakMap<RuleContext, RuleContext>();
+
+const fails = (rule: Rule, context: RuleContext): boolean => applyRule(rule, context)?.level === 'failure';
+
+/** Whether a failure disappears if nothing is assumed. */
+function restsOnAssumptions(rule: Rule, context: RuleContext): boolean {
+  const assumptions = listAssumptions(context);
+  if (assumptions.length === 0) return false;
+  const other = withoutAssumptions.get(context) ?? suspend(context, assumptions);
+  withoutAssumptions.set(context, other);
+  return !fails(rule, other);
+}
+
+/** Whoever submits a design with its window for review asks whether it holds in every case that can be expected. */
+const isUnderReview = ({ concerns }: Rule, { profile }: RuleContext): boolean =>
+  concerns === 'window' &&
+  !(isOpen(profile, 'design') && isOpen(profile, 'practices.reliesOn')) &&
+  !isOpen(profile, 'inbox.window') &&
+  flag(profile, 'practices.sourceRead') !== false;
+
+/** The level of a rule's finding. An assumption causes no failure. */
+export function judgeLevel(rule: Rule, context: RuleContext): Judged['level'] | undefined {
+  const level = applyRule(rule, context)?.level;
+  return level === 'failure' && !isUnderReview(rule, context) && restsOnAssumptions(rule, context) ? 'warning' : level;
+}
+
+/** Runs a rule. A failure that rests on an assumption names it, and asks for the input. */
+export function judgeRule(rule: Rule, context: RuleContext): Judged | undefined {
+  const finding = applyRule(rule, context);
+  if (finding?.level !== 'failure' || !restsOnAssumptions(rule, context)) return finding;
+  const all = listAssumptions(context);
+  const alone = all.filter((assumption) => !fails(rule, suspend(context, [assumption])));
+  const without = (kept: Assumption): RuleContext =>
+    suspend(
+      context,
+      all.filter((other) => other !== kept),
+    );
+  // If removing one does not help, each of several causes the failure.
+  const needed = all.filter((assumption) => fails(rule, without(assumption)));
+  const deciding = [alone, needed].find(({ length }) => length > 0) ?? all;
+  const paths = deciding.map(({ input }) => input);
+  const orFile = deciding.some(({ harmless }) => harmless === undefined) ? ', or add the file that declares it' : '';
+  return {
+    ...finding,
+    level: isUnderReview(rule, context) ? 'failure' : 'warning',
+    message: `${finding.message} This assumes ${deciding.map(({ words }) => words).join(' and ')}.`,
+    question: `Set ${paths.join(' and ')}${orFile}.`,
+    assumed: paths,
+  };
+}

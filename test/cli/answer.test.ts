@@ -1,0 +1,195 @@
+import { describe, expect, test } from 'vitest';
+import type { PlanDocument } from '../../src/documents/plan.ts';
+
+import { folderWith } from './folder.ts';
+import { runInMemory } from './program.ts';
+
+const split = (line: string): string[] => line.split(' ');
+const flatten = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
+async function run(line: string, files: Record<string, string> = {}) {
+  const { code, stdout } = await runInMemory(split(line), { cwd: folderWith(files) });
+  return { code, stdout, text: flatten(stdout) };
+}
+
+async function planned(flags: string, files?: Record<string, string>): Promise<PlanDocument> {
+  return JSON.parse((await run(`plan ${flags} --format json`, files)).stdout);
+}
+
+const decided = ({ decisions = [] }: PlanDocument) =>
+  Object.fromEntries(decisions.map(({ input, value }) => [input, value]));
+const problems = ({ findings }: PlanDocument) =>
+  findings.filter(({ level }) => level !== 'info').map(({ level, rule }) => `${level} ${rule}`);
+const day = 86_400;
+
+describe('the planner chooses', () => {
+  const stripe = '--source stripe --database postgres --throughput 3000/day';
+  const kafka = '--source kafka --database postgres --throughput 20000/s --partitions 48';
+
+  test('the 30 days in which Stripe can resend, for the plan and for its SQL', async () => {
+    const document = await planned(stripe);
+    expect(decided(document)['inbox.window']).toBe(30 * day);
+    expect(document.figures['inbox.rows']?.value).toBeCloseTo(30 * 3000);
+    expect(problems(document)).toEqual([]);
+    expect((await run(`ddl ${stripe}`)).stdout).toBe((await run(`ddl ${stripe} --window 30d`)).stdout);
+    expect((await run(`plan ${stripe} --budget window.required<=window.effective`)).code).toBe(0);
+  });
+
+  test('a batch where 48 partitions cannot commit each message, with a size, a machine and a price', async () => {
+    const document = await planned(`${kafka} --cost aws`);
+    expect(decided(document)).toMatchObject({ 'inbox.messagesPerTransaction': 50, 'inbox.shortWindow.length': 720 });
+    expect(document.figures['position.updatesPerSecond']?.value).toBe(20_000 / 50);
+    expect(document.figures['narrowCheck.rows']?.value).toBe(20_000 * 720);
+    expect(document.cost).toMatchObject({
+      monthly: expect.any(Number),
+      instance: { name: expect.stringMatching(/^db\./) },
+    });
+    expect(problems(document)).toEqual([]);
+    expect((await run(`ddl ${kafka}`)).stdout).toBe(
+      (await run(`ddl ${kafka} --set inbox.messagesPerTransaction=50`)).stdout,
+    );
+    expect((await run(`explain inbox.messagesPerTransaction ${kafka}`)).text).toContain('can commit only 15,000 msg/s');
+  });
+
+  test('a batch that lengthens the stated transaction', async () => {
+    const { figures } = await planned(`${kafka} --set effect.transactionTime=10ms`);
+    expect(figures['position.ceiling']?.value).toBeCloseTo((48 * 50) / (0.01 + 49 * 0.0002));
+  });
+
+  test.each([
+    ['a stated batch', `${kafka} --set inbox.messagesPerTransaction=1`, undefined],
+    ['the records of one poll', `${kafka} --set max.poll.records=20`, 20],
+    [
+      'a transaction of DynamoDB',
+      '--source kafka --database dynamodb --throughput 2000/s --partitions 2 --design stored-offsets',
+      49,
+    ],
+    ['a sender that pushes', '--source webhook --database postgres --throughput 300000/s', undefined],
+  ])('no larger batch than %s allows', async (_name, flags, batch) => {
+    expect(decided(await planned(flags))['inbox.messagesPerTransaction']).toBe(batch);
+  });
+
+  test('shards, unless the profile describes the server', async () => {
+    const busy = '--source webhook --database postgres --throughput 300000/s';
+    const sharded = await planned(busy);
+    expect(decided(sharded)['provision.shards']).toBeGreaterThan(1);
+    expect(problems(sharded)).not.toContain('failure store.overloaded');
+    expect(problems(await planned(`${busy} --set provision.existing.vcpus=8`))).toContain('failure store.overloaded');
+  });
+
+  test('stored offsets over an inbox that writes 0.2% less', async () => {
+    const flags =
+      '--source kafka --database mongodb --throughput 1000/s --partitions 12 --set inbox.messagesPerTransaction=500';
+    expect((await planned(flags)).recommendation.design).toBe('stored-position');
+  });
+
+  test('no stored offsets for files that name no broker', async () => {
+    const files = { 'postgresql.conf': 'shared_buffers = 8GB\nmax_wal_size = 4GB\n' };
+    const flags = '--from . --database postgres --throughput 2000/s';
+    expect((await planned(flags, files)).recommendation.design).toBe('keyed-inbox');
+    expect((await planned(`${flags} --source kafka`, files)).recommendation.design).toBe('stored-position');
+  });
+});
+
+describe('a stated value', () => {
+  test('that is wrong keeps its metrics, next to the corrected plan', async () => {
+    const flags = '--source sqs --database postgres --throughput 5000/s --cost aws-rds';
+    const [short, long] = [await planned(`${flags} --window 1h`), await planned(`${flags} --window 4d`)];
+    expect(short.figures['inbox.rows']?.value).toBe(5000 * 3600);
+    expect(short.corrected).toMatchObject({
+      changes: [{ input: 'inbox.window', value: 4 * day }],
+      before: { bytes: short.figures['provision.dataBytes']?.value, monthly: short.cost?.monthly },
+      after: { bytes: long.figures['provision.dataBytes']?.value, monthly: long.cost?.monthly },
+      failures: [],
+    });
+  });
+
+  test.each([
+    ['', 'warning'],
+    [' --set horizons.replay=7d', 'failure'],
+    [' --design inbox-table', 'failure'],
+  ])('of 24 h with "%s" against a replay of 7 d is a %s', async (more, level) => {
+    const flags = `--source kafka --database mongodb --throughput 10/s --window 24h${more}`;
+    expect(problems(await planned(flags))).toEqual([`${level} window.not-covered`]);
+    const { code, text } = await run(`plan ${flags} --fail-on failure`);
+    expect(code).toBe(Number(level === 'failure'));
+    expect(text.includes('This assumes a replay')).toBe(!more.includes('replay'));
+  });
+
+  test.each([
+    ['source.retentionBytes=1MB', 'needs source.messageSize'],
+    ['producer.connectionCuts=4/day', 'needs producer.inFlight'],
+    ['inbox.measured.bytes=523GB', 'needs inbox.measured.rows'],
+    ['inbox.table.storage=unlogged', 'needs inbox.table.columns'],
+    ['cost.existing.instance=db.t4g.micro', 'needs cost.service'],
+    ['horizons.retryBase=1d', 'needs horizons.retryAttempts'],
+    ['consumer.prefetch=10', 'used only with source.kind: queue'],
+  ])('%s is reported as ignored', async (setting, reason) => {
+    const { text } = await run(
+      `plan --source kafka --database postgres --throughput 100/s --partitions 12 --set ${setting}`,
+    );
+    expect(text).toContain(`Ignored: ${setting.split('=')[0]} (${reason}).`);
+  });
+
+  test('whose check passes is not ignored', async () => {
+    expect(
+      (await planned('--source sqs --database postgres --throughput 1/s --set inbox.freeDisk=1TB')).unused,
+    ).toEqual([]);
+  });
+});
+
+describe('the summary opens with the cause, its fix and the result', () => {
+  const open = async (flags: string): Promise<string> =>
+    flatten((await run(`plan ${flags}`)).stdout.split('\n\n')[1] ?? '');
+
+  test('for a producer that is not idempotent', async () => {
+    // 800 msg/s × 86,400 s × 0.001%
+    expect(await open('--source kafka --throughput 800/s --retry-rate 0.001% --set producer.idempotent=false')).toMatch(
+      /^✗ .*Fix: Set enable\.idempotence=true.* fall from 691 to 0\.$/,
+    );
+  });
+
+  test('for two relays that lock no rows', async () => {
+    const flags =
+      '--source rabbitmq --database postgres --throughput 1/s --set outbox.relays=2 --set outbox.claim=none';
+    expect(await open(flags)).toMatch(/^! .*Fix: .*SKIP LOCKED.* fall from 86,400 to 0\.$/);
+    expect((await run(`plan ${flags}`)).text).toContain('competing relays');
+  });
+
+  test('for a visibility timeout below six function timeouts, which leaves the plan feasible', async () => {
+    const flags =
+      '--source sqs --throughput 1/s --set source.lease=60s --set consumer.functionTimeout=30s --set consumer.workTime=1s --set consumer.instances=5';
+    expect(await open(flags)).toMatch(/^! .*Fix: Set VisibilityTimeout to 180 /);
+    expect((await planned(flags)).recommendation.feasible).toBe(true);
+  });
+});
+
+test('observed duplicates are attributed to the cause whose worst case explains them', async () => {
+  const poll = '--set consumer.instances=1 --set consumer.fetch=5000 --set consumer.workTime=80ms';
+  const { findings } = await planned(
+    `--source kafka --throughput 10/s ${poll} --set observed.unique=5000 --set observed.deliveries=10000`,
+  );
+  expect(findings[0]).toMatchObject({ rule: 'consumer.poll-interval-below-work', level: 'failure' });
+  expect(findings.find(({ rule }) => rule === 'observed.unexplained')).toMatchObject({
+    level: 'info',
+    message: expect.stringContaining('batch or poll past its deadline'),
+  });
+});
+
+test('an assumed retry of one message is named with the other answer', async () => {
+  const flags =
+    '--source sqs --throughput 1000/day --set source.deliveries=5 --set consumer.batch=10 --set consumer.errorRate=1% --set effect.kind=external-call';
+  const other =
+    (await planned(`${flags} --set consumer.retryScope=batch`)).figures['duplicates.handlerError']?.value ?? 0;
+  expect((await run(`plan ${flags}`)).text).toContain(
+    `retrying its whole batch would repeat ${Math.round(other)} msg/day`,
+  );
+});
+
+test.each([
+  ['consumer.functionTimeout=20s', 'consumer.timeLimit=10min', 20],
+  ['consumer.functionTimeout=10min', 'consumer.timeLimit=20s', 20],
+])('of %s and %s, the shorter limits how long a message is held', async (one, other, seconds) => {
+  const { figures } = await planned(`--source sqs --throughput 1/s --set ${one} --set ${other}`);
+  expect(figures['lease.heldAtMost']?.value).toBe(seconds);
+});
