@@ -1,0 +1,3 @@
+import { testServices } from './suite.ts';
+
+testServices(0);

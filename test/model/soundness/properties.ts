@@ -1,0 +1,343 @@
+import { planVerdict } from '../../../src/cli/plan-verdict.ts';
+import { InputError } from '../../../src/errors/input-error.ts';
+import { profileSources } from '../../../src/files/profile-files.ts';
+import { type Plan, plan, renderDdl, renderJson, renderText } from '../../../src/index.ts';
+import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
+import { designOf, evaluateProfile } from '../../../src/model/index.ts';
+import { loadProfile } from '../../../src/profile/index.ts';
+import { planDocument } from '../../../src/report/json.ts';
+import { printExact } from '../../../src/units/index.ts';
+import type { Given } from '../given.ts';
+import type { Dice, Service } from './services.ts';
+
+const sources = profileSources('.');
+
+const load = (given: Given) =>
+  loadProfile({ flags: Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text })) }, sources);
+
+export const planFully = (given: Given): Plan => plan(load(given));
+
+const planOf = (given: Given): Plan => plan(load(given), { comparison: false });
+
+/** Undefined if the input is rejected. */
+function attempt<Result>(compute: () => Result): Result | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+const tryPlan = (given: Given, how = planOf): Plan | undefined => attempt(() => how(given));
+
+/** A value in base units, as a user would type it. */
+function write(path: string, value: number | string): string {
+  const declaration = inputAt(path);
+  if (typeof value === 'string' || declaration?.kind !== 'quantity') return String(value);
+  return printExact(value, declaration.unit);
+}
+
+const toGiven = (values: readonly { input: string; value: number | string }[]): Given =>
+  Object.fromEntries(values.map(({ input, value }) => [input, write(input, value)]));
+
+const read = ({ figures }: Plan, id: string) => figures.get(id)?.value;
+const listRules = ({ findings }: Plan, level: string) =>
+  findings.filter((each) => each.level === level).map(({ rule }) => rule);
+const isClose = (a?: number, b?: number) => a === b || Math.abs((a ?? Number.NaN) / (b ?? Number.NaN) - 1) < 1e-6;
+const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
+const listChosen = ({ decisions }: Plan) => decisions.filter(({ kind }) => kind === 'chosen');
+const nameOf = ({ assessment }: Plan) => designOf(assessment).choices?.[0] ?? assessment.design;
+
+/** What a gate or a reader acts on. */
+const summarize = (planned: Plan) =>
+  JSON.stringify([
+    planned.assessment.key,
+    ['provision.dataBytes', 'cost.monthly'].map((id) => read(planned, id)?.toPrecision(6)),
+    listRules(planned, 'failure').toSorted(),
+  ]);
+
+export interface Trial extends Service {
+  readonly planned: Plan;
+  readonly dice: Dice;
+}
+
+/** Returns what is wrong, an empty list if nothing is, or undefined if the property does not apply to the service. */
+type Property = (trial: Trial) => readonly (string | false)[] | undefined;
+
+const growing = [
+  ['workload.throughput', ''],
+  ['inbox.window', '7d'],
+  ['inbox.key.length', '30B'],
+] as const;
+
+/** The design, its batch and its shards are stated, because a larger load can lead to a cheaper choice. */
+const neverShrinks: Property = ({ given, planned, dice }) => {
+  const [path, fallback] = dice.pick(growing);
+  const batch = planned.profile.inputs.get('inbox.messagesPerTransaction')?.written ?? '1';
+  const shards = planned.profile.inputs.get('provision.shards')?.written ?? '1';
+  const pinned = {
+    [path]: fallback,
+    ...given,
+    design: nameOf(planned),
+    'inbox.messagesPerTransaction': batch,
+    'provision.shards': shards,
+  };
+  const before = planOf(pinned);
+  const after = planOf({ ...pinned, [path]: write(path, 2 * Number(before.profile.inputs.get(path)?.value)) });
+  if (before.assessment.key !== after.assessment.key) return undefined;
+  return ['provision.dataBytes', 'cost.total'].map(
+    (id) =>
+      (read(after, id) ?? Infinity) < (read(before, id) ?? 0) * (1 - 1e-9) &&
+      `${id} falls from ${read(before, id)} to ${read(after, id)}`,
+  );
+};
+
+const tryable = inputPaths.filter((path) => ['quantity', 'choice', 'switch'].includes(inputAt(path)?.kind ?? ''));
+
+/** Everything in a plan and its instructions but the echo of its inputs. */
+function describeResult(planned: Plan): string {
+  const { profile: _profile, missing: _missing, ...rest } = planDocument(planned, 'test');
+  const targets = planned.selected.possible ? (['steps', 'postgres'] as const) : [];
+  return JSON.stringify([rest, targets.map((target) => attempt(() => renderDdl(planned, target)))]);
+}
+
+/** The example of an input first, and then values far from it. */
+function listValues(path: string, given: Given): readonly string[] {
+  const declaration = inputAt(path);
+  if (declaration?.kind === 'choice') return declaration.choices;
+  if (declaration?.kind !== 'quantity') return ['true', 'false'];
+  const example = Number(tryPlan({ ...given, [path]: declaration.example })?.profile.inputs.get(path)?.value);
+  const far = [1e4, 1e-4, 0].map((factor) => Math.min(example * factor, declaration.unit === 'share' ? 1 : Infinity));
+  return [
+    declaration.example,
+    ...far.filter(Number.isFinite).map((value) => write(path, declaration.whole ? Math.ceil(value) : value)),
+  ];
+}
+
+export const properties: Readonly<Record<string, Property>> = {
+  'every text is complete': ({ planned }) =>
+    [renderText(planned), renderJson(planned)].map(
+      (text) => /\{[a-z]\w*\.[\w.]+\}|NaN|undefined/.exec(text)?.[0] ?? false,
+    ),
+
+  'more load, a longer window or a longer key never lowers the size or the bill': neverShrinks,
+
+  'equivalent spellings agree': ({ given, planned }) => {
+    const perHour = `${Number(((read(planned, 'traffic.perSecond') ?? 0) * 3600).toPrecision(12)).toFixed(9)}/h`;
+    return [summarize(planOf({ ...given, 'workload.throughput': perHour })) !== summarize(planned) && perHour];
+  },
+
+  'the metrics do not depend on the plan before': ({ planned: { profile }, dice }) => {
+    const path = dice.pick(tryable.filter((each) => inputAt(each)?.kind === 'quantity'));
+    const changed = withValues(profile, { [path]: dice.next() < 0.3 ? undefined : dice.pick([1, 30]) });
+    evaluateProfile(profile);
+    const after = evaluateProfile(changed).results;
+    const fresh = evaluateProfile({ ...changed, systems: { ...changed.systems } }).results;
+    return [after.some((value, at) => !Object.is(value, fresh[at])) && path];
+  },
+
+  'the largest saving is true': ({ given, planned: { cost } }) => {
+    if (cost?.saving === undefined) return undefined;
+    const { input, value, monthly } = cost.saving;
+    // A batch also lengthens a stated transaction, which the user has to measure.
+    if (input === 'inbox.messagesPerTransaction' && 'effect.transactionTime' in given) return undefined;
+    const saved = (cost.monthly ?? 0) - (planOf({ ...given, [input]: value }).cost?.monthly ?? Number.NaN);
+    return [!(Math.abs(saved - monthly) < 0.01) && `${input}=${value} saves ${saved}, not ${monthly}`];
+  },
+
+  'no message is delivered more often than its limit': ({ planned }) => {
+    const [copies, limit] = [read(planned, 'lease.copies'), planned.profile.inputs.get('source.deliveries')?.value];
+    return copies === undefined || typeof limit !== 'number' ? undefined : [copies > limit && `${copies} deliveries`];
+  },
+
+  'every failure and warning has its inputs and its advice': ({ planned }) =>
+    planned.findings.map(
+      ({ rule, level, inputs = [], advice }) => level !== 'info' && (inputs.length === 0 || advice === '') && rule,
+    ),
+
+  'the corrected plan is what its changes give': ({ given, planned: { corrected } }) => {
+    if (corrected === undefined) return undefined;
+    const after = planOf({ ...given, ...toGiven(corrected.changes) });
+    return [
+      after.assessment.key !== corrected.after.key && `the design is ${after.assessment.key}`,
+      !isClose(read(after, 'provision.dataBytes'), corrected.after.bytes) && 'the size differs',
+      !isClose(read(after, 'cost.monthly'), corrected.after.monthly) && 'the price differs',
+      listRules(after, 'failure').join() !== corrected.failures.join() &&
+        `it fails ${listRules(after, 'failure').join()}`,
+      after.findings.some(({ level, fix }) => level === 'failure' && fix !== undefined) && 'a fix is left',
+    ];
+  },
+
+  'a chosen window covers every known delay, in the plan and in its SQL': ({ given, planned }) => {
+    const window = listChosen(planned).find(({ input }) => input === 'inbox.window')?.value;
+    if (typeof window !== 'number') return undefined;
+    const rows = (read(planned, 'inbox.insertsPerSecond') ?? 0) * window;
+    const stated = planOf({ ...given, 'inbox.window': `${window}s` });
+    return [
+      planned.horizons.some(({ seconds }) => Number.isFinite(seconds) && seconds > window) &&
+        `${window} s is too short`,
+      !isClose(read(planned, 'inbox.rows'), rows) && 'the rows are those of another window',
+      renderDdl(planned) !== renderDdl(stated) && 'the SQL is that of another window',
+    ];
+  },
+
+  'a stated window that is too short has its corrected plan': ({ planned }) => {
+    const isShort = planned.findings.some(({ rule, level }) => rule === 'window.not-covered' && level === 'failure');
+    if (!isShort || read(planned, 'window.required') === undefined) return undefined;
+    return [
+      (planned.corrected?.failures ?? ['window.not-covered']).includes('window.not-covered') && 'it is not corrected',
+    ];
+  },
+
+  'headline, marks, feasibility and exit code agree': ({ planned }) => {
+    const failures = listRules(planned, 'failure');
+    const text = renderText(planned);
+    const opening = text.split('\n\n')[1] ?? '';
+    const ranks = planned.findings.map(({ level }) => ['failure', 'warning', 'info'].indexOf(level));
+    return [
+      (planVerdict(planned.findings, undefined, 'failure').code === 1) !== text.includes('✗') &&
+        'marks and exit code differ',
+      opening.startsWith('✗') !== failures.length > 0 && 'the opening and the failures differ',
+      planned.recommendation.feasible === false && failures.length === 0 && 'infeasible without a failure',
+      ranks.some((rank, index) => rank < (ranks[index - 1] ?? 0)) && 'the findings are not in order',
+      ...failures.map((rule) => !text.includes(`(${rule})`) && `${rule} is not shown`),
+    ];
+  },
+
+  'stating the recommended design changes nothing': ({ given, planned }) => {
+    // With its window, a stated design is under review, where an assumption can fail it.
+    if ('inbox.window' in given || planned.assessment.parts.includes('reconcile-or-compensate')) return undefined;
+    const stated = planOf({ ...given, design: nameOf(planned) });
+    return [summarize(stated) !== summarize(planned) && `${summarize(planned)} becomes ${summarize(stated)}`];
+  },
+
+  'a tick needs every delay': ({ given, dice }) => {
+    // Few services state every delay, so they are added here, all but at most one.
+    const paths = [
+      'horizons.redelivery',
+      'horizons.outage',
+      'horizons.replay',
+      'horizons.deadLetter',
+      'horizons.producerRetry',
+      'producer.upstreamHorizon',
+    ];
+    const omitted = dice.pick([...paths, '', '', '']);
+    const stated = {
+      ...Object.fromEntries(paths.filter((path) => path !== omitted).map((path) => [path, '20min'])),
+      ...given,
+    };
+    const planned = tryPlan(stated);
+    if (planned === undefined || !flatten(renderText(planned)).includes('Dedup window: ✓')) return undefined;
+    const id = omitted === 'producer.upstreamHorizon' ? 'upstream' : omitted.replace('horizons.', '');
+    const isKnown = omitted === '' || planned.profile.inputs.has(omitted) || planned.figures.has(`horizon.${id}`);
+    // Stored offsets and the idempotent producer remove every other duplicate, however late it is.
+    const isRemoved =
+      planned.shortWindow !== undefined &&
+      planned.shortWindow.delays.every((delay) => delay.id !== id) &&
+      id !== 'upstream';
+    const valueOf = (path: string) => planned.profile.inputs.get(path)?.value;
+    const neverRetries =
+      id === 'producerRetry'
+        ? valueOf('producer.idempotent') === true || valueOf('producer.retryRate') === 0
+        : id === 'upstream' && valueOf('producer.upstreamRetryRate') === 0;
+    return [!isKnown && !isRemoved && !neverRetries && `${omitted} is unknown`];
+  },
+
+  'no other design with the same guarantee avoids a failure': ({ given, planned }) => {
+    const failures = listRules(planned, 'failure');
+    if (failures.length === 0) return undefined;
+    const rivals = planned.designs.filter(
+      ({ guarantee, rank }) => rank > 1 && guarantee === planned.recommendation.guarantee,
+    );
+    return [...new Set(rivals.map((verdict) => designOf(verdict).choices?.[0] ?? verdict.id))].map((design) => {
+      const other = planOf({ ...given, design });
+      const isSound = other.review?.verdict === 'acceptable' && listRules(other, 'failure').length === 0;
+      return isSound && `${design} avoids ${failures.join()}`;
+    });
+  },
+
+  'an added input changes the plan, is checked, or is reported': ({ given, planned, dice }) => {
+    const path = dice.pick(tryable.filter((each) => !(each in given)));
+    const [value = '', ...others] = listValues(path, given);
+    const added = tryPlan({ ...given, [path]: value }, planFully);
+    if (added === undefined) return undefined;
+    const differs = (other?: Plan) => other !== undefined && describeResult(other) !== describeResult(planned);
+    if (added.unused.some(({ input }) => input === path))
+      return [
+        summarize(added) !== summarize(planned) && `${path} is called unused`,
+        !flatten(renderText(added)).includes(`${path} (`) && `${path} is not shown`,
+      ];
+    // A value that is rejected has been checked too.
+    const isUsed =
+      differs(added) ||
+      others
+        .map((other) => tryPlan({ ...given, [path]: other }, planFully))
+        .some((other) => other === undefined || differs(other));
+    return [!isUsed && `${path} is silent`];
+  },
+
+  'stating the defaults and the chosen values changes nothing': ({ given, planned, dice }) => {
+    const decided = new Set(planned.decisions.map(({ input }) => input));
+    const listed = Object.entries(planDocument(planned, 'test').profile.inputs).filter(
+      ([path, { origin }]) => origin.kind === 'default' && !decided.has(path) && !path.startsWith('outbox.'),
+    );
+    const defaults = dice
+      .shuffle(listed)
+      .slice(0, 10)
+      .map(([path, { written }]) => [path, written]);
+    // A stated batch has the stated transaction time, and a stated window no longer rests on an assumed replay.
+    const differing = [
+      'effect.transactionTime' in given && 'inbox.messagesPerTransaction',
+      planned.findings.some(({ basis, inputs = [] }) => basis === 'assumed' && inputs.at(-1) === 'horizons.replay') &&
+        'inbox.window',
+    ];
+    const chosen = listChosen(planned).filter(({ input }) => !differing.includes(input));
+    return [Object.fromEntries(defaults), toGiven(chosen)].map((more: Given) => {
+      const stated = tryPlan({ ...more, ...given });
+      return (
+        stated !== undefined &&
+        summarize(stated) !== summarize(planned) &&
+        `${JSON.stringify(more)}: ${summarize(planned)} becomes ${summarize(stated)}`
+      );
+    });
+  },
+
+  'a source, an effect and a throughput give a sized plan without a problem': ({ bare, given }) => {
+    // Keys in another store than the effect are a choice, which gets a warning.
+    if ('effect.system' in bare && 'inbox.store' in bare) return undefined;
+    const planned = planOf({ ...bare, ...('cost.service' in given && { 'cost.service': 'aws' }) });
+    // No choice of the planner raises a quota, so the plan says that it must be raised.
+    const isQuota = (rule: string, message: string) => rule === 'broker.dedup-ceiling' || message.includes('quota');
+    const problems = planned.findings.filter(
+      ({ rule, level, basis, message }) => (level === 'failure' || basis === 'stated') && !isQuota(rule, message),
+    );
+    return [
+      ...problems.map(({ rule }) => `${rule} for ${JSON.stringify(bare)}`),
+      planned.assessment.tables.length > 0 && read(planned, 'provision.dataBytes') === undefined && 'it has no size',
+      planned.cost?.monthly === null && `it has no price: ${planned.cost.problem}`,
+    ];
+  },
+
+  'each threshold is true on both sides': ({ given, planned }) => {
+    const points = planned.recommendation.flipPoints;
+    if (points.length === 0) return undefined;
+    return points.map(({ input, value, side, changes }) => {
+      const factor = side === 'above' ? 1.001 : 1 / 1.001;
+      const [within, beyond] = [value / factor, value * factor].map((each) =>
+        tryPlan({ ...given, [input]: write(input, Number(each.toPrecision(9))) }),
+      );
+      if (within === undefined || beyond === undefined) return false;
+      const rate = ({ findings }: Plan, rule: string) =>
+        ['warning', 'failure'].indexOf(findings.find((each) => each.rule === rule)?.level ?? '');
+      const batchOf = ({ profile }: Plan) => profile.inputs.get('inbox.messagesPerTransaction')?.value;
+      const isTrue =
+        changes.kind === 'finding'
+          ? Math.sign(rate(beyond, changes.rule) - rate(within, changes.rule)) === (changes.appears ? 1 : -1)
+          : changes.kind === 'design'
+            ? within.recommendation.key !== beyond.recommendation.key
+            : batchOf(within) !== batchOf(beyond);
+      return !isTrue && `${input} ${side} ${value}: ${JSON.stringify(changes)}`;
+    });
+  },
+};
