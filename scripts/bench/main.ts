@@ -127,6 +127,7 @@ function compareCommands(earlier: string): void {
   const sample = (program: string, samples: number): number =>
     milliseconds([program, ...planning, ...ranges, '--samples', String(samples)]);
   compareRuns('cold start of a plan', rounds, (program) => milliseconds([program, ...planning]));
+  compareRuns('a plan with 10,000 samples of its ranges', 3, (program) => sample(program, 10_000));
   compareRuns('a plan with 100,000 samples of its ranges', 3, (program) => sample(program, 100_000));
   // Only the first 10,000 samples get a recommendation. The others measure the evaluation of the formulas.
   compareRuns(
