@@ -91,6 +91,18 @@ describe('the planner chooses', () => {
   });
 });
 
+test('the summary gives one size for a table with a TTL', async () => {
+  const { text } = await run('plan --source sqs --database dynamodb --throughput 50/s');
+  expect(new Set(text.match(/[\d.]+ GB/g)).size).toBe(1);
+  expect(text).toContain('no failures or warnings');
+});
+
+test('the summary gives the usual size, the peak and the disk in one line', async () => {
+  expect((await run('plan --preset payments-ledger')).text).toContain(
+    'Provisioning: 190 MB normally, 2.78 GB at peak after an outage of 2 h; provision 3.34 GB disk',
+  );
+});
+
 describe('a stated value', () => {
   test('that is wrong keeps its metrics, next to the corrected plan', async () => {
     const flags = '--source sqs --database postgres --throughput 5000/s --cost aws-rds';

@@ -142,7 +142,7 @@ function explainInboxChoice(context: DesignContext, design: Design, method: Clea
   const noOffsets = 'A queue has no offsets to store, so each message needs its own key.';
   if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined) {
     return [
-      `The workload is small, so ${storeOf(profile).medium === 'memory' ? 'a key per message' : 'one table'} is enough: {inbox.coveringBytes}, with {inbox.peakInsertsPerSecond} inserted at peak.`,
+      `The workload is small, so ${storeOf(profile).medium === 'memory' ? 'a key per message' : 'one table'} is enough: {${listTerms(findKeyTable(design) ?? plainTable).bytes}}, with {inbox.peakInsertsPerSecond} inserted at peak.`,
       ...when(isQueue, noOffsets),
     ];
   }

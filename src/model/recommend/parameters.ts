@@ -59,14 +59,14 @@ function decideCleanup({ profile }: DesignContext, design: Design): Decided | un
 }
 
 /** The reason describes the plan without the value, so its numbers come from there. */
-function decideScale(input: string, describe: (count: number) => string): Parameter['decide'] {
-  return (_context, _design, { scale }) => {
+function decideScale(input: string, describe: (count: number, store: string) => string): Parameter['decide'] {
+  return ({ profile }, _design, { scale }) => {
     const value = scale?.values[input];
     if (scale === undefined || typeof value !== 'number') return undefined;
     const reason = (scale.reasons[input] ?? '').replaceAll(/\{(position\.\w+)\}/g, (_match, id: string) =>
       printEstimate(scale.without.value(id) ?? Number.NaN, 'msg/s'),
     );
-    return { value, text: describe(value), reason };
+    return { value, text: describe(value, storeName(profile)), reason };
   };
 }
 
@@ -114,7 +114,7 @@ const parameters: readonly Parameter[] = [
   {
     input: shardInput,
     kind: 'chosen',
-    decide: decideScale(shardInput, (count) => `Spread the load over ${count} shards.`),
+    decide: decideScale(shardInput, (count, store) => `Spread the load over ${count} shards of ${store}.`),
   },
   {
     input: 'inbox.window',

@@ -15,7 +15,7 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]):
   const columns: TableColumn[] = [
     { head: 'profile', align: 'left' },
     { head: 'duplicates', align: 'right', oneUnit: true },
-    { head: 'size', align: 'right' },
+    { head: 'peak size', align: 'right' },
     { head: 'writes', align: 'right', oneUnit: true },
     ...(cost === undefined ? [] : [{ head: 'per month', align: 'right' } as const]),
     { head: 'findings', align: 'right' },

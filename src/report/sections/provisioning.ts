@@ -1,23 +1,29 @@
 import {
   countShards,
+  designOf,
   type DesignResources,
   type Growth,
+  hasShortWindow,
+  listTerms,
   type Plan,
   type Resources,
+  shortTable,
   usesOutbox,
 } from '../../model/index.ts';
 import { printQuantity, type Unit } from '../../units/index.ts';
 import {
   type Amount,
+  amountOf,
   type Block,
   type Cell,
+  type Inline,
   joinedByCommas,
   type Section,
   type Table,
   type TableColumn,
   type Text,
 } from '../content.ts';
-import { paragraph } from '../template.ts';
+import { paragraph, templateText } from '../template.ts';
 import { printCost } from './cost.ts';
 
 interface ResourceColumn {
@@ -106,6 +112,15 @@ export function provisioningSection(plan: Plan): Section | undefined {
   return { title: 'Provisioning', blocks: [table, ...(notes.length === 0 ? [] : [paragraph(notes.join(' '))])] };
 }
 
+/** The usual size and the peak, if the peak is what makes the provision large. */
+function describePeak(plan: Plan, { dataBytes = 0 }: DesignResources): readonly Inline[] {
+  const usual = amountOf(plan, listTerms(shortTable).bytes ?? '');
+  if (usual === undefined || !hasShortWindow(designOf(plan.assessment)) || !plan.figures.has('narrowCheck.backlogRows'))
+    return [];
+  const peak = [templateText(' at peak after an outage of {horizons.outage}; provision ', plan)].flat();
+  return [usual, ' normally, ', { value: dataBytes, unit: 'B' }, ...peak];
+}
+
 /** The table for a priced plan; otherwise one sentence about the selected design. */
 export function summarizeProvisioning(plan: Plan): Section | undefined {
   if (plan.cost !== undefined) return provisioningSection(plan);
@@ -117,7 +132,10 @@ export function summarizeProvisioning(plan: Plan): Section | undefined {
   });
   if (design.replicas !== undefined) clauses.push(countReplicas(design.replicas) + describeShards(plan));
   const scope = usesOutbox(plan.profile) ? ', excluding the outbox' : '';
-  return { title: 'Provisioning', blocks: [paragraph([...joinedByCommas(clauses), `${scope}. ${costHint}`])] };
+  return {
+    title: 'Provisioning',
+    blocks: [paragraph([...describePeak(plan, design), ...joinedByCommas(clauses), `${scope}. ${costHint}`])],
+  };
 }
 
 function describeLimit({ firstLimit }: Growth): string {

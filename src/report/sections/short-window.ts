@@ -42,14 +42,11 @@ function describeCoverage(plan: Plan, { delays, covered, assumed }: ShortWindow)
 export const describeMargin = (window: number, delay: number): string =>
   window > delay ? `${printEstimate(window - delay, 's')} to spare` : 'no margin';
 
-/** The verdict on the short dedup window, and the growth of its table during a consumer outage. */
+/** The verdict on the short dedup window. */
 export function describeShortWindow(plan: Plan, window: ShortWindow): readonly Inline[] {
   const sentences = [describeCoverage(plan, window)];
   if (window.delays.some(({ removedBy }) => removedBy === 'dead-letters')) {
     sentences.push('A redrive is covered only if its key is recorded in dead_record.');
-  }
-  if (plan.figures.has('narrowCheck.backlogRows') && plan.figures.has('narrowCheck.outageBytes')) {
-    sentences.push('A consumer outage of {horizons.outage} grows the dedup table to {narrowCheck.outageBytes}.');
   }
   const text = [templateText(sentences.join(' '), plan)].flat();
   if (window.covered === false) return [...markFor(plan, 'narrowCheck.window'), ...text];
@@ -72,5 +69,13 @@ export function shortWindowSection(plan: Plan): Section | undefined {
       describeDelayCheck(shortWindow, delay),
     ]),
   );
-  return { title: 'Short dedup window', blocks: present([paragraph(describeShortWindow(plan, shortWindow)), table]) };
+  const grows = plan.figures.has('narrowCheck.backlogRows') && plan.figures.has('narrowCheck.outageBytes');
+  const growth = templateText(
+    'A consumer outage of {horizons.outage} grows the dedup table to {narrowCheck.outageBytes}.',
+    plan,
+  );
+  return {
+    title: 'Short dedup window',
+    blocks: present([paragraph(describeShortWindow(plan, shortWindow)), grows ? paragraph(growth) : undefined, table]),
+  };
 }
