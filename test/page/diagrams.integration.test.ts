@@ -57,8 +57,14 @@ it('draws only uncovered delays past the end of the window', async () => {
 });
 
 it('leads with the required change when no design keeps up', async () => {
-  const { page, close } = await openPlan(browser, [...preset, '--set=effect.transactionTime=50ms']);
-  expect(await page.locator('#answer').innerText()).toMatch(/^Not feasible.*Nothing fits.*per transaction.*Then use/s);
+  const { page, close } = await openPlan(browser, [
+    ...preset,
+    '--set=effect.transactionTime=50ms',
+    '--set=inbox.messagesPerTransaction=1',
+  ]);
+  expect(await page.locator('#answer').innerText()).toMatch(
+    /^Failure: .*Fix: .*per transaction.*Recommended after changes/s,
+  );
   await close();
 });
 
