@@ -205,3 +205,18 @@ test.each([
   const { figures } = await planned(`--source sqs --throughput 1/s --set ${one} --set ${other}`);
   expect(figures['lease.heldAtMost']?.value).toBe(seconds);
 });
+
+test('an unbounded prefetch buffer gets a warning even if no outage is stated', async () => {
+  const flags = '--source rabbitmq --throughput 1/s --set consumer.prefetch=0 --set consumer.workTime=0.5s';
+  expect(problems(await planned(flags))).toContain('warning lease.buffer-outlives-lease');
+});
+
+test('the fix for slow consumers leaves the room that a backlog needs', async () => {
+  const flags =
+    '--source sqs --database postgres --throughput 1000/s --set consumer.workTime=100ms --set consumer.instances=50';
+  const document = await planned(`${flags} --set horizons.outage=8h`);
+  // 100 busy handlers at 70%. They drain the backlog within the usual window.
+  expect(document.corrected?.changes).toMatchObject([{ input: 'consumer.instances', value: 143 }]);
+  expect(document.corrected?.after.bytes).toBe(document.corrected?.before.bytes);
+  expect(problems(document)).toEqual(['failure consumer.below-load']);
+});

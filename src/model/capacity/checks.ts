@@ -1,5 +1,6 @@
 import type { ValueId } from '../../generated/ids.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
+import { bufferOf } from '../delivery/deliveries.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
 import type { Change } from '../results/plan.ts';
@@ -13,7 +14,7 @@ import { type Check, makesInfeasible, type Terms } from './check.ts';
 import { listDeadlines } from './deadlines.ts';
 import { listStoredTables } from './demand.ts';
 import { listLoadChecks } from './load-checks.ts';
-import { holdsEffect } from './load.ts';
+import { findTargetUtilization, holdsEffect } from './load.ts';
 
 const byThroughput = (subject: string, verb = 'keep'): NonNullable<Check['threshold']> => ({
   inputs: ['workload.throughput'],
@@ -64,6 +65,8 @@ export const throughputChecks: readonly Check[] = [
     available: 1,
     needsHeadroom: true,
     problem: () => 'the consumers are loaded to {consumer.utilisation} of their capacity',
+    // Without room, a backlog takes so long to drain that the corrected plan would need a window of years.
+    goal: ({ profile, value }) => (value('consumer.utilisation') ?? 0) / findTargetUtilization(profile),
     raisedBy: ['consumer.instances', 'consumer.concurrency', 'source.partitions'],
     threshold: byThroughput('The consumers'),
   },
@@ -77,6 +80,17 @@ const consumersAtPeak: Check = {
   isAdvisory: true,
   problem: () => 'the peak loads the consumers to {consumer.peakUtilisation} of their capacity',
   raisedBy: ['consumer.instances', 'consumer.concurrency', 'source.partitions'],
+};
+
+/** Its deadline needs the length of a backlog. Without one, any message that a full buffer would delay too long counts. */
+const unboundedBuffer: Check = {
+  rule: 'lease.buffer-outlives-lease',
+  needed: ({ value }) =>
+    value('lease.backlog') === undefined ? (value('lease.firstLateShare') ?? Number.NaN) : Number.NaN,
+  available: 0,
+  isAdvisory: true,
+  problem: () => 'a long enough backlog outlasts the visibility timeout in an unbounded buffer',
+  raisedBy: [],
 };
 
 /** An estimate for a profile that does not say how long a transaction takes. */
@@ -175,6 +189,7 @@ const outboxChecks: readonly Check[] = [
 /** The checks of the pipeline itself, which no choice of design avoids. */
 export const listWorkloadChecks = (profile: Profile): readonly Check[] => [
   ...listDeadlines(profile),
+  ...(bufferOf(profile) === Infinity ? [unboundedBuffer] : []),
   ...throughputChecks,
   consumersAtPeak,
   (quantity(profile, 'horizons.outage') ?? 0) > 0 ? drainAfterOutage : drainRate,

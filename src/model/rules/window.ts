@@ -62,6 +62,8 @@ export const windowRules: readonly Rule[] = [
       const bounded = Number.isFinite(longest.seconds);
       const outcome = outcomeOf(context, longest);
       return {
+        // No window could be chosen, and the backlog has its own failure.
+        ...(!bounded && isOpen(context.profile, 'inbox.window') && { level: 'info' }),
         message: bounded
           ? `The window of {window.effective} is too short: ${longest.label} after {${longest.figure}}${others} is not covered${outcome.text}.`
           : `The window of {window.effective} is too short: ${longest.label} has no maximum delay${others} and is not covered.`,

@@ -56,9 +56,9 @@ describe('a visibility timeout below the processing time', () => {
 
   test('sizes the consumers for one delivery per message', () => {
     const { changes } = planOf({ ...slowJobs, 'consumer.instances': '10' }).recommendation;
-    // 45 jobs run at any time.
+    // 45 jobs run at any time, at a target utilization of 70%.
     expect(changes.find(({ input }) => input === 'consumer.instances')).toMatchObject({
-      value: 46,
+      value: 65,
       with: { 'source.lease': 120 },
     });
   });
