@@ -32,9 +32,9 @@ export interface Trail {
 
 /** The names to explain below a figure. A stated value needs no explanation of what would have replaced it. */
 function listFollowed(plan: Plan, { id, reads }: SheetFigure): readonly string[] {
-  const fallback = commonFigures[id]?.fallback;
-  const isStated = fallback !== undefined && !Number.isNaN(inputNumber(plan.profile, fallback.unless));
-  return isStated ? reads.filter((name) => name !== fallback.metric) : reads;
+  const statedBy = commonFigures[id]?.statedBy;
+  const isStated = statedBy !== undefined && !Number.isNaN(inputNumber(plan.profile, statedBy));
+  return isStated ? reads.filter((name) => declaredFigure(plan, name) === undefined) : reads;
 }
 
 /** A figure, its formula in names and in numbers, and below it every figure that it reads. */

@@ -37,6 +37,7 @@ A metric is absent if a value that it uses is absent, unless one of these functi
 | \`total\`, \`longest\`, \`shortest\` | sum, maximum or minimum of the arguments that are present |
 | \`either\` | first argument that is present |
 | \`given\` | 1 if the argument is present, otherwise absent |
+| \`finite\` | the argument, or absent if it has no bound |
 
 \`positive\` raises a negative value to 0, and \`capped\` limits a value to 1. \`firstTouches(x)\` is (1 − e^−x) ÷ x, and
 \`lambertW\` is the inverse of w × e^w.`;

@@ -72,6 +72,10 @@ const functions = {
     if (!(numberOf(value) < 0)) return value;
     return isAmount(value) ? math.unit(0, value.formatUnits()) : 0;
   },
+  finite: (value: Quantity): Quantity => {
+    if (numberOf(value) !== Infinity) return value;
+    return isAmount(value) ? math.unit(Number.NaN, value.formatUnits()) : Number.NaN;
+  },
   given: (value: Quantity): number => (isAbsent(value) ? Number.NaN : 1),
   capped: plainOnly((value) => Math.min(1, value)),
   floor: plainOnly(rounded(Math.floor)),

@@ -50,8 +50,13 @@ describe('the sheet and the second derivation', () => {
   });
 
   test('have nothing at all without inputs but the default window, the zeros of designs and their measurements', () => {
-    const { 'window.configured': configured, 'window.requested': requested, ...others } = evaluated({});
-    expect([configured, requested]).toEqual([604_800, 604_800]);
+    const {
+      'window.default': usual,
+      'window.configured': configured,
+      'window.requested': requested,
+      ...others
+    } = evaluated({});
+    expect([usual, configured, requested]).toEqual([604_800, 604_800, 604_800]);
     const present = Object.entries(others).filter(([, value]) => !Number.isNaN(value));
     const measured = /^(?:(?:design\.\w+|inbox|\w+Table)\.throughput|overhead\.\w+)(?:Low|High)$|^load\.flushTime$/;
     expect(present.filter(([id, value]) => !measured.test(id) && (value !== 0 || !id.startsWith('design.')))).toEqual(
@@ -253,7 +258,7 @@ const unmoved = words(`
   outbox.{bytesPerRow,claimsABatch,copies,refusedSend} outbox.slot.{walPerSecond,held,timeToFull}
   outbox.cleanup.{batchesPerRun,fullRunTime,ceilingBackToBack,ceiling}
   horizon.{producerRetry,upstream,outbox,redelivery,outage,replay,deadLetter}
-  window.{configured,requested,effective,mean,required,coverage,shortfall,byGenerations} keys.{window,coverage} broker.{window,required}
+  window.{default,configured,requested,effective,mean,required,coverage,shortfall,byGenerations} keys.{window,coverage} broker.{window,required}
   memory.{period,surest,longest,missedShare,replayWithin} effect.{dedupWindow,repeatedByLostAnswer} retention.effective
   overhead.{transactionTime,inboxLow,inboxHigh,offsetLow,offsetHigh} inbox.itemSize outbox.relayCapacity
   position.{rowsPerPartition,bytesPerPartition} narrowCheck.{window,bytesPerRow}

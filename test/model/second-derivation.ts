@@ -193,7 +193,8 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
   const waits = read(inputs, 'memory.hasTtl') === 1 && resend > 0 && horizons['horizon.outage'] > 0;
   const delayed = waits ? resend + lag : Number.NaN;
   const required = longestOf(delayed, ...Object.values(horizons));
-  const configured = firstGiven(statedWindow(inputs), chosenWindow(required));
+  const chosen = chosenWindow([delayed, ...Object.values(horizons)]);
+  const configured = firstGiven(statedWindow(inputs), chosen);
   return {
     ...horizons,
     'horizon.delayedResend': delayed,
@@ -201,6 +202,7 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
     'sender.retryTime': givesUp,
     'outage.drainTime': drain,
     'outage.atRisk': rate * read(inputs, 'producer.requestTimeout'),
+    'window.default': chosen,
     'window.configured': configured,
     'window.requested': windowAsked(inputs, rate, configured),
     'window.required': required,
@@ -210,10 +212,10 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
 const statedWindow = (inputs: Inputs): number =>
   onlyWith(read(inputs, 'memory.windowSaid'), read(inputs, 'inbox.window'));
 
-/** Whole days, and at least a week. No window covers an unbounded or unknown delay, so the week applies there too. */
-function chosenWindow(required: number): number {
-  const days = Number.isFinite(required) ? roundedUp(required / DAY) : 0;
-  return Math.max(days, 7) * DAY;
+/** Whole days, and at least a week. No window covers an unbounded or unknown delay, so those do not count. */
+function chosenWindow(delays: readonly number[]): number {
+  const days = delays.filter(Number.isFinite).map((delay) => roundedUp(delay / DAY));
+  return Math.max(...days, 7) * DAY;
 }
 
 /** A memory that goes as a whole, or by turns, says itself how long it remembers at most. */

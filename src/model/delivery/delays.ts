@@ -93,14 +93,31 @@ export const horizons = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
+const delays = [
+  'horizon.producerRetry',
+  'horizon.upstream',
+  'horizon.outbox',
+  'horizon.redelivery',
+  'horizon.outage',
+  'horizon.delayedResend',
+  'horizon.replay',
+  'horizon.deadLetter',
+];
+
 export const window = {
+  'window.default': {
+    label: 'default window',
+    unit: 's',
+    expression: `longest(usualWindow, ceil(longest(${delays.map((delay) => `finite(${delay})`).join(', ')}) / oneDay) * oneDay)`,
+    note: 'The longest bounded delay in whole days, and at least 7 d.',
+    source: sections.window,
+  },
   'window.configured': {
     label: 'stated or chosen window',
     unit: 's',
-    expression:
-      'either(memory.windowSaid * inbox.window, longest(usualWindow, ceil(window.required / oneDay) * oneDay + 0 * window.required))',
-    note: 'inbox.window, or else the required window in whole days, and at least 7 d. An unbounded delay does not count.',
-    fallback: { metric: 'window.required', unless: 'memory.windowSaid' },
+    expression: 'either(memory.windowSaid * inbox.window, window.default)',
+    note: 'inbox.window, or else the default window.',
+    statedBy: 'memory.windowSaid',
     source: sections.window,
   },
   'window.requested': {
@@ -114,8 +131,7 @@ export const window = {
   'window.required': {
     label: 'required window',
     unit: 's',
-    expression:
-      'longest(horizon.producerRetry, horizon.upstream, horizon.outbox, horizon.redelivery, horizon.outage, horizon.delayedResend, horizon.replay, horizon.deadLetter)',
+    expression: `longest(${delays.join(', ')})`,
     note: 'The longest delay after which a duplicate can arrive.',
     source: sections.window,
   },

@@ -9,8 +9,8 @@ export interface FigureDeclaration {
   /** One sentence: what the number means. */
   readonly note: string;
   readonly source: string;
-  /** A metric that counts only while an input is absent. */
-  readonly fallback?: { readonly metric: string; readonly unless: string };
+  /** While this input is present, none of the metrics in the expression counts. */
+  readonly statedBy?: string;
 }
 
 export type Declarations = Readonly<Record<string, FigureDeclaration>>;

@@ -28,6 +28,8 @@ export const unaryVocabulary = {
   capped: (a: number): number => (a > 1 ? 1 : a),
   /** One where the number applies, whatever it is. */
   given: (a: number): number => (a !== a ? a : 1),
+  /** Absent where the number has no bound. */
+  finite: (a: number): number => (a === Infinity ? Number.NaN : a),
   /** The whole part, where a rounding error below a whole number does not count. */
   floor: (a: number): number => (isWhole(a) ? Math.round(a) : Math.floor(a)),
   /** The next whole number, where a rounding error above one does not count. */

@@ -19,9 +19,19 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'any one of the memories stands for a horizon that nobody gave: it is within the longest of them',
   },
   {
-    figures: /^window\.configured$/,
-    change: /^(?<days>.+) \+ 0 \* window\.required → \k<days> - 0 \* window\.required$/,
-    because: 'the last term is zero, or absent for an unbounded delay, so its sign has no effect',
+    figures: /^window\.default$/,
+    change: /^finite\((?<delay>horizon\.(?!redelivery|outage)\w+)\) → \k<delay>$/,
+    because: 'this delay has a bound as long as no input overflows',
+  },
+  {
+    figures: /^window\.default$/,
+    change: /^finite\(horizon\.(?:producerRetry|upstream|outbox)\) → finite\(broker\.required\)$/,
+    because: 'broker.required is the longest of these three delays',
+  },
+  {
+    figures: /^window\.requested$/,
+    change: /^(?<before>.+), window\.configured\) → \k<before>, window\.default\)$/,
+    because: 'the last argument counts only without a stated window',
   },
   {
     figures: /^window\.required$/,

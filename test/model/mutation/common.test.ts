@@ -55,6 +55,34 @@ const corners: readonly Inputs[] = [
     'inbox.sizeLimit': Number.NaN,
     'inbox.availableMemory': Number.NaN,
   },
+  // A backlog that never drains leaves the chosen window to each other delay in turn.
+  ...[
+    'horizons.producerRetry',
+    'producer.upstreamHorizon',
+    'outbox.outage',
+    'horizons.redelivery',
+    'horizons.replay',
+    'horizons.deadLetter',
+  ].map((delay) => ({
+    'memory.windowSaid': Number.NaN,
+    'workload.throughput': 64,
+    'consumer.drainRate': 64,
+    'consumer.commitInterval': Number.NaN,
+    'consumer.commitEvery': Number.NaN,
+    'memory.hasTtl': Number.NaN,
+    'sender.drops': Number.NaN,
+    'horizons.maximumAge': Number.NaN,
+    'horizons.outage': 60,
+    [delay]: 1e11,
+  })),
+  // Endless redelivery leaves it to a long outage.
+  {
+    'memory.windowSaid': Number.NaN,
+    'memory.hasTtl': Number.NaN,
+    'sender.drops': Number.NaN,
+    'horizons.redelivery': Infinity,
+    'horizons.outage': 1e11,
+  },
   // A backlog that the handlers cannot drain in a day.
   {
     ...fullBuffer,

@@ -46,6 +46,7 @@ const listRules = ({ findings }: Plan, level: string) =>
   findings.filter((each) => each.level === level).map(({ rule }) => rule);
 const isClose = (a?: number, b?: number) => a === b || Math.abs((a ?? Number.NaN) / (b ?? Number.NaN) - 1) < 1e-6;
 const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
+const withoutComments = (script: string) => script.replaceAll(/^(?:--|\/\/).*\n/gm, '');
 const listChosen = ({ decisions }: Plan) => decisions.filter(({ kind }) => kind === 'chosen');
 const nameOf = ({ assessment }: Plan) => designOf(assessment).choices?.[0] ?? assessment.design;
 
@@ -178,7 +179,8 @@ export const properties: Readonly<Record<string, Property>> = {
       planned.horizons.some(({ seconds }) => Number.isFinite(seconds) && seconds > window) &&
         `${window} s is too short`,
       !isClose(read(planned, 'inbox.rows'), rows) && 'the rows are those of another window',
-      renderDdl(planned) !== renderDdl(stated) && 'the SQL is that of another window',
+      // A stated window also fails for a delay without a bound, which the script would mention.
+      withoutComments(renderDdl(planned)) !== withoutComments(renderDdl(stated)) && 'the SQL is that of another window',
     ];
   },
 
@@ -245,7 +247,10 @@ export const properties: Readonly<Record<string, Property>> = {
   },
 
   'no other design with the same guarantee avoids a failure': ({ given, planned }) => {
-    const failures = listRules(planned, 'failure');
+    // A stated window that is too short is corrected, and does not decide the design.
+    const failures = listRules(planned, 'failure').filter(
+      (rule) => rule !== 'window.not-covered' || (planned.corrected?.failures.includes(rule) ?? true),
+    );
     if (failures.length === 0) return undefined;
     const rivals = planned.designs.filter(
       ({ guarantee, rank }) => rank > 1 && guarantee === planned.recommendation.guarantee,
@@ -286,12 +291,13 @@ export const properties: Readonly<Record<string, Property>> = {
       .shuffle(listed)
       .slice(0, 10)
       .map(([path, { written }]) => [path, written]);
-    // A stated batch has the stated transaction time, and a stated window no longer rests on an assumed replay.
+    // A stated batch has the stated transaction time, and a stated window fails for an assumed or unbounded delay.
     const differing = [
       'effect.transactionTime' in given && 'inbox.messagesPerTransaction',
       planned.findings.some(({ basis, inputs = [] }) => basis === 'assumed' && inputs.at(-1) === 'horizons.replay') &&
         'inbox.window',
     ];
+    if (planned.horizons.some(({ seconds }) => seconds === Infinity)) differing.push('inbox.window');
     const chosen = listChosen(planned).filter(({ input }) => !differing.includes(input));
     return [Object.fromEntries(defaults), toGiven(chosen)].map((more: Given) => {
       const stated = tryPlan({ ...more, ...given });
