@@ -180,7 +180,7 @@ describe.each(servers)('Kafka and $name', (server) => {
         }),
         90_000,
       ],
-      ['after a delay that is not stated', planOf({ ...relay, producer: { upstreamRetryRate: '1%' } }), day],
+      ['after the assumed delay', planOf({ ...relay, producer: { upstreamRetryRate: '1%' } }), 10 * minute],
     ])('%s', async (_, plan, delay) => {
       const { topic, consumer, wait, count, tally } = await applyHundred(plan);
       await wait(delay, consumer);
