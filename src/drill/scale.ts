@@ -55,6 +55,9 @@ export function scaleConsumer(profile: Profile, isLog: boolean, rate: number): S
   };
 
   clamp('workload.throughput', 'msg/s', { min: rate, max: rate });
+  // A fault must hit one known message, so each has its own transaction on the one database.
+  for (const path of ['inbox.messagesPerTransaction', 'provision.shards'] as const)
+    if ((quantity(profile, path) ?? 1) > 1) clamp(path, '1', { max: 1 });
   const ack = isLog ? scaleCommits() : scaleAcks();
   const batch = ack.by === 'count' ? ack.messages : 1;
   // The plan gives each handler its own batch, and a lane has only one.

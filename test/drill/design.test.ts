@@ -5,6 +5,7 @@ import { parseBroker } from '../../src/drill/brokers/address.ts';
 import { causeNames } from '../../src/drill/causes.ts';
 import { extractDesign } from '../../src/drill/design.ts';
 import { describePractices } from '../../src/drill/practices.ts';
+import { scaleConsumer } from '../../src/drill/scale.ts';
 import { parallelScenarios, scheduleDrill } from '../../src/drill/schedule.ts';
 import { planClaims } from '../ddl/plans.ts';
 import { planInbox, planOffsets } from './plans.ts';
@@ -70,4 +71,13 @@ test.each([1, 5, 16, 200])('a drill of %i faults stays within --rate and --rows'
   expect(sum(trials.map(({ design }) => design.lanes))).toBe(crashes);
   expect(sum(rates.toSorted((a, b) => b - a).slice(0, parallelScenarios))).toBeLessThan(limits.rate + 1e-9);
   expect(sum(messages)).toBeLessThanOrEqual(limits.rows);
+});
+
+test('a drill reports that it does not run the batch that the planner chose', () => {
+  const listBatches = (throughput: string) => {
+    const { profile } = planOffsets({ 'inbox.store': 'postgres', 'workload.throughput': throughput });
+    return scaleConsumer(profile, true, 1).scaled.filter(({ path }) => path === 'inbox.messagesPerTransaction');
+  };
+  expect(listBatches('20000/s')).toEqual([{ path: 'inbox.messagesPerTransaction', profile: '50', drilled: '1' }]);
+  expect(listBatches('200/s')).toEqual([]);
 });
