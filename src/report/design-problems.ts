@@ -6,8 +6,7 @@ export function listDesignProblems(plan: Plan): readonly string[] {
   const { findings, selected } = plan;
   const problems = findings
     .filter(({ concerns }) => concerns === undefined || concerns.key === selected.key)
-    // A default window that is too short fails no gate, but the SQL would use it.
-    .filter(({ level, rule }) => level !== 'info' || rule === 'window.not-covered')
+    .filter(({ level }) => level !== 'info')
     .map(
       ({ level, rule, message, advice }) =>
         `${level === 'failure' ? 'Failure' : 'Warning'} (${rule}): ${message} ${advice}`,

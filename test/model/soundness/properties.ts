@@ -1,4 +1,5 @@
 import { planVerdict } from '../../../src/cli/plan-verdict.ts';
+import { renderDdl as printScript } from '../../../src/ddl/index.ts';
 import { InputError } from '../../../src/errors/input-error.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
 import { type Plan, plan, renderDdl, renderJson, renderText } from '../../../src/index.ts';
@@ -46,7 +47,6 @@ const listRules = ({ findings }: Plan, level: string) =>
   findings.filter((each) => each.level === level).map(({ rule }) => rule);
 const isClose = (a?: number, b?: number) => a === b || Math.abs((a ?? Number.NaN) / (b ?? Number.NaN) - 1) < 1e-6;
 const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
-const withoutComments = (script: string) => script.replaceAll(/^(?:--|\/\/).*\n/gm, '');
 const listChosen = ({ decisions }: Plan) => decisions.filter(({ kind }) => kind === 'chosen');
 const nameOf = ({ assessment }: Plan) => designOf(assessment).choices?.[0] ?? assessment.design;
 
@@ -178,9 +178,12 @@ export const properties: Readonly<Record<string, Property>> = {
     return [
       planned.horizons.some(({ seconds }) => Number.isFinite(seconds) && seconds > window) &&
         `${window} s is too short`,
+      planned.horizons.some(({ seconds }) => seconds === Infinity) &&
+        planned.findings.every(({ level }) => level === 'info') &&
+        'a delay without a bound goes unreported',
       !isClose(read(planned, 'inbox.rows'), rows) && 'the rows are those of another window',
-      // A stated window also fails for a delay without a bound, which the script would mention.
-      withoutComments(renderDdl(planned)) !== withoutComments(renderDdl(stated)) && 'the SQL is that of another window',
+      // A stated window also fails for a delay without a bound, so the findings at the top of a script are left out.
+      printScript(planned) !== printScript(stated) && 'the SQL is that of another window',
     ];
   },
 
