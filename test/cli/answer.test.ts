@@ -220,3 +220,17 @@ test('the fix for slow consumers leaves the room that a backlog needs', async ()
   expect(document.corrected?.after.bytes).toBe(document.corrected?.before.bytes);
   expect(problems(document)).toEqual(['failure consumer.below-load']);
 });
+
+test('a backlog that never drains leaves the window to the other delays, and is the only problem', async () => {
+  const flags =
+    '--source sqs --database postgres --throughput 100/s --set consumer.drainRate=90/s --set horizons.outage=1h --set horizons.replay=20d';
+  const document = await planned(flags);
+  expect(document.decisions?.find(({ input }) => input === 'inbox.window')).toMatchObject({
+    value: 20 * day,
+    reason: 'The longest bounded delay is a manual replay after 20 d.',
+  });
+  expect(problems(document)).toEqual(['failure drain.never-ends']);
+  expect((await run(`ddl ${flags}`)).stdout.match(/(?:Failure|Warning) \(.+?\)/g)).toEqual([
+    'Failure (drain.never-ends)',
+  ]);
+});

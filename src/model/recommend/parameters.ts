@@ -35,12 +35,16 @@ function fromMetric({ value }: DesignContext, id: string, text: string, reason: 
 }
 
 function explainWindow({ value }: DesignContext): string {
-  const required = value('window.required');
-  const [, cause] = Object.entries(horizonWords).find(([id]) => value(`horizon.${id}`) === required) ?? [];
-  if (required === undefined) return 'This is the usual window. No delay with a bound is known.';
-  return required < constants.usualWindow.value
-    ? 'This is the usual window, and no known delay is longer than {window.required}.'
-    : `The longest known delay is ${cause} after {window.required}.`;
+  // A delay without a bound has no value.
+  const [longest] = Object.entries(horizonWords)
+    .map(([id, cause]) => ({ id: `horizon.${id}`, cause, seconds: value(`horizon.${id}`) ?? 0 }))
+    .filter(({ seconds }) => seconds > 0)
+    .toSorted((one, other) => other.seconds - one.seconds);
+  if (longest === undefined) return 'This is the usual window. No delay with a bound is known.';
+  const known = value('window.required') === undefined ? 'bounded' : 'known';
+  return longest.seconds < constants.usualWindow.value
+    ? `This is the usual window, and no ${known} delay is longer than {${longest.id}}.`
+    : `The longest ${known} delay is ${longest.cause} after {${longest.id}}.`;
 }
 
 function decideCleanup({ profile }: DesignContext, design: Design): Decided | undefined {
