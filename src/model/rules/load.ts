@@ -1,13 +1,17 @@
 import { statesDatabase } from '../capacity/machines.ts';
+import { hasTable } from '../designs/design.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { reportCheck } from './report-check.ts';
 import type { Rule, RuleContext } from './rule.ts';
 
-function adviseOnLoad({ profile }: RuleContext): string {
+function adviseOnLoad({ profile, choice }: RuleContext): string {
   const { medium } = storeOf(profile);
   if (medium === 'memory') return 'Spread the keys over more shards (provision.shards).';
-  if (medium === 'items') return 'Raise the table quota, batch messages per transaction, or add partitions.';
+  if (medium === 'items')
+    return hasTable(choice().selected, 'offsets')
+      ? 'Raise the table quota. If an offset item is at its limit, add partitions.'
+      : 'Raise the table quota.';
   const last = statesDatabase(profile) ? 'enlarge the database' : 'split the load (provision.shards)';
   return `Batch messages per transaction to save CPU, use time-ordered keys to save IOPS, or ${last}.`;
 }
