@@ -234,3 +234,30 @@ test('a backlog that never drains leaves the window to the other delays, and is 
     'Failure (drain.never-ends)',
   ]);
 });
+
+test('a quota that every design exceeds does not keep the planner from the much smaller one', async () => {
+  const document = await planned('--source kinesis --database dynamodb --throughput 120000/s --partitions 200');
+  // A transaction takes 100 items: 49 keys, 49 effects and the offset.
+  expect(decided(document)['inbox.messagesPerTransaction']).toBe(49);
+  expect(document.recommendation.design).toBe('stored-position');
+  expect(problems(document)).toEqual(['warning store.near-capacity']);
+});
+
+test('the assumed partition is named where it decides against stored offsets', async () => {
+  const { text } = await run('plan --source kinesis --database dynamodb --throughput 120000/s');
+  expect(text).toContain('Recommended: inbox table with TTL');
+  expect(text).toContain('The log has one partition (source.partitions).');
+});
+
+test('a batch and shards are each explained by the plan that has only the other', async () => {
+  const flags = '--source sqs --database postgres --throughput 300000/s';
+  const { decisions = [] } = await planned(flags);
+  const reasonFor = (input: string) => decisions.find((each) => each.input === input)?.reason ?? '';
+  const problemWith = async (settings: string) => {
+    const { findings } = await planned(`${flags} ${settings}`);
+    return findings.find(({ rule }) => rule.startsWith('store.'))?.message.replace(/^.+?: /, '') ?? 'no finding';
+  };
+  const [batch, shards] = ['inbox.messagesPerTransaction', 'provision.shards'];
+  expect(reasonFor(batch)).toContain(await problemWith(`--set ${batch}=1 --set ${shards}=2`));
+  expect(reasonFor(shards)).toContain(await problemWith(`--set ${batch}=50 --set ${shards}=1`));
+});

@@ -14,7 +14,7 @@ import { listAssumedDelays } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { designToBuild } from './choice.ts';
 import type { Configuration } from './configuration.ts';
-import { batchInput, shardInput } from './scale.ts';
+import { batchInput, isBusy, shardInput } from './scale.ts';
 
 /** An input that the planner chooses or assumes if the profile leaves it open. */
 interface Parameter {
@@ -67,10 +67,7 @@ function decideScale(input: string, describe: (count: number, store: string) => 
   return ({ profile }, _design, { scale }) => {
     const value = scale?.values[input];
     if (scale === undefined || typeof value !== 'number') return undefined;
-    const reason = (scale.reasons[input] ?? '').replaceAll(/\{(position\.\w+)\}/g, (_match, id: string) =>
-      printEstimate(scale.without.value(id) ?? Number.NaN, 'msg/s'),
-    );
-    return { value, text: describe(value, storeName(profile)), reason };
+    return { value, text: describe(value, storeName(profile)), reason: scale.reasons[input] ?? '' };
   };
 }
 
@@ -189,10 +186,12 @@ const parameters: readonly Parameter[] = [
   {
     input: 'source.partitions',
     kind: 'assumed',
-    decide: ({ profile }, design) =>
+    decide: (context, design) =>
       hasTable(design, 'offsets') ||
-      profile.inputs.has('effect.transactionTime') ||
-      profile.inputs.has('consumer.workTime')
+      // One partition can be too few for offsets, and so decide for another design.
+      (isBusy(context) && findKeyTable(design) !== undefined) ||
+      context.profile.inputs.has('effect.transactionTime') ||
+      context.profile.inputs.has('consumer.workTime')
         ? {
             value: 1,
             text: 'The log has one partition.',

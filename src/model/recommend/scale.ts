@@ -1,3 +1,4 @@
+import { printEstimate } from '../../units/index.ts';
 import { type Check, isExceeded, makesInfeasible } from '../capacity/check.ts';
 import { listChecks } from '../capacity/checks.ts';
 import { holdsEffect, sizeLoad } from '../capacity/load.ts';
@@ -17,9 +18,8 @@ export const shardInput = 'provision.shards';
 /** The batch size and the shards that a load needs. */
 export interface Scale {
   readonly values: Values;
-  /** For each of the values, a template with the reason. It describes the plan without them. */
+  /** For each of the values, a template with the reason. */
   readonly reasons: Readonly<Record<string, string>>;
-  readonly without: DesignContext;
 }
 
 /** One batch size and shard count, with the design that they lead to. */
@@ -119,6 +119,8 @@ function relieve(start: Trial): Trial {
 /** Below this rate, a commit per message is cheap enough to keep the handler simple. */
 const manyCommits = 5000;
 
+export const isBusy = ({ value }: DesignContext): boolean => (value('traffic.peakPerSecond') ?? 0) > manyCommits;
+
 /** What a batch saves by a clear margin, as a clause. Without prices, the machine and the data stand in for them. */
 function describeSaving(single: Trial, batched: Trial): string | undefined {
   if (single.context.profile.pricing !== undefined) {
@@ -132,16 +134,35 @@ function describeSaving(single: Trial, batched: Trial): string | undefined {
   return isSmaller ? `needs the larger ${single.design.name}` : undefined;
 }
 
+/** A quota that both designs exceed is no new problem, although a batch can relieve only one of them. */
+const addsProblem = ({ context, design }: Trial, batched: Trial): boolean =>
+  batched.exceeded.some(
+    ({ rule }) =>
+      !listChecks(context.profile, design).some((check) => check.rule === rule && isExceeded(context, check)),
+  );
+
 function findSaving(single: Trial): Scale | undefined {
   const { context, design } = single;
-  const isBusy = (context.value('traffic.peakPerSecond') ?? 0) > manyCommits && canBatch(context, design);
-  const [batch] = isBusy ? listBatches(context) : [];
+  const [batch] = isBusy(context) && canBatch(context, design) ? listBatches(context) : [];
   if (batch === undefined) return undefined;
   const batched = tryScale(context.profile, batch, 1);
-  const saving = batched.penalty <= single.penalty ? describeSaving(single, batched) : undefined;
+  const isWorse = batched.penalty > single.penalty && addsProblem(single, batched);
+  const saving = isWorse ? undefined : describeSaving(single, batched);
   if (saving === undefined) return undefined;
   const reason = `At {traffic.peakPerSecond}, a commit for each message ${saving}.`;
-  return { values: listValues(batched), reasons: { [batchInput]: reason }, without: context };
+  return { values: listValues(batched), reasons: { [batchInput]: reason } };
+}
+
+/** What goes wrong in a trial that lacks this input. Its ceilings are not those of the plan, so they are filled in here. */
+function describeLack({ context, exceeded }: Trial, input: typeof batchInput | typeof shardInput): string {
+  const check = exceeded.find(({ raisedBy }) => raisedBy.includes(input)) ?? exceeded[0];
+  if (check === undefined || !isExceeded(context, check)) return 'no instance of the service is large enough';
+  const problem = check
+    .problem(context)
+    .replaceAll(/\{(position\.\w+)\}/g, (_match, id: string) =>
+      printEstimate(context.value(id) ?? Number.NaN, 'msg/s'),
+    );
+  return check.rule === 'store.near-capacity' ? `too little headroom is left: ${problem}` : problem;
 }
 
 /** A batch and shards where a check needs them, or a batch where it saves much. Undefined if the plan needs neither. */
@@ -149,14 +170,14 @@ export function chooseScale(context: DesignContext, design: Design): Scale | und
   const start = judge(context, design, 1, 1);
   const best = start.penalty === 0 ? start : relieve(start);
   if (best === start) return findSaving(start);
-  const explain = (input: typeof batchInput | typeof shardInput, lead: string): string => {
-    const check = start.exceeded.find(({ raisedBy }) => raisedBy.includes(input)) ?? start.exceeded[0];
-    const isTooLarge = check !== undefined && !isExceeded(context, check);
-    return `${lead}, ${isTooLarge ? 'no instance of the service is large enough' : check?.problem(context)}.`;
-  };
+  const hasBoth = best.batch > 1 && best.shards > 1;
+  const unbatched = hasBoth ? tryScale(context.profile, 1, best.shards) : start;
+  const unsharded = hasBoth ? tryScale(context.profile, best.batch, 1) : start;
   return {
     values: listValues(best),
-    reasons: { [batchInput]: explain(batchInput, 'Without a batch'), [shardInput]: explain(shardInput, 'On one node') },
-    without: context,
+    reasons: {
+      [batchInput]: `Without a batch, ${describeLack(unbatched, batchInput)}.`,
+      [shardInput]: `On one node, ${describeLack(unsharded, shardInput)}.`,
+    },
   };
 }
