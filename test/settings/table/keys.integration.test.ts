@@ -36,7 +36,7 @@ test('the retention of a running table is its window', async () => {
   const { plan, figure, findings } = await planTable(url, set);
   expect(figure('inbox.rows') / 21_600).toBeCloseTo(1, 2);
   expect(plan.findings[0]).toMatchObject({ rule: 'window.not-covered', level: 'failure' });
-  expect(renderText(plan)).toContain('✗ 6 h (measured)');
+  expect(renderText(plan)).toMatch(/✗ The window of 6 h is too short.+The dedup window is taken from the table/s);
   expect(findings['table.window-measured']).not.toContain('filling');
 });
 
