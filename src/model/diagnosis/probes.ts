@@ -1,55 +1,29 @@
 import { parseQuantity } from '../../units/index.ts';
-import { runCheck } from '../capacity/check.ts';
-import { listChecks } from '../capacity/checks.ts';
-import { evaluateDesign } from '../cost/quote.ts';
-import { listUnknownDelays } from '../delivery/unknown-delays.ts';
-import { isCandidate } from '../designs/choices.ts';
-import { listTables } from '../designs/design.ts';
-import { allDesigns } from '../designs/index.ts';
-import { openCauses } from '../evaluation/causes.ts';
 import { evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { domainOf } from '../evaluation/intervals.ts';
 import { haveSameSheet } from '../evaluation/sheet.ts';
 import { inputAt } from '../inputs/index.ts';
 import { applies, type InputValue, type Profile, withValues } from '../inputs/profile.ts';
-import { rules } from '../rules/index.ts';
-import { createRuleContext } from '../rules/rule.ts';
-import { applyRule } from '../rules/scope.ts';
-import { placeTable } from '../tables/table.ts';
+import { createRuleContext, type RuleContext } from '../rules/rule.ts';
+import type { Aspect } from './aspects.ts';
 
-/** What a profile leads to. The verdict takes ten times as long as the metrics, so it is computed on demand. */
+/** What a profile leads to. The aspects take far longer than the metrics, so each is computed on demand. */
 export interface Result {
   readonly profile: Profile;
   readonly evaluation: Evaluation;
-  readonly judge: () => string;
-}
-
-function describeVerdict(profile: Profile, evaluation: Evaluation): string {
-  const context = createRuleContext(profile, evaluation.read);
-  const { recommended, selected } = context.choice();
-  // The limits of the machine repeat their inputs, whether or not anything is compared with them.
-  const load = evaluateDesign(context, selected)
-    .listFigures()
-    .filter(({ reads }) => reads.length > 0);
-  return JSON.stringify([
-    [recommended.key, selected.key],
-    allDesigns
-      .filter((design) => isCandidate(context, design))
-      .map((design) => design.conditions(context).map(({ holds }) => holds)),
-    listTables(profile, selected).map((table) =>
-      table.layOut(placeTable(profile, table)).columns.map(({ name, sqlType }) => [name, sqlType]),
-    ),
-    // A rate of 0 or a delay of none answers a question.
-    [openCauses(profile, evaluation).causes.map(({ figure }) => figure), listUnknownDelays(profile, context.value)],
-    load.map(({ value }) => value),
-    listChecks(profile, selected).map((check) => runCheck(context, check)),
-    rules.map((rule) => applyRule(rule, context)),
-  ]);
+  readonly describe: (aspect: Aspect) => string;
 }
 
 export function createResult(profile: Profile, evaluation = evaluateProfile(profile)): Result {
-  let verdict: string | undefined;
-  return { profile, evaluation, judge: () => (verdict ??= describeVerdict(profile, evaluation)) };
+  let context: RuleContext | undefined;
+  const described = new Map<Aspect, string>();
+  const describe = (aspect: Aspect): string => {
+    context ??= createRuleContext(profile, evaluation.read);
+    const text = described.get(aspect) ?? JSON.stringify([aspect(context, evaluation)]);
+    described.set(aspect, text);
+    return text;
+  };
+  return { profile, evaluation, describe };
 }
 
 function readExample(path: string): number | undefined {
@@ -88,17 +62,14 @@ function listProbes(profile: Profile, path: string): readonly Profile[] {
   return [...others, withValues(profile, { [path]: keepsValue ? input.value : undefined }, 'default')];
 }
 
-/** Whether any value of an input changes something in a result. */
-export type Test = (base: Result, path: string) => boolean;
-
-export const changesMetric: Test = ({ profile, evaluation: { results } }, path) =>
-  listProbes(profile, path).some(
-    (other) =>
-      !haveSameSheet(profile, other) ||
-      evaluateProfile(other).results.some((number, at) => !Object.is(number, results[at])),
-  );
-
-export const changesVerdict: Test = (base, path) =>
-  listProbes(base.profile, path).some((other) => createResult(other).judge() !== base.judge());
-
-export const matters: Test = (base, path) => changesMetric(base, path) || changesVerdict(base, path);
+/** Whether any value of an input changes a metric, or else one of some aspects. */
+export function changes(base: Result, path: string, listAspects: () => readonly Aspect[] = () => []): boolean {
+  const others: Result[] = [];
+  for (const profile of listProbes(base.profile, path)) {
+    if (!haveSameSheet(base.profile, profile)) return true;
+    const other = createResult(profile);
+    if (other.evaluation.results.some((number, at) => !Object.is(number, base.evaluation.results[at]))) return true;
+    others.push(other);
+  }
+  return listAspects().some((aspect) => others.some((other) => other.describe(aspect) !== base.describe(aspect)));
+}

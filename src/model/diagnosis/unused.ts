@@ -6,11 +6,14 @@ import { inputAt } from '../inputs/index.ts';
 import { applies, isOpen, type Profile, type Values, withValues } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
 import type { UnusedInput } from '../results/plan.ts';
-import { rules } from '../rules/index.ts';
-import { createRuleContext } from '../rules/rule.ts';
 import { cleanupOf, placeTable } from '../tables/table.ts';
-import { changesMetric, changesVerdict, createResult, listValues, matters, type Result, type Test } from './probes.ts';
-import { watchReads } from './reads.ts';
+import { type Aspect, listReaders, type Reader } from './aspects.ts';
+import { changes, createResult, listValues, type Result } from './probes.ts';
+
+/** The plan whose inputs are examined. */
+interface Base extends Result {
+  readonly readers: () => readonly Reader[];
+}
 
 /** The inputs that formulas read together with this one. A metric that is absent stands for what it reads. */
 function listFormulaNeighbours(
@@ -30,10 +33,8 @@ function listFormulaNeighbours(
   ];
 }
 
-function listRuleNeighbours({ profile, evaluation }: Result, path: string): readonly (readonly string[])[] {
-  const context = createRuleContext(profile, evaluation.read);
-  return rules.map(watchReads(context)).filter((reads) => reads.includes(path));
-}
+const listRulesReading = ({ readers }: Base, path: string): readonly Reader[] =>
+  readers().filter(({ isRule, reads }) => isRule && reads.includes(path));
 
 const mostCandidates = 16;
 
@@ -44,10 +45,11 @@ function findCompanions(
   base: Result,
   input: string,
   groups: readonly (readonly string[])[],
-  test: Test,
+  aspects: readonly Aspect[],
 ): UnusedInput | undefined {
   const { profile } = base;
-  const worksWith = (values: Values): boolean => test(createResult(withValues(profile, values)), input);
+  const worksWith = (values: Values): boolean =>
+    changes(createResult(withValues(profile, values)), input, () => aspects);
   const works = (names: readonly string[]): boolean =>
     names.length > 0 && worksWith(Object.fromEntries(names.map((name) => [name, listValues(profile, name)[0]])));
   const isFar = (name: string): number => Number(sectionOf(name) !== sectionOf(input));
@@ -87,16 +89,22 @@ const listMissingHeads = ({ inputs }: Profile, input: string): readonly string[]
     (head) => input.startsWith(head.replace(/\w+$/, '')) && !input.endsWith('.table.name') && !inputs.has(head),
   );
 
-function explain(base: Result, input: string): UnusedInput {
+function explain(base: Base, input: string): UnusedInput {
   const { profile } = base;
   const condition = inputAt(input)?.onlyWhen;
   if (condition !== undefined && !applies(profile, input))
     return { input, reason: `used only with ${condition.path}: ${condition.is.join(' or ')}` };
   const heads = listMissingHeads(profile, input);
   if (heads.length > 0) return describeLack(input, heads);
+  const rules = listRulesReading(base, input);
   return (
-    findCompanions(base, input, listFormulaNeighbours(base, input), changesMetric) ??
-    findCompanions(base, input, listRuleNeighbours(base, input), changesVerdict) ?? {
+    findCompanions(base, input, listFormulaNeighbours(base, input), []) ??
+    findCompanions(
+      base,
+      input,
+      rules.map(({ reads }) => reads),
+      rules.map(({ aspect }) => aspect),
+    ) ?? {
       input,
       reason: 'nothing depends on it with the other inputs',
     }
@@ -121,17 +129,23 @@ function isReadElsewhere({ profile, evaluation }: Result, path: string): boolean
   );
 }
 
-function isUsed(base: Result, path: string): boolean {
+const matters = (base: Base, path: string): boolean =>
+  changes(base, path, () =>
+    base.readers().flatMap(({ aspect, reads, readsAll }) => (readsAll || reads.includes(path) ? aspect : [])),
+  );
+
+function isUsed(base: Base, path: string): boolean {
   const { profile } = base;
   if (!applies(profile, path) || listMissingHeads(profile, path).length > 0) return matters(base, path);
   if (isReadElsewhere(base, path) || matters(base, path)) return true;
   // No other value of a text or list can be made up, so one that a rule reads counts as checked.
-  return listValues(profile, path).length === 0 && listRuleNeighbours(base, path).length > 0;
+  return listValues(profile, path).length === 0 && listRulesReading(base, path).length > 0;
 }
 
 /** The inputs that the user stated and that the plan does not depend on, found by evaluating it with other values. */
 export function listUnusedInputs(profile: Profile, evaluation: Evaluation): readonly UnusedInput[] {
-  const base = createResult(profile, evaluation);
+  let readers: readonly Reader[] | undefined;
+  const base = { ...createResult(profile, evaluation), readers: () => (readers ??= listReaders(profile)) };
   return [...profile.inputs.values()]
     .filter(({ origin, isMeasured }) => ['flag', 'file', 'program'].includes(origin.kind) && isMeasured !== true)
     .filter(({ path }) => !isUsed(base, path))
