@@ -131,9 +131,9 @@ function compareCommands(earlier: string): void {
   compareRuns('a plan with 100,000 samples of its ranges', 3, (program) => sample(program, 100_000));
   // Only the first 10,000 samples get a recommendation. The others measure the evaluation of the formulas.
   compareRuns(
-    '100,000 further evaluations of the formulas',
+    '90,000 further evaluations of the formulas',
     3,
-    (program) => sample(program, 110_000) - sample(program, 10_000),
+    (program) => sample(program, 100_000) - sample(program, 10_000),
   );
 }
 
