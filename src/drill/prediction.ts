@@ -74,6 +74,6 @@ export function predictRepeats(
 ): number | undefined {
   if (figure === 'nothing') return 0;
   const profile = loadProfile({ values: describeRun(figure, scenario, outcome) }, noSources);
-  const value = plan(profile, { comparison: false }).figures.get(figure)?.value;
+  const value = plan(profile, { comparison: false, unused: false }).figures.get(figure)?.value;
   return value === undefined ? undefined : value + extra;
 }

@@ -67,7 +67,7 @@ const priceInputs = ['cost.prices', 'cost.service'];
 /** Plans the saved inputs with this version, so that what a release lacked or judged differently is no regression. */
 function planAgain(base: Profile, unset: readonly string[]): Plan | undefined {
   try {
-    return plan(loadProfile({ base, unset }, noSources), { comparison: false });
+    return plan(loadProfile({ base, unset }, noSources), { comparison: false, unused: false });
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;

@@ -24,7 +24,7 @@ export function verifyCases(references: readonly ReferenceCase[], sources: Profi
 
 export function planRun(given: ReferenceRun['given'], sources: ProfileSources): Plan {
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
-  return plan(loadProfile({ flags }, sources), { comparison: false });
+  return plan(loadProfile({ flags }, sources), { comparison: false, unused: false });
 }
 
 export function checkPlan(planned: Plan, run: ReferenceRun, tolerance: number): Check[] {

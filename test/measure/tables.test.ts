@@ -37,7 +37,7 @@ async function readCatalog(table: string): Promise<unknown> {
 
 describe.each(designedTables)('%s (%#)', slow, (label, values) => {
   const profile = loadValues(values);
-  const planned = plan(profile, { comparison: false });
+  const planned = plan(profile, { comparison: false, unused: false });
 
   test('is the table that ddl creates in PostgreSQL', async () => {
     const { shape } = prepareTable(profile, selectTable(profile), 'pglite');

@@ -149,7 +149,10 @@ test('whatever the profile, a position without an idempotent producer leaves not
   let seen = 0;
   fc.assert(
     fc.property(given, (values) => {
-      const planned = plan(withoutKind({ ...booking, 'inbox.small.bytes': '1 GB', ...values }), { flipPoints: 0 });
+      const planned = plan(withoutKind({ ...booking, 'inbox.small.bytes': '1 GB', ...values }), {
+        flipPoints: 0,
+        unused: false,
+      });
       const { design, parts, conditions } = planned.recommendation;
       if (design !== 'stored-position' || parts.includes('idempotent-producer')) return;
       seen += 1;

@@ -45,12 +45,15 @@ export interface PlanOptions {
   readonly comparison?: boolean;
   /** The maximum number of thresholds. Default: 8. */
   readonly flipPoints?: number;
+  /** Whether to look for stated inputs that the plan ignores, which can take as long as the rest. Default: true. */
+  readonly unused?: boolean;
 }
 
 const mostFlipPoints = 8;
 
 /** Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan. */
-export function plan(stated: Profile, { comparison = true, flipPoints = mostFlipPoints }: PlanOptions = {}): Plan {
+export function plan(stated: Profile, options: PlanOptions = {}): Plan {
+  const { comparison = true, flipPoints = mostFlipPoints } = options;
   const configuration = configure(stated);
   const { evaluation, choice } = configuration;
   const { profile } = configuration.context;
@@ -77,7 +80,7 @@ export function plan(stated: Profile, { comparison = true, flipPoints = mostFlip
     [recommended, selected].flatMap((design) => (hasShortWindow(design) ? listMissingDelays(context) : [])),
     (tried) => decide(contextOf(profile, tried)) !== recommended,
   );
-  const unused = listUnusedInputs(profile, evaluation);
+  const unused = options.unused === false ? [] : listUnusedInputs(profile, evaluation);
   const ruleContext: RuleContext = {
     ...context,
     read: evaluation.read,

@@ -55,7 +55,8 @@ test.each(sampleCases(named.filter(isConsistent), 7))(
   ({ name, design, store, cleanup }) => {
     const { profile, figures, assessment, review } = planWith({ ...workloadFor(design, store, cleanup), design: name });
     expect(review?.feasible).toBe(true);
-    const replan = (values: Record<string, number>) => plan(withValues(profile, values), { comparison: false });
+    const replan = (values: Record<string, number>) =>
+      plan(withValues(profile, values), { comparison: false, unused: false });
     for (const { input, need } of listNeeds(store, (id) => figures.get(id)?.value ?? 0)) {
       const [above, below] = [replan({ [input]: need + 1 }), replan({ [input]: need - 1 })];
       expect([above.assessment.key, above.review?.feasible]).toEqual([assessment.key, true]);

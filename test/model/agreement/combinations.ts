@@ -6,7 +6,7 @@ import { allDesigns } from '../../../src/model/designs/index.ts';
 
 export const cleanups = ['delete', 'drop-partitions', 'ttl'] as const;
 
-export const planWith = (given: Given): Plan => plan(profileWith(given), { comparison: false });
+export const planWith = (given: Given): Plan => plan(profileWith(given), { comparison: false, unused: false });
 
 /** A log workload on which the tables of this design can exist. */
 export const workloadFor = (design: Design, store: string, cleanup: string): Given => ({

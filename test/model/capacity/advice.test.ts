@@ -15,7 +15,7 @@ function load(preset: string, times: number, given: Record<string, string> = {})
 function follow(start: Profile, pick: 0 | -1): readonly string[] {
   let profile = start;
   for (let round = 0; ; round++) {
-    const { recommendation, review } = plan(profile, { comparison: false });
+    const { recommendation, review } = plan(profile, { comparison: false, unused: false });
     const { limits, changes, choices = [] } = review ?? recommendation;
     const remedy = [...choices, ...changes].at(pick);
     if (remedy === undefined || round === 8) return limits.map(({ rule }) => rule);

@@ -10,7 +10,7 @@ import { byEffort } from '../../effort.ts';
 
 function planOf(given: Given): Plan {
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
-  return plan(loadProfile({ flags }, nothing), { comparison: false });
+  return plan(loadProfile({ flags }, nothing), { comparison: false, unused: false });
 }
 
 const valueOf = ({ figures }: Plan, id: string) => figures.get(id)?.value;

@@ -21,7 +21,7 @@ export function loadExample(given: Given, prices?: string): Profile {
 }
 
 export const planOn = (service: string, given: Given = {}, prices?: string): Plan =>
-  plan(loadExample({ 'cost.service': service, ...given }, prices));
+  plan(loadExample({ 'cost.service': service, ...given }, prices), { unused: false });
 
 export const valueOf = ({ figures }: Plan, id = 'cost.monthly'): number => figures.get(id)?.value ?? Number.NaN;
 

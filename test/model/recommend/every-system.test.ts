@@ -15,7 +15,7 @@ const stores = [...withPartitions, ...withTtl, 'sqlite', 'rocksdb'];
 
 const capacityRule =
   /ceiling|keep-up|too-slow|too-large|below-load|disk-fills|exceeds-memory|refuses-writes|never-ends/;
-const quick = { comparison: false };
+const quick = { comparison: false, unused: false };
 
 const systemsAs = (role: Role): readonly string[] => systemIds.filter((id) => findSystem(id)?.roles.includes(role));
 

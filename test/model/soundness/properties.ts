@@ -18,7 +18,7 @@ const load = (given: Given) =>
 
 export const planFully = (given: Given): Plan => plan(load(given));
 
-const planOf = (given: Given): Plan => plan(load(given), { comparison: false });
+const planOf = (given: Given): Plan => plan(load(given), { comparison: false, unused: false });
 
 /** Undefined if the input is rejected. */
 function attempt<Result>(compute: () => Result): Result | undefined {
