@@ -44,15 +44,15 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
 }
 
 /** A difference that does not show in three digits is none. */
-const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.005 * Math.max(one, other);
+const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.01 * Math.max(one, other);
 
 /** The corrected plan, if the fixes change the design, its size or its price. */
 function findResized({ corrected }: Plan): CorrectedPlan | undefined {
   if (corrected === undefined) return undefined;
   const { before, after } = corrected;
-  return before.key !== after.key || differs(before.bytes, after.bytes) || differs(before.monthly, after.monthly)
-    ? corrected
-    : undefined;
+  const changesPrice =
+    differs(before.monthly, after.monthly) && printCost(before.monthly ?? null) !== printCost(after.monthly ?? null);
+  return before.key !== after.key || differs(before.bytes, after.bytes) || changesPrice ? corrected : undefined;
 }
 
 /** The plan as stated next to the plan with its fixes. */
