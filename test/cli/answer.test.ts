@@ -261,3 +261,22 @@ test('a batch and shards are each explained by the plan that has only the other'
   expect(reasonFor(batch)).toContain(await problemWith(`--set ${batch}=1 --set ${shards}=2`));
   expect(reasonFor(shards)).toContain(await problemWith(`--set ${batch}=50 --set ${shards}=1`));
 });
+
+test('an input that only keeps the planner from choosing shards is not called unused', async () => {
+  const flags = '--source rabbitmq --set inbox.store=postgres --throughput 280000/s --set effect.kind=external-call';
+  expect(decided(await planned(flags))['provision.shards']).toBeGreaterThan(1);
+  const stated = await planned(`${flags} --set cost.existing.storage=500GB`);
+  expect(decided(stated)['provision.shards']).toBeUndefined();
+  expect(stated.unused ?? []).toEqual([]);
+});
+
+test('the assumed partition causes no failure, however many the load needs', async () => {
+  const flags = '--source kinesis --database mongodb --throughput 330000/s --set effect.transactionTime=40ms';
+  expect(problems(await planned(`${flags} --design stored-offsets`))).toEqual(['warning position.partition-ceiling']);
+});
+
+test('the default commit interval is listed only for a client that commits on a timer', async () => {
+  const listsInterval = async (source: string) =>
+    'consumer.commitInterval' in (await planned(`--source ${source} --throughput 10/s`)).profile.inputs;
+  expect([await listsInterval('kafka'), await listsInterval('spring-kafka')]).toEqual([true, false]);
+});

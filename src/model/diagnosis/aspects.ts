@@ -10,6 +10,7 @@ import { evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { unprotectedBy } from '../evaluation/horizons.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { watchInputs } from '../inputs/watched-inputs.ts';
+import { wantsShards } from '../recommend/scale.ts';
 import { rules } from '../rules/index.ts';
 import { createRuleContext, type RuleContext } from '../rules/rule.ts';
 import { applyRule } from '../rules/scope.ts';
@@ -26,7 +27,7 @@ const describeDesigns: Aspect = (context) => {
     .listFigures()
     .filter(({ reads }) => reads.length > 0);
   return [
-    [recommended.key, selected.key],
+    [recommended.key, selected.key, wantsShards(context, selected)],
     allDesigns
       .filter((design) => isCandidate(context, design))
       .map((design) => design.conditions(context).map(({ holds }) => holds)),

@@ -1,3 +1,4 @@
+import { commitRule } from '../delivery/commits.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { Plan } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
@@ -17,6 +18,8 @@ export function withUsedDefaults({ profile, decisions }: Pick<Plan, 'profile' | 
     ...(model !== undefined && !hasFlatRowSize(profile) ? ['inbox.rowSize'] : []),
     // A stated length includes the prefix, and the default does not.
     ...(medium === 'memory' ? ['inbox.key.length'] : []),
+    // A stated interval also says that the client commits on a timer.
+    ...((commitRule(profile) ?? 'timer') === 'timer' ? [] : ['consumer.commitInterval']),
   ];
   const values: Values = {
     ...Object.fromEntries(replaced.map(({ input, value }) => [input, value])),
@@ -26,6 +29,7 @@ export function withUsedDefaults({ profile, decisions }: Pick<Plan, 'profile' | 
 }
 
 const listedAsUsed = [
+  'consumer.commitInterval',
   'inbox.rowSize',
   'inbox.key.length',
   'inbox.retention.kind',

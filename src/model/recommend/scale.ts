@@ -85,6 +85,10 @@ const mostShards = 1024;
 
 const needsShards = ({ exceeded }: Trial): boolean => exceeded.some(({ raisedBy }) => raisedBy.includes(shardInput));
 
+/** Whether this design needs more shards than it has, and the planner may add them. */
+export const wantsShards = (context: DesignContext, design: Design): boolean =>
+  canShard(context.profile) && needsShards(judge(context, design, 1, 1));
+
 /** The trial with the smallest power of two up to `most` that is enough, if there is one. */
 function addShards(profile: Profile, unsharded: Trial, most: number): Trial {
   if (most < 2 || !canShard(profile) || !needsShards(unsharded)) return unsharded;

@@ -18,7 +18,7 @@ interface Assumption {
 const instant = 1e-6;
 
 /** A log without partitions would have no offsets and no dedup table to find fault with. */
-const manyPartitions = 10_000;
+const manyPartitions = 1e9;
 
 /** What the owner of a queue or topic configures, unlike the fixed limits of a broker. */
 const resourceSettings = ['source.lease', 'source.retention', 'source.deliveries'] as const;

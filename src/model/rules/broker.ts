@@ -49,7 +49,7 @@ export const brokerRules: readonly Rule[] = [
     why: 'Each partition is processed sequentially, so the transaction time limits its throughput.',
     describe: () => ({
       message:
-        'With transactions of {effect.transactionTime} and a batch size of {inbox.messagesPerTransaction}, {source.partitions} process at most {position.ceiling}. The peak is {traffic.peakPerSecond}.',
+        'With transactions of {effect.transactionTime} and a batch size of {inbox.messagesPerTransaction}, {source.partitions} can process at most {position.ceiling}. The peak is {traffic.peakPerSecond}.',
       figures: ['position.ceiling', 'traffic.peakPerSecond'],
       advice: 'Process more messages per transaction (inbox.messagesPerTransaction), or add partitions.',
     }),
