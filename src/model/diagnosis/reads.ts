@@ -7,16 +7,13 @@ import type { Finding } from '../results/finding.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
 
 /** Returns the inputs that a rule asks for when it runs, in that order, whether they are set or not. */
-export function watchReads(context: RuleContext): (rule: Rule) => readonly string[] {
+function listReads(rule: Rule, context: RuleContext): readonly string[] {
   const paths = new Set<string>();
   const profile = watchInputs(context.profile, (path) => {
     if (path !== undefined) paths.add(path);
   });
-  return (rule) => {
-    paths.clear();
-    rule.check({ ...context, profile });
-    return [...paths];
-  };
+  rule.check({ ...context, profile });
+  return [...paths];
 }
 
 const placeholder = /\{([A-Za-z][\w.]*)\}/g;
@@ -42,7 +39,7 @@ export function listTriggers(
   const { profile } = context;
   if (finding.inputs !== undefined) return finding.inputs;
   const named = Array.from(finding.message.matchAll(placeholder), ([, id = '']) => id);
-  const read = watchReads(context)(rule);
+  const read = listReads(rule, context);
   const behind = listInputsBehind(sheetFor(profile).figures, [...finding.figures, ...named]);
   const given = selectGiven(profile, [...proposed, ...named, ...read, ...behind]);
   return given.length > 0 ? given : [...new Set([...named, ...read, ...behind])].filter(isInputPath).slice(0, 1);
