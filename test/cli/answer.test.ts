@@ -280,3 +280,11 @@ test('the default commit interval is listed only for a client that commits on a 
     'consumer.commitInterval' in (await planned(`--source ${source} --throughput 10/s`)).profile.inputs;
   expect([await listsInterval('kafka'), await listsInterval('spring-kafka')]).toEqual([true, false]);
 });
+
+test('a batch that saves much is chosen whether the shards are chosen or stated', async () => {
+  const flags =
+    '--source spring-kafka --database mysql --throughput 98000/s --cost aws --set producer.upstreamHorizon=24h';
+  const chosen = await planned(flags);
+  expect(decided(chosen)).toMatchObject({ 'inbox.messagesPerTransaction': 50, 'provision.shards': 4 });
+  expect(decided(await planned(`${flags} --set provision.shards=4`))['inbox.messagesPerTransaction']).toBe(50);
+});

@@ -145,16 +145,16 @@ const addsProblem = ({ context, design }: Trial, batched: Trial): boolean =>
       !listChecks(context.profile, design).some((check) => check.rule === rule && isExceeded(context, check)),
   );
 
-function findSaving(single: Trial): Scale | undefined {
+/** The same shards with a batch that no check needs, if it saves much. */
+function findSaving(single: Trial): { readonly batched: Trial; readonly reason: string } | undefined {
   const { context, design } = single;
-  const [batch] = isBusy(context) && canBatch(context, design) ? listBatches(context) : [];
+  const [batch] = single.batch === 1 && isBusy(context) && canBatch(context, design) ? listBatches(context) : [];
   if (batch === undefined) return undefined;
-  const batched = tryScale(context.profile, batch, 1);
+  const batched = tryScale(context.profile, batch, single.shards);
   const isWorse = batched.penalty > single.penalty && addsProblem(single, batched);
   const saving = isWorse ? undefined : describeSaving(single, batched);
   if (saving === undefined) return undefined;
-  const reason = `At {traffic.peakPerSecond}, a commit for each message ${saving}.`;
-  return { values: listValues(batched), reasons: { [batchInput]: reason } };
+  return { batched, reason: `At {traffic.peakPerSecond}, a commit for each message ${saving}.` };
 }
 
 /** What goes wrong in a trial that lacks this input. Its ceilings are not those of the plan, so they are filled in here. */
@@ -172,15 +172,17 @@ function describeLack({ context, exceeded }: Trial, input: typeof batchInput | t
 /** A batch and shards where a check needs them, or a batch where it saves much. Undefined if the plan needs neither. */
 export function chooseScale(context: DesignContext, design: Design): Scale | undefined {
   const start = judge(context, design, 1, 1);
-  const best = start.penalty === 0 ? start : relieve(start);
-  if (best === start) return findSaving(start);
+  const needed = start.penalty === 0 ? start : relieve(start);
+  const saving = findSaving(needed);
+  const best = saving?.batched ?? needed;
+  if (best === start) return undefined;
   const hasBoth = best.batch > 1 && best.shards > 1;
   const unbatched = hasBoth ? tryScale(context.profile, 1, best.shards) : start;
   const unsharded = hasBoth ? tryScale(context.profile, best.batch, 1) : start;
   return {
     values: listValues(best),
     reasons: {
-      [batchInput]: `Without a batch, ${describeLack(unbatched, batchInput)}.`,
+      [batchInput]: saving?.reason ?? `Without a batch, ${describeLack(unbatched, batchInput)}.`,
       [shardInput]: `On one node, ${describeLack(unsharded, shardInput)}.`,
     },
   };
