@@ -2,6 +2,7 @@ import type { ValueId } from '../../generated/ids.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import { bufferOf } from '../delivery/deliveries.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
+import { constants } from '../formula/constants.ts';
 import { flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
 import type { Change } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
@@ -100,7 +101,7 @@ const flushCeiling: Check = {
   available: 'position.flushCeiling',
   isAdvisory: true,
   problem: () =>
-    'the peak is {traffic.peakPerSecond}, but if a commit takes {load.flushTime}, {source.partitions} can commit only {position.flushCeiling}',
+    `the peak is {traffic.peakPerSecond}, but if a commit takes {load.flushTime} and a message ${printEstimate(constants.batchedMessageTime.value, 's')}, {source.partitions} can commit only {position.flushCeiling}`,
   raisedBy: ['inbox.messagesPerTransaction', 'source.partitions'],
 };
 
