@@ -51,11 +51,13 @@ const listChosen = ({ decisions }: Plan) => decisions.filter(({ kind }) => kind 
 const nameOf = ({ assessment }: Plan) => designOf(assessment).choices?.[0] ?? assessment.design;
 
 /** What a gate or a reader acts on. */
-const summarize = (planned: Plan) =>
+const summarize = (planned: Plan, except: readonly string[] = []) =>
   JSON.stringify([
     planned.assessment.key,
     ['provision.dataBytes', 'cost.monthly'].map((id) => read(planned, id)?.toPrecision(6)),
-    listRules(planned, 'failure').toSorted(),
+    listRules(planned, 'failure')
+      .filter((rule) => !except.includes(rule))
+      .toSorted(),
   ]);
 
 export interface Trial extends Service {
@@ -294,22 +296,29 @@ export const properties: Readonly<Record<string, Property>> = {
       .shuffle(listed)
       .slice(0, 10)
       .map(([path, { written }]) => [path, written]);
-    // A stated batch has the stated transaction time, and a stated window fails for an assumed or unbounded delay.
+    // A stated batch has the stated transaction time, and a stated window fails for an unbounded delay.
     const differing = [
       'effect.transactionTime' in given && 'inbox.messagesPerTransaction',
-      planned.findings.some(({ basis, inputs = [] }) => basis === 'assumed' && inputs.at(-1) === 'horizons.replay') &&
-        'inbox.window',
+      planned.horizons.some(({ seconds }) => seconds === Infinity) && 'inbox.window',
     ];
-    if (planned.horizons.some(({ seconds }) => seconds === Infinity)) differing.push('inbox.window');
     const chosen = listChosen(planned).filter(({ input }) => !differing.includes(input));
-    return [Object.fromEntries(defaults), toGiven(chosen)].map((more: Given) => {
+    // A stated window no longer rests on the delay that was assumed for it, so that warning can become a failure.
+    const asked = planned.findings.filter(({ level, basis }) => level === 'warning' && basis === 'assumed');
+    const compare = (more: Given, mayFail: readonly string[] = []) => {
       const stated = tryPlan({ ...more, ...given });
       return (
         stated !== undefined &&
-        summarize(stated) !== summarize(planned) &&
+        summarize(stated, mayFail) !== summarize(planned) &&
         `${JSON.stringify(more)}: ${summarize(planned)} becomes ${summarize(stated)}`
       );
-    });
+    };
+    return [
+      compare(Object.fromEntries(defaults)),
+      compare(
+        toGiven(chosen),
+        asked.map(({ rule }) => rule),
+      ),
+    ];
   },
 
   'a source, an effect and a throughput give a sized plan without a problem': ({ bare, given }) => {
