@@ -295,7 +295,7 @@ export const properties: Readonly<Record<string, Property>> = {
     const defaults = dice
       .shuffle(listed)
       .slice(0, 10)
-      .map(([path, { written }]) => [path, written]);
+      .map(([path, { written }]) => [path, written] as const);
     // A stated batch has the stated transaction time, and a stated window fails for an unbounded delay.
     const differing = [
       'effect.transactionTime' in given && 'inbox.messagesPerTransaction',
