@@ -43,7 +43,7 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
   ]);
 }
 
-/** A difference that does not show in three digits is none. */
+/** A difference of less than 1% may not show in three digits. */
 const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.01 * Math.max(one, other);
 
 /** The corrected plan, if the fixes change the design, its size or its price. */
