@@ -1,4 +1,4 @@
-import { designOf, listTables, type Plan, type TableSpec } from '../model/index.ts';
+import { countShards, designOf, listTables, type Plan, type TableSpec } from '../model/index.ts';
 import type { Side } from './schema.ts';
 
 /** The tables of the selected design, and the producer's outbox. */
@@ -15,8 +15,23 @@ export const describeDesign = ({ selected, recommendation }: Plan): readonly str
   ...(selected.key === recommendation.key ? [] : [`The plan recommends another design: ${recommendation.name}.`]),
 ];
 
-export const listRequirements = ({ selected }: Plan): readonly string[] =>
-  selected.conditions.flatMap(({ brief, text }) => (brief === undefined ? [] : `Required: ${text}`));
+/** A shard knows only its own keys and offsets. */
+function describeShards(plan: Plan): readonly string[] {
+  const shards = countShards(plan.profile);
+  const tables = listSpecs(plan, 'consumer');
+  if (shards === 1 || tables.length === 0) return [];
+  const routed = tables.some(({ role }) => role === 'offsets')
+    ? 'All records of a partition, and every duplicate of them,'
+    : 'A message and every duplicate of it';
+  return [
+    `Required: The plan has ${shards} shards (provision.shards). ${routed} must go to the same shard. Rates and row counts here are totals over all shards.`,
+  ];
+}
+
+export const listRequirements = (plan: Plan): readonly string[] => [
+  ...plan.selected.conditions.flatMap(({ brief, text }) => (brief === undefined ? [] : `Required: ${text}`)),
+  ...describeShards(plan),
+];
 
 export const readClaimSeconds = ({ figures }: Plan): number =>
   Math.ceil(figures.get('claim.expiry')?.value ?? Number.NaN);

@@ -288,3 +288,16 @@ test('a batch that saves much is chosen whether the shards are chosen or stated'
   expect(decided(chosen)).toMatchObject({ 'inbox.messagesPerTransaction': 50, 'provision.shards': 4 });
   expect(decided(await planned(`${flags} --set provision.shards=4`))['inbox.messagesPerTransaction']).toBe(50);
 });
+
+test.each([
+  ['--source kafka --database mysql --partitions 600', 'All records of a partition'],
+  ['--source sqs --database postgres', 'A message and every duplicate'],
+  ['--source sqs --database postgres', 'A message and every duplicate', '--for steps'],
+])('ddl names the shards that the plan chose: %s (%#)', async (systems, routed, target = '') => {
+  const print = async (rate: string) =>
+    (await run(`ddl ${systems} --throughput ${rate} ${target}`.trim())).text.replaceAll('-- ', '');
+  const shards = decided(await planned(`${systems} --throughput 300000/s`))['provision.shards'];
+  expect(shards).toBeGreaterThan(1);
+  expect(await print('300000/s')).toContain(`The plan has ${shards} shards (provision.shards). ${routed}`);
+  expect(await print('300/s')).not.toContain('provision.shards');
+});
