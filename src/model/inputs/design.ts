@@ -6,6 +6,7 @@ export const design = {
   design: {
     kind: 'choice',
     choices: designChoices,
+    synonyms: { inbox: 'inbox-table', offsets: 'stored-offsets', none: 'at-least-once' },
     label: 'design to review',
     note: 'The design you run or propose. The plan sizes, checks and prices it, and ddl, drill and measure use it.',
   },

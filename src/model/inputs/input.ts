@@ -32,6 +32,10 @@ export interface QuantityInput extends Described {
 export interface ChoiceInput<Word extends string = string> extends Described {
   readonly kind: 'choice';
   readonly choices: readonly Word[];
+  /** Each choice in plain words, for lists to choose from, the most common first. */
+  readonly meanings?: Readonly<Record<Word, string>>;
+  /** Everyday words for a choice. A flag accepts them; in a profile they lead to a suggestion. */
+  readonly synonyms?: Readonly<Record<string, Word>>;
   readonly default?: Word;
 }
 

@@ -13,6 +13,10 @@ export const source = {
   'source.kind': {
     kind: 'choice',
     choices: ['log', 'queue'],
+    meanings: {
+      log: 'a log: messages are retained and consumers track an offset',
+      queue: 'a queue: acknowledged messages are deleted',
+    },
     label: 'source kind',
     note: 'A partitioned log with offsets, or a queue with per-message acknowledgements.',
     default: 'log',
