@@ -14,6 +14,8 @@ export interface Flag extends Options {
   readonly describe: string;
   readonly example?: string;
   readonly path?: InputPath;
+  /** Other words for its choices. */
+  readonly synonyms?: Readonly<Record<string, string>>;
   /** The words of a list with commas. */
   readonly words?: readonly string[];
 }

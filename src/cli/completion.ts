@@ -61,7 +61,11 @@ async function candidates(before: readonly string[], current: string): Promise<r
   return positional === undefined ? [] : positionalValues(name, ...positional);
 }
 
-function flagValues(name: string, { choices = [], words }: Flag, current: string): readonly string[] {
+function flagValues(
+  name: string,
+  { choices = [], synonyms = {}, words, path }: Flag,
+  current: string,
+): readonly string[] {
   if (name === 'preset') return presetNames();
   if (name === 'set' || name === 'vary') return inputValues(current);
   if (name === 'such-that' || name === 'budget') return figureIds();
@@ -69,7 +73,9 @@ function flagValues(name: string, { choices = [], words }: Flag, current: string
     const before = current.slice(0, current.lastIndexOf(',') + 1);
     return (words ?? figureIds()).map((id) => `${before}${id}`);
   }
-  return choices.map(String);
+  const known = path === undefined ? choices.map(String) : knownWords(path);
+  // Synonyms would bury the choices, so they are offered only once no choice fits.
+  return known.some((word) => word.startsWith(current)) ? known : Object.keys(synonyms);
 }
 
 /** Paths, and after the sign the words that the input at that path knows. */

@@ -45,20 +45,30 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
     path,
     ...(fallback === undefined ? {} : { defaultDescription: fallback }),
     ...(choices === undefined ? {} : { choices }),
+    ...(input?.kind === 'choice' && input.synonyms !== undefined && { synonyms: input.synonyms }),
   };
 }
 
 /** The inputs that have a flag of their own; `--set` reaches all the others. */
-export const workloadFlags = inputFlags('Workload', {
-  throughput: 'workload.throughput',
-  partitions: 'source.partitions',
-  'commit-interval': 'consumer.commitInterval',
-  'rebalance-rate': 'consumer.rebalanceRate',
-  'retry-rate': 'producer.retryRate',
-  'row-size': 'inbox.rowSize',
-  window: 'inbox.window',
-  design: 'design',
-});
+export const workloadFlags = {
+  throughput: inputFlag('Workload', 'workload.throughput'),
+  peak: {
+    ...inputFlag('Workload', 'workload.peakFactor'),
+    describe: 'Peak throughput, as a multiple of the mean or as a rate such as 6000/s.',
+    example: '3x',
+  },
+  effect: inputFlag('Workload', 'effect.kind'),
+  impact: inputFlag('Workload', 'effect.harm'),
+  ...inputFlags('Workload', {
+    partitions: 'source.partitions',
+    'commit-interval': 'consumer.commitInterval',
+    'rebalance-rate': 'consumer.rebalanceRate',
+    'retry-rate': 'producer.retryRate',
+    'row-size': 'inbox.rowSize',
+    window: 'inbox.window',
+    design: 'design',
+  }),
+} as const satisfies Record<string, Flag>;
 
 /** The flags that price a plan. */
 export const costFlags = {

@@ -86,10 +86,14 @@ function describePositional({ describe, choices = [] }: Positional): string {
   return choices.length > 1 ? `${describe}. One of: ${choices.join(', ')}.` : describe;
 }
 
-function describeFlag({ describe, choices, defaultDescription, example }: Flag): string {
+function describeFlag({ describe, choices, synonyms = {}, defaultDescription, example }: Flag): string {
+  const withSynonyms = choices?.map((choice) => {
+    const words = Object.keys(synonyms).filter((word) => synonyms[word] === choice);
+    return words.length === 0 ? choice : `${choice} (or ${words.join(', ')})`;
+  });
   return [
     describe,
-    choices && `One of: ${choices.join(', ')}.`,
+    withSynonyms && `One of: ${withSynonyms.join(', ')}.`,
     defaultDescription && `Default: ${defaultDescription}.`,
     !choices && example && `Example: ${example}`,
   ]

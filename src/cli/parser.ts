@@ -1,7 +1,7 @@
 import yargs, { type Argv } from 'yargs';
 import { InputError } from '../errors/input-error.ts';
 import { version } from '../version.ts';
-import type { Command } from './command.ts';
+import type { Command, Flag } from './command.ts';
 import { commands, type CommandName, type Listed } from './commands/index.ts';
 import {
   flagWithoutCommand,
@@ -156,10 +156,14 @@ function singleValues(args: Record<string, unknown>, { flags, positionals }: Com
     const values = [args[name]].flat().map(String);
     if (values.some((value) => value.trim() === '')) throw new InputError([withoutValue(name, flag)]);
     if (flag.array === true) continue;
-    const different = [...new Set(values)];
+    const different = [...new Set(values.map((value) => resolveSynonym(value, flag)))];
     if (different.length > 1) throw new InputError([givenTwice(name, different)]);
     args[name] = different[0];
   }
+}
+
+function resolveSynonym(value: string, { synonyms = {} }: Flag): string {
+  return Object.entries(synonyms).find(([word]) => word === value)?.[1] ?? value;
 }
 
 function asTyped(name: string, typed: readonly string[]): string {

@@ -15,6 +15,7 @@ import { profileSources, readProfile, readStandardInput } from '../files/profile
 import { keyFlags, systemFlags, workloadFlags } from './flags.ts';
 import type { Io } from './io.ts';
 import { loadWithNativeSettings } from './native-settings.ts';
+import { withPeakFactor } from './peak-rate.ts';
 import { rejectRepeats } from './repeated-flags.ts';
 import { rejectSystemUrl } from './system-flags.ts';
 
@@ -62,9 +63,8 @@ export async function profileOf(
   const settings = await files?.readLayer(from ?? [], io, args.table, findStatedStore(request, sources));
   const profile = await loadWithNativeSettings(
     {
-      ...request,
+      ...withPeakFactor({ ...request, ...(settings === undefined ? {} : { settings: settings.layer }) }, sources),
       onDeprecation: io.deprecations.record,
-      ...(settings === undefined ? {} : { settings: settings.layer }),
     },
     sources,
     (note) => io.stderr.write(`${note}\n`),
