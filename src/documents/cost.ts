@@ -61,7 +61,9 @@ export const provisioning = described(
   'The resources of each design that keeps data in the dedup store.',
 );
 
-const serviceCost = { service: text, design: text, monthly: money, isLowerBound, weaker };
+const totalMonthly = v.exactOptional(described(v.nullable(number), 'The whole bill, as cost.total; null if unknown.'));
+
+const serviceCost = { service: text, design: text, monthly: money, usageMonthly, totalMonthly, isLowerBound, weaker };
 
 const line = v.object({
   component: described(text, 'instance, storage, iops, writes, or effectSurcharge, which is not part of the total.'),
@@ -78,7 +80,6 @@ export const cost = described(
     serviceName: text,
     currency: text,
     basis: described(text, 'The dates and region of the prices.'),
-    usageMonthly,
     lines: v.array(line),
     problem: v.exactOptional(described(text, 'Why the cost is unknown.')),
     instance: v.exactOptional(v.object({ name: text, reason: text, nearStep: v.exactOptional(text) })),

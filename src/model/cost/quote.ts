@@ -5,6 +5,7 @@ import { type Design, type DesignContext, oncePerDesign } from '../designs/desig
 import { atLeastOnce } from '../designs/stateless.ts';
 import { findInstance, GiB, type Instance, isDatabaseServer, type Service } from '../inputs/prices.ts';
 import { choice, text } from '../inputs/profile.ts';
+import { knownOrNull, type ServiceCost } from '../results/cost.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { evaluateBill, type Purchase } from './bill.ts';
 import { findCommandThreads, listUpgrades, placeMemory, placeOn } from './instances.ts';
@@ -16,6 +17,12 @@ export interface Quote extends Load, Purchase {
   /** The storage needed, if it exceeds the limit of the service. */
   readonly excessiveBytes: number | undefined;
 }
+
+export const listAmounts = ({ read }: Quote): Pick<ServiceCost, 'monthly' | 'usageMonthly' | 'totalMonthly'> => ({
+  monthly: knownOrNull(read('cost.monthly')),
+  usageMonthly: knownOrNull(read('cost.usageMonthly')),
+  totalMonthly: knownOrNull(read('cost.total')),
+});
 
 function findExcessiveSize(service: Service, read: Load['read']): number | undefined {
   const own =

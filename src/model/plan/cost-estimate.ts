@@ -3,7 +3,7 @@ import { printMoney } from '../../units/money.ts';
 import { listStoredTables } from '../capacity/demand.ts';
 import { billing } from '../cost/billing-figures.ts';
 import { describeMemory, explainInstance } from '../cost/instance-choice.ts';
-import { evaluateDesign, type Quote, quoteDesign } from '../cost/quote.ts';
+import { evaluateDesign, listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
 import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
@@ -43,8 +43,7 @@ export function estimateCost(
     design: design.name,
     currency: 'USD',
     basis: describeBasis(quote),
-    monthly: knownOrNull(quote.monthly),
-    usageMonthly: knownOrNull(quote.read('cost.usageMonthly')),
+    ...listAmounts(quote),
     isLowerBound: false,
     weaker: hasSeparateKeys(profile, design),
     lines: hasState ? listLines(quote) : [],

@@ -1,14 +1,14 @@
 import { printExact } from '../../units/index.ts';
 import { listFailedChecks } from '../capacity/checks.ts';
 import { applyChange, canRaise, findUsualBatch } from '../capacity/remedies.ts';
-import { type Quote, quoteDesign } from '../cost/quote.ts';
+import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
 import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
 import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
 import { choice, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
-import { knownOrNull, type Saving, type ServiceCost } from '../results/cost.ts';
+import type { Saving, ServiceCost } from '../results/cost.ts';
 import { storeOf, findStore, keysAreSeparate } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
@@ -118,7 +118,7 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
     const cost: ServiceCost = {
       service: service.id,
       design: design.name,
-      monthly: knownOrNull(quoteDesign(context, design, service).monthly),
+      ...listAmounts(quoteDesign(context, design, service)),
       isLowerBound: false,
       weaker: hasSeparateKeys(context.profile, design),
     };

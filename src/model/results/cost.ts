@@ -102,7 +102,12 @@ export interface Saving {
 export interface ServiceCost {
   readonly service: string;
   readonly design: string;
+  /** The change in the bill. */
   readonly monthly: number | null;
+  /** The share of the machine and storage that the design uses, without the steps between sizes. */
+  readonly usageMonthly: number | null;
+  /** The whole bill, as `cost.total`. */
+  readonly totalMonthly: number | null;
   readonly isLowerBound: boolean;
   readonly weaker: boolean;
 }
@@ -113,8 +118,6 @@ export interface CostEstimate extends ServiceCost {
   readonly currency: 'USD';
   /** Such as `list prices as of 2024-11, us-east-1`. */
   readonly basis: string;
-  /** The share of the machine and storage that the design uses, without the steps between sizes. */
-  readonly usageMonthly: number | null;
   readonly lines: readonly CostLine[];
   /** Why `monthly` is null. */
   readonly problem?: string;

@@ -1,12 +1,73 @@
-import type { CostEstimate, CostLine, Plan } from '../../model/index.ts';
+import { chooseHeadline, type CostEstimate, type CostLine, headlineMetric, type Plan } from '../../model/index.ts';
 import { printSignificant } from '../../units/index.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
-import type { Cell, Section, Table, TableColumn } from '../content.ts';
-import { paragraph, present } from '../template.ts';
+import type { Cell, Section, Table, TableColumn, Text } from '../content.ts';
+import { paragraph, present, sentenceCase } from '../template.ts';
 
 export function printCost(monthly: number | null, isLowerBound = false): string {
   if (monthly === null) return 'unknown';
   return isLowerBound ? `≥ ${printMoney(Math.floor(monthly * 100) / 100)}` : printMoney(monthly);
+}
+
+/** The price that leads: the share that a design uses or, on a stated instance, the change in the bill. */
+export const headlinePrice = (
+  { profile }: Plan,
+  priced: { readonly monthly?: number | null; readonly usageMonthly?: number | null },
+): number | null => chooseHeadline(profile, priced);
+
+/** The most characters that the summary has for `describeBill`. */
+const longestBill = 130;
+
+const chooseFitting = (texts: readonly string[]): string | undefined =>
+  texts.find(({ length }) => length <= longestBill) ?? texts.at(-1);
+
+/** What the headline price pays for, and the whole bill, without that price itself; undefined without a service. */
+export function describeBill(plan: Plan): Text | undefined {
+  const { cost, profile } = plan;
+  if (cost === undefined) return undefined;
+  if (cost.problem !== undefined && headlinePrice(plan, cost) === null) {
+    const [reason = '', ...rest] = cost.problem.replace(`${profile.pricing?.place}: `, '').split(/(?<=\.) /);
+    const opening = reason.startsWith(cost.service) ? reason : sentenceCase(reason);
+    return chooseFitting([[opening, ...rest.slice(-1)].join(' '), opening]);
+  }
+  if (cost.lines.length === 0) return `This design stores nothing in ${cost.serviceName}.`;
+  const dated = cost.basis.replaceAll(' as of', ',').replace(/(?<=\d), [^,]+$/, '');
+  const undated = cost.basis.match(/(?:list|your)(?= prices)/g)?.join(' and ');
+  const bases = [` (${dated})`, ...(undated === undefined ? [] : [` (${undated} prices)`]), ''];
+  return chooseFitting(bases.map((basis) => `${explainHeadline(plan, cost)}${basis}.`));
+}
+
+/** Sentences without the last period. */
+function explainHeadline(plan: Plan, cost: CostEstimate): string {
+  const { instance, lines, totalMonthly } = cost;
+  // The summary names the engine already.
+  const service = cost.serviceName.replace(/ for \w+$/, '');
+  const isWhole = printCost(totalMonthly) === printCost(headlinePrice(plan, cost));
+  const whole = isWhole || totalMonthly === null ? '' : `. The whole bill is ${printMoney(totalMonthly)} per month`;
+  if (instance === undefined) {
+    const billed = lines.filter(({ component }) => component !== 'effectSurcharge').map(({ label }) => label);
+    const subject = `${sentenceCase(billed.join(' and ').toLowerCase())} on ${service}`;
+    const surcharge = lines.find(({ component }) => component === 'effectSurcharge')?.monthly ?? 0;
+    // The bill of a table lacks the effect's own writes, so it is not called whole.
+    return surcharge < 0.005
+      ? subject
+      : `${subject}. Transactions add ${printMoney(surcharge)} per month to the effect's writes`;
+  }
+  if (plan.profile.pricing?.service.billing === 'cache-capacity')
+    return `${isWhole ? 'The whole bill for' : "The dedup's share of"} capacity tier ${instance.name} of ${service}${whole}`;
+  if (headlineMetric(plan.profile) === 'cost.monthly' && !isWhole) {
+    return plan.profile.inputs.get('cost.existing.instance')?.value === instance.name
+      ? `What the dedup adds to your ${instance.name} on ${service}${whole}`
+      : `What the dedup adds on ${service}, where the load needs ${instance.name}${whole}`;
+  }
+  return `${isWhole ? 'The whole bill for' : "The dedup's share of"} ${nameNodes(plan, instance.name)} on ${service}${whole}`;
+}
+
+/** The replicas are named because the bill includes them. */
+function nameNodes({ provisioning }: Plan, placement: string): string {
+  const replicas = provisioning.designs.find(({ selected }) => selected)?.replicas ?? 0;
+  if (placement.includes(' shards of ')) return replicas === 0 ? placement : `${placement} with replicas`;
+  return `a ${placement}${replicas === 0 ? '' : replicas === 1 ? ' and its replica' : ` and ${replicas} replicas`}`;
 }
 
 /** The bill of the selected design; undefined without a service. */
