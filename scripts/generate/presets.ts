@@ -15,17 +15,16 @@ export function generatePresets(): string {
     const faults = new FaultList();
     const tree = readYaml(text, inPreset(name), faults);
     if (faults.inOrder().length > 0) throw new InputError(faults.inOrder());
-    // A function, so that only the presets in use are allocated.
-    return `  ['${name}', { text: ${JSON.stringify(text)}, tree: () => (${JSON.stringify(tree)}) }],`;
+    return { name, text, tree };
   });
   return `import type { Tree } from '../profile/tree.ts';
 
-interface Preset {
-  readonly text: string;
-  readonly tree: () => Tree;
-}
+export const presetTexts: ReadonlyMap<string, string> = new Map([
+${entries.map(({ name, text }) => `  ['${name}', ${JSON.stringify(text)}],`).join('\n')}
+]);
 
-export const presets: ReadonlyMap<string, Preset> = new Map<string, Preset>([
-${entries.join('\n')}
+// Functions, so that only the presets in use are allocated. The page leaves them out and parses the texts.
+export const presetTrees: ReadonlyMap<string, () => Tree> = new Map<string, () => Tree>([
+${entries.map(({ name, tree }) => `  ['${name}', () => (${JSON.stringify(tree)})],`).join('\n')}
 ]);`;
 }

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
-import { presets } from '../generated/presets.ts';
+import { presetTexts, presetTrees } from '../generated/presets.ts';
 import { InputError, type ProfileSources, type ProfileText } from '../profile/index.ts';
 import type { Tree } from '../profile/tree.ts';
 import { TOO_LONG } from '../profile/yaml-tree.ts';
@@ -143,9 +143,9 @@ export function remembering(cwd: string, read?: Set<string>): ProfileSources {
 }
 
 /** The names of the built-in presets, sorted. */
-export const presetNames = (): readonly string[] => [...presets.keys()];
+export const presetNames = (): readonly string[] => [...presetTexts.keys()];
 
 /** The YAML of a preset with its comments, or undefined for an unknown name. */
-export const presetText = (name: string): string | undefined => presets.get(name)?.text;
+export const presetText = (name: string): string | undefined => presetTexts.get(name);
 
-const presetTree = (name: string): Tree | undefined => presets.get(name)?.tree();
+const presetTree = (name: string): Tree | undefined => presetTrees.get(name)?.();
