@@ -12,12 +12,38 @@ export const classifyCause = (figure: string): keyof Coverage =>
 export const hasUnmetCondition = ({ conditions }: DesignVerdict): boolean =>
   conditions.some(({ holds }) => holds === false);
 
-/** Duplicates per day that a design lets through. Undefined if that depends entirely on rates that are not set. */
+/** The delays that the window of a design must span to remove each cause. */
+const delayIds: Readonly<Record<keyof Coverage, readonly string[]>> = {
+  producerRetry: ['producerRetry'],
+  upstreamResend: ['upstream'],
+  outboxRelay: ['outbox'],
+  redelivery: ['redelivery', 'outage'],
+};
+
+/** As in the metrics of a design, a delay that is not known counts as within the window. */
+function removesCause(plan: Plan, passes: Coverage, cause: keyof Coverage): boolean {
+  const passage = passes[cause];
+  if (typeof passage === 'string') return passage === 'none';
+  const delays = plan.horizons.filter(({ id }) => delayIds[cause].includes(id));
+  return present(passage.within.map((id) => amountOf(plan, id))).some((window) =>
+    delays.every(({ seconds }) => seconds <= window.value),
+  );
+}
+
+/**
+ * Duplicates per day that a design lets through. A cause that it removes adds none, whatever its rate. Undefined if the
+ * count depends entirely on rates that are not set.
+ */
 export function countMissed(plan: Plan, { key, figures }: DesignVerdict): Amount | undefined {
+  const { passes } = designOf({ key });
   // A design without a rule for the producer side removes nothing there.
-  const fallback = designOf({ key }).passes === undefined ? 'duplicates.hop1' : '';
+  const fallback = passes === undefined ? 'duplicates.hop1' : '';
   const sides = [figures.hop1Left ?? fallback, figures.hop2Left ?? ''].map((id) => amountOf(plan, id));
   const value = present(sides).reduce((sum, side) => sum + side.value, 0);
-  if (sides.every((side) => side !== undefined && side.bound === undefined)) return { value, unit: 'msg/day' };
+  const uncounted = [...plan.unknownCauses.map(({ figure }) => figure), ...plan.unbounded];
+  const isComplete =
+    sides.every((side) => side !== undefined && side.bound === undefined) ||
+    (passes !== undefined && uncounted.every((figure) => removesCause(plan, passes, classifyCause(figure))));
+  if (isComplete) return { value, unit: 'msg/day' };
   return value === 0 ? undefined : { value, unit: 'msg/day', bound: 'at-least' };
 }
