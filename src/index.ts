@@ -60,7 +60,7 @@ export { type Fault, InputError, type ProfileText, type ProfileValue, type Profi
 export type { PlanDocument } from './documents/plan.ts';
 export type * from './documents/plan-parts.ts';
 export { planDocument } from './report/json.ts';
-export { renderMarkdown } from './report/markdown.ts';
+export { type MarkdownOptions, renderMarkdown } from './report/design-note.ts';
 export type { DdlDialect, DdlFile } from './ddl/index.ts';
 export type { DdlOptions } from './ddl/schema.ts';
 export type { DdlTarget } from './ddl/targets.ts';

@@ -184,10 +184,10 @@ export const formats: Readonly<Record<string, Format>> = {
     signature: (version) => `\n<!-- dedup-planner ${version} -->\n`,
     of: {
       plan: () =>
-        import('../report/markdown.ts').then(
+        import('../report/design-note.ts').then(
           ({ renderMarkdown }) =>
-            ({ plan, gate }) =>
-              renderMarkdown(plan, gate),
+            ({ plan, gate, full }) =>
+              renderMarkdown(plan, gate, { full }),
         ),
       check: async () => (await import('../report/fleet/review.ts')).renderFleetMarkdown,
       diff: async () => (await import('../report/diff.ts')).renderDiffMarkdown,

@@ -11,7 +11,7 @@ export { chooseClaim, markedBy, skipsClaimedRows, usesOutbox } from './delivery/
 export { listDesignsNamed } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
 export { designMetrics, listTerms } from './designs/design-figures.ts';
-export { findKeyTable, hasTable, listTables } from './designs/design.ts';
+export { type Design, findKeyTable, hasTable, listTables, usesWindow } from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
 export { readsKafka } from './designs/log-conditions.ts';
 export { headlineFigures } from './evaluation/causes.ts';
@@ -25,9 +25,10 @@ export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/f
 export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
+export { type Assumption, rankAssumptions } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
 export { listKnownFigures } from './plan/known-figures.ts';
-export { plan, type PlanOptions } from './plan/plan.ts';
+export { plan, planCorrected, type PlanOptions } from './plan/plan.ts';
 export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
 export { configure } from './recommend/configuration.ts';
@@ -59,6 +60,7 @@ export { expiringTable, findStatedLayout, partitionedTable, plainTable, statedIn
 export { countShards } from './tables/load-settings.ts';
 export { findWindowInput } from './tables/measured-window.ts';
 export { metricOf } from './tables/metric-ids.ts';
+export { outboxTable } from './tables/outbox.ts';
 export { offsetsTable, sequenceDigits } from './tables/offsets.ts';
 export { declareThroughput } from './tables/overhead.ts';
 export { uniqueColumns } from './tables/retention-limits.ts';

@@ -23,51 +23,48 @@ import { systemsSection } from './sections/systems.ts';
 import { windowSection } from './sections/window.ts';
 import { present } from './template.ts';
 import { costSection, servicesSection } from './sections/cost.ts';
-import { summarizeLoad, utilizationSection } from './sections/load.ts';
+import { loadSection, utilizationSection } from './sections/load.ts';
 import { growthSection, provisioningSection } from './sections/provisioning.ts';
 
-/** In the order in which a design review reads them. */
-const inOrder: readonly ((plan: Plan) => Section | undefined)[] = [
-  inputsSection,
-  trafficSection,
-  systemsSection,
-  duplicatesSection,
-  observedSection,
-  storesSection,
-  inboxSection,
-  cleanupSection,
-  shortWindowSection,
-  windowSection,
-];
+type Builder = (plan: Plan) => Section | undefined;
 
-const conclusions: readonly ((plan: Plan) => Section | undefined)[] = [
+/** What is wrong, what to build and what it takes. */
+const conclusions: readonly Builder[] = [
   problemSection,
-  designsSection,
+  findingsSection,
+  acceptedSection,
   recommendationSection,
   decisionsSection,
+  duplicatesSection,
+  observedSection,
+  shortWindowSection,
+  windowSection,
   provisioningSection,
-  summarizeLoad,
+  loadSection,
   utilizationSection,
   growthSection,
   costSection,
   servicesSection,
   rangesSection,
-  findingsSection,
-  acceptedSection,
 ];
+
+/** The calculations behind them. */
+const calculations: readonly Builder[] = [designsSection, storesSection, inboxSection, cleanupSection, trafficSection];
+
+const reference: readonly Builder[] = [systemsSection, inputsSection];
 
 /**
  * A plan as a report reads, whatever the format; a section whose figures are all absent is left out.
- * @param gate The budgets that the plan was held against, told last.
+ * @param gate The budgets that the plan was checked against.
  */
 export function review(plan: Plan, gate?: Gate): Review {
-  const numbers = present(inOrder.map((section) => section(plan)));
-  const answer = present(conclusions.map((section) => section(plan)));
-  const others = otherFiguresSection(plan, [...numbers, ...answer]);
+  const build = (builders: readonly Builder[]): Section[] => present(builders.map((section) => section(plan)));
+  const body = [...build(conclusions), ...present([gate && budgetsSection(gate.budgets)]), ...build(calculations)];
+  const end = build(reference);
   const { name, description } = plan.profile;
   return {
     title: name ?? 'Deduplication plan',
     ...(description === undefined ? {} : { description }),
-    sections: [...numbers, ...present([others]), ...answer, ...present([gate && budgetsSection(gate.budgets)])],
+    sections: [...body, ...present([otherFiguresSection(plan, [...body, ...end])]), ...end],
   };
 }

@@ -1,102 +1,90 @@
 import type { Gate, Plan } from '../model/index.ts';
-import { type Answer, answerOf, fittingAnswer, limitLines } from './answer/index.ts';
-import { type Block, joinedByCommas, piecesOf, type Section, type Text } from './content.ts';
-import { levelMarks } from './sections/findings.ts';
-import type { ProblemLine } from './sections/problem.ts';
-import { renderBlocks } from './text/blocks.ts';
+import { answerOf } from './answer/index.ts';
+import { describeNextStep } from './answer/next.ts';
+import {
+  type Answer,
+  describeRest,
+  type LabelledLine,
+  type Part,
+  selectParts,
+  type Statement,
+} from './answer/parts.ts';
+import { piecesOf, type Table, type Text } from './content.ts';
 import { renderTable } from './text/table.ts';
-import { displayWidth, type Layout, onOneLine, wordsOf, wrapHanging } from './text/wrap.ts';
+import { type Layout, onOneLine, wordsOf, wrapHanging } from './text/wrap.ts';
 
-/** The height of one screen. A summary exceeds it rather than cut a sentence. */
-const screenLines = 45;
+/** The most lines of a summary at the usual width, not counting its failures. */
+const mostLines = { plain: 28, priced: 34 };
+const usualWidth = 80;
 const widestProse = 100;
 const indent = 2;
+/** The longest label and two spaces. */
+const labelWidth = 13;
+/** In fewer columns, a label has no column of its own. */
+const narrowestLabelled = 60;
 
-const hint = 'More: --full (details), explain METRIC (formula), --output plan.html (report).';
+const renderProse = (text: Text, { width, color }: Layout, first: number, rest: number): string[] =>
+  wrapHanging(wordsOf(piecesOf(text), color), Math.min(width, widestProse), first, rest);
 
-/** The summary of a plan, recommendation first; ends with a line break. */
-export function renderText(plan: Plan, layout: Layout, gate?: Gate): string {
-  // Shorter summaries are tried until one fits. Most sections, including the tables, are the same in all of them.
-  const rendered = new Map<string, readonly string[]>();
-  const renderOnce = (section: Section): readonly string[] => {
-    const key = JSON.stringify(section);
-    const lines = rendered.get(key) ?? renderSection(section, layout);
-    rendered.set(key, lines);
-    return lines;
-  };
-  const lines = fittingAnswer(limitLines(plan, screenLines), (extent) =>
-    renderAnswer(answerOf(plan, extent, gate), layout, renderOnce),
+function renderStatement({ mark, tone, sentences }: Statement, layout: Layout): string[] {
+  return sentences.flatMap((sentence, index) =>
+    index === 0 && mark !== undefined
+      ? renderProse([{ strong: `${mark} `, ...(tone && { tone }) }, sentence].flat(), layout, 0, indent)
+      : renderProse(sentence, layout, indent, indent),
   );
-  return `${lines.join('\n')}\n`;
 }
 
-const renderProse = (texts: readonly Text[], { width, color }: Layout, first = 0, rest = indent): string[] =>
-  wrapHanging(wordsOf(piecesOf(texts.flat()), color), Math.min(width, widestProse), first, rest);
+function renderLine({ label, sentences }: LabelledLine, layout: Layout): string[] {
+  const margin = layout.width < narrowestLabelled ? indent : labelWidth;
+  const [first = '', ...rest] = sentences.flatMap((sentence) => renderProse(sentence, layout, margin, margin));
+  const head = layout.color.bold(label);
+  return margin === indent ? [head, first, ...rest] : [head + first.slice(label.length), ...rest];
+}
 
-const isInline = (section: Section | undefined): boolean =>
-  section?.blocks.length === 1 && section.blocks[0]?.kind === 'paragraph';
+/** The head of the first column, if there is one, is the title of the table. */
+function renderComparison(table: Table, layout: Layout): string[] {
+  const title = table.columns[0]?.head ?? '';
+  return title === '' ? renderTable(table, layout, indent) : renderTable(table, layout, 0, title);
+}
 
-function renderAnswer(
-  { title, workload, problem, design: [name = '', ...details], sections }: Answer,
-  layout: Layout,
-  render: (section: Section) => readonly string[],
-): string[] {
-  return [
-    ...renderTitle(title, workload, layout),
-    '',
-    ...problem.flatMap((line) => renderProblem(line, layout)),
-    ...(problem.length > 0 ? [''] : []),
-    ...renderProse([{ strong: 'Recommended: ' }, name], layout),
-    ...details.flatMap((detail) => renderProse([detail], layout, indent)),
-    ...sections.flatMap((section, index) => [
-      ...(isInline(section) && isInline(sections[index - 1]) ? [] : ['']),
-      ...render(section),
+function renderPart(part: Part, layout: Layout): string[] {
+  if (part.kind === 'table') return renderComparison(part.table, layout);
+  return part.kind === 'line' ? renderLine(part, layout) : renderStatement(part, layout);
+}
+
+const isAboutDesign = ({ topic }: Part): boolean => topic === 'design' || topic === 'reason';
+
+/** Problems, the recommendation, each table and the labelled lines are set apart. */
+const continues = (part: Part, before: Part | undefined): boolean =>
+  part.kind === before?.kind && part.kind !== 'table' && isAboutDesign(part) === isAboutDesign(before);
+
+/** Returns the lines of an answer with some of its parts. Each part is rendered once. */
+function prepareAnswer(plan: Plan, answer: Answer, layout: Layout): (selected: readonly Part[]) => string[] {
+  const { name, workload, parts } = answer;
+  const title = [name === undefined ? [] : [{ strong: onOneLine(name) }, ': '], workload].flat();
+  const rendered = new Map(parts.map((part) => [part, renderPart(part, layout)]));
+  return (selected) => [
+    ...renderProse(title, layout, 0, indent),
+    ...selected.flatMap((part, at) => [
+      ...(continues(part, selected[at - 1]) ? [] : ['']),
+      ...(rendered.get(part) ?? []),
     ]),
     '',
-    ...renderProse([hint], layout).map((line) => layout.color.dim(line)),
+    ...renderProse([...describeNextStep(plan), `--full has ${describeRest(parts, selected)}.`], layout, 0, indent),
   ];
 }
 
-function renderProblem({ label, text }: ProblemLine, layout: Layout): string[] {
-  if (label === 'Fix' || label === 'Result') return renderProse([{ strong: `${label}: ` }, text], layout, indent);
-  const tone = label === 'Failure' ? 'failure' : 'warning';
-  return renderProse([{ strong: `${levelMarks[tone]} `, tone }, text], layout);
-}
+const isFailure = (part: Part): boolean => part.topic === 'failure' || ('tone' in part && part.tone === 'failure');
 
-/** Breaks between clauses if the title line is too long. */
-function renderTitle(title: string, clauses: readonly Text[], layout: Layout): string[] {
-  for (let count = clauses.length; ; count--) {
-    const rest = clauses.slice(count);
-    const end = rest.length === 0 ? '' : ',';
-    const lines = renderProse(
-      [{ strong: onOneLine(title) }, ': ', joinedByCommas(clauses.slice(0, count)), end],
-      layout,
-    );
-    if (lines.length > 1 && count > 1) continue;
-    return rest.length === 0 ? lines : [...lines, ...renderProse([joinedByCommas(rest)], layout, indent)];
-  }
-}
-
-/** To save a line, the title leads a paragraph, or heads the label column of a narrow table. */
-function renderSection({ title, blocks }: Section, layout: Layout): string[] {
-  const [first, ...others] = blocks;
-  const rest = others.flatMap((block) => renderCompact(block, layout));
-  if (first === undefined) return [];
-  if (first.kind === 'paragraph') return [...renderProse([{ strong: `${title}: ` }, first.text], layout), ...rest];
-  const below = [...renderProse([{ strong: title }], layout), ...renderCompact(first, layout)];
-  if (first.kind !== 'table' || displayWidth(title) > layout.width / 2) return [...below, ...rest];
-  const beside = renderTable(first, layout, 0, title);
-  return [...(beside.length < below.length ? beside : below), ...rest];
-}
-
-function renderCompact(block: Block, layout: Layout): string[] {
-  if (block.kind !== 'list') return renderBlocks([block], layout);
-  return block.items.flatMap(({ mark, tone, about, text }) => {
-    const lead = [
-      tone === undefined ? mark : { strong: mark, tone },
-      ' ',
-      ...(about === undefined ? [] : [about, ': ']),
-    ];
-    return renderProse([...lead, text], layout, indent, 2 * indent);
-  });
+/** The summary of a plan; ends with a line break. It has the same content at every width. */
+export function renderText(plan: Plan, layout: Layout, gate?: Gate): string {
+  const answer = answerOf(plan, gate);
+  const measure = prepareAnswer(plan, answer, { ...layout, width: usualWidth });
+  const most = plan.cost === undefined ? mostLines.plain : mostLines.priced;
+  const selected = selectParts(
+    answer.parts,
+    (parts) => measure(parts.filter((part) => !isFailure(part))).length <= most,
+  );
+  const render = layout.width === usualWidth ? measure : prepareAnswer(plan, answer, layout);
+  return `${render(selected).join('\n')}\n`;
 }

@@ -61,7 +61,7 @@ export const postgres: System = {
 export const mysql: System = {
   ...transactional,
   id: 'mysql',
-  name: 'MySQL and MariaDB with InnoDB',
+  name: 'MySQL (or MariaDB) with InnoDB',
   summary: 'Has no built-in deduplication, but a clustered primary key on the message id rejects a second insert.',
   boundary: 'A transaction covers one server. Writes to non-transactional tables are not rolled back.',
   facts: [

@@ -127,7 +127,7 @@ export const kafkaConnect: System = {
 
 export const debezium: System = {
   id: 'debezium',
-  name: 'Debezium change capture and outbox event router',
+  name: 'Debezium (change capture and outbox event router)',
   summary: 'Publishes each change at least once, with the outbox event id in a header for deduplication.',
   roles: ['producer'],
   hops: { hop1: 'left', hop2: 'not-applicable', hop3: 'not-applicable' },

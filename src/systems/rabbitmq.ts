@@ -3,7 +3,7 @@ import { derived, measured, memory, official, type System } from './system.ts';
 
 export const rabbitmq: System = {
   id: 'rabbitmq',
-  name: 'RabbitMQ quorum and classic queues',
+  name: 'RabbitMQ (quorum and classic queues)',
   summary: 'Does not deduplicate, but flags messages that may have been delivered before.',
   roles: ['producer', 'source'],
   hops: { hop1: 'left', hop2: 'left', hop3: 'left' },

@@ -37,7 +37,7 @@ const webhookSender = ({ defaults, facts, ...described }: Sender): System => ({
 
 export const webhook = webhookSender({
   id: 'webhook',
-  name: 'Webhooks from any sender',
+  name: 'Webhooks (from any sender)',
   summary: 'Retries a request that fails or times out, often for days.',
   boundary:
     'Duplicates can arrive throughout the retry schedule and from manual redeliveries. See also the presets small-webhooks and webhook-ledger.',

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { plan } from '../../src/model/plan/plan.ts';
 import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
 import { planDocument } from '../../src/report/json.ts';
-import { renderMarkdown } from '../../src/report/markdown.ts';
+import { renderMarkdown } from '../../src/report/design-note.ts';
 import { planSchema } from '../../src/documents/plan.ts';
 import { jsonSchemaOf } from '../../src/documents/index.ts';
 import { printRounded, printRoundedTogether } from '../../src/report/content.ts';

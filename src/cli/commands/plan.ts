@@ -1,7 +1,6 @@
 import type { Profile } from '../../model/inputs.ts';
 import { plan as planOf } from '../../model/index.ts';
 import { withUncertainty } from '../../model/explore.ts';
-import { answeredFlipPoints } from '../../report/answer/index.ts';
 import type { BudgetArguments } from '../budgets.ts';
 import { command } from '../command.ts';
 import {
@@ -61,9 +60,8 @@ export const plan = command({
         },
         compute: ({ profile, sampling, judge, forms }) => {
           const { full = false } = args;
-          const isAnswer = !full && forms.every((form) => form === 'text');
-          const options = isAnswer ? { flipPoints: answeredFlipPoints } : {};
-          const planned = withUncertainty(planOf(profile, options), sampling);
+          const details = full || forms.some((form) => form !== 'text' && form !== 'markdown');
+          const planned = withUncertainty(planOf(profile, { details }), sampling);
           return { ...(judge?.(planned) ?? { plan: planned, gate: undefined }), full };
         },
         verdict: ({ plan: planned, gate }) => planVerdict(planned.findings, gate, args['fail-on']),

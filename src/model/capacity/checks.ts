@@ -101,7 +101,7 @@ const flushCeiling: Check = {
   available: 'position.flushCeiling',
   isAdvisory: true,
   problem: () =>
-    `the peak is {traffic.peakPerSecond}, but if a commit takes {load.flushTime} and a message ${printEstimate(constants.batchedMessageTime.value, 's')}, {source.partitions} can commit only {position.flushCeiling}`,
+    `the peak is {traffic.peakPerSecond}, but {source.partitions} can commit only {position.flushCeiling}, at {load.flushTime} per commit and ${printEstimate(constants.batchedMessageTime.value, 's')} per message`,
   raisedBy: ['inbox.messagesPerTransaction', 'source.partitions'],
 };
 

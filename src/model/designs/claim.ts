@@ -28,7 +28,7 @@ const isFenced: Condition = {
 const heldClaimWaits: Condition = {
   id: 'held-claim-is-retried',
   text: 'A message whose claim another worker holds is not acknowledged, and is retried after the claim expires.',
-  brief: 'no acknowledgement while a claim is held',
+  brief: 'no acknowledgement while another worker holds the claim',
   holds: undefined,
 };
 
@@ -39,6 +39,9 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
   const isShort = (value('window.coverage') ?? 1) < 1;
   return {
     headline: `Claim each message key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards. Another worker takes over a claim after {claim.expiry}.`,
+    reason: isCall
+      ? 'If the provider accepts an idempotency key, send one: that is safer (effect.idempotencyKeyWindow).'
+      : 'An inbox table in the database of the effect would be safer.',
     reasons: [
       `This removes resends and the redeliveries of completed messages. ${isLost ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} ${isCall ? 'a call' : 'an effect'} that a crash interrupts can be ${isLost ? 'lost' : 'repeated'}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'Without it, {duplicates.total} are applied twice.'),
@@ -72,7 +75,7 @@ export const claim: Design = {
   where: "in a store outside the effect's transaction",
   window: 'the dedup window',
   covers: 'any effect, unless a crash interrupts it',
-  uncovered: 'an effect that is interrupted before its claim is completed, and duplicates that arrive after the window',
+  uncovered: 'a crash between the effect and the completion of its claim; duplicates after the window',
   conditions: (context) => [
     windowCoversTheHorizons(context),
     uniqueAtCommit(context),

@@ -120,6 +120,8 @@ export const uncoveredBy = ({ missedResends = 'none', uncovered }: Design): stri
 /** Why a design is recommended. The texts are templates, see `Finding`. */
 export interface Rationale {
   readonly headline: string;
+  /** The one reason that the summary gives. It has no size, because the summary has its own. */
+  readonly reason?: string | undefined;
   /** A reason is left out if the plan lacks one of its numbers. */
   readonly reasons: readonly string[];
   /** The deciding metrics and inputs, the most important first. */

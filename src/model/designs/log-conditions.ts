@@ -59,6 +59,7 @@ export function staysOnOneLog({ profile }: DesignContext): Condition {
     step: 'correct',
     text: 'Consumers do not fail over to another cluster, where offsets differ.',
     brief: 'no cluster failover',
+    risk: 'failover to another cluster',
     ...(failsOver === undefined ? { holds: undefined } : unless(failsOver ? because('source.failover') : undefined)),
   };
 }

@@ -38,7 +38,7 @@ export const storedPosition: Design = {
   where: "in the effect's database",
   window: 'offsets never expire',
   covers: 'writes in the same database only',
-  uncovered: 'calls or messages outside the transaction',
+  uncovered: 'calls outside the transaction',
   missedResends: 'producer-side duplicates, which arrive at new offsets',
   conditions: (context) => [
     sourceIsALog(context),

@@ -1,3 +1,4 @@
+import { toValues } from '../capacity/cure.ts';
 import { evaluateDesign } from '../cost/quote.ts';
 import { listUnknownDelays } from '../delivery/unknown-delays.ts';
 import { isCandidate } from '../designs/choices.ts';
@@ -20,7 +21,7 @@ import {
 } from '../evaluation/horizons.ts';
 import { checkShortWindow, listMissingDelays } from '../evaluation/resend-window.ts';
 import type { Figure } from '../formula/figure.ts';
-import type { Profile } from '../inputs/profile.ts';
+import { type Profile, withValues } from '../inputs/profile.ts';
 import { roles } from '../inputs/system.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import { configure } from '../recommend/configuration.ts';
@@ -45,6 +46,8 @@ export interface PlanOptions {
   readonly comparison?: boolean;
   /** The maximum number of thresholds. Default: 8. */
   readonly flipPoints?: number;
+  /** Whether to find what only the full report shows: thresholds, savings, other services and the plan on a queue. Default: true. */
+  readonly details?: boolean;
   /** Whether to look for stated inputs that the plan ignores, which can take as long as the rest. Default: true. */
   readonly unused?: boolean;
 }
@@ -54,6 +57,7 @@ const mostFlipPoints = 8;
 /** Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan. */
 export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const { comparison = true, flipPoints = mostFlipPoints } = options;
+  const details = comparison && options.details !== false;
   const configuration = configure(stated);
   const { evaluation, choice } = configuration;
   const { profile } = configuration.context;
@@ -93,11 +97,11 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const { findings, accepted } = acceptFindings(profile, diagnosis);
   const judged = allDesigns.filter((design) => isCandidate(context, design));
   const verdicts = judgeDesigns(context, comparison ? judged : [recommended], recommended);
-  const thresholds = comparison ? findThresholds(context, recommended, evaluation, flipPoints) : [];
+  const thresholds = details ? findThresholds(context, recommended, evaluation, flipPoints) : [];
   const recommendation = recommend(context, recommended, verdicts, thresholds, diagnosis);
   const cure = findings.find(({ fix }) => fix !== undefined)?.fix;
   const corrected = correctPlan(configuration, findings);
-  const onQueue = comparison ? recommendOnQueue(profile) : undefined;
+  const onQueue = details ? recommendOnQueue(profile) : undefined;
   const load = evaluateDesign(context, selected);
   // These stay out of the context, where they would stand in for a metric that another design lacks.
   const figures = withoutUnjudged(all, judged);
@@ -122,7 +126,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     ...(shortWindow && { shortWindow }),
     ...(onQueue && { onQueue }),
     provisioning: planProvisioning(context, evaluation, selected, load, verdicts),
-    ...(profile.pricing && { cost: estimateCost(context, selected, profile.pricing, comparison) }),
+    ...(profile.pricing && { cost: estimateCost(context, selected, profile.pricing, details) }),
     findings,
     ...(accepted && { accepted }),
     unknownCauses: open.causes,
@@ -133,6 +137,10 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     unused,
   };
 }
+
+/** The plan of the same profile with the corrections of `corrected`, without details. Undefined if there are none. */
+export const planCorrected = ({ profile, corrected }: Plan): Plan | undefined =>
+  corrected && plan(withValues(profile, toValues(corrected.changes)), { details: false, unused: false });
 
 /** The metrics of designs that are no candidates here, and of tables that only they have, would be noise. */
 function withoutUnjudged(figures: ReadonlyMap<string, Figure>, judged: readonly Design[]): Map<string, Figure> {

@@ -26,7 +26,9 @@ export function recommend(
 ): Recommendation {
   const { profile, value } = context;
   const isKnown = (id: string): boolean => value(id) !== undefined || (profile.inputs.has(id) && applies(profile, id));
-  const { headline, reasons, decidedBy, uncovered } = design.explain?.(context) ?? explainDesign(context, design);
+  const isSayable = (text: string): boolean => [...text.matchAll(placeholder)].every(([, id = '']) => isKnown(id));
+  const { headline, reason, reasons, decidedBy, uncovered } =
+    design.explain?.(context) ?? explainDesign(context, design);
   const feasibility = checkFeasibility(context, design, findings);
   const price = describeOverhead(context, design);
   return {
@@ -35,9 +37,8 @@ export function recommend(
     guarantee: guaranteeOf(context, design),
     ...feasibility,
     ...(price !== undefined && { price }),
-    reasons: [...reasons, ...uncheckedThroughput(context, design, feasibility)].filter((reason) =>
-      [...reason.matchAll(placeholder)].every(([, id = '']) => isKnown(id)),
-    ),
+    ...(reason !== undefined && isSayable(reason) && { reason }),
+    reasons: [...reasons, ...uncheckedThroughput(context, design, feasibility)].filter(isSayable),
     decidedBy: decidedBy.filter(isKnown).slice(0, decidingNumbers),
     conditions: design.conditions(context),
     rejected: verdicts.flatMap(({ key, id, parts, name, rejection }) =>

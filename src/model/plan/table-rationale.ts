@@ -1,7 +1,7 @@
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
 import { explainMissingIdempotence } from '../designs/condition.ts';
-import { listTerms } from '../designs/design-figures.ts';
+import { designFigure, listTerms } from '../designs/design-figures.ts';
 import {
   type Design,
   type DesignContext,
@@ -34,10 +34,11 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
   const isIdempotent = design.components?.includes(idempotentProducer) === true;
   const resends = `${usesOutbox(profile) ? 'relay and ' : ''}upstream resends`;
   const keys = hasKeys
-    ? `Keep a short-window dedup table for ${isIdempotent ? '' : 'producer retries and '}${resends}.`
+    ? `Add a short-window dedup table for ${isIdempotent ? '' : 'producer retries and '}${resends}.`
     : 'No dedup table is needed, unless you use retry topics.';
   return {
     headline: `Store the consumer offset in the same transaction as the effect${isIdempotent && flag(profile, 'producer.idempotent') !== true ? ', and enable the idempotent producer' : ''}. ${keys}`,
+    reason: hasTable(design, 'offsets') ? weighOffsets(context, design) : undefined,
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
       ...when(hasTable(design, 'offsets'), describeCode(context, design)),
@@ -63,6 +64,11 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       outsideTransaction,
     ],
   };
+}
+
+function weighOffsets({ value }: DesignContext, design: Design): string {
+  const isSmaller = (value(designFigure(design, 'bytes')) ?? 0) < (value('inbox.coveringBytes') ?? 0) / 2;
+  return `This needs more code than an inbox table, but ${isSmaller ? 'stores far less' : 'covers a replay of any length'}.`;
 }
 
 /** What the team must write, beyond the one insert of an inbox. */
@@ -118,6 +124,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
     method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
     headline: `${keys}, and ${cleanup}.`,
+    reason: weighInbox(context, design, method),
     reasons: [
       ...explainInboxChoice(context, design, method),
       `It takes {${listTerms(table).bytes}} at {inbox.insertsPerSecond}.`,
@@ -133,6 +140,17 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
       outsideTransaction,
     ],
   };
+}
+
+/** On a queue, a plain inbox has no rival. */
+function weighInbox(context: DesignContext, design: Design, method: CleanupMethod): string | undefined {
+  if (choice(context.profile, 'source.kind') === 'queue')
+    return method === 'drop-partitions'
+      ? 'At this load, dropping partitions costs less than deleting rows.'
+      : undefined;
+  return method !== 'drop-partitions' && exceededSmallLimit(context) === undefined
+    ? 'At this size, an inbox is simpler than stored offsets.'
+    : explainInboxChoice(context, design, method)[0];
 }
 
 /** Why an inbox and not offsets, and why this layout, taken from the rejection of the closest alternatives. */

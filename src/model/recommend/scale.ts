@@ -163,6 +163,7 @@ function describeLack({ context, exceeded }: Trial, input: typeof batchInput | t
   if (check === undefined || !isExceeded(context, check)) return 'no instance of the service is large enough';
   const problem = check
     .problem(context)
+    .replace('the peak is {traffic.peakPerSecond}, but ', '')
     .replaceAll(/\{(position\.\w+)\}/g, (_match, id: string) =>
       printEstimate(context.value(id) ?? Number.NaN, 'msg/s'),
     );

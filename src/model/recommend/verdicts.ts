@@ -59,8 +59,8 @@ function verdictOf(
     where,
     window,
     covers,
-    ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && inSeparateStore),
     uncovered: uncoveredBy(design),
+    ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && inSeparateStore),
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),
     costs: costsOf(context, design),
@@ -74,6 +74,7 @@ const inSeparateStore = {
   summary: 'Each message writes a unique key, separately from its effect; a duplicate finds the key and is skipped.',
   where: "in a store outside the effect's transaction",
   covers: 'any effect, unless the consumer crashes between the two writes',
+  uncovered: 'a crash between the key write and the effect; duplicates after the window',
 };
 
 const lastStepFirst: readonly Rejection['step'][] = ['cost', 'capacity', 'correct', 'possible'];

@@ -5,6 +5,8 @@ export interface Condition {
   readonly text: string;
   /** A few words for the summary, which lists the condition unless the profile confirms it. */
   readonly brief?: string | undefined;
+  /** What a design misses if the condition fails. The summary lists it as not covered, in place of `brief`. */
+  readonly risk?: string;
   /** Decided from the profile; `undefined` where only a code review can tell. */
   readonly holds: boolean | undefined;
   /** A template: what the profile has instead, if the condition fails. */

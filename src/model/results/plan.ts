@@ -217,6 +217,8 @@ export interface Recommendation extends NamedDesign, Feasibility {
   readonly headline: string;
   /** A template with its overhead in writes and storage, if that is known. */
   readonly price?: string;
+  /** A template: the one reason that the summary gives, if the headline needs one. */
+  readonly reason?: string;
   /** Templates, the deciding numbers first. */
   readonly reasons: readonly string[];
   /** The three metrics or inputs that decide it; fewer when the plan has fewer. */

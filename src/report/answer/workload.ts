@@ -1,59 +1,69 @@
-import { type ChoiceWord, chosen } from '../../model/inputs.ts';
-import type { Plan } from '../../model/index.ts';
-import { printEstimate } from '../../units/index.ts';
-import { amountOf, type Text } from '../content.ts';
+import { chosen, type Role } from '../../model/inputs.ts';
+import { type Plan, usesOutbox } from '../../model/index.ts';
+import { printEstimate, SECONDS } from '../../units/index.ts';
+import type { Text } from '../content.ts';
 import { present } from '../template.ts';
 
 /** Whether an input has its built-in default value. */
 export const isAssumed = ({ profile }: Plan, path: string): boolean =>
   profile.inputs.get(path)?.origin.kind === 'default';
 
-const sources: Readonly<Record<ChoiceWord<'source.kind'>, string>> = { log: 'partitioned log', queue: 'queue' };
-
-const effects: Readonly<Record<ChoiceWord<'effect.kind'>, string>> = {
-  absolute: 'idempotent update',
-  versioned: 'versioned update',
-  relative: 'non-idempotent update',
-  append: 'append',
-  'external-call': 'external call',
-  'broker-write': 'write to the broker',
-};
-
-/** The throughput, systems and effect that were planned for. Assumptions come last. */
-export function describeWorkload(plan: Plan): readonly Text[] {
-  const { profile, systems } = plan;
-  const [broker, database] = ['source', 'effect'].map((role) => systems.find((system) => system.role === role)?.id);
-  const source = chosen(profile, 'source.kind');
-  const effect = chosen(profile, 'effect.kind');
-  const impact = chosen(profile, 'effect.harm');
-  const isSourceAssumed = broker === undefined && isAssumed(plan, 'source.kind');
-  const route = present([broker ?? (source && sources[source]), database]).join(' → ');
-  const clauses = [
-    { text: isSourceAssumed ? database : route, assumed: false },
-    { text: isSourceAssumed ? source && sources[source] : undefined, assumed: true },
-    { text: effect && effects[effect], assumed: isAssumed(plan, 'effect.kind') },
-    { text: impact && `${impact === 'none' ? 'no' : impact} impact`, assumed: isAssumed(plan, 'effect.harm') },
-  ];
-  const texts = (wanted: boolean): string[] =>
-    clauses.flatMap(({ text = '', assumed }) => (assumed === wanted && text !== '' ? [text] : []));
-  return [
-    describeThroughput(plan),
-    ...texts(false),
-    ...(texts(true).length === 0 ? [] : [`assumed: ${texts(true).join(', ')}`]),
-  ];
-}
-
 const periods = [
+  ['s', 1],
   ['min', 60],
   ['h', 3600],
-  ['day', 86_400],
+  ['day', SECONDS.day],
 ] as const;
 
-/** A rate below one per second is given per minute, hour or day. */
-function describeThroughput(plan: Plan): Text {
-  const rate = amountOf(plan, 'traffic.perSecond');
-  if (rate === undefined) return 'throughput not set';
-  if (rate.value >= 1 || rate.value === 0) return rate;
-  const [name, seconds] = periods.find(([, length]) => rate.value >= 1 / length) ?? periods[2];
-  return `${printEstimate(rate.value * seconds, '1')} msg/${name}`;
+/** The period in which the user wrote the throughput, or the next one that holds a whole message. */
+function choosePeriod({ profile }: Plan, perSecond: number): (typeof periods)[number] {
+  const written = /(?:\/|per )\s*([a-z]+)\s*$/i.exec(profile.inputs.get('workload.throughput')?.written ?? '')?.[1];
+  const named = /^(?:s|min|h|ms)/.exec(written?.toLowerCase() ?? 's')?.[0] ?? 'day';
+  const first = periods.findIndex(([name]) => name === named);
+  return periods.slice(Math.max(0, first)).find(([, seconds]) => perSecond * seconds >= 0.999) ?? periods[3];
+}
+
+function describeRate(plan: Plan): Text {
+  const [mean, peak] = ['traffic.perSecond', 'traffic.peakPerSecond'].map((id) => plan.figures.get(id)?.value);
+  if (mean === undefined) return 'throughput not set';
+  const [name, seconds] = choosePeriod(plan, mean);
+  const rate = { stated: `${printEstimate(mean * seconds, '1')} msg/${name}`, path: 'workload.throughput' };
+  if (peak === undefined || peak === mean) return rate;
+  const perSecond = `${printEstimate(peak, '1')}${seconds === 1 ? '' : '/s'}`;
+  return [rate, ` (peak ${peak < 1 ? `${printEstimate(peak / mean, '1')}×` : perSecond})`];
+}
+
+const effects: Readonly<Record<string, string>> = { 'external-call': 'external call', 'broker-write': 'broker' };
+
+/** A name as engineers say it: without the vendor, the kind of resource or the details that follow it. */
+const shortenName = (name: string): string =>
+  name
+    .replace(/(?: \(|,| with | for ).*/, '')
+    .replace(/^(?:Apache|Amazon|AWS|Google|Microsoft) /, '')
+    .replace(/ (?:standard queue|queue|topic|consumer group|Data Streams|API v\d)$/, '');
+
+/** The systems on the path of a message. */
+function listStages({ profile, systems }: Plan): readonly string[] {
+  const nameOf = (role: Role): string | undefined => {
+    const system = systems.find((each) => each.role === role);
+    return system && shortenName(system.name);
+  };
+  const source = nameOf('source') ?? (chosen(profile, 'source.kind') === 'queue' ? 'queue' : 'partitioned log');
+  return present([
+    usesOutbox(profile) ? 'outbox' : undefined,
+    source,
+    nameOf('effect') ?? effects[chosen(profile, 'effect.kind') ?? ''],
+  ]).filter((stage, index, stages) => stage !== stages[index - 1]);
+}
+
+/** The throughput and the systems that were planned for, in one line. */
+export function describeWorkload(plan: Plan): Text {
+  const stages = listStages(plan);
+  const isNamed = plan.systems.some(({ role }) => role === 'source');
+  const handlers = plan.profile.inputs.get('workload.handlers')?.value;
+  return [
+    describeRate(plan),
+    stages.length > 1 ? `, ${stages.join(' → ')}` : ` from ${isNamed ? '' : 'a '}${stages.join('')}`,
+    typeof handlers === 'number' && handlers > 1 ? `, ${handlers} handlers per message` : '',
+  ].flat();
 }

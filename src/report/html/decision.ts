@@ -3,7 +3,7 @@ import type { DesignReview, Plan } from '../../model/index.ts';
 import { describeScale, describeSize } from '../answer/headline.ts';
 import { describeConditions } from '../answer/lists.ts';
 import { describeWorkload } from '../answer/workload.ts';
-import { amountOf, joinedByCommas, plainText, type Text, type Tone } from '../content.ts';
+import { amountOf, plainText, type Text, type Tone } from '../content.ts';
 import { findRecommended, labelRecommendation } from '../diagram/subjects.ts';
 import { printCost } from '../sections/cost.ts';
 import { findingCounts } from '../sections/findings.ts';
@@ -66,7 +66,7 @@ export function renderDecision(plan: Plan): Html {
     ${plan.review && renderReview(plan, plan.review)} ${renderFailures(plan)}
     ${conditions === undefined ? undefined : html`<p><strong>Requires:</strong> ${conditions}</p>`}
     <p class="counts">
-      <span>Workload: ${textHtml(plan, joinedByCommas(describeWorkload(plan)))}</span>
+      <span>Workload: ${textHtml(plan, describeWorkload(plan))}</span>
       <a class="level ${severity ?? 'none'}" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>`;
 }

@@ -15,7 +15,7 @@ const columns: readonly TableColumn[] = [
 ];
 
 /** Whether there is anything in the total: the worst case of no known cause is no news. */
-export const addsUp = ({ figures, unbounded }: Plan): boolean =>
+const addsUp = ({ figures, unbounded }: Plan): boolean =>
   figures.has('duplicates.total') || unbounded.length > 0 || (figures.get('duplicates.worst')?.value ?? 0) > 0;
 
 /** Duplicates that arrive, by cause, with their totals and shares. */
@@ -54,20 +54,35 @@ function labelOf(id: string): string {
 }
 
 /** The worst case of the relay includes what other relays publish again, for which nothing has to crash. */
-function nameCause({ figures }: Plan, cause: string): string {
+function nameRelays({ figures }: Plan, cause: string): string | undefined {
   const has = (id: string): boolean => (figures.get(id)?.value ?? 0) > 0;
-  if (cause !== 'outboxRelay' || !has('outbox.copiedPerDay')) return labelOf(`duplicates.${cause}`);
+  if (cause !== 'outboxRelay' || !has('outbox.copiedPerDay')) return undefined;
   return has('duplicates.outboxRelay') ? 'competing relays and relay crashes' : 'competing relays';
 }
 
-/** Every cause, with the ids of its mean and its worst case. */
-export const listCauses = (plan: Plan): readonly { readonly label: string; readonly ids: readonly string[] }[] =>
-  hops.flatMap(({ causes }) => causes.map((cause) => ({ label: nameCause(plan, cause), ids: idsOf(cause) })));
+/** The causes as a summary names them. */
+const plurals: Readonly<Record<(typeof hops)[number]['causes'][number], string>> = {
+  producerRetry: 'producer retries',
+  upstreamResend: 'upstream resends',
+  outboxRelay: 'relay crashes',
+  rebalance: 'rebalances',
+  consumerCrash: 'consumer crashes',
+  leaseExpiry: 'slow messages',
+  fullBuffer: 'prefetch timeouts',
+  lateRun: 'runs past a deadline',
+  handlerError: 'handler errors',
+};
 
-export const describeAbsent = ({ unbounded }: Plan, id: string): string => (unbounded.includes(id) ? 'unbounded' : '–');
+/** Every cause, with the ids of its mean and its worst case. */
+export const listCauses = (plan: Plan): readonly { readonly words: string; readonly ids: readonly string[] }[] =>
+  hops.flatMap(({ causes }) =>
+    causes.map((cause) => ({ words: nameRelays(plan, cause) ?? plurals[cause], ids: idsOf(cause) })),
+  );
+
+const describeAbsent = ({ unbounded }: Plan, id: string): string => (unbounded.includes(id) ? 'unbounded' : '–');
 
 function causeRow(plan: Plan, cause: string): Cell[] | undefined {
-  const [label, ids] = [`· ${nameCause(plan, cause)}`, idsOf(cause)];
+  const [label, ids] = [`· ${nameRelays(plan, cause) ?? labelOf(`duplicates.${cause}`)}`, idsOf(cause)];
   return ids.some((id) => plan.unbounded.includes(id))
     ? [label, ...ids.map((id) => amountOf(plan, id) ?? describeAbsent(plan, id))]
     : figureRow(plan, label, ids);

@@ -11,7 +11,7 @@ import {
 } from '../../model/index.ts';
 import { printEstimate, printSignificant } from '../../units/index.ts';
 import type { Amount, Cell, Inline, Section, TableColumn, Text } from '../content.ts';
-import { paragraph, present, templateText } from '../template.ts';
+import { paragraph, present } from '../template.ts';
 
 export const resourceLabels: Readonly<Record<ResourceName, string>> = {
   cpu: 'CPU',
@@ -67,14 +67,15 @@ function describeSpare({ provisioning: { spare } }: Plan): string {
   return ` Your database ${state}, and carries a mean of about ${rate} at most.`;
 }
 
-function describeLoad(plan: Plan): Text | undefined {
+/** The load at peak, if it was checked. */
+export function describeLoad(plan: Plan, withDrain = false): Text | undefined {
   const { machine, isLoadChecked, designs } = plan.provisioning;
   const perShard = countShards(plan.profile) === 1 ? '' : ' per shard';
   const database = machine && describeDatabase(plan, machine);
-  if (database !== undefined) return [...database, perShard, ...describeDrain(plan), `.${describeSpare(plan)}`];
+  if (database !== undefined)
+    return [...database, perShard, ...(withDrain ? describeDrain(plan) : []), `.${describeSpare(plan)}`];
   const selected = designs.find((design) => design.selected);
-  if (selected === undefined) return undefined;
-  if (!isLoadChecked) return templateText(`the write capacity of ${storeName(plan.profile)} was not checked.`, plan);
+  if (selected === undefined || !isLoadChecked) return undefined;
   const { commands, quota, item } = selected.utilization ?? {};
   const rate = roughly(plan, 'provision.commands');
   if (rate !== undefined && commands !== undefined) {
@@ -88,8 +89,12 @@ function describeLoad(plan: Plan): Text | undefined {
 }
 
 /** The work that the selected design and the effect give the store, in one sentence. */
-export function summarizeLoad(plan: Plan): Section | undefined {
-  const text = describeLoad(plan);
+export function loadSection(plan: Plan): Section | undefined {
+  const { isLoadChecked, designs } = plan.provisioning;
+  const isUnchecked = !isLoadChecked && designs.some(({ selected }) => selected);
+  const text = isUnchecked
+    ? `The write capacity of ${storeName(plan.profile)} was not checked.`
+    : describeLoad(plan, true);
   return text === undefined ? undefined : { title: 'Peak load', blocks: [paragraph(text)] };
 }
 

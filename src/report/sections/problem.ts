@@ -1,7 +1,7 @@
 import type { CorrectedPlan, Cure, Finding, Outcome, Plan } from '../../model/index.ts';
 import type { Amount, Cell, Section, TableColumn, Text } from '../content.ts';
 import { paragraph, present, sentenceCase, tableOf, templateText } from '../template.ts';
-import { printCost } from './cost.ts';
+import { headlinePrice, printCost } from './cost.ts';
 
 /** One line about the problem that a report opens with. */
 export interface ProblemLine {
@@ -9,8 +9,13 @@ export interface ProblemLine {
   readonly text: Text;
 }
 
+/** Whether a warning only asks how late a duplicate can come. A summary gives that as an assumption. */
+export const asksForDelay = ({ rule, level }: Finding): boolean =>
+  level === 'warning' && (rule === 'window.no-horizon' || rule === 'lease.deliveries-unlimited');
+
 /** The worst finding, unless it is a note or only asks for an input. */
-export function findProblem({ findings: [first] }: Plan): Finding | undefined {
+export function findProblem({ findings }: Plan): Finding | undefined {
+  const first = findings.find((finding) => !asksForDelay(finding));
   const isProblem = first?.level === 'failure' || first?.basis === 'stated' || first?.fix !== undefined;
   return isProblem ? first : undefined;
 }
@@ -34,36 +39,34 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
   // The result gives the count, which the message of a cure would repeat.
   const cause = fix?.rules[0] === rule ? fix.cause : message;
   return present<ProblemLine>([
-    {
-      label: level === 'failure' ? 'Failure' : 'Warning',
-      text: [templateText(cause, plan), ' (', { code: rule }, ')'].flat(),
-    },
+    { label: level === 'failure' ? 'Failure' : 'Warning', text: templateText(cause, plan) },
     { label: 'Fix', text: templateText(advice, plan) },
     fix?.duplicates && { label: 'Result', text: describeResult(fix.duplicates) },
   ]);
 }
 
 /** A difference of less than 1% may not show in three digits. */
-const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.01 * Math.max(one, other);
+export const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.01 * Math.max(one, other);
 
 /** The corrected plan, if the fixes change the design, its size or its price. */
-function findResized({ corrected }: Plan): CorrectedPlan | undefined {
+function findResized(plan: Plan): CorrectedPlan | undefined {
+  const { corrected } = plan;
   if (corrected === undefined) return undefined;
   const { before, after } = corrected;
-  const changesPrice =
-    differs(before.monthly, after.monthly) && printCost(before.monthly ?? null) !== printCost(after.monthly ?? null);
+  const [was, is] = [headlinePrice(plan, before), headlinePrice(plan, after)];
+  const changesPrice = differs(was ?? 0, is ?? 0) && printCost(was) !== printCost(is);
   return before.key !== after.key || differs(before.bytes, after.bytes) || changesPrice ? corrected : undefined;
 }
 
 /** The plan as stated next to the plan with its fixes. */
-export function correctedSection(plan: Plan): Section | undefined {
+function correctedSection(plan: Plan): Section | undefined {
   const corrected = findResized(plan);
   if (corrected === undefined) return undefined;
   const isPriced = plan.cost !== undefined;
-  const row = (label: string, { name, bytes, monthly }: Outcome): Cell[] => [
-    corrected.before.key === corrected.after.key ? label : `${label}: ${name}`,
-    bytes === undefined ? '–' : { value: bytes, unit: 'B' },
-    ...(isPriced ? [printCost(monthly ?? null)] : []),
+  const row = (label: string, outcome: Outcome): Cell[] => [
+    corrected.before.key === corrected.after.key ? label : `${label}: ${outcome.name}`,
+    outcome.bytes === undefined ? '–' : { value: outcome.bytes, unit: 'B' },
+    ...(isPriced ? [printCost(headlinePrice(plan, outcome))] : []),
   ];
   const heads = ['peak size', ...(isPriced ? ['per month'] : [])].map((head): TableColumn => ({
     head,

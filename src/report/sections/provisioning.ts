@@ -1,29 +1,7 @@
-import {
-  countShards,
-  designOf,
-  type DesignResources,
-  type Growth,
-  hasShortWindow,
-  listTerms,
-  type Plan,
-  type Resources,
-  shortTable,
-  usesOutbox,
-} from '../../model/index.ts';
+import { countShards, type DesignResources, type Growth, type Plan, type Resources } from '../../model/index.ts';
 import { printQuantity, type Unit } from '../../units/index.ts';
-import {
-  type Amount,
-  amountOf,
-  type Block,
-  type Cell,
-  type Inline,
-  joinedByCommas,
-  type Section,
-  type Table,
-  type TableColumn,
-  type Text,
-} from '../content.ts';
-import { paragraph, templateText } from '../template.ts';
+import { type Amount, type Block, type Cell, type Section, type Table, type TableColumn } from '../content.ts';
+import { paragraph } from '../template.ts';
 import { printCost } from './cost.ts';
 
 interface ResourceColumn {
@@ -55,7 +33,6 @@ const needs: readonly ResourceColumn[] = [
   { head: 'write units/s at peak', read: ({ peakWriteUnits: units }) => toAmount(units && Math.ceil(units), '1') },
 ];
 
-/** The summary has a line of its own for these. */
 const load: readonly ResourceColumn[] = [
   { head: 'vCPUs', read: ({ vcpus }) => toRoughAmount(vcpus && Math.max(vcpus, 0.01), 2) },
   { head: 'IOPS', read: ({ iops }) => toRoughAmount(iops && Math.ceil(iops), 3) },
@@ -112,32 +89,6 @@ export function provisioningSection(plan: Plan): Section | undefined {
   return { title: 'Provisioning', blocks: [table, ...(notes.length === 0 ? [] : [paragraph(notes.join(' '))])] };
 }
 
-/** The usual size and the peak, if the peak is what makes the provision large. */
-function describePeak(plan: Plan, { dataBytes = 0 }: DesignResources): readonly Inline[] {
-  const usual = amountOf(plan, listTerms(shortTable).bytes ?? '');
-  if (usual === undefined || !hasShortWindow(designOf(plan.assessment)) || !plan.figures.has('narrowCheck.backlogRows'))
-    return [];
-  const peak = [templateText(' at peak after an outage of {horizons.outage}; provision ', plan)].flat();
-  return [usual, ' normally, ', { value: dataBytes, unit: 'B' }, ...peak];
-}
-
-/** The table for a priced plan; otherwise one sentence about the selected design. */
-export function summarizeProvisioning(plan: Plan): Section | undefined {
-  if (plan.cost !== undefined) return provisioningSection(plan);
-  const design = listSized(plan).find(({ selected }) => selected);
-  if (design === undefined) return undefined;
-  const clauses = needs.flatMap(({ head, read }): Text[] => {
-    const amount = read(design);
-    return typeof amount === 'object' && amount.value > 0 ? [[amount, ` ${head}`]] : [];
-  });
-  if (design.replicas !== undefined) clauses.push(countReplicas(design.replicas) + describeShards(plan));
-  const scope = usesOutbox(plan.profile) ? ', excluding the outbox' : '';
-  return {
-    title: 'Provisioning',
-    blocks: [paragraph([...describePeak(plan, design), ...joinedByCommas(clauses), `${scope}. ${costHint}`])],
-  };
-}
-
 function describeLimit({ firstLimit }: Growth): string {
   if (firstLimit === undefined) {
     return 'No known limit is reached in 10 years. Limits come from inputs such as inbox.freeDisk, inbox.memory and effect.transactionTime.';
@@ -146,8 +97,8 @@ function describeLimit({ firstLimit }: Growth): string {
   return `First limit: ${month === 0 ? 'already reached' : `month ${month}`} (${text}).`;
 }
 
-function projectDesigns(designs: readonly DesignResources[]): Section | undefined {
-  const blocks = designs.flatMap(({ growth, ...today }): Block[] => {
+export function growthSection(plan: Plan): Section | undefined {
+  const blocks = listSized(plan).flatMap(({ growth, ...today }): Block[] => {
     if (growth === undefined) return [];
     const later = growth.projections.map((projection): [Cell, Resources] => [
       [`${projection.month} months, `, { value: projection.throughput, unit: 'msg/s', digits: 3 }],
@@ -161,8 +112,3 @@ function projectDesigns(designs: readonly DesignResources[]): Section | undefine
   });
   return blocks.length === 0 ? undefined : { title: 'Growth', blocks };
 }
-
-export const growthSection = (plan: Plan): Section | undefined => projectDesigns(listSized(plan));
-
-export const summarizeGrowth = (plan: Plan): Section | undefined =>
-  projectDesigns(listSized(plan).filter(({ selected }) => selected));

@@ -35,10 +35,9 @@ export function recommendationSection(plan: Plan): Section {
   return { title: 'Recommendation', blocks };
 }
 
-export const reviewLine = (plan: Plan, { name, headline }: DesignReview): Text =>
-  templateText(`${name}. ${headline}`, plan);
+const reviewLine = (plan: Plan, { name, headline }: DesignReview): Text => templateText(`${name}. ${headline}`, plan);
 
-export const queueLine = ({ name, bytes, writesPerSecond }: QueueAlternative): Text => [
+const queueLine = ({ name, bytes, writesPerSecond }: QueueAlternative): Text => [
   name,
   ...(bytes === undefined ? [] : [', ', { value: bytes, unit: 'B' } as const]),
   ...(writesPerSecond === undefined ? [] : [', ', { value: writesPerSecond, unit: '1' } as const, ' writes/s']),

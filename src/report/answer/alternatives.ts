@@ -1,0 +1,21 @@
+import { designOf, type DesignVerdict, type Plan } from '../../model/index.ts';
+import type { ListItem } from '../content.ts';
+import { templateText } from '../template.ts';
+import { findAlternative } from './sizes.ts';
+
+/**
+ * The designs that a reviewer would ask about, each with the reason against it: the nearest one that is as safe, and the
+ * recommended design without its additions.
+ */
+export function listAlternatives(plan: Plan): readonly ListItem[] {
+  const { designs, recommendation, review } = plan;
+  const recommended = designOf(recommendation);
+  const nearest = recommended.tables.length === 0 ? undefined : findAlternative(plan, recommended);
+  const isPlainer = ({ id, parts, possible }: DesignVerdict): boolean =>
+    possible && id === recommendation.design && parts.length === 0 && recommendation.parts.length > 0;
+  return designs
+    .filter((verdict) => verdict.key === nearest?.key || verdict.key === review?.key || isPlainer(verdict))
+    .flatMap(({ name, rejected }) =>
+      rejected === undefined ? [] : { mark: '•', about: name, text: templateText(rejected, plan) },
+    );
+}

@@ -1,0 +1,77 @@
+import { countShards, designOf, type DesignResources, hasShortWindow, type Plan } from '../../model/index.ts';
+import { printQuantity } from '../../units/index.ts';
+import { amountOf, type Inline, type Text } from '../content.ts';
+import { describeBill, headlinePrice, printCost } from '../sections/cost.ts';
+import { describeLoad } from '../sections/load.ts';
+import { present } from '../template.ts';
+import { findPrice } from './sizes.ts';
+
+const findSelected = ({ provisioning }: Plan): DesignResources | undefined =>
+  provisioning.designs.find(({ selected }) => selected);
+
+const toBytes = (value: number): Inline => ({ value, unit: 'B' });
+
+/** Any database has this much to spare. */
+const negligible = { vcpus: 0.1, iops: 100, bytes: 1e9 };
+
+/** Whether the load needs no planning. A stated database is always compared with it. */
+export function isNegligible(plan: Plan): boolean {
+  const { diskBytes = Infinity, iops = 0 } = findSelected(plan) ?? {};
+  const vcpus = plan.figures.get('provision.vcpusHigh')?.value ?? Infinity;
+  const isSmall = vcpus < negligible.vcpus && iops < negligible.iops && diskBytes < negligible.bytes;
+  return isSmall && plan.provisioning.spare === undefined;
+}
+
+/** What to provision and, if an outage makes that much more than the usual size, why. */
+function describeSpace(plan: Plan, { dataBytes = 0, diskBytes, memoryBytes }: DesignResources): readonly Inline[] {
+  const space = diskBytes ?? memoryBytes;
+  // An offset table alone is too small to mention.
+  if (space === undefined || space < 1e6) return [];
+  const shards = countShards(plan.profile) > 1 ? ' per shard' : '';
+  const usual = hasShortWindow(designOf(plan.assessment)) ? amountOf(plan, 'narrowCheck.bytes') : undefined;
+  const grows = usual !== undefined && plan.figures.has('narrowCheck.backlogRows') && dataBytes > 1.2 * usual.value;
+  return [
+    ...(grows ? ['An outage grows the keys to ', toBytes(dataBytes), '; provision '] : ['Provision ']),
+    toBytes(space),
+    ` of ${diskBytes === undefined ? 'RAM' : 'disk'}${shards}.`,
+  ];
+}
+
+/** What the selected design needs of its store. */
+export function summarizeLoad(plan: Plan): readonly Text[] {
+  const selected = findSelected(plan);
+  if (selected === undefined) return [];
+  const space = describeSpace(plan, selected);
+  const { peakWriteUnits } = selected;
+  const units: readonly Inline[] =
+    peakWriteUnits === undefined ? [] : [{ value: Math.ceil(peakWriteUnits), unit: '1' }, ' write units/s, '];
+  const work = describeLoad(plan);
+  return present([space.length === 0 ? undefined : space, work && ['At peak: ', units, work].flat()]);
+}
+
+/** @param withPrice whether no table has the price */
+export function summarizeCost(plan: Plan, withPrice: boolean): readonly Text[] {
+  const bill = describeBill(plan);
+  if (bill === undefined) return [];
+  const price = findPrice(plan, designOf(plan.assessment));
+  const isShown = withPrice && price !== null && plan.cost?.lines.length !== 0;
+  return [isShown ? [{ strong: printCost(price) }, ' per month. ', bill].flat() : bill];
+}
+
+/** The size at the end of the projection, and the first limit. */
+export function summarizeGrowth(plan: Plan): readonly Text[] {
+  const growth = findSelected(plan)?.growth;
+  const last = growth?.projections.at(-1);
+  if (growth === undefined || last?.dataBytes === undefined) return [];
+  const { firstLimit: limit } = growth;
+  const price = plan.cost === undefined ? '' : ` and ${printCost(headlinePrice(plan, last))} per month`;
+  const when = limit?.month === 0 ? 'already reached' : `month ${limit?.month}`;
+  return [
+    [
+      `At ${printQuantity(growth.perYear, 'share')} per year: `,
+      toBytes(last.dataBytes),
+      `${price} after ${last.month} months. `,
+      limit === undefined ? 'No known limit is reached in 10 years.' : `First limit: ${when} (${limit.text}).`,
+    ],
+  ];
+}

@@ -1,0 +1,36 @@
+import { designOf, type Plan } from '../../model/index.ts';
+import type { Origin } from '../../model/inputs.ts';
+import type { Inline } from '../content.ts';
+
+const nameOrigin = (origin: Origin): string | undefined => {
+  if (origin.kind === 'preset') return `--preset ${origin.preset}`;
+  return origin.kind === 'file' && /^[\w./][\w./-]*\.(?:ya?ml|json)$/.test(origin.file) ? origin.file : undefined;
+};
+
+/** The argument that names this profile, if one file or preset has all of its values. */
+function findArgument({ profile }: Plan): string | undefined {
+  const origins = [...profile.inputs.values()]
+    .filter(({ path, origin }) => !path.startsWith('cost.') && origin.kind !== 'default' && origin.kind !== 'system')
+    .map(({ origin }) => nameOrigin(origin));
+  return new Set(origins).size === 1 ? origins[0] : undefined;
+}
+
+/** What to do after reading the summary. Empty if the design needs nothing else. */
+export function describeNextStep(plan: Plan): readonly Inline[] {
+  if (plan.corrected !== undefined) return ['Next: apply the fix and plan again. '];
+  if (designOf(plan.selected).tables.length === 0 || !plan.selected.possible) return [];
+  const { inputs } = plan.profile;
+  if (!inputs.has('inbox.store') && !inputs.has('effect.system')) {
+    const isCall = inputs.get('effect.kind')?.value === 'external-call';
+    const flags = isCall
+      ? '--set inbox.store=NAME'
+      : inputs.has('source.system')
+        ? '--database'
+        : '--source and --database';
+    return [`Next: add ${flags} for load and SQL. `];
+  }
+  const argument = findArgument(plan);
+  return argument === undefined
+    ? ['Next: run ', { code: 'ddl' }, ' with the same arguments. ']
+    : ['Next: ', { code: `dedup-planner ddl ${argument}` }, '. '];
+}

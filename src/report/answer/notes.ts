@@ -1,0 +1,78 @@
+import { type Gate, headlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
+import { fewDigits, joinedByCommas, type Text } from '../content.ts';
+import { budgetSentence, isBroken } from '../sections/budgets.ts';
+import { applicableInputs, present, templateText } from '../template.ts';
+import { labelLine, type LabelledLine } from './parts.ts';
+
+/** Notes that answer what a user asks about their own table: its message key, and whether cleanup keeps up. */
+const tableNotes: readonly string[] = ['table.message-key', 'table.cleanup-keeps-up'];
+
+const describeTable = (plan: Plan): readonly Text[] =>
+  plan.findings
+    .filter(({ rule, level }) => level === 'info' && tableNotes.includes(rule))
+    .map(({ message }) => templateText(message, plan));
+
+/** How many inputs were measured from event logs. */
+function describeMeasured({ profile }: Plan): readonly Text[] {
+  const logs = applicableInputs(profile).flatMap(({ origin }) =>
+    origin.kind === 'file' && origin.counted !== undefined ? [origin.counted] : [],
+  );
+  if (logs.length === 0) return [];
+  return [`${logs.length} ${logs.length === 1 ? 'input' : 'inputs'} by ${[...new Set(logs)].join('; ')}`];
+}
+
+/** The first budget that failed, by name. */
+function describeBudgets({ budgets }: Gate): readonly Text[] {
+  const [broken, ...others] = budgets.filter(isBroken);
+  if (budgets.length === 0) return [];
+  const text = broken === undefined ? `✓ ${budgets.length} passed` : `✗ ${budgetSentence(broken)}`;
+  const more = others.length === 0 ? '' : `; ${others.length} more failed`;
+  const note = broken === undefined ? budgets.find((budget) => budget.note !== undefined)?.note : undefined;
+  return [present([text + more, note]).join('. ')];
+}
+
+/** How sure the recommendation is, and how far the metrics reach that a review asks for first. */
+function describeRanges(plan: Plan, { figures, designs }: Uncertainty): Text {
+  const spreads = headlineFigures.flatMap((id): readonly Text[] => {
+    const [range, figure] = [figures.get(id), plan.figures.get(id)];
+    if (range === undefined || figure === undefined) return [];
+    const end = (value: number): Text => ({ value, unit: figure.unit, digits: fewDigits });
+    return [[`${figure.label} `, end(range.low), ' to ', end(range.high)].flat()];
+  });
+  const { design, parts } = plan.recommendation;
+  const share = designs.find((other) => other.design === design && other.parts.join() === parts.join())?.share ?? 0;
+  return [
+    'The same design is recommended in ',
+    { value: share, unit: 'share', digits: 3 },
+    ' of the samples',
+    ...spreads.slice(0, 2).flatMap((spread) => ['; ', spread].flat()),
+    '.',
+  ];
+}
+
+const mostIgnored = 3;
+
+function describeIgnored({ unused }: Plan): readonly Text[] {
+  const more = unused.length > mostIgnored ? ` and ${unused.length - mostIgnored} more` : '';
+  const named = unused.slice(0, mostIgnored).map(({ input, reason }): Text => [{ code: input }, ` (${reason})`]);
+  return named.length === 0 ? [] : [[...joinedByCommas(named), `${more}.`]];
+}
+
+const describeAccepted = ({ accepted = [] }: Plan): readonly Text[] =>
+  accepted.map(({ rule, reason, finding }) => [
+    { code: rule },
+    finding === undefined ? ' no longer matches a finding; remove it from accept.' : `: ${reason}`,
+  ]);
+
+/** The lines that only some profiles have: what was ignored, read, accepted or asked for. */
+export function listNotes(plan: Plan, gate: Gate | undefined): readonly LabelledLine[] {
+  const hasFailed = gate?.budgets.some(isBroken) === true;
+  return present([
+    labelLine('ignored', 'Ignored', describeIgnored(plan)),
+    labelLine('request', 'Your table', describeTable(plan)),
+    labelLine('note', 'Measured', describeMeasured(plan)),
+    labelLine('request', 'Ranges', plan.uncertainty ? [describeRanges(plan, plan.uncertainty)] : []),
+    labelLine('note', 'Accepted', describeAccepted(plan)),
+    labelLine(hasFailed ? 'failure' : 'request', 'Budgets', gate ? describeBudgets(gate) : []),
+  ]);
+}

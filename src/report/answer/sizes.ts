@@ -1,0 +1,191 @@
+import {
+  type Design,
+  designOf,
+  type DesignResources,
+  type DesignVerdict,
+  expiringTable,
+  hasShortWindow,
+  listTerms,
+  offsetsTable,
+  outboxTable,
+  partitionedTable,
+  type Plan,
+  shortTable,
+  storeOf,
+  type TableSpec,
+  usesOutbox,
+  usesWindow,
+} from '../../model/index.ts';
+import { type Amount, amountOf, type Cell, type Inline, type TableColumn, type Text, toDaily } from '../content.ts';
+import { headlinePrice, printCost } from '../sections/cost.ts';
+import { differs } from '../sections/problem.ts';
+import { present } from '../template.ts';
+import { labelLine, type Part } from './parts.ts';
+import { isAssumed } from './workload.ts';
+
+/** The state of a design or of one of its tables. */
+interface Footprint {
+  readonly label: Text;
+  readonly rows: Amount | undefined;
+  readonly bytes: Amount | undefined;
+  readonly writes: Amount | undefined;
+  /** The partition count is not known. */
+  readonly isPerPartition?: true;
+  readonly price?: number | null;
+}
+
+/** The outbox is the producer's, whatever the consumer does, so it always has a row of its own. */
+const listOwnTables = ({ tables }: Design): readonly TableSpec[] => tables.filter(({ role }) => role !== 'outbox');
+
+const haveSameTables = (one: Design, other: Design): boolean =>
+  [one, other]
+    .map((design) => listOwnTables(design).map(({ key }) => key))
+    .every((keys, _index, [first]) => keys.join() === first?.join());
+
+/** A plan sizes only one of several designs with the same tables. */
+export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
+  provisioning.designs.find((each) => haveSameTables(designOf(each), design));
+
+export const findPrice = (plan: Plan, design: Design): number | null => {
+  const priced = design.key === plan.assessment.key ? plan.cost : findResources(plan, design);
+  return priced === undefined ? 0 : headlinePrice(plan, priced);
+};
+
+function nameTable({ profile }: Plan, table: TableSpec): string {
+  const isKeys = storeOf(profile).medium === 'memory' && (table === expiringTable || table === shortTable);
+  return isKeys ? 'dedup keys' : table === shortTable ? 'dedup table' : table.label;
+}
+
+function measureTable(plan: Plan, table: TableSpec): Footprint {
+  const { rows = '', bytes = '', writesPerSecond = '' } = listTerms(table);
+  const isPerPartition = table === offsetsTable && isAssumed(plan, 'source.partitions');
+  return {
+    label: nameTable(plan, table),
+    rows: amountOf(plan, isPerPartition ? 'position.rowsPerPartition' : rows),
+    bytes: amountOf(plan, isPerPartition ? 'position.bytesPerPartition' : bytes),
+    writes: amountOf(plan, writesPerSecond),
+    ...(isPerPartition && { isPerPartition }),
+  };
+}
+
+/** One footprint for each table of a design, or that of its state in a stream processor. */
+function measureTables(plan: Plan, design: Design): readonly Footprint[] {
+  const tables = listOwnTables(design);
+  if (tables.length > 0 || !hasShortWindow(design)) return tables.map((table) => measureTable(plan, table));
+  const [rows, bytes, writes] = ['rows', 'bytes', 'writesPerSecond'].map((name) =>
+    amountOf(plan, `narrowCheck.${name}`),
+  );
+  return [{ label: 'state store', rows, bytes, writes }];
+}
+
+/** @param role such as `yours` */
+function measureDesign(plan: Plan, design: Design, role?: string): Footprint {
+  const tables = measureTables(plan, design);
+  const add = (part: 'rows' | 'bytes' | 'writes'): Amount | undefined => {
+    const [first, ...others] = present(tables.map((table) => table[part]));
+    if (first === undefined || others.length === 0) return first;
+    return { value: others.reduce((sum, { value }) => sum + value, first.value), unit: first.unit };
+  };
+  const names = tables.map(({ label }) => label);
+  const name = names.length === 0 ? 'no table' : names.join(' + ').replace('stored offsets + ', 'offsets + ');
+  return {
+    label: role === undefined ? name : `${role}: ${name}`,
+    rows: add('rows'),
+    bytes: add('bytes'),
+    writes: add('writes'),
+    ...(tables.length === 1 && tables[0]?.isPerPartition && { isPerPartition: true }),
+    ...(plan.cost && { price: findPrice(plan, design) }),
+  };
+}
+
+/**
+ * The best design that is as safe and has other tables. Another layout of the same inbox is an alternative only to time
+ * partitions, which need a reason.
+ */
+export function findAlternative({ designs }: Plan, recommended: Design): Design | undefined {
+  const isSafe = ({ rejection }: DesignVerdict): boolean =>
+    rejection?.step === 'cost' || rejection?.step === 'capacity';
+  const others = designs
+    .filter(isSafe)
+    .map(designOf)
+    .filter((design) => listOwnTables(design).length > 0 && !haveSameTables(design, recommended));
+  const isPartitioned = recommended.tables.includes(partitionedTable);
+  return others.find(({ id }) => id !== recommended.id) ?? (isPartitioned ? others[0] : undefined);
+}
+
+/** The window of an alternative is not in the recommendation, so its label has it. */
+function measureAlternative(plan: Plan, design: Design, recommended: Design): Footprint {
+  const footprint = measureDesign(plan, design);
+  const id = hasShortWindow(design) ? 'narrowCheck.window' : usesWindow(recommended) ? '' : 'window.effective';
+  const window = usesWindow(design) || hasShortWindow(design) ? amountOf(plan, id) : undefined;
+  return window === undefined ? footprint : { ...footprint, label: [footprint.label, ', ', window].flat() };
+}
+
+/** The plan as stated, if its fixes change the tables, their size or their price. */
+function measureStated(stated: Plan, plan: Plan): Footprint | undefined {
+  const [design, fixed] = [designOf(stated.assessment), designOf(plan.assessment)];
+  const [before, after] = [measureDesign(stated, design, 'as stated'), measureDesign(plan, fixed)];
+  const isRepriced = differs(before.price ?? 0, after.price ?? 0) && (before.price ?? 0) >= 0.01;
+  const isChanged = !haveSameTables(design, fixed) || differs(before.bytes?.value, after.bytes?.value) || isRepriced;
+  return isChanged ? before : undefined;
+}
+
+const mark = (footprint: Footprint): Footprint => ({ ...footprint, label: ['→ ', footprint.label].flat() });
+
+/** The rows of the comparison. An arrow marks what to build, unless the rows say whose they are. */
+function listFootprints(stated: Plan, plan: Plan, withAlternative: boolean): readonly Footprint[] {
+  const recommended = designOf(plan.recommendation);
+  const { review } = plan;
+  const yours = review && review.verdict !== 'impossible' ? designOf(review) : undefined;
+  const before = stated === plan ? undefined : measureStated(stated, plan);
+  if (yours !== undefined && !haveSameTables(yours, recommended)) {
+    const rows = [before, measureDesign(plan, yours, 'yours'), measureDesign(plan, recommended, 'recommended')];
+    return present(rows);
+  }
+  if (before !== undefined) return [before, measureDesign(plan, recommended, 'with the fix')];
+  const own = plan.cost === undefined ? measureTables(plan, recommended) : [measureDesign(plan, recommended)];
+  if (measureTables(plan, recommended).length === 0) return [];
+  const alternative = withAlternative ? findAlternative(plan, recommended) : undefined;
+  return alternative === undefined ? own : [...own.map(mark), measureAlternative(plan, alternative, recommended)];
+}
+
+const printAmount = (amount: Amount | undefined, suffix = ''): Cell =>
+  amount === undefined || amount.value === 0 ? '–' : [{ ...amount, bare: true }, suffix];
+
+function tabulate(footprints: readonly Footprint[]): Part {
+  const isDaily = footprints.every(({ writes }) => (writes?.value ?? 0) < 1);
+  const isPriced = footprints.some(({ price }) => price !== undefined);
+  const heads = ['rows', 'size', isDaily ? 'writes/day' : 'writes/s', ...(isPriced ? ['per month'] : [])];
+  const toCells = ({ label, rows, bytes, writes, isPerPartition, price }: Footprint): Cell[] => [
+    label,
+    printAmount(rows, isPerPartition ? ' per partition' : ''),
+    printAmount(bytes, isPerPartition ? '/partition' : ''),
+    printAmount(writes && isDaily ? toDaily(writes) : writes),
+    ...(isPriced ? [price === undefined ? '–' : printCost(price)] : []),
+  ];
+  const columns = heads.map((head): TableColumn => ({ head, align: 'right' }));
+  return {
+    kind: 'table',
+    topic: 'size',
+    table: { kind: 'table', columns: [{ head: '', align: 'left' }, ...columns], rows: footprints.map(toCells) },
+  };
+}
+
+function describeFootprint({ rows, bytes, isPerPartition }: Footprint): readonly Inline[] {
+  const amounts = present([rows, bytes]).flatMap((amount, index) => (index === 0 ? [amount] : [', ', amount]));
+  return amounts.length === 0 ? [] : [...amounts, isPerPartition ? ' per partition.' : '.'];
+}
+
+/**
+ * The size of what to build: a table if there is something to compare, and otherwise a line.
+ * @param stated the plan before its fixes, or `plan` itself if it has none
+ */
+export function summarizeSizes(stated: Plan, plan: Plan, withAlternative: boolean): Part | undefined {
+  const own = listFootprints(stated, plan, withAlternative);
+  const outbox = usesOutbox(plan.profile) ? measureTable(plan, outboxTable) : undefined;
+  const footprints = [...own, ...(outbox?.bytes === undefined ? [] : [{ ...outbox, label: "producer's outbox" }])];
+  const [only] = own;
+  if (footprints.length > 1 || (only === undefined && footprints.length > 0)) return tabulate(footprints);
+  const text = only === undefined ? [] : describeFootprint(only);
+  return labelLine('size', 'Size', text.length === 0 ? [] : [text]);
+}

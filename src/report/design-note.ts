@@ -1,0 +1,112 @@
+import type { Condition, Gate, Plan } from '../model/index.ts';
+import { listAlternatives } from './answer/alternatives.ts';
+import { answerOf, type FullAnswer } from './answer/index.ts';
+import { describeRest, type Part, selectParts } from './answer/parts.ts';
+import type { Text } from './content.ts';
+import { listDifferences } from './diagram/differences.ts';
+import { traceFlow } from './diagram/flow.ts';
+import { renderMermaid } from './diagram/mermaid.ts';
+import { listSubjects } from './diagram/subjects.ts';
+import { markdownBlock, markdownSection, markdownText } from './markdown.ts';
+import { review } from './review.ts';
+import { formulasSection } from './sections/figures.ts';
+import { present, templateText } from './template.ts';
+
+export interface MarkdownOptions {
+  /** Adds the whole report in folded sections. */
+  readonly full?: boolean;
+}
+
+/** The limit of a note. The margin is for the comment that the CLI adds to a file. */
+const mostCharacters = 8000 - 50;
+const mostAssumptions = 6;
+
+/** A plan as a design note in GitHub-flavoured Markdown. Ends with a line break. */
+export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: MarkdownOptions = {}): string {
+  const answer = answerOf(plan, gate);
+  // These have sections of their own.
+  const parts = answer.parts.filter(({ topic }) => topic !== 'assumed');
+  const sections = [
+    ...renderSection('Message flow', renderDiagram(answer.plan)),
+    ...renderSection('Alternatives', renderAlternatives(answer.plan)),
+    ...renderSection('Assumptions', renderList(answer.assumptions.slice(0, mostAssumptions).map(({ text }) => text))),
+    ...renderSection('Code review checklist', renderChecklist(answer.plan)),
+  ];
+  const render = (selected: readonly Part[], end: readonly string[]): string =>
+    `${[...renderAnswer(answer, selected), ...sections, ...end].join('\n\n')}\n`;
+  if (full) return render(parts, renderSection('Details', [renderDetails(plan, gate)]));
+  const renderNote = (selected: readonly Part[]): string =>
+    render(selected, [`\`dedup-planner plan --full\` has ${describeRest(parts, selected)}.`]);
+  return renderNote(selectParts(parts, (selected) => renderNote(selected).length <= mostCharacters));
+}
+
+const renderSection = (title: string, blocks: readonly string[]): readonly string[] =>
+  blocks.length === 0 ? [] : [`### ${title}`, ...blocks];
+
+const renderList = (texts: readonly Text[]): readonly string[] =>
+  texts.length === 0 ? [] : [texts.map((text) => `- ${markdownText(text)}`).join('\n')];
+
+const renderDetails = (plan: Plan, gate: Gate | undefined): string =>
+  present([...review(plan, gate).sections, formulasSection(plan, { withConstants: false })])
+    .map((section) => markdownSection({ ...section, reference: true }))
+    .join('\n');
+
+function renderPart(part: Part): string {
+  if (part.kind === 'table') return markdownBlock(part.table);
+  const sentences = part.sentences.map(markdownText);
+  if (part.kind === 'line') return `- **${part.label}:** ${sentences.join(' ')}`;
+  return `${part.mark === undefined ? '' : `${part.mark} `}${sentences.join('<br>\n')}`;
+}
+
+/** Labelled lines form one list. */
+function renderAnswer({ name, workload }: FullAnswer, parts: readonly Part[]): readonly string[] {
+  const body = parts.map((part, at) => {
+    const isListed = part.kind === 'line' && parts[at - 1]?.kind === 'line';
+    return `${at === 0 ? '' : isListed ? '\n' : '\n\n'}${renderPart(part)}`;
+  });
+  return [`## ${markdownText(name ?? 'Deduplication plan')}`, markdownText(workload), body.join('')];
+}
+
+function renderAlternatives(plan: Plan): readonly string[] {
+  const items = listAlternatives(plan);
+  return items.length === 0 ? [] : [markdownBlock({ kind: 'list', items })];
+}
+
+/** Names the design below it, where the report discusses more than one. */
+const renderCaption = (plan: Plan, title: string): readonly string[] =>
+  plan.review?.rejection === undefined ? [] : [markdownText({ strong: title })];
+
+/** The diagram of the first design, and how another one differs from it. */
+function renderDiagram(plan: Plan): readonly string[] {
+  const [first, other] = listSubjects(plan);
+  if (first === undefined) return [];
+  const flow = traceFlow(plan, first.verdict);
+  const diagram = [...renderCaption(plan, first.title), renderMermaid(flow)];
+  if (other === undefined) return diagram;
+  const items = listDifferences(flow, traceFlow(plan, other.verdict));
+  const differences = items.length === 0 ? 'The diagram is the same.' : markdownBlock({ kind: 'list', items });
+  return [...diagram, ...renderCaption(plan, other.title), differences];
+}
+
+/** Conditions that the designs share are listed once, before those of each design. */
+function renderChecklist(plan: Plan): readonly string[] {
+  const lists = listSubjects(plan).map(({ title, verdict }) => ({
+    title,
+    tasks: verdict.conditions.map((condition) => renderTask(plan, condition)),
+  }));
+  const isShared = (task: string): boolean => lists.every(({ tasks }) => tasks.includes(task));
+  const groups = [
+    {
+      title: lists.length > 1 ? 'Both designs' : (lists[0]?.title ?? ''),
+      tasks: lists[0]?.tasks.filter(isShared) ?? [],
+    },
+    ...lists.map(({ title, tasks }) => ({ title, tasks: tasks.filter((task) => !isShared(task)) })),
+  ].flatMap(({ title, tasks }) => (tasks.length === 0 ? [] : [...renderCaption(plan, title), tasks.join('\n')]));
+  const legend = 'Checked items follow from the profile and its defaults. Verify the others in the code.';
+  return groups.length === 0 ? [] : [legend, ...groups];
+}
+
+function renderTask(plan: Plan, { holds, text }: Condition): string {
+  const mark = holds === false ? '**Not met:** ' : '';
+  return `- [${holds === true ? 'x' : ' '}] ${mark}${markdownText(templateText(text, plan))}`;
+}
