@@ -16,6 +16,9 @@ const summary = v.object({
   design: v.exactOptional(described(text, 'The name of the selected design.')),
   bytes: v.exactOptional(described(number, 'provision.dataBytes')),
   monthlyCost: v.exactOptional(described(number, 'cost.monthly, in USD')),
+  headlineCost: v.exactOptional(
+    described(number, 'cost.usageMonthly, or cost.monthly if both versions state an instance'),
+  ),
   protection: v.exactOptional(protection),
 });
 

@@ -44,11 +44,16 @@ const units = v.object({
 /** What is found in one profile, with the line that it is about. */
 const remark = { place: v.exactOptional(place), refused: described(flag, 'Whether this causes exit code 1.') };
 
+const headlineCost = v.exactOptional(
+  described(number, 'cost.usageMonthly, or cost.monthly if an instance is stated. In totals, their sum.'),
+);
+
 const totals = v.object({
   profiles: count,
   passing: count,
   statuses: v.object({ ok: count, warning: count, failure: count, error: count }),
   figures,
+  headlineCost,
   recommended: v.object({ bytes: number, writesPerSecond: number }),
   findings: v.object({ info: count, warning: count, failure: count }),
   budgets: v.object({ met: count, broken: count, unknown: count, new: count }),
@@ -60,6 +65,7 @@ const profile = v.object({
   status: described(v.picklist(['ok', 'warning', 'failure', 'error']), 'error: it could not be planned.'),
   passes: flag,
   figures,
+  headlineCost,
   atLeast: v.exactOptional(
     described(
       v.array(v.picklist(Object.keys(units.entries))),

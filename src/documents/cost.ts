@@ -83,7 +83,15 @@ export const cost = described(
     lines: v.array(line),
     problem: v.exactOptional(described(text, 'Why the cost is unknown.')),
     instance: v.exactOptional(v.object({ name: text, reason: text, nearStep: v.exactOptional(text) })),
-    saving: v.exactOptional(v.object({ input: text, value: text, text, monthly: number })),
+    saving: v.exactOptional(
+      v.object({
+        input: text,
+        value: text,
+        text,
+        monthly: described(number, 'The fall in cost.monthly.'),
+        usageMonthly: v.exactOptional(described(number, 'The fall in cost.usageMonthly.')),
+      }),
+    ),
     notes: texts,
     notSized: texts,
     services: v.array(v.object(serviceCost)),

@@ -15,6 +15,7 @@ import {
   type FleetStatus,
   type FleetTotals,
   type Gate,
+  headlineMetric,
   isBaselineRule,
   type Level,
   type Plan,
@@ -62,6 +63,7 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
   const { name } = plan.profile;
   const { assessment } = plan;
   const unpinned = listUnpinned(plan);
+  const headlineCost = plan.figures.get(headlineMetric(plan.profile))?.value;
   const atLeast = kept.filter((id) => plan.figures.get(id)?.bound === 'at-least');
   return {
     profile,
@@ -69,6 +71,7 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
     status: statusOf(worst),
     passes: !findings.some(({ refused }) => refused) && !budgets.some(({ refused }) => refused),
     figures: figuresOf(plan),
+    ...(headlineCost !== undefined && { headlineCost }),
     ...(atLeast.length > 0 && { atLeast }),
     recommendation: recommendationOf(plan),
     selected: { design: assessment.design, parts: assessment.parts, name: assessment.name },
@@ -198,6 +201,7 @@ export function fleetOf(rows: readonly FleetRow[]): Fleet {
       error: statuses('error'),
     },
     figures,
+    ...(priced.length > 0 && { headlineCost: sum(priced, ({ headlineCost }) => headlineCost) }),
     recommended: {
       bytes: sum(rows, ({ recommendation }) => recommendation?.bytes),
       writesPerSecond: sum(rows, ({ recommendation }) => recommendation?.writesPerSecond),

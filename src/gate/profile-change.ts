@@ -1,4 +1,10 @@
-import { type DesignSummary, type PlanSnapshot, type ProfileChange, summarizeProtection } from '../model/index.ts';
+import {
+  chooseComparedMetric,
+  type DesignSummary,
+  type PlanSnapshot,
+  type ProfileChange,
+  summarizeProtection,
+} from '../model/index.ts';
 import { findingChanges } from './diff.ts';
 import { inputChanges } from './input-changes.ts';
 import { judgeAgainst, listNewlyAccepted } from './judge-change.ts';
@@ -18,6 +24,7 @@ export function compareVersions(
   const judged = before && after ? judgeAgainst(before, after) : head;
   const { came, went } = findingChanges(base ?? { findings: [] }, judged ?? { findings: [] });
   const [oldPrices, newPrices] = [before?.profile.priceFile?.text, after?.profile.priceFile?.text];
+  const price = chooseComparedMetric([before, after].filter((side) => side !== undefined));
   const change: ProfileChange = {
     profile,
     status: base === undefined ? 'added' : head === undefined ? 'removed' : 'changed',
@@ -25,8 +32,8 @@ export function compareVersions(
     accepted: listNewlyAccepted(before?.profile, judged?.accepted),
     inputs: before === undefined || after === undefined ? [] : inputChanges(before.profile, after.profile),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
-    ...(before && { base: summarizeDesign(before) }),
-    ...(after && { head: summarizeDesign(after) }),
+    ...(before && { base: summarizeDesign(before, price) }),
+    ...(after && { head: summarizeDesign(after, price) }),
   };
   const isSame =
     change.status === 'changed' &&
@@ -35,12 +42,18 @@ export function compareVersions(
   return isSame ? undefined : change;
 }
 
-function summarizeDesign({ selected, recommendation, figures, protection }: PlanSnapshot): DesignSummary {
-  const [bytes, monthlyCost] = ['provision.dataBytes', 'cost.monthly'].map((id) => figures.get(id)?.value);
+function summarizeDesign(
+  { selected, recommendation, figures, protection }: PlanSnapshot,
+  price: string,
+): DesignSummary {
+  const [bytes, monthlyCost, headlineCost] = ['provision.dataBytes', 'cost.monthly', price].map(
+    (id) => figures.get(id)?.value,
+  );
   return {
     design: selected ?? recommendation.name,
     ...(bytes !== undefined && { bytes }),
     ...(monthlyCost !== undefined && { monthlyCost }),
+    ...(headlineCost !== undefined && { headlineCost }),
     ...(protection && { protection: summarizeProtection(protection) }),
   };
 }

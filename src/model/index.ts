@@ -3,7 +3,7 @@ export { declareDemand } from './capacity/demand-figures.ts';
 export { declareStoreLoad } from './capacity/load-figures.ts';
 export { statesDatabase } from './capacity/machines.ts';
 export { declareBill } from './cost/billing-figures.ts';
-export { chooseHeadline, headlineMetric } from './cost/headline.ts';
+export { chooseComparedMetric, chooseHeadline, headlineMetric, listHeadlineFigures } from './cost/headline.ts';
 export { findInstance } from './inputs/prices.ts';
 export { findServiceFor } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';

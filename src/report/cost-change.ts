@@ -1,4 +1,4 @@
-import type { InputChange, PlanDiff } from '../model/index.ts';
+import { chooseComparedMetric, type InputChange, type PlanDiff } from '../model/index.ts';
 import { printMoney } from '../units/money.ts';
 import { printCost } from './sections/cost.ts';
 import { inputText } from './template.ts';
@@ -7,9 +7,10 @@ const mostCauses = 3;
 
 /** The change in cost with its causes, such as `+$412 per month (window 1 d → 7 d)`; undefined if neither side is priced. */
 export function describeCostChange({ base, head, inputs }: PlanDiff): string | undefined {
+  const metric = chooseComparedMetric([base, head]);
   const sides = [base, head].map(({ profile, figures }) => ({
     isPriced: profile.inputs.has('cost.service'),
-    monthly: figures.get('cost.monthly')?.value,
+    monthly: figures.get(metric)?.value,
   }));
   if (!sides.some(({ isPriced }) => isPriced)) return undefined;
   const [before, after] = sides.map(({ monthly }) => monthly);

@@ -1,4 +1,5 @@
 import {
+  chooseComparedMetric,
   type FigureChange,
   type InputChange,
   type PlanDiff,
@@ -86,6 +87,7 @@ function sideName({ name, savedBy }: PlanSnapshot): string {
  */
 export function diffReview(diff: PlanDiff, withDesigns: boolean): Section[] {
   const ofDesigns = diff.figures.filter(({ id }) => id.startsWith('design.'));
+  const price = chooseComparedMetric([diff.base, diff.head]);
   const ofModel = diff.figures.filter((change) => !ofDesigns.includes(change));
   return present([
     findingsSection(diff),
@@ -101,7 +103,7 @@ export function diffReview(diff: PlanDiff, withDesigns: boolean): Section[] {
       diff.figures.filter(
         ({ id, base, head }) =>
           (id === 'provision.dataBytes' && isNoticeable(base, head, 'B')) ||
-          (id === 'cost.monthly' && isNoticeable(base, head, 'USD')),
+          (id === price && isNoticeable(base, head, 'USD')),
       ),
     ),
     folded(

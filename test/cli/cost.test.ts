@@ -13,6 +13,7 @@ design: inbox-table
 inbox: {window: 1 d, rowSize: 120 B, key: {order: ascending}}
 cost: {service: aws-rds, prices: prices.yaml}`,
   'week.yaml': 'extends: team/day.yaml\ninbox: {window: 7 d}',
+  'busy.yaml': 'extends: week.yaml\nworkload: {throughput: 2100/s}',
 };
 
 const run = (line: string, ...rest: string[]) => runInMemory([...line.split(' '), ...rest], { cwd: folderWith(files) });
@@ -25,8 +26,9 @@ test.each([
   ['explain cost.monthly week.yaml', /price\.storage = 1 USD/],
   ['explain cost.monthly week.yaml --window 90d --set inbox.key.order=random', /price\.instance/],
   ['sweep week.yaml --vary inbox.window=1d..7d --format csv', /cost\.monthly[^]*46\.34[^]*324\.4/],
-  ['check team/day.yaml week.yaml', /total \(2\) .*\$371/],
-  ['check week.yaml preset:payments-ledger', /≥ \$324/],
+  ['check team/day.yaml week.yaml --set cost.existing.instance=db.r6g.large', /total \(2\) .*\$371/],
+  ['check team/day.yaml week.yaml --budget cost.monthly<=$400', /total \(2\) .*\$371/],
+  ['check week.yaml preset:payments-ledger --set cost.existing.instance=db.r6g.large', /≥ \$324/],
   ['diff team/day.yaml week.yaml --format markdown', /^## \\?\+\\?\$278 per month \(window 1 d → 7 d\)/],
   ['diff team/day.yaml week.yaml --cost gcp-cloud-sql', /^\+\$47\.28 per month/],
   ['schema prices', /"hoursPerMonth"/],
@@ -58,6 +60,20 @@ test('the JSON plan has the bill and the resources', async () => {
   const { cost, provisioning } = v.parse(planSchema, JSON.parse((await run('plan week.yaml --format json')).stdout));
   expect(cost?.monthly).toBeCloseTo(324.44, 2);
   expect(provisioning?.designs[0]?.diskBytes).toBe(145.152e9 * 1.2);
+});
+
+test('without a stated instance, the share leads in a plan, in check and in diff', async () => {
+  const [day, week, busy] = await Promise.all(
+    ['team/day.yaml', 'week.yaml', 'busy.yaml'].map(async (file) => {
+      const { cost } = v.parse(planSchema, JSON.parse((await run(`plan ${file} --format json`)).stdout));
+      expect(cost?.usageMonthly).toBeGreaterThan((cost?.monthly ?? 0) + 1);
+      return cost?.usageMonthly ?? Number.NaN;
+    }),
+  );
+  const dollars = (amount = 0) => `$${Math.round(amount)}`;
+  expect((await run('plan week.yaml --full')).stdout).toContain(`Monthly cost\n  ${dollars(week)} for`);
+  expect((await run('check team/day.yaml week.yaml')).stdout).toContain(dollars((day ?? 0) + (week ?? 0)));
+  expect((await run('diff week.yaml busy.yaml')).stdout).toContain(`+$${((busy ?? 0) - (week ?? 0)).toFixed(2)} per`);
 });
 
 test('a plan without a service has a hint and no money', async () => {

@@ -1,4 +1,4 @@
-import { headlineFigures, plan } from '../../model/index.ts';
+import { listHeadlineFigures, plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { drawsOf, sensitivityOf } from '../../model/explore.ts';
 import { InputError } from '../../profile/index.ts';
@@ -58,7 +58,7 @@ export const sensitivity = command({
 /** The headline figures that this plan has. */
 function usualFigures(profile: Profile): readonly string[] {
   const { figures } = plan(profile);
-  return headlineFigures.filter((id) => figures.has(id));
+  return listHeadlineFigures(profile).filter((id) => figures.has(id));
 }
 
 function withoutRanges(): InputError {

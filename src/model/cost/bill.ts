@@ -1,6 +1,6 @@
 import type { Unit } from '../../units/index.ts';
 import { listStoredTables } from '../capacity/demand.ts';
-import { toMachine } from '../capacity/machines.ts';
+import { type Machine, toMachine } from '../capacity/machines.ts';
 import { type Design, type DesignContext, findKeyTable } from '../designs/design.ts';
 import {
   compileOnce,
@@ -9,11 +9,11 @@ import {
   type FixedValues,
   type Worksheet,
 } from '../evaluation/worksheet.ts';
-import { GiB, isDatabaseServer, type Price, type Service, usableFraction } from '../inputs/prices.ts';
+import { findInstance, GiB, isDatabaseServer, type Price, type Service, usableFraction } from '../inputs/prices.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { declareBill } from './billing-figures.ts';
-import { findMinimumGiB, type Placement } from './instances.ts';
+import { findLowestRate, findMinimumGiB, type Placement } from './instances.ts';
 
 /** What is bought from a service. */
 export interface Purchase {
@@ -51,6 +51,9 @@ export function evaluateBill(
   const isDedicated = isDatabaseServer(service) ? base === undefined : needsCapacity && tables.length > 0;
   const machine = placement && toMachine(service, placement.instance);
   const ioRange = storeOf(profile).load?.ioRange;
+  const usual = findInstance(service, service.baseInstance);
+  const lookUpRate = (resource: string, units: (machine: Machine) => number): FixedValue =>
+    lookUpRule(`hourly price per ${resource}`, placement && findLowestRate(service, placement.instance, units), 'USD');
   const lookups: FixedValues = {
     'price.storage': lookUpPrice('price per GiB-month', prices.storage),
     'price.memory': lookUpPrice('price per GiB-hour', prices.memory),
@@ -61,6 +64,10 @@ export function evaluateBill(
     'price.writes': lookUpPrice('unit price of writes', prices.writes),
     'price.reads': lookUpPrice('unit price of reads', prices.reads),
     'price.instance': lookUpPrice('hourly price of the chosen size', placement?.instance.hourly),
+    'price.perVcpu': lookUpRate('vCPU', ({ vcpus }) => vcpus),
+    'price.perThread': lookUpRate('command thread', ({ vcpus }) => Math.min(1, vcpus)),
+    'price.perIops': lookUpRate('IOPS of an instance', ({ iops }) => iops),
+    'price.perGiB': lookUpRate('GiB of usable memory', ({ cache }) => cache / GiB),
     'price.baseInstance':
       base === undefined
         ? lookUpRule('hourly price without dedup', 0, 'USD')
@@ -72,7 +79,7 @@ export function evaluateBill(
     'billing.dedicated': lookUpRule('the service is used only for dedup', Number(isDedicated)),
     'billing.instanceMemory': lookUpRule('memory of the chosen size', placement?.instance.memory, 'B'),
     'billing.instanceVcpus': lookUpRule('vCPUs of the chosen size', machine?.vcpus),
-    'billing.instanceIops': lookUpRule('IOPS of the chosen size', billing === 'instance' ? machine?.iops : undefined),
+    'billing.usualCache': lookUpRule('cache of the usual instance', usual ? toMachine(service, usual).cache : 0, 'B'),
     'billing.ioLow': lookUpRule('lowest measured ÷ estimated I/O', ioRange?.[0]),
     'billing.ioHigh': lookUpRule('highest measured ÷ estimated I/O', ioRange?.[1]),
     'billing.usableMemory': lookUpRule('usable memory', usableFraction(service), 'share'),

@@ -64,7 +64,7 @@ export const billing: Readonly<Record<BillingModel, Billing>> = {
       ),
     },
     usage: () =>
-      'cost.instance * provision.memoryBytes * load.shards / (cost.shards * billing.instanceMemory * billing.usableMemory)',
+      'cost.instanceQuantity / cost.shards * load.shards * longest(provision.memoryBytes / billing.gibibyte * price.perGiB, provision.commandUtilization / either(provision.utilization, usualUtilization) * price.perThread)',
   },
   'cache-serverless': {
     storage: {
@@ -106,11 +106,11 @@ const labels: Readonly<Record<Component, string>> = {
 
 const usageTexts: Readonly<Record<UsageEnd, readonly [label: string, note: string]>> = {
   Monthly: [
-    'usage per month',
-    'The share of the machine and storage that the design uses, without the steps between sizes.',
+    'share of the bill per month',
+    'What the design would cost if any fraction of an instance could be bought.',
   ],
-  Low: ['usage per month, low estimate', 'With the low estimates of CPU and I/O.'],
-  High: ['usage per month, high estimate', 'With the high estimates of CPU and I/O.'],
+  Low: ['share of the bill, low estimate', 'With the low estimates of CPU and I/O.'],
+  High: ['share of the bill, high estimate', 'With the high estimates of CPU and I/O.'],
 };
 
 /** The `cost.*` metrics of a billing model. */
@@ -134,7 +134,7 @@ export function declareBill(model: BillingModel): Declarations {
   return {
     ...figures,
     'cost.monthly': declareCost(
-      'cost per month',
+      'added cost per month',
       'USD',
       'cost.instance + cost.storage + cost.iops + cost.writes',
       'What the selected design adds to the bill. Requires cost.service.',

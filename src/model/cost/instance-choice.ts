@@ -65,7 +65,7 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
     hasAssumedLimits(service, instance) &&
       'The price file lacks its vcpu or iops, so typical values for its memory are assumed.',
     base &&
-      `The effect is taken to need ${base === instance ? 'this size' : base.name} anyway (cost.existing.instance).`,
+      `The effect is assumed to need ${base === instance ? 'this size' : base.name} anyway (cost.existing.instance).`,
     smallest && `This load alone would fit ${smallest.name}.`,
   ];
   const below = cheaper.find(

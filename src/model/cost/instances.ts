@@ -1,7 +1,7 @@
 import { findTargetUtilization } from '../capacity/load.ts';
-import { toMachine } from '../capacity/machines.ts';
+import { type Machine, toMachine } from '../capacity/machines.ts';
 import type { Worksheet } from '../evaluation/worksheet.ts';
-import { GiB, type Instance, type Service, usableFraction } from '../inputs/prices.ts';
+import { GiB, type Instance, isDatabaseServer, type Service, usableFraction } from '../inputs/prices.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 
 /** The machines that hold a given amount of memory. */
@@ -39,6 +39,21 @@ export function listUpgrades(profile: Profile, service: Service, least: Instance
     .toSorted(
       (one, other) => Number(other === least) - Number(one === least) || sortablePrice(one) - sortablePrice(other),
     );
+}
+
+/**
+ * The lowest hourly price per unit of a resource, among the sizes that a growing load can still move to. The rate of
+ * the chosen size itself would fall at some steps, such as from a memory-optimized to a general-purpose one.
+ */
+export function findLowestRate(service: Service, chosen: Instance, units: (machine: Machine) => number): number {
+  // A cache can add shards of any size.
+  const least = isDatabaseServer(service) ? toMachine(service, chosen).vcpus : 0;
+  const rates = service.instances.flatMap((instance) => {
+    const machine = toMachine(service, instance);
+    const rate = instance.hourly.amount / units(machine);
+    return machine.vcpus >= least && (instance === chosen || !Number.isNaN(rate)) ? [rate] : [];
+  });
+  return Math.min(...rates);
 }
 
 /** The threads that the commands of a cache need at the target utilization. */

@@ -36,6 +36,12 @@ const serverFigures: Declarations = {
     'positive(price.instance - price.baseInstance)',
     'The chosen instance less the one that the effect needs anyway.',
   ),
+  'cost.addedCacheGiB': declareCost(
+    'added cache in GiB',
+    '1',
+    'positive(given(provision.memoryBytes) * shortest(provision.memoryBytes, provision.cacheBytes) - billing.usualCache) / billing.gibibyte',
+    'The part of the hot index that is in RAM, beyond the cache of the usual instance.',
+  ),
   'cost.totalInstance': declareCost(
     'whole instances per month',
     'USD',
@@ -46,11 +52,14 @@ const serverFigures: Declarations = {
 
 const scaleIo = (end: UsageEnd): string => (end === 'Monthly' ? '' : ` * either(billing.io${end}, 1)`);
 
-/** The larger of the added vCPUs and IOPS, as a fraction of the instance. A store without a load model pays the step. */
+/**
+ * The dearest of the added vCPUs, IOPS and cache. The cache counts because a larger one is bought to save I/O. A store
+ * without a load model pays the step.
+ */
 function shareInstance(end: UsageEnd): string {
   const cpu = end === 'Monthly' ? '' : ` * provision.vcpus${end} / provision.vcpus`;
-  const fraction = `longest(provision.addedVcpus${cpu} / billing.instanceVcpus, provision.addedIops${scaleIo(end)} / billing.instanceIops)`;
-  return `either(${fraction} / ${target} * cost.totalInstance, cost.instance)`;
+  const load = `longest(provision.addedVcpus${cpu} * price.perVcpu, provision.addedIops${scaleIo(end)} * price.perIops) / ${target}`;
+  return `either(given(provision.addedVcpus) * longest(${load}, cost.addedCacheGiB * price.perGiB) * cost.instanceQuantity, cost.instance)`;
 }
 
 const isFast = 'cost.volumeIops > billing.maximumIops';

@@ -85,16 +85,11 @@ function listLines({ service, read, base }: Quote): readonly CostLine[] {
   });
 }
 
-function listNotes({ service, read, base }: Quote): readonly string[] {
+function listNotes({ service, read }: Quote): readonly string[] {
   const notes: string[] = [];
-  const [low, usage, high] = [read('cost.usageLow'), read('cost.usageMonthly'), read('cost.usageHigh')];
-  if (isDatabaseServer(service) && usage >= 1) {
-    notes.push(
-      `Without the steps between sizes, the design uses ${printMoney(usage)} per month (${printMoney(low)} to ${printMoney(high)}).`,
-    );
-  }
-  if (base !== undefined && read('cost.total') > 0) {
-    notes.push(`The whole database costs ${printMoney(read('cost.total'))} per month.`);
+  const [low, high] = [read('cost.usageLow'), read('cost.usageHigh')];
+  if (low >= 1 && printMoney(low) !== printMoney(high)) {
+    notes.push(`With the low and high estimates of the load, the share is ${printMoney(low)} to ${printMoney(high)}.`);
   }
   if (read('cost.writesLow') > 0) {
     const least = printMoney(read('cost.writesLow'));
@@ -102,7 +97,7 @@ function listNotes({ service, read, base }: Quote): readonly string[] {
   }
   if (read('cost.effectSurcharge') > 0) {
     notes.push(
-      "The transaction also doubles the effect's own writes. That surcharge is in addition to the dedup total.",
+      "The transaction also doubles the effect's own writes. That surcharge is in addition to the price of the dedup.",
     );
   }
   return service.note === undefined ? notes : [...notes, service.note];

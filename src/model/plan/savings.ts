@@ -1,6 +1,7 @@
 import { printExact } from '../../units/index.ts';
 import { listFailedChecks } from '../capacity/checks.ts';
 import { applyChange, canRaise, findUsualBatch } from '../capacity/remedies.ts';
+import { chooseHeadline, headlineMetric } from '../cost/headline.ts';
 import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
 import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
@@ -13,7 +14,7 @@ import { storeOf, findStore, keysAreSeparate } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
 
-interface Proposal extends Omit<Saving, 'monthly'> {
+interface Proposal extends Omit<Saving, 'monthly' | 'usageMonthly'> {
   readonly values: Values;
 }
 
@@ -68,30 +69,34 @@ function listChanges({ profile, value }: DesignContext, design: Design, { servic
 const countFailures = (context: DesignContext, design: Design): number =>
   design.conditions(context).filter(({ holds }) => holds === false).length + listFailedChecks(context, design).length;
 
-function listCheaperModes(context: DesignContext, design: Design, quote: Quote): readonly Saving[] {
-  return (context.profile.pricing?.otherModes ?? []).flatMap((service) => {
-    const monthly = quote.monthly - quoteDesign(context, design, service).monthly;
-    return monthly >= smallestSaving
-      ? [{ input: 'cost.service', value: service.id, text: `Use ${service.name}`, monthly }]
-      : [];
-  });
-}
-
-/** The single change that saves most without weakening the guarantee or exceeding a limit. */
+/** The single change that lowers the headline price most, without weakening the guarantee or exceeding a limit. */
 export function findSaving(current: DesignContext, selected: Design, quote: Quote): Saving | undefined {
-  if (!(quote.monthly >= smallestSaving)) return undefined;
-  const savings = listChanges(current, selected, quote).flatMap(({ values, ...change }): Saving[] => {
-    const { context, design } = replan(current.profile, values);
-    const monthly = quote.monthly - quoteDesign(context, design, quote.service).monthly;
+  const { profile } = current;
+  const headline = headlineMetric(profile);
+  if (!(quote.read(headline) >= smallestSaving)) return undefined;
+  const compare = (change: Omit<Proposal, 'values'>, other: Quote): Saving[] => {
+    const fall = (id: string): number => quote.read(id) - other.read(id);
+    // A smaller share of a larger bill saves nothing.
+    return fall(headline) >= smallestSaving && !(fall('cost.total') < 0)
+      ? [{ ...change, monthly: fall('cost.monthly'), usageMonthly: fall('cost.usageMonthly') }]
+      : [];
+  };
+  const changes = listChanges(current, selected, quote).flatMap(({ values, ...change }): Saving[] => {
+    const { context, design } = replan(profile, values);
     const isSafe =
       weaknessOf(context, design) <= weaknessOf(current, selected) &&
       countFailures(context, design) <= countFailures(current, selected);
     const advice = design === selected || 'design' in values ? change.text : `${change.text}, with ${design.name}`;
-    return isSafe && monthly >= smallestSaving ? [{ ...change, text: advice, monthly }] : [];
+    return isSafe ? compare({ ...change, text: advice }, quoteDesign(context, design, quote.service)) : [];
   });
-  return [...savings, ...listCheaperModes(current, selected, quote)].toSorted(
-    (one, other) => other.monthly - one.monthly,
-  )[0];
+  const modes = (profile.pricing?.otherModes ?? []).flatMap((service) =>
+    compare(
+      { input: 'cost.service', value: service.id, text: `Use ${service.name}` },
+      quoteDesign(current, selected, service),
+    ),
+  );
+  const saved = (saving: Saving): number => chooseHeadline(profile, saving) ?? 0;
+  return [...changes, ...modes].toSorted((one, other) => saved(other) - saved(one))[0];
 }
 
 /** Plans the keys on each service of a provider while the effect stays where it is. Safety orders before price. */
@@ -125,9 +130,10 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
     return [{ cost, weakness: weaknessOf(context, design) }];
   });
   const strongest = Math.min(...rows.map(({ weakness }) => weakness));
+  const price = (cost: ServiceCost): number => chooseHeadline(profile, cost) ?? Number.MAX_VALUE;
   return rows
     .map(({ cost, weakness }) => ({ ...cost, weaker: cost.weaker || weakness > strongest }))
-    .toSorted((a, b) => Number(a.weaker) - Number(b.weaker) || (a.monthly ?? Infinity) - (b.monthly ?? Infinity));
+    .toSorted((a, b) => Number(a.weaker) - Number(b.weaker) || price(a) - price(b));
 }
 
 /** Inputs that describe the current store and say nothing about another one. */

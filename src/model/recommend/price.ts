@@ -30,7 +30,7 @@ export function comparePrice(
   return (rival) => {
     const other = quoteDesign(context, rival, service).read;
     if (!(other('cost.usageMonthly') <= limit && other('cost.usageHigh') < read('cost.usageLow'))) return undefined;
-    const reason = `Costs more: it uses ${printMoney(usage)} per month, against ${printMoney(other('cost.usageMonthly'))}.`;
+    const reason = `Costs more: its share of the bill is ${printMoney(usage)} per month, against ${printMoney(other('cost.usageMonthly'))}.`;
     return { step: 'cost', reason, figure: 'cost.usageMonthly', value: usage };
   };
 }

@@ -126,6 +126,8 @@ export interface FleetRow {
   readonly passes: boolean;
   /** In the units of `fleetFigures`; one that does not apply is absent. */
   readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
+  /** The price that a report leads with, in USD per month; absent if it is unknown. */
+  readonly headlineCost?: number;
   /** The metrics that are lower bounds, because a cause has no rate. */
   readonly atLeast?: readonly FleetFigure[];
   readonly recommendation?: FleetRecommendation;
@@ -146,6 +148,7 @@ export interface FleetTotals {
   readonly passing: number;
   readonly statuses: Readonly<Record<FleetStatus, number>>;
   readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
+  readonly headlineCost?: number;
   readonly recommended: { readonly bytes: number; readonly writesPerSecond: number };
   readonly findings: Readonly<Record<Level, number>>;
   readonly budgets: Readonly<Record<BudgetOutcome, number>>;

@@ -96,7 +96,9 @@ export interface Saving {
   readonly input: string;
   readonly value: string;
   readonly text: string;
+  /** By how much each of the two prices falls. The headline price falls most with this change. */
   readonly monthly: number;
+  readonly usageMonthly: number;
 }
 
 export interface ServiceCost {

@@ -91,6 +91,8 @@ export interface DesignSummary {
   readonly design?: string;
   readonly bytes?: number;
   readonly monthlyCost?: number;
+  /** The price that a report leads with. Both versions give the same metric. */
+  readonly headlineCost?: number;
   readonly protection?: ProtectionSummary;
 }
 

@@ -132,7 +132,7 @@ function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}): Cel
     const [before = '–', after = '–'] = [base, head].map(describe);
     return before === after ? [] : [[label, before, after, '']];
   };
-  const costs = [base.monthlyCost, head.monthlyCost].map((cost) => (cost === undefined ? '–' : printMoney(cost)));
+  const costs = [base.headlineCost, head.headlineCost].map((cost) => (cost === undefined ? '–' : printMoney(cost)));
   return [
     ...compare('design', ({ design }) => design),
     ...compare('guarantee', ({ protection }) => protection && describeGuarantee(protection)),
@@ -140,8 +140,8 @@ function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}): Cel
     ...(isNoticeable(base.bytes, head.bytes, 'B')
       ? [['size', ...printSides(base.bytes, head.bytes, 'B'), printChange(base.bytes, head.bytes, 'B')]]
       : []),
-    ...(isNoticeable(base.monthlyCost, head.monthlyCost, 'USD')
-      ? [['cost per month', ...costs, printChange(base.monthlyCost, head.monthlyCost, 'USD')]]
+    ...(isNoticeable(base.headlineCost, head.headlineCost, 'USD')
+      ? [['cost per month', ...costs, printChange(base.headlineCost, head.headlineCost, 'USD')]]
       : []),
   ];
 }

@@ -1,4 +1,4 @@
-import type { Fleet, FleetFigure, FleetRow } from '../../model/index.ts';
+import type { Fleet, FleetFigure, FleetRow, FleetTotals } from '../../model/index.ts';
 import { fleetFigures } from '../../model/inputs.ts';
 import type { Cell, Table, TableColumn } from '../content.ts';
 import { isBroken } from '../sections/budgets.ts';
@@ -11,7 +11,11 @@ const absent = '–';
 /** One line a profile, and the sums of all profiles below, also of those that are not shown. */
 export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]): Table {
   const withBudgets = rows.some(({ budgets }) => budgets.length > 0);
-  const cost = totals.figures['cost.monthly'];
+  // A budget on the change in the bill must agree with the column above it.
+  const isBudgeted = rows.some(({ budgets }) => budgets.some(({ figures }) => figures.includes('cost.monthly')));
+  const priceOf = ({ figures, headlineCost }: FleetRow | FleetTotals): number | undefined =>
+    isBudgeted ? figures['cost.monthly'] : headlineCost;
+  const cost = priceOf(totals);
   const columns: TableColumn[] = [
     { head: 'profile', align: 'left' },
     { head: 'duplicates', align: 'right', oneUnit: true },
@@ -24,7 +28,7 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]):
   const lines = shown.map((row): Cell[] => [
     `${markVerdict(row)} ${row.profile}`,
     ...numbers(row.figures, row.atLeast),
-    ...(cost === undefined ? [] : [printCost(row.figures['cost.monthly'] ?? null, mayCostMore(row))]),
+    ...(cost === undefined ? [] : [printCost(priceOf(row) ?? null, mayCostMore(row))]),
     findingsOf(row),
     ...(withBudgets ? [budgetsMet(row)] : []),
   ]);

@@ -71,31 +71,45 @@ function nameNodes({ provisioning }: Plan, placement: string): string {
 }
 
 /** The bill of the selected design; undefined without a service. */
-export function costSection({ cost }: Plan): Section | undefined {
+export function costSection(plan: Plan): Section | undefined {
+  const { cost } = plan;
   if (cost === undefined) return undefined;
   const { instance, saving } = cost;
+  const price = headlinePrice(plan, cost);
   const remarks = present([
     cost.problem,
     cost.weaker ? "Weaker guarantee: this store cannot join the effect's transaction." : undefined,
     instance && `Instance: ${instance.name}. ${instance.reason}`,
     instance?.nearStep && `Near a step: ${instance.nearStep}`,
     saving &&
-      `Largest saving: ${printMoney(saving.monthly)} per month. ${saving.text} (${saving.input}: ${saving.value}).`,
+      `Largest saving: ${printCost(headlinePrice(plan, saving))} per month. ${saving.text} (${saving.input}: ${saving.value}).`,
     [...cost.notes, `Not sized: ${cost.notSized.join(', ')}.`].join(' '),
   ]);
   return {
     title: 'Monthly cost',
     blocks: [
-      paragraph([{ strong: printCost(cost.monthly) }, ` for ${cost.design} on ${cost.serviceName}`]),
-      paragraph(`Based on ${cost.basis}.`),
+      paragraph([{ strong: printCost(price) }, ` for ${cost.design} on ${cost.serviceName}`]),
+      paragraph([...explainShare(plan, cost), `Based on ${cost.basis}.`].join(' ')),
       ...(cost.lines.length === 0 ? [] : [tabulateBill(cost)]),
       ...remarks.map((remark) => paragraph(remark)),
     ],
   };
 }
 
-function tabulateBill({ lines, monthly }: CostEstimate): Table {
-  const own = lines.filter(({ component }) => component !== 'effectSurcharge');
+/** How the share relates to the table below it, where the two differ. */
+function explainShare({ profile }: Plan, { monthly, usageMonthly }: CostEstimate): readonly string[] {
+  if (usageMonthly === null || printCost(usageMonthly) === printCost(monthly)) return [];
+  return headlineMetric(profile) === 'cost.monthly'
+    ? [`This is what the design adds to your bill. Its share of the capacity is worth ${printMoney(usageMonthly)}.`]
+    : [
+        'This is its share of the capacity. The table shows what it adds to the bill, which changes in steps with the instance size.',
+      ];
+}
+
+function tabulateBill({ lines, monthly, totalMonthly, instance }: CostEstimate): Table {
+  const surcharges = lines.filter(({ component }) => component === 'effectSurcharge');
+  const own = lines.filter((line) => !surcharges.includes(line) && line.monthly !== 0);
+  const isShared = instance !== undefined && totalMonthly !== null && printCost(totalMonthly) !== printCost(monthly);
   return {
     kind: 'table',
     columns: [
@@ -104,8 +118,9 @@ function tabulateBill({ lines, monthly }: CostEstimate): Table {
     ],
     rows: [
       ...own.map(printLine),
-      ['Dedup total', '', '', printCost(monthly)],
-      ...lines.filter((line) => !own.includes(line)).map(printLine),
+      ['Added by dedup', '', '', printCost(monthly)],
+      ...surcharges.map(printLine),
+      ...(isShared ? [['Whole bill', '', '', printCost(totalMonthly)]] : []),
     ],
   };
 }
@@ -123,7 +138,8 @@ const printQuantityBilled = (quantity: number): string =>
   quantity > 0 && quantity < 0.01 ? '<0.01' : printSignificant(quantity, '1', quantity < 1000 ? 3 : 4);
 
 /** The services of a provider side by side. */
-export function servicesSection({ cost }: Plan): Section | undefined {
+export function servicesSection(plan: Plan): Section | undefined {
+  const { cost } = plan;
   if (cost === undefined || cost.services.length === 0) return undefined;
   const designs = [...new Set(cost.services.map(({ design }) => design))];
   const table: Table = {
@@ -131,17 +147,22 @@ export function servicesSection({ cost }: Plan): Section | undefined {
     columns: [
       { head: 'service', align: 'left' },
       { head: 'per month', align: 'right' },
+      { head: 'service bill', align: 'right' },
       { head: 'guarantee', align: 'left' },
       { head: 'design', align: 'left' },
     ],
-    rows: cost.services.map(({ service, design, monthly, weaker }) => [
-      { code: service },
-      printCost(monthly),
-      weaker ? 'weaker' : 'strongest',
-      `(${designs.indexOf(design) + 1})`,
+    rows: cost.services.map((row) => [
+      { code: row.service },
+      printCost(headlinePrice(plan, row)),
+      printCost(row.totalMonthly),
+      row.weaker ? 'weaker' : 'strongest',
+      `(${designs.indexOf(row.design) + 1})`,
     ]),
   };
-  const notes = [`Designs: ${designs.map((name, index) => `(${index + 1}) ${name}`).join('; ')}.`];
+  const notes = [
+    'The service bill includes an effect that runs on the same instances.',
+    `Designs: ${designs.map((name, index) => `(${index + 1}) ${name}`).join('; ')}.`,
+  ];
   if (cost.services.some(({ weaker }) => weaker)) {
     notes.push("A store that cannot join the effect's transaction gives a weaker guarantee and never wins on price.");
   }

@@ -2,7 +2,7 @@ import { countShards, type DesignResources, type Growth, type Plan, type Resourc
 import { printQuantity, type Unit } from '../../units/index.ts';
 import { type Amount, type Block, type Cell, type Section, type Table, type TableColumn } from '../content.ts';
 import { paragraph } from '../template.ts';
-import { printCost } from './cost.ts';
+import { headlinePrice, printCost } from './cost.ts';
 
 interface ResourceColumn {
   readonly head: string;
@@ -38,15 +38,15 @@ const load: readonly ResourceColumn[] = [
   { head: 'IOPS', read: ({ iops }) => toRoughAmount(iops && Math.ceil(iops), 3) },
 ];
 
-const price: ResourceColumn = {
+const priceColumn = (plan: Plan): ResourceColumn => ({
   head: 'per month',
-  read: ({ monthly }) => (monthly === undefined ? undefined : printCost(monthly)),
-};
+  read: (resources) => (resources.monthly === undefined ? undefined : printCost(headlinePrice(plan, resources))),
+});
 
 const costHint = 'Add --cost aws for prices.';
 
-function tabulate(head: string, rows: readonly (readonly [Cell, Resources])[]): Table {
-  const shown = [...needs, ...load, price].filter(({ read }) =>
+function tabulate(plan: Plan, head: string, rows: readonly (readonly [Cell, Resources])[]): Table {
+  const shown = [...needs, ...load, priceColumn(plan)].filter(({ read }) =>
     rows.some(([, resources]) => read(resources) !== undefined),
   );
   return {
@@ -83,6 +83,7 @@ export function provisioningSection(plan: Plan): Section | undefined {
     notes.push(`Sizes are per copy: a primary and ${countReplicas(first.replicas)}${describeShards(plan)}.`);
   if (plan.cost === undefined) notes.push(costHint);
   const table = tabulate(
+    plan,
     'design',
     designs.map((design) => [design.weaker ? `${design.name} (weaker)` : design.name, design]),
   );
@@ -106,7 +107,7 @@ export function growthSection(plan: Plan): Section | undefined {
     ]);
     return [
       paragraph(`${printQuantity(growth.perYear, 'share')} per year, with ${today.name}`),
-      tabulate('time', [['today', today], ...later]),
+      tabulate(plan, 'time', [['today', today], ...later]),
       paragraph(describeLimit(growth)),
     ];
   });

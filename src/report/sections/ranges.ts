@@ -1,4 +1,4 @@
-import { type FigureRange, headlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
+import { type FigureRange, listHeadlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { type Block, type Cell, fewDigits, printRounded, type Section, type TableColumn } from '../content.ts';
 import { listOf } from '../template.ts';
@@ -17,7 +17,7 @@ export function rangesSection(plan: Plan): Section | undefined {
   const { uncertainty } = plan;
   if (uncertainty === undefined) return undefined;
   const { samples, seed, figures, designs, findings } = uncertainty;
-  const headlines = headlineFigures.filter((id) => figures.has(id));
+  const headlines = listHeadlineFigures(plan.profile).filter((id) => figures.has(id));
   const shown: readonly string[] = headlines.length > 0 ? headlines : [...figures.keys()].slice(0, mostOthers);
   const text =
     `${printQuantity(samples, '1')} samples (seed ${seed}) of ${inputsText(uncertainty)}. ` +

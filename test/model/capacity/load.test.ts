@@ -12,13 +12,14 @@ const flat: Given = { 'inbox.rowSize': '120 B' };
 const near = (expected: number, tolerance: number) => (actual: number) =>
   Math.abs(actual - expected) <= tolerance * Math.abs(expected);
 
-// Calculated separately from the measured costs per message, with two nodes and the list prices.
+// Calculated separately from the measured costs per message, with two nodes and the list prices. The share has the
+// rates of db.m6g, which are 0.159 / 0.225 of those of db.r6g.
 describe('the worked example on RDS', () => {
   test.each<[string, Given, number, number, string, number, number]>([
-    ['stored offsets', { design: 'stored-offsets-only' }, 1.16, 333, 'db.r6g.large', 0, 56],
-    ['daily partitions', partitions, 1.36, 2070, 'db.r6g.large', 43, 269],
-    ['an inbox', inbox, 1.52, 4060, 'db.r6g.xlarge', 416, 620],
-    ['an inbox with ordered keys', ordered, 1.23, 461, 'db.r6g.large', 37, 110],
+    ['stored offsets', { design: 'stored-offsets-only' }, 1.16, 333, 'db.r6g.large', 0, 39.6],
+    ['daily partitions', partitions, 1.36, 2070, 'db.r6g.large', 43, 203],
+    ['an inbox', inbox, 1.52, 4060, 'db.r6g.xlarge', 416, 449],
+    ['an inbox with ordered keys', ordered, 1.23, 461, 'db.r6g.large', 37, 88.7],
   ])('with %s', (_, given, vcpus, iops, instance, bill, usage) => {
     const planned = planOn('aws-rds', { ...flat, ...given });
     expect(valueOf(planned, 'provision.vcpus')).toSatisfy(near(vcpus, 0.02));

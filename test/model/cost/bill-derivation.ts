@@ -1,5 +1,5 @@
 import type { BillingModel } from '../../../src/model/inputs/prices.ts';
-import { atLeastZero, firstGiven, type Inputs, longestOf, onlyWith, read, roundedUp } from '../absence.ts';
+import { atLeastZero, firstGiven, type Inputs, longestOf, onlyWith, read, roundedUp, shortestOf } from '../absence.ts';
 
 /** The `cost.*` metrics of a billing model, from the rules in docs/cost.md. */
 export function deriveBill(inputs: Inputs, model: BillingModel): Inputs {
@@ -40,12 +40,16 @@ function describeUsage(inputs: Inputs) {
 type Usage = ReturnType<typeof describeUsage>;
 
 /** The design pays only for the step up from the instance that the effect needs anyway. */
-function billServers({ of }: Usage) {
+function billServers({ of, inGiB }: Usage) {
   const servers = of('load.shards') * of('provision.nodes');
   const nodeHours = of('billing.hours') * servers;
   const upgradePrice = atLeastZero(of('price.instance') - of('price.baseInstance'));
   return {
     servers,
+    addedCacheGiB: atLeastZero(
+      onlyWith(of('provision.memoryBytes'), shortestOf(inGiB('provision.memoryBytes'), inGiB('provision.cacheBytes'))) -
+        inGiB('billing.usualCache'),
+    ),
     upgradePrice,
     instanceQuantity: nodeHours,
     instance: upgradePrice * nodeHours,
@@ -60,12 +64,13 @@ function billServers({ of }: Usage) {
  */
 function estimateUsage(usage: Usage, rest: (io: number, end: string) => number): Inputs {
   const { of, target } = usage;
-  const { instance, totalInstance } = billServers(usage);
-  const priceOf = (used: number, limit: string): number => (totalInstance / (target * of(limit))) * used;
+  const { instance, instanceQuantity, addedCacheGiB } = billServers(usage);
+  const priceOf = (used: number, rate: string): number => instanceQuantity * of(rate) * used;
   const estimate = (end: string, cpu: number, io: number): number => {
-    const forCpu = priceOf(cpu * of('provision.addedVcpus'), 'billing.instanceVcpus');
-    const forIo = priceOf(io * of('provision.addedIops'), 'billing.instanceIops');
-    return firstGiven(longestOf(forCpu, forIo), instance) + rest(io, end);
+    const forCpu = priceOf((cpu * of('provision.addedVcpus')) / target, 'price.perVcpu');
+    const forIo = priceOf((io * of('provision.addedIops')) / target, 'price.perIops');
+    const dearest = longestOf(forCpu, forIo, priceOf(addedCacheGiB, 'price.perGiB'));
+    return firstGiven(onlyWith(of('provision.addedVcpus'), dearest), instance) + rest(io, end);
   };
   const atEnd = (end: string): number =>
     estimate(end, of(`provision.vcpus${end}`) / of('provision.vcpus'), firstGiven(of(`billing.io${end}`), 1));
@@ -183,14 +188,18 @@ const rules: Readonly<Record<BillingModel, (usage: Usage) => Inputs>> = {
     const reserve = usage.of('workload.peakFactor') / firstGiven(usage.of('cost.utilization'), usage.target);
     return billUnits(usage, (perSecond) => usage.of('billing.hours') * roundedUp(perSecond * reserve));
   },
-  'cache-nodes'({ of, target, cacheHours, line }) {
+  'cache-nodes'({ of, inGiB, target, cacheHours, line }) {
     const needed = of('provision.memoryBytes') / of('billing.usableMemory');
     const nodes = needed / of('billing.instanceMemory');
     const busy = of('provision.commandUtilization') / (Math.min(of('billing.instanceVcpus'), 1) * target);
     const shards =
       onlyWith(of('billing.instanceMemory'), longestOf(roundedUp(nodes), roundedUp(busy), 1)) * of('load.shards');
     // Without steps, a fraction of a node can be bought.
-    const used = nodes * of('load.shards') * of('provision.nodes') * cacheHours * of('price.instance');
+    const hourly = longestOf(
+      of('price.perGiB') * inGiB('provision.memoryBytes'),
+      (of('price.perThread') * of('provision.commandUtilization')) / target,
+    );
+    const used = onlyWith(shards, hourly * of('load.shards') * of('provision.nodes') * cacheHours);
     return {
       shards,
       ...line('instance', cacheHours * shards * of('provision.nodes')),

@@ -8,7 +8,7 @@ const values: readonly (readonly [RegExp, fc.Arbitrary<number>])[] = [
   [/^price\.|\.free$/, fc.constantFrom(Number.NaN, 0.02, 0.115, 0.625, 3.597)],
   [/\.(?:dedicated|inTransaction|hasEffect|isMariadb)$/, fc.constantFrom(0, 1)],
   [/\.shards$/, fc.constantFrom(1, 2, 16)],
-  [/\.(?:node|instance)Iops$/, fc.constantFrom(500, 3600, 40_000, Infinity)],
+  [/\.nodeIops$/, fc.constantFrom(500, 3600, 40_000, Infinity)],
   [/\.maximumIops$/, fc.constantFrom(Number.NaN, 12_000, 64_000)],
   [
     /^provision\.(?:iops|\w+Iops|pagesRead|commitsPerSecond)$/,

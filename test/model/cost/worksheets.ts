@@ -65,6 +65,7 @@ const units = new Map<string, Unit>([
   ['billing.free', 'USD'],
   ['billing.gibibyte', 'B'],
   ['billing.instanceMemory', 'B'],
+  ['billing.usualCache', 'B'],
   ['billing.usableMemory', 'share'],
   ['provision.bytesPerRow', 'B/row'],
   ['provision.itemSize', 'B/row'],

@@ -55,11 +55,6 @@ export const costEquivalences: readonly Equivalence[] = [
     because: 'the condition only asks whether there are operations, and positive factors do not change that',
   },
   {
-    figures: /^cost\.usage/,
-    change: /^cost\.instance (?<rest>\* provision\.memoryBytes) → cost\.monthly \k<rest>$/,
-    because: 'cache nodes have no other charge',
-  },
-  {
     figures: /^cost\.total$/,
     change: /^cost\.monthly → cost\.instance$/,
     because: 'cache nodes have no other charge',

@@ -7,6 +7,7 @@ import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
 import { designOf, evaluateProfile } from '../../../src/model/index.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { planDocument } from '../../../src/report/json.ts';
+import { headlinePrice } from '../../../src/report/sections/cost.ts';
 import { printExact } from '../../../src/units/index.ts';
 import type { Given } from '../given.ts';
 import type { Dice, Service } from './services.ts';
@@ -74,18 +75,16 @@ const growing = [
   ['inbox.key.length', '30B'],
 ] as const;
 
-/** The design, its batch and its shards are stated, because a larger load can lead to a cheaper choice. */
+/** The design, its batch and its shards as inputs, because a larger load can lead to a cheaper choice. */
+const pinChoices = (planned: Plan): Given => ({
+  design: nameOf(planned),
+  'inbox.messagesPerTransaction': planned.profile.inputs.get('inbox.messagesPerTransaction')?.written ?? '1',
+  'provision.shards': planned.profile.inputs.get('provision.shards')?.written ?? '1',
+});
+
 const neverShrinks: Property = ({ given, planned, dice }) => {
   const [path, fallback] = dice.pick(growing);
-  const batch = planned.profile.inputs.get('inbox.messagesPerTransaction')?.written ?? '1';
-  const shards = planned.profile.inputs.get('provision.shards')?.written ?? '1';
-  const pinned = {
-    [path]: fallback,
-    ...given,
-    design: nameOf(planned),
-    'inbox.messagesPerTransaction': batch,
-    'provision.shards': shards,
-  };
+  const pinned = { [path]: fallback, ...given, ...pinChoices(planned) };
   const before = planOf(pinned);
   const after = planOf({ ...pinned, [path]: write(path, 2 * Number(before.profile.inputs.get(path)?.value)) });
   if (before.assessment.key !== after.assessment.key) return undefined;
@@ -94,6 +93,41 @@ const neverShrinks: Property = ({ given, planned, dice }) => {
       (read(after, id) ?? Infinity) < (read(before, id) ?? 0) * (1 - 1e-9) &&
       `${id} falls from ${read(before, id)} to ${read(after, id)}`,
   );
+};
+
+const servicesByStore: Readonly<Record<string, readonly string[]>> = {
+  postgres: ['aws-rds', 'aws-aurora', 'gcp-cloud-sql'],
+  mysql: ['aws-rds', 'aws-aurora-io-optimized', 'gcp-cloud-sql'],
+  dynamodb: ['aws-dynamodb', 'aws-dynamodb-provisioned'],
+  redis: ['aws-elasticache', 'aws-elasticache', 'aws-elasticache-serverless', 'gcp-memorystore'],
+};
+
+/** Climbs in small steps through the rates at which instance sizes change, because a large step hides a fall. */
+const priceNeverFalls: Property = ({ given, planned, dice }) => {
+  const services = servicesByStore[given['inbox.store'] ?? given['effect.system'] ?? ''];
+  if (services === undefined) return undefined;
+  const pinned = {
+    ...given,
+    ...pinChoices(planned),
+    'cost.service': dice.pick(services),
+    // A larger instance has a larger cache, which saves I/O unless the cache is stated.
+    ...(services.includes('aws-rds') && { 'inbox.memory': dice.pick(['6GB', '12GB', '48GB']) }),
+  };
+  const start = dice.between(1, 30_000);
+  const steps = [1, 1.15, 1.3, 1.5, 1.75, 2].map((factor) => {
+    const rate = write('workload.throughput', Math.round(start * factor * 10) / 10);
+    const step = planOf({ ...pinned, 'workload.throughput': rate });
+    const [price, bill] = [step.cost && headlinePrice(step, step.cost), step.cost?.totalMonthly];
+    return { rate, key: step.assessment.key, price: price ?? Infinity, bill: bill ?? Infinity };
+  });
+  return steps.flatMap(({ rate, key, price, bill }, index) => {
+    const before = steps[index - 1];
+    const where = `at ${rate} with ${JSON.stringify(pinned)}`;
+    return [
+      key === before?.key && price < before.price * (1 - 1e-9) && `${before.price} falls to ${price} ${where}`,
+      price > bill * (1 + 1e-9) && `${price} exceeds the whole bill of ${bill} ${where}`,
+    ];
+  });
 };
 
 const tryable = inputPaths.filter((path) => ['quantity', 'choice', 'switch'].includes(inputAt(path)?.kind ?? ''));
@@ -126,6 +160,8 @@ export const properties: Readonly<Record<string, Property>> = {
 
   'more load, a longer window or a longer key never lowers the size or the bill': neverShrinks,
 
+  'more load never lowers the headline price, which never exceeds the whole bill': priceNeverFalls,
+
   'equivalent spellings agree': ({ given, planned }) => {
     const perHour = `${Number(((read(planned, 'traffic.perSecond') ?? 0) * 3600).toPrecision(12)).toFixed(9)}/h`;
     return [summarize(planOf({ ...given, 'workload.throughput': perHour })) !== summarize(planned) && perHour];
@@ -142,11 +178,14 @@ export const properties: Readonly<Record<string, Property>> = {
 
   'the largest saving is true': ({ given, planned: { cost } }) => {
     if (cost?.saving === undefined) return undefined;
-    const { input, value, monthly } = cost.saving;
+    const { input, value } = cost.saving;
     // A batch also lengthens a stated transaction, which the user has to measure.
     if (input === 'inbox.messagesPerTransaction' && 'effect.transactionTime' in given) return undefined;
-    const saved = (cost.monthly ?? 0) - (planOf({ ...given, [input]: value }).cost?.monthly ?? Number.NaN);
-    return [!(Math.abs(saved - monthly) < 0.01) && `${input}=${value} saves ${saved}, not ${monthly}`];
+    const after = planOf({ ...given, [input]: value }).cost;
+    return (['monthly', 'usageMonthly'] as const).map((price) => {
+      const [saved, claimed] = [(cost[price] ?? 0) - (after?.[price] ?? Number.NaN), cost.saving?.[price] ?? 0];
+      return !(Math.abs(saved - claimed) < 0.01) && `${input}=${value} saves ${saved} of ${price}, not ${claimed}`;
+    });
   },
 
   'no message is delivered more often than its limit': ({ planned }) => {
