@@ -1,7 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { Flag } from '../../src/cli/command.ts';
+import { systemFlags, workloadFlags } from '../../src/cli/flags.ts';
 import type { InputDeclaration } from '../../src/model/inputs/input.ts';
 import { inputs } from '../../src/model/inputs/index.ts';
+import { commonInputs } from '../../src/profile/common-inputs.ts';
 import { migrations } from '../../src/profile/migration.ts';
 import { runInMemory } from '../cli/program.ts';
 
@@ -45,10 +48,26 @@ function expectPage(name: string, blocks: string[]) {
   expect(readFileSync(file, 'utf8')).toBe(text);
 }
 
+function renderCommonInputs() {
+  const flags = Object.entries<Flag>({ ...workloadFlags, ...systemFlags });
+  return renderTable(
+    ['Input', 'Flag', 'Values', 'Meaning'],
+    commonInputs.map((path) => [
+      code(path),
+      flags.flatMap(([name, flag]) => (flag.path === path ? code(`--${name}`) : [])).join(', '),
+      describeValues(inputs[path]),
+      describeInput(inputs[path]),
+    ]),
+  );
+}
+
 test('docs/inputs.md matches the declared inputs', () => {
   expectPage('inputs.md', [
     '# Input reference',
     'Set an input in a [profile](profiles.md) or with `--set PATH=VALUE`. A named system can replace a default. A profile also accepts `name`, `description` and `extends`.',
+    '## Common inputs',
+    `Most services need only some of these ${commonInputs.length}. The sections below list every input with its default.`,
+    renderCommonInputs(),
     ...renderSections(
       ['Input', 'Values', 'Default', 'Meaning'],
       Object.entries<InputDeclaration>(inputs).map(([path, input]) => [
