@@ -2,14 +2,15 @@ import type { InputPath } from '../model/inputs.ts';
 
 /** What brokers, frameworks and their users call an input, where that differs from its key. Used only for searching. */
 export const keywords: Readonly<Partial<Record<InputPath, string>>> = {
-  'workload.throughput': 'rate, message rate, qps, tps, rps, volume, traffic, messages per second, events per day',
+  'workload.throughput':
+    'rate, message rate, qps, tps, rps, load, volume, traffic, messages per second, events per day',
   accept: 'ignore, suppress, waive, silence, allow, exception',
   'workload.peakFactor': 'burst, spike',
   'workload.handlers': 'fanout, subscribers',
   'producer.retryRate': 'duplicate rate',
   'producer.idempotent': 'enable idempotence',
   'producer.brokerWindow': 'duplicate window, duplicate detection window',
-  'source.system': 'broker, webhook sender',
+  'source.system': 'broker, queue, broker name, webhook sender',
   'source.partitions': 'shards, partition count',
   'source.lease': 'visibility timeout, ack deadline, ack wait, lock duration, webhook response timeout',
   'source.deliveries':
@@ -28,7 +29,11 @@ export const keywords: Readonly<Partial<Record<InputPath, string>>> = {
   'consumer.rebalanceRate': 'deploys, rebalances per day',
   'consumer.crashRate': 'restarts, failures',
   'consumer.drainRate': 'catch up rate',
-  'effect.system': 'sink, target, destination',
+  'outbox.relays': 'instances, replicas, pods, workers, publishers',
+  'outbox.rowRetention': 'published row ttl',
+  'outbox.claim': 'lock, locking, leader election',
+  'effect.system': 'database, db, sink, target, destination',
+  'effect.kind': 'handler, side effect, effect type',
   'effect.harm': 'impact, severity',
   'inbox.window': 'ttl, dedup window, retention period',
   'inbox.store': 'database, db, engine, backend',
@@ -47,6 +52,7 @@ export const keywords: Readonly<Partial<Record<InputPath, string>>> = {
   'outbox.retention.interval': 'cleanup interval, purge interval',
   'outbox.retention.batch': 'cleanup batch, delete batch size, purge batch',
   'inbox.maxWalSize': 'max wal size, redo log capacity, log file size',
+  'cost.service': 'cloud',
   'provision.existing.vcpus': 'cpu, cores',
   'provision.tpcbPerVcpu': 'pgbench, calibration',
   'horizons.outage': 'downtime',

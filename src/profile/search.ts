@@ -1,5 +1,6 @@
 import { type InputDeclaration, inputs } from '../model/inputs.ts';
 import { listKnownFigures } from '../model/index.ts';
+import { commonInputs } from './common-inputs.ts';
 import { keywords } from './keywords.ts';
 
 /** An input or metric that matches a query. */
@@ -50,13 +51,32 @@ export function suggestByMeaning(query: string, options: SearchOptions): string[
   return ranked.filter(({ score }) => score === ranked[0]?.score).map(({ match }) => match.id);
 }
 
-function rankEntries(query: string, { kind, section }: SearchOptions): { match: SearchMatch; score: number }[] {
+/** The inputs that go by a name, and those with a longer name that contains its words. Descriptions do not count. */
+export function findInputsNamed(name: string): Readonly<Record<'exact' | 'partial', readonly string[]>> {
+  const ranked = rankEntries(name, { kind: 'input' });
+  const isCommon = (id: string): boolean => commonInputs.some((path) => path === id);
+  const list = (wanted: Fit): string[] =>
+    ranked
+      .flatMap(({ fit, match }) => (fit === wanted ? match.id : []))
+      .toSorted((left, right) => Number(isCommon(right)) - Number(isCommon(left)));
+  return { exact: list('name'), partial: list('part of a name') };
+}
+
+type Fit = 'name' | 'part of a name' | 'description';
+
+interface RankedMatch {
+  readonly match: SearchMatch;
+  readonly score: number;
+  readonly fit: Fit;
+}
+
+function rankEntries(query: string, { kind, section }: SearchOptions): RankedMatch[] {
   const terms = splitTerms(query);
   if (terms.length === 0) return [];
   return loadIndex()
     .filter(({ match }) => kind === undefined || match.kind === kind)
     .filter(({ nameTerms, noteTerms }) => terms.every((term) => nameTerms.has(term) || noteTerms.has(term)))
-    .map(({ match, names, nameTerms }) => {
+    .map(({ match, names, nameTerms }): RankedMatch => {
       const termScore = terms.reduce(
         (sum, term) => sum + (nameTerms.has(term) ? weights.nameTerm : weights.noteTerm),
         0,
@@ -65,7 +85,9 @@ function rankEntries(query: string, { kind, section }: SearchOptions): { match: 
         (name) => name.length === terms.length && terms.every((term) => name.includes(term)),
       );
       const isInSection = section !== undefined && match.id.startsWith(`${section}.`);
-      return { match, score: termScore + (isWholeName ? weights.wholeName : 0) + (isInSection ? weights.section : 0) };
+      const score = termScore + (isWholeName ? weights.wholeName : 0) + (isInSection ? weights.section : 0);
+      if (isWholeName) return { match, score, fit: 'name' };
+      return { match, score, fit: terms.every((term) => nameTerms.has(term)) ? 'part of a name' : 'description' };
     })
     .toSorted((left, right) => right.score - left.score);
 }

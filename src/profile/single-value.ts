@@ -1,4 +1,4 @@
-import type { ChoiceInput, InputValue, QuantityInput, TextInput } from '../model/inputs.ts';
+import type { ChoiceInput, InputPath, InputValue, QuantityInput, TextInput } from '../model/inputs.ts';
 import { EXPECTATIONS } from '../units/expectation.ts';
 import {
   isRangeText,
@@ -20,6 +20,8 @@ export interface ValueProblem {
   readonly message: string;
   readonly expected: string;
   readonly suggestion?: string;
+  /** Another input that says what the value meant. */
+  readonly instead?: { readonly path: InputPath; readonly text: string };
 }
 
 /** A value in base units with the text it was written as and its range if it has one, or all that is wrong with it. */
@@ -121,15 +123,16 @@ function checkNumber(value: number, { unit, positive, whole }: NumberRules, give
   return accepted(value, printExact(value, unit));
 }
 
-export function readChoice({ choices }: ChoiceInput, given: Scalar): ValueReading<string> {
+export function readChoice({ choices, synonyms = {} }: ChoiceInput, given: Scalar): ValueReading<string> {
   const word = String(given.value).trim();
   if (choices.includes(word)) return accepted(word, word);
+  const meant = nearest(word, [...choices, ...Object.keys(synonyms)]);
   return refused({
     ...at(given),
     given: word,
     message: `"${word}" is not a valid choice`,
     expected: `one of ${choices.join(', ')}`,
-    ...suggest(nearest(word, choices)),
+    ...suggest(meant && (synonyms[meant] ?? meant)),
   });
 }
 

@@ -1,12 +1,13 @@
 import { inputAt, type InputDeclaration, type InputValue, type Origin } from '../model/inputs.ts';
 import type { QuantityRange } from '../units/index.ts';
 import type { Fault } from '../errors/input-error.ts';
+import { quoteForShell } from '../errors/shell-word.ts';
 import { type FaultList, MOST_KEPT } from './fault-list.ts';
 import { firstWord, HEADINGS, keysOf, sections, splitAtKnownSection } from './keys.ts';
 import { type Entry, type Scalar, shapeName, type SourcePosition, type Tree, written } from './tree.ts';
 import { type Provenance, type Where, whereOf } from './provenance.ts';
 import { readSingle, readText, type ValueProblem } from './single-value.ts';
-import { exampleOf, readValue } from './value.ts';
+import { acceptsValue, exampleOf, readValue } from './value.ts';
 import { type Deprecation, findDeprecations, migratePath } from './migration.ts';
 import { resemblesKey, suggestPaths } from './suggestions.ts';
 import { resolveSystemAlias } from './system-names.ts';
@@ -81,7 +82,7 @@ class StatementReader {
       ...(tree.kind !== 'empty' && path !== '' && { given: written(tree) }),
       message: path === '' ? notAProfile(tree) : `must be a mapping, but found ${shapeName(tree)}`,
       expected: `a mapping with the keys ${keys.join(', ')}`,
-      example: exampleIn(path, keys),
+      example: exampleIn(path, keys, this.#provenance),
       ...this.#asConfiguration(where),
     }));
   }
@@ -162,7 +163,9 @@ class StatementReader {
   }
 
   #fault(path: string, problem: ValueProblem, tree: Tree, example: string): Fault {
-    const { within = '', position = tree.position, given, message, expected, suggestion } = problem;
+    const { within = '', position = tree.position, given, message, expected, instead } = problem;
+    const suggestion =
+      instead === undefined ? problem.suggestion : writeAssignment(instead.path, instead.text, this.#provenance);
     return {
       ...this.#provenance.where(position, `${path}${within}`),
       ...(given !== undefined && { given }),
@@ -181,7 +184,7 @@ class StatementReader {
       const where = this.#provenance.where(keyPosition, path);
       if (keys.includes(key) && key !== rest) {
         const input = section === '' ? key : `${section}.${key}`;
-        const example = exampleFor(input, value, this.#provenance) ?? exampleIn(section, keys);
+        const example = exampleFor(input, value, this.#provenance) ?? exampleIn(section, keys, this.#provenance);
         return {
           ...where,
           message: `${input} takes a value and has no nested keys`,
@@ -189,13 +192,16 @@ class StatementReader {
           example,
         };
       }
-      const meant = this.#knowsNothing && value.kind === 'mapping' ? [] : suggestPaths(path);
+      const near = this.#knowsNothing && value.kind === 'mapping' ? [] : suggestPaths(path);
+      const meant = near.toSorted(
+        (left, right) => Number(acceptsValue(right, value)) - Number(acceptsValue(left, value)),
+      );
       return {
         ...where,
         given: key,
         message: `"${key}" is not a key of ${section === '' ? 'a profile' : section}`,
         expected: `one of ${keys.join(', ')}`,
-        example: exampleFor(meant[0], value, this.#provenance) ?? exampleIn(section, keys),
+        example: exampleFor(meant[0], value, this.#provenance) ?? exampleIn(section, keys, this.#provenance),
         ...(meant.length > 0 ? { suggestion: meant.join(' or ') } : this.#asConfiguration(where)),
       };
     });
@@ -240,13 +246,18 @@ function exampleFor(meant: string | undefined, value: Tree, provenance: Provenan
   return provenance.origin(undefined).kind === 'flag' ? provenance.example(meant, text) : nested(meant, text);
 }
 
-function exampleIn(section: string, keys: readonly string[]): string {
+function exampleIn(section: string, keys: readonly string[], provenance: Provenance): string {
   for (const key of section === '' ? ['workload.throughput'] : keys) {
     const path = section === '' ? key : `${section}.${key}`;
     const declaration = inputAt(path);
-    if (declaration !== undefined) return nested(path, exampleOf(declaration));
+    if (declaration !== undefined) return writeAssignment(path, exampleOf(declaration), provenance);
   }
-  return nested('workload.throughput', '2000 msg/s');
+  return writeAssignment('workload.throughput', '2000 msg/s', provenance);
+}
+
+/** Sets another input than the one at this place, in the syntax of the place. */
+function writeAssignment(path: string, text: string, provenance: Provenance): string {
+  return provenance.origin(undefined).kind === 'flag' ? `--set ${path}=${quoteForShell(text)}` : nested(path, text);
 }
 
 /** A value under its sections, in one line: `workload: {throughput: 2000 msg/s}`. */

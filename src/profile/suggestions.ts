@@ -1,7 +1,7 @@
 import { inputPaths } from '../model/inputs.ts';
 import { nearest } from '../units/index.ts';
 import { firstWord, HEADINGS, keysOf, lastWord, sections, splitAtKnownSection } from './keys.ts';
-import { searchNames, suggestByMeaning } from './search.ts';
+import { findInputsNamed, searchNames, suggestByMeaning } from './search.ts';
 
 const maxSuggestions = 3;
 const knownPaths: readonly string[] = [...sections, ...inputPaths];
@@ -16,24 +16,40 @@ const sectionAliases: ReadonlyMap<string, string> = new Map([
   ['sink', 'effect'],
 ]);
 
-/** Suggests up to three known paths for an unknown one, by spelling and by meaning. */
+/** The sections on each side of the broker. Both have batches, instances and timeouts, which are different things. */
+const sides: readonly (readonly string[])[] = [
+  ['producer', 'outbox'],
+  ['consumer', 'effect', 'inbox'],
+];
+
+const findSide = (path: string): readonly string[] | undefined => sides.find((side) => side.includes(firstWord(path)));
+
+/** Suggests up to three known paths for an unknown one, by spelling and by meaning. Keys of its own section come first. */
 export function suggestPaths(path: string): string[] {
   const { section, rest } = splitAtKnownSection(path);
+  const isInSection = (id: string): boolean => id.startsWith(`${section}.`);
+  const side = findSide(section);
+  const isOnSide = (id: string): boolean => side === undefined || (findSide(id) ?? side) === side;
   const options = { kind: 'input', section } as const;
-  const byMeaning = suggestByMeaning(rest, options);
-  const sameWord = findByLastWord(rest, firstWord(path));
-  // `consumer.replicas` may be a misplaced `source.replicas`, or mean `consumer.instances`: offer both.
-  const inSection = byMeaning.filter((id) => id.startsWith(`${section}.`));
   const corrected = correctPath(path);
-  if (corrected !== undefined)
+  if (corrected !== undefined) {
+    const inSection = suggestByMeaning(rest, options).filter(isInSection);
     return inSection.includes(corrected) ? [corrected] : [...inSection.slice(0, 1), corrected];
+  }
+  // A word in the description of another section's key is too weak a hint.
+  const findByMeaning = (query: string): readonly string[] => {
+    const { exact, partial } = findInputsNamed(query);
+    return suggestByMeaning(query, options).filter((id) => isInSection(id) || [...exact, ...partial].includes(id));
+  };
   const candidates = [
-    [...new Set([...sameWord, ...inSection])],
-    byMeaning,
+    // `consumer.replicas` may mean `consumer.instances`, or be a misplaced `source.replicas`: offer both.
+    [...new Set([...findInputsNamed(rest).exact.filter(isInSection), ...findByLastWord(rest, firstWord(path))])],
+    findByMeaning(rest),
     findByLastWord(nearest(lastWord(path), knownPaths.map(lastWord)), firstWord(path)),
-    suggestByMeaning(lastWord(path), options),
+    findByMeaning(lastWord(path)),
   ];
-  return (candidates.find((paths) => paths.length > 0) ?? []).slice(0, maxSuggestions);
+  const found = candidates.map((paths) => paths.filter(isOnSide)).find((paths) => paths.length > 0);
+  return (found ?? []).slice(0, maxSuggestions);
 }
 
 /** Whether a word is spelled like a profile key. Meaning is ignored here: unrelated YAML files use the same vocabulary. */

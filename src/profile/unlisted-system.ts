@@ -73,6 +73,40 @@ const retryingProducer: SystemClass = {
   ],
 };
 
+/** A product that runs one of several systems. */
+interface Platform {
+  readonly role: Role;
+  readonly pattern: RegExp;
+  /** What the user has to name. */
+  readonly part: string;
+  readonly systems: readonly string[];
+}
+
+const platforms: readonly Platform[] = [
+  { role: 'effect', pattern: /^aurora(?:serverless(?:v2)?)?$/, part: 'engine', systems: ['postgres', 'mysql'] },
+  { role: 'effect', pattern: /^(?:rds|cloudsql)$/, part: 'engine', systems: ['postgres', 'mysql', 'sqlserver'] },
+  {
+    role: 'source',
+    pattern: /^lambda$/,
+    part: 'trigger',
+    systems: ['sqs', 'sqs-fifo', 'kinesis', 'dynamodb-streams', 'kafka', 'eventbridge', 'webhook'],
+  },
+  {
+    role: 'source',
+    pattern: /^functions?$/,
+    part: 'trigger',
+    systems: ['service-bus', 'event-hubs', 'pubsub', 'webhook'],
+  },
+  { role: 'source', pattern: /^cloud(?:run|functions?)$/, part: 'trigger', systems: ['pubsub', 'webhook'] },
+  { role: 'source', pattern: /^sns$/, part: 'subscription', systems: ['sqs', 'sqs-fifo', 'webhook'] },
+];
+
+/** The source that stands for a whole family of names. */
+const genericSources: readonly (readonly [pattern: RegExp, source: string])[] = [
+  [/mq$|queue|job|task|sidekiq|resque|bull|^rq$|hangfire|dramatiq|beanstalk|^nsq$|oban|pgboss/, 'queue'],
+  [/^(?:https?|rest|api|apigateway)$/, 'webhook'],
+];
+
 /** The pattern only selects the example, so a wrong match changes no plan. */
 function classifySystem(name: string, role: Role): SystemClass {
   const simple = simplifyName(name);
@@ -84,8 +118,26 @@ function classifySystem(name: string, role: Role): SystemClass {
 
 /** The error for a name that is not a listed system of this role: the nearest names, and the inputs that replace it. */
 export function describeUnlistedSystem({ written: name, place, origin }: Statement, role: Role): Fault {
+  const simple = simplifyName(name);
+  const flag = origin.kind === 'flag' ? origin.flag : undefined;
+  const writeName = (id: string): string =>
+    flag === undefined ? nest([[`${role}.system`, id]]) : `${flag}${flag.includes(' ') ? '=' : ' '}${id}`;
+  const platform = platforms.find((each) => each.role === role && each.pattern.test(simple));
+  if (platform !== undefined) {
+    const { part, systems } = platform;
+    const message = `"${name}" does not say which ${part} you use`;
+    return {
+      place,
+      given: name,
+      message,
+      expected: `its ${part}: ${systems.join(', ')}`,
+      example: writeName(systems[0] ?? ''),
+    };
+  }
   const system = findSystem(name);
+  const generic = role === 'source' ? genericSources.find(([pattern]) => pattern.test(simple))?.[1] : undefined;
   const meant = system === undefined ? suggestSystem(name, role) : undefined;
+  const suggestion = meant === undefined ? generic && writeName(generic) : `"${meant}"`;
   const { noun, similar, inputs } = classifySystem(name, role);
   const store = role === 'effect' ? findStore(name) : undefined;
   const described = store === undefined ? inputs : [...inputs.slice(0, 1), ['inbox.store', store.id] as const];
@@ -97,10 +149,10 @@ export function describeUnlistedSystem({ written: name, place, origin }: Stateme
       system === undefined ? `unknown system "${name}"` : `"${name}" (${system.name}) cannot be used as ${role}.system`,
     expected: `a name from \`dedup-planner systems\` (nearest: ${names.join(', ')}), or, in place of the name, the inputs of ${noun}`,
     example:
-      origin.kind === 'flag'
-        ? described.map(([path, text]) => `--set ${path}=${quoteForShell(text)}`).join(' ')
-        : nest(described),
-    ...(meant !== undefined && { suggestion: `"${meant}"` }),
+      flag === undefined
+        ? nest(described)
+        : described.map(([path, text]) => `--set ${path}=${quoteForShell(text)}`).join(' '),
+    ...(suggestion !== undefined && { suggestion }),
   };
 }
 

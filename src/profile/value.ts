@@ -4,6 +4,7 @@ import { findSystem, systemIds } from '../systems/index.ts';
 import { parseQuantity, type Unit } from '../units/index.ts';
 import {
   accepted,
+  at,
   expectedQuantity,
   readChoice,
   readDate,
@@ -11,6 +12,8 @@ import {
   readSingle,
   readSwitch,
   readText,
+  refused,
+  type ValueProblem,
   type ValueReading,
 } from './single-value.ts';
 import type { Scalar, Tree } from './tree.ts';
@@ -53,9 +56,24 @@ export function readValue(path: string, declaration: InputDeclaration, tree: Tre
   }
 }
 
+/** Whether `path` is an input that takes this value. */
+export function acceptsValue(path: string, tree: Tree): boolean {
+  const declaration = inputAt(path);
+  return declaration !== undefined && readValue(path, declaration, tree).ok;
+}
+
 function readNumber(path: string, declaration: QuantityInput, given: Scalar): ValueReading<number> {
   const text = String(given.value);
   if (declaration.none && /^\s*none\s*$/i.test(text)) return accepted(0, 'none');
+  const instead = UNLIMITED.get(path);
+  if (instead !== undefined && /^\s*(?:forever|never|none|unlimited|permanent|inf(?:inite|inity)?)\s*$/i.test(text))
+    return refused({
+      ...at(given),
+      given: text,
+      message: `"${text}" is not a duration`,
+      expected: expectedOf(declaration),
+      instead,
+    });
   const reading = readRangeOrQuantity(declaration, given, BARE.get(path));
   if (reading.ok || declaration.perSecond !== true) return reading;
   const value = text.replaceAll(/ ?(?:iops|i\/?os?\/s)\b/gi, '/s');
@@ -103,6 +121,11 @@ export function exampleOf(declaration: InputDeclaration): string {
 }
 
 const DATES: ReadonlySet<string> = new Set(['inbox.measured.at']);
+
+/** Durations for which another input says that there is no limit. */
+const UNLIMITED: ReadonlyMap<string, ValueProblem['instead']> = new Map([
+  ['inbox.window', { path: 'practices.expiry', text: 'none' }],
+]);
 
 /** Keys whose number everybody writes without a unit, as column types do: `length: 30`. */
 const BARE: ReadonlyMap<string, string> = new Map([
