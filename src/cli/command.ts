@@ -1,5 +1,6 @@
 import type { InferredOptionTypes, Options, PositionalOptions } from 'yargs';
 import type { InputPath } from '../model/inputs.ts';
+import type { Unit } from '../units/index.ts';
 import type { Io } from './io.ts';
 import type { ExitCode } from './verdict.ts';
 
@@ -12,8 +13,12 @@ export interface Flag extends Options {
   readonly group: FlagGroup;
   /** What it does, in one sentence. */
   readonly describe: string;
+  /** A few words for `-h`, if the first sentence of `describe` is too long. */
+  readonly brief?: string;
   readonly example?: string;
   readonly path?: InputPath;
+  /** The unit of a value that is no input. */
+  readonly unit?: Unit;
   /** Other words for its choices. */
   readonly synonyms?: Readonly<Record<string, string>>;
   /** The words of a list with commas. */

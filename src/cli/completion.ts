@@ -4,6 +4,7 @@ import { knownWords } from '../profile/value.ts';
 import { systemIds } from '../systems/index.ts';
 import type { Command, Flag, Positional } from './command.ts';
 import { commands, type Listed } from './commands/index.ts';
+import { expandShorthand, listShorthands } from './shorthands.ts';
 import { presetNames } from '../files/profile-files.ts';
 
 /**
@@ -46,14 +47,15 @@ function joined(words: readonly string[]): { readonly line: readonly string[]; r
   return { line, cut };
 }
 
-async function candidates(before: readonly string[], current: string): Promise<readonly string[]> {
-  const [name = ''] = before;
+async function candidates(typed: readonly string[], current: string): Promise<readonly string[]> {
+  const [name = ''] = typed;
   const listed: Listed | undefined = Object.entries(commands).find(([candidate]) => candidate === name)?.[1];
   if (listed === undefined) {
-    if (before.length > 0 && before.join(' ') !== 'help') return [];
+    if (typed.length > 0 && typed.join(' ') !== 'help') return [];
     return current.startsWith('-') ? ['--help', '--version'] : Object.keys(commands);
   }
   const command = await listed.load();
+  const before = typed.map((word) => expandShorthand(word, command.flags));
   const [flag, option] = Object.entries(command.flags).find(([candidate]) => `--${candidate}` === before.at(-1)) ?? [];
   if (flag !== undefined && option !== undefined && option.type !== 'boolean') return flagValues(flag, option, current);
   if (current.startsWith('-')) return unusedFlags(command, before);
@@ -89,7 +91,7 @@ function inputValues(current: string): readonly string[] {
 const figureIds = (): readonly string[] => [...listKnownFigures().keys()];
 
 function positionalValues(command: string, name: string, { choices = [] }: Positional): readonly string[] {
-  if (name === 'FIGURE') return figureIds();
+  if (name === 'FIGURE') return [...figureIds(), ...ruleCatalogue.map(({ id }) => id)];
   if (command === 'presets' && name === 'NAME') return presetNames();
   if (command === 'systems' && name === 'NAME') return systemIds;
   if (name === 'ID') return ruleCatalogue.map(({ id }) => id);
@@ -99,7 +101,8 @@ function positionalValues(command: string, name: string, { choices = [] }: Posit
 
 function unusedFlags({ flags }: Command, before: readonly string[]): readonly string[] {
   const open = Object.entries(flags).filter(([name, { array }]) => array === true || !before.includes(`--${name}`));
-  return [...open.map(([name]) => `--${name}`), '--help'];
+  const shorthands = listShorthands(Object.fromEntries(open)).filter(({ value }) => value !== undefined);
+  return [...open.map(([name]) => `--${name}`), ...shorthands.map(({ spelling }) => spelling), '--help'];
 }
 
 /** How many arguments without a flag stand before the cursor. */

@@ -51,14 +51,22 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
 
 /** The inputs that have a flag of their own; `--set` reaches all the others. */
 export const workloadFlags = {
-  throughput: inputFlag('Workload', 'workload.throughput'),
+  throughput: { ...inputFlag('Workload', 'workload.throughput'), brief: 'Mean message rate', example: '2000/s' },
   peak: {
     ...inputFlag('Workload', 'workload.peakFactor'),
     describe: 'Peak throughput, as a multiple of the mean or as a rate such as 6000/s.',
+    brief: 'Peak, as a multiple of the mean or as a rate',
     example: '3x',
   },
-  effect: inputFlag('Workload', 'effect.kind'),
-  impact: inputFlag('Workload', 'effect.harm'),
+  effect: {
+    ...inputFlag('Workload', 'effect.kind'),
+    brief: 'The handler: update, insert, upsert, call, publish',
+    example: 'update',
+  },
+  impact: {
+    ...inputFlag('Workload', 'effect.harm'),
+    brief: 'A duplicate: financial, user-visible, internal, none',
+  },
   ...inputFlags('Workload', {
     partitions: 'source.partitions',
     'commit-interval': 'consumer.commitInterval',
@@ -66,13 +74,17 @@ export const workloadFlags = {
     'retry-rate': 'producer.retryRate',
     'row-size': 'inbox.rowSize',
     window: 'inbox.window',
-    design: 'design',
   }),
+  design: { ...inputFlag('Workload', 'design'), example: 'inbox-table' },
 } as const satisfies Record<string, Flag>;
 
 /** The flags that price a plan. */
 export const costFlags = {
-  cost: { ...inputFlag('Workload', 'cost.service'), example: 'aws-rds' },
+  cost: {
+    ...inputFlag('Workload', 'cost.service'),
+    brief: 'Add prices for a cloud or one of its services',
+    example: 'aws-rds',
+  },
   prices: { ...inputFlag('Workload', 'cost.prices'), example: 'prices.yaml' },
 } as const satisfies Record<string, Flag>;
 
@@ -100,11 +112,13 @@ export const systemFlags = {
   source: {
     ...inputFlag('Workload', 'source.system'),
     describe: 'The broker that delivers the messages, or just log or queue. `dedup-planner systems` lists the names.',
+    brief: 'The broker: kafka, sqs, rabbitmq, webhook and others',
     example: 'kafka',
   },
   database: {
     ...inputFlag('Workload', 'effect.system'),
     describe: 'The database that the consumer writes to, which is also the default dedup store.',
+    brief: 'The database that the handler writes to',
     example: 'postgres',
   },
   ...costFlags,
@@ -126,6 +140,7 @@ export const setFlag = {
     array: true,
     group: 'Profile',
     describe: 'Set a profile key or a native setting such as max.poll.records, as KEY=VALUE. Repeatable.',
+    brief: 'Set any profile key or native setting',
     example: 'inbox.window=24h',
   },
 } as const satisfies Record<string, Flag>;
@@ -138,6 +153,7 @@ export const fromFlag = {
     group: 'Profile',
     describe:
       'Read configuration or SQL migrations: a file, directory, glob or database URL. Append #NAME to select a queue. Repeatable.',
+    brief: 'Read configuration files or SQL migrations',
     example: 'infra/queue.tf',
   },
   table: {
@@ -156,6 +172,7 @@ export const profileFlags = {
     type: 'string',
     group: 'Profile',
     describe: 'Start from a preset; `dedup-planner presets` lists them.',
+    brief: 'Start from a built-in profile',
     example: 'payments-ledger',
   },
   ...setFlag,
@@ -199,6 +216,7 @@ export const budgetFlags = {
     group: 'Budgets',
     describe:
       'Exit with 1 if messages are less safe than in this plan, or a budget with a `baseline` fails: a profile, preset:NAME, a saved JSON plan, or a directory with the same profile paths, such as a checkout of the main branch.',
+    brief: 'Fail if messages are less safe than in this plan',
     example: '../main',
   },
 } as const satisfies Record<string, Flag>;
@@ -226,6 +244,7 @@ const outputFlag = {
     type: 'string',
     group: 'Output',
     describe: 'Write to this file instead of standard output. Its extension selects the format unless --format is set.',
+    brief: 'Write a file; its extension selects the format',
     example: 'plan.md',
   },
 } as const satisfies Record<string, Flag>;
@@ -279,11 +298,20 @@ export const fullFlag = {
     type: 'boolean',
     group: 'Output',
     describe: 'Print the full text report instead of the summary.',
+    brief: 'Print every detail',
   },
 } as const satisfies Record<string, Flag>;
 
 /** Where a document goes that has one form only. */
-export const outputFlags = { ...outputFlag, ...forceFlag };
+export const outputFlags = {
+  output: {
+    type: 'string',
+    group: 'Output',
+    describe: 'Write to this file instead of standard output.',
+    example: 'dedup.sql',
+  },
+  ...forceFlag,
+} as const satisfies Record<string, Flag>;
 
 function formatFlag(kind: DocumentKind) {
   const choices = formatNames(kind);
@@ -293,8 +321,14 @@ function formatFlag(kind: DocumentKind) {
     group: 'Output',
     describe: `Output format: ${purposes.join(', ')}.`,
     example: choices[1] ?? 'text',
+    brief: `One of ${choices.join(', ')}`,
     defaultDescription: choices[0] ?? 'text',
     choices,
+    synonyms: Object.fromEntries(
+      choices.flatMap((name) =>
+        (formats[name]?.endings ?? []).filter((ending) => ending !== name).map((ending) => [ending, name] as const),
+      ),
+    ),
   } as const satisfies Flag;
   return { format };
 }

@@ -1,7 +1,8 @@
 import { wrap, wrapBeside } from '../report/text/wrap.ts';
-import type { Command, Flag, Positional } from './command.ts';
+import type { Command, Flag, Flags, Positional } from './command.ts';
 import { commandGroups, commands, type Listed } from './commands/index.ts';
 import type { Sink } from './io.ts';
+import { listShorthands } from './shorthands.ts';
 
 type Row = readonly [term: string, description: string];
 
@@ -12,9 +13,9 @@ const commonExitCodes = {
   70: 'Internal error',
 };
 
-const commonFlags: readonly Row[] = [
-  ['-h, --help', 'Show help'],
-  ['-V, --version', 'Show the version'],
+const helpFlags: readonly Row[] = [
+  ['-h', 'Show a short help'],
+  ['--help', 'Show help in full'],
 ];
 
 const environment: readonly Row[] = [
@@ -23,7 +24,9 @@ const environment: readonly Row[] = [
   ['DEBUG', 'Print the stack trace of an internal error'],
 ];
 
-const firstExamples: Command['examples'] = [
+export const firstExamples: Command['examples'] = [
+  ['init', 'Answer a few questions and get a plan'],
+  ['plan --source sqs --database postgres --throughput 50/s', 'Plan from flags'],
   ['plan --preset payments-ledger', 'Plan the worked example'],
   ['plan --preset rabbitmq-to-postgres --throughput 300/s', 'Start from a preset and set your own rate'],
   ['explain backlog', 'Find a profile key or metric by keyword'],
@@ -45,7 +48,7 @@ export function renderOverview(sink: Sink): string {
       );
     }),
     renderExamples(firstExamples, width),
-    renderList('Options', commonFlags, width),
+    renderList('Options', [...helpFlags, ['-v, -V, --version', 'Show the version']], width),
     renderList('Environment', environment, width),
     wrap('Run dedup-planner COMMAND --help for its options and exit codes.', width, 0),
   ]);
@@ -68,19 +71,35 @@ export function renderCommandHelp({ line, summary, exitCodes }: Listed, command:
       const members = flags.filter(([, { group }]) => group === heading);
       return renderList(
         heading,
-        members.map(([name, flag]) => [`--${name}`, describeFlag(flag)]),
+        members.map(([name, flag]) => [spellFlag(name, command.flags), describeFlag(flag)]),
         width,
       );
     }),
-    renderList('Options', commonFlags, width),
+    renderList(
+      'Options',
+      [...listValueShorthands(command.flags), ...helpFlags, ['-V, --version', 'Show the version']],
+      width,
+    ),
     renderExamples(command.examples, width),
     command.epilogue?.split('\n').flatMap((paragraph) => (paragraph === '' ? [''] : wrap(paragraph, width, 0))) ?? [],
     renderList('Exit codes', Object.entries({ ...commonExitCodes, ...exitCodes }), width),
   ]);
 }
 
+/** A flag with its short form: `-o, --output`. */
+export function spellFlag(name: string, flags: Flags): string {
+  const short = listShorthands(flags).filter(({ flag, value }) => flag === name && value === undefined);
+  return [...short.map(({ spelling }) => spelling), `--${name}`].join(', ');
+}
+
+function listValueShorthands(flags: Flags): Row[] {
+  return listShorthands(flags).flatMap(({ spelling, flag, value }): Row[] =>
+    value === undefined ? [] : [[spelling, `The same as --${flag} ${value}`]],
+  );
+}
+
 /** Prose is hard to read beyond 120 columns. Some terminals report 0. */
-const measureWidth = ({ columns }: Sink): number => Math.max(40, Math.min(columns || 80, 120));
+export const measureWidth = ({ columns }: Sink): number => Math.max(40, Math.min(columns || 80, 120));
 
 function describePositional({ describe, choices = [] }: Positional): string {
   return choices.length > 1 ? `${describe}. One of: ${choices.join(', ')}.` : describe;
@@ -101,21 +120,21 @@ function describeFlag({ describe, choices, synonyms = {}, defaultDescription, ex
     .join(' ');
 }
 
-function renderList(heading: string, rows: readonly Row[], width: number): string[] {
+export function renderList(heading: string, rows: readonly Row[], width: number): string[] {
   if (rows.length === 0) return [];
   const termWidth = Math.max(...rows.map(([term]) => term.length));
   return [`${heading}:`, ...rows.flatMap(([term, text]) => wrapBeside(`${term.padEnd(termWidth)} `, text, width, 2))];
 }
 
 /** Command lines are never wrapped, so that they can be copied. */
-function renderExamples(examples: Command['examples'], width: number): string[] {
+export function renderExamples(examples: Command['examples'], width: number): string[] {
   return [
     'Examples:',
     ...examples.flatMap(([line, purpose]) => [`  dedup-planner ${line}`, ...wrap(purpose, width, 6)]),
   ];
 }
 
-function joinSections(sections: readonly (readonly string[])[]): string {
+export function joinSections(sections: readonly (readonly string[])[]): string {
   return `${sections
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))

@@ -8,7 +8,7 @@ const lingerMilliseconds = 2000;
 async function start(): Promise<void> {
   const argv = process.argv.slice(2);
   // Scripts ask for the version to see whether the tool is installed, and need not wait for the planner to load.
-  if (argv.length === 1 && (argv[0] === '--version' || argv[0] === '-V')) {
+  if (argv.length === 1 && ['--version', '-V', '-v'].includes(argv[0] ?? '')) {
     processIo().stdout.write(`${version}\n`);
     return;
   }

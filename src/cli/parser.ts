@@ -1,99 +1,93 @@
 import yargs, { type Argv } from 'yargs';
 import { InputError } from '../errors/input-error.ts';
 import { version } from '../version.ts';
+import { describeBareNumbers } from './bare-numbers.ts';
 import type { Command, Flag } from './command.ts';
 import { commands, type CommandName, type Listed } from './commands/index.ts';
-import {
-  flagWithoutCommand,
-  givenTwice,
-  notOneOf,
-  oneTooMany,
-  unknownCommand,
-  unknownFlag,
-  withoutValue,
-} from './faults.ts';
+import { givenTwice, withoutValue } from './faults.ts';
 import type { Io } from './io.ts';
+import { expandShorthand } from './shorthands.ts';
 import type { ExitCode } from './verdict.ts';
 
 /** The command that the arguments name; undefined when they ask for help or the version of the whole tool. */
-export function namedCommand(argv: readonly string[]): CommandName | undefined {
-  const names = Object.keys(commands);
+export async function namedCommand(argv: readonly string[]): Promise<CommandName | undefined> {
   const [first = ''] = argv;
   const word = general.has(first) ? argv.find((text) => !text.startsWith('-') && text !== 'help') : first;
-  if (word === undefined) return undefined;
-  if (isCommand(word)) return word;
-  throw new InputError([word.startsWith('-') ? flagWithoutCommand(word, names) : unknownCommand(word, names)]);
+  if (word === undefined || isCommand(word)) return word;
+  throw new InputError([(await import('./unknown-command.ts')).describeUnknownCommand(word)]);
 }
 
-const general = new Set(['help', '--help', '-h', '--version', '-V']);
+const versionFlags: readonly string[] = ['--version', '-V', '-v'];
+const general = new Set(['help', '--help', '-h', ...versionFlags]);
 
 const isCommand = (word: string): word is CommandName => Object.hasOwn(commands, word);
 
 /** Prints the help or the version of the whole tool. */
-export async function printGeneral(argv: readonly string[], io: Io): Promise<void> {
-  const wantsVersion = argv[0] === '--version' || argv[0] === '-V';
-  io.stdout.write(wantsVersion ? `${version}\n` : (await import('./help.ts')).renderOverview(io.stdout));
+export async function printGeneral([first = '']: readonly string[], { stdout }: Io): Promise<void> {
+  if (versionFlags.includes(first)) stdout.write(`${version}\n`);
+  else if (first === '-h') stdout.write((await import('./short-help.ts')).renderShortOverview(stdout));
+  else stdout.write((await import('./help.ts')).renderOverview(stdout));
 }
 
 /** Runs one command, or prints its help. */
 export async function runCommand(name: CommandName, argv: readonly string[], io: Io): Promise<ExitCode | undefined> {
   const { line, summary, load }: Listed = commands[name];
   const command = await load();
-  let code: ExitCode | undefined;
-  const words = shielded(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv);
-  if (words.includes('--help') || words.includes('-h')) {
+  const words = shielded(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv).map((word) =>
+    expandShorthand(word, command.flags),
+  );
+  if (words.includes('--help')) {
     io.stdout.write((await import('./help.ts')).renderCommandHelp(commands[name], command, io.stdout));
     return undefined;
   }
+  if (words.includes('-h')) {
+    io.stdout.write((await import('./short-help.ts')).renderShortHelp(name, command, io.stdout));
+    return undefined;
+  }
+  let code: ExitCode | undefined;
   // Run as the default command: after a named one, yargs spends time on a help page that is never shown.
-  const parser = base().command(
-    line.replace(name, () => '$0'),
-    summary,
-    (inner) => declareArguments(inner, command),
-    async (args) => {
-      code = await command.run(args, io);
-    },
-  );
-  const refusing = parser
+  const parser: Argv = base()
+    .command(
+      line.replace(name, () => '$0'),
+      summary,
+      (inner) => declareArguments(inner, command),
+      async (args) => {
+        // JSON on standard output goes to a program, and has each input both as written and as read.
+        const isForProgram = args['format'] === 'json' && typeof args['output'] !== 'string';
+        if (!isForProgram) for (const note of describeBareNumbers(args, command.flags)) io.stderr.write(`${note}\n`);
+        code = await command.run(args, io);
+      },
+    )
     .middleware((args) => {
       unshield(args);
       singleValues(args, command);
     }, true)
     .fail((message: string | undefined, error: Error | undefined) => {
-      throw error !== undefined && error.name !== 'YError' ? error : refusal(message ?? error?.message ?? '', parser);
+      if (error !== undefined && error.name !== 'YError') throw error;
+      throw new Rejection(message ?? error?.message ?? '', parser.parsed === false ? {} : parser.parsed.argv);
     });
-  await parsed(refusing, words.toSpliced(words.indexOf(name), 1), io);
-  return code;
-
-  function refusal(message: string, { parsed: found }: Argv): Error {
-    const args: Readonly<Record<string, unknown>> = found === false ? {} : found.argv;
-    const missing = /^Not enough arguments following: (.+)$/.exec(message)?.[1];
-    if (missing !== undefined) {
-      const flag = command.flags[missing];
-      if (flag !== undefined) return new InputError([withoutValue(missing, flag)]);
-    }
-    const unknown = Object.keys(args).find(
-      (key) => !ours.has(key) && !(key in command.flags) && !(key in command.positionals),
-    );
-    if (unknown !== undefined) return new InputError([unknownFlag(name, asTyped(unknown, words), command)]);
-    for (const [key, { choices = [] }] of Object.entries({ ...command.flags, ...command.positionals })) {
-      const value = args[key];
-      if (choices.length === 0 || typeof value !== 'string' || choices.includes(value)) continue;
-      const fault = notOneOf(key in command.flags ? `--${key}` : name, value, choices.map(String));
-      // One word alone is no choice: it stands before a name, and `systems kafka` left it out.
-      const isLeftOut = key in command.positionals && choices.length === 1;
-      const [example = ''] = command.examples.at(1) ?? [];
-      return new InputError([isLeftOut ? { ...fault, expected: line, example: `dedup-planner ${example}` } : fault]);
-    }
-    const bare = Array.isArray(args['_']) ? args['_'].map(String) : [];
-    const [surplus] = bare;
-    if (surplus !== undefined) return new InputError([oneTooMany(line, surplus, command)]);
-    return new InputError([{ place: `dedup-planner ${name}`, message }]);
+  try {
+    await parsed(parser, words.toSpliced(words.indexOf(name), 1), io);
+    return code;
+  } catch (error) {
+    if (!(error instanceof Rejection || error instanceof InputError)) throw error;
+    const { describeRejection, reviseError } = await import('./usage-errors.ts');
+    const invocation = { name, line, command, words };
+    const rejected =
+      error instanceof InputError ? error : new InputError([describeRejection(error.message, error.args, invocation)]);
+    throw reviseError(rejected, invocation);
   }
 }
 
-/** What yargs adds of its own, and the flags that every command has. */
-const ours = new Set(['_', '--', '$0', 'help', 'h', 'version', 'V']);
+/** Yargs rejected the arguments. It cannot wait for the code that words the error, which is loaded on demand. */
+class Rejection extends Error {
+  readonly args: Readonly<Record<string, unknown>>;
+
+  constructor(message: string, args: Readonly<Record<string, unknown>>) {
+    super(message);
+    this.args = args;
+  }
+}
 
 function base(): Argv {
   return (
@@ -164,11 +158,6 @@ function singleValues(args: Record<string, unknown>, { flags, positionals }: Com
 
 function resolveSynonym(value: string, { synonyms = {} }: Flag): string {
   return Object.entries(synonyms).find(([word]) => word === value)?.[1] ?? value;
-}
-
-function asTyped(name: string, typed: readonly string[]): string {
-  const flag = typed.find((text) => text.startsWith('-') && text.replace(/^-+/, '').split('=')[0] === name);
-  return flag?.split('=')[0] ?? `--${name}`;
 }
 
 async function parsed(parser: Argv, argv: readonly string[], io: Io): Promise<void> {

@@ -34,3 +34,9 @@ export function withPeakFactor(request: ProfileRequest, sources: ProfileSources)
 function rejectPeak({ flag, text }: FlagValue, problem: string, expected: string): InputError {
   return new InputError([{ place: flag, message: `"${text}" ${problem}`, expected, example: `${flag} 3x` }]);
 }
+
+/** Whether a peak has no unit and is too large to be a usual factor. */
+export function isLikelyRate(text: string): boolean {
+  const factor = parseQuantity(text, '1');
+  return factor.ok && factor.value >= 100 && parseQuantity(`${text}/s`, 'msg/s').ok;
+}

@@ -45,7 +45,7 @@ async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
     io.stdout.write((await complete(argv.slice(1))).map((word) => `${word}\n`).join(''));
     return exitCodes.fine;
   }
-  const name = namedCommand(argv);
+  const name = await namedCommand(argv);
   if (name !== undefined) return (await runCommand(name, argv, io)) ?? exitCodes.fine;
   await printGeneral(argv, io);
   return exitCodes.fine;

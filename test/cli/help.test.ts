@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { commands } from '../../src/cli/commands/index.ts';
+import { commonFlags } from '../../src/cli/short-help.ts';
 import { version } from '../../src/version.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { runInMemory } from './program.ts';
@@ -11,6 +12,12 @@ const proseLines = (help: string): string[] => help.split('\n').filter((line) =>
 test('--version is that of package.json', async () => {
   expect(version).toBe(manifest.version);
   expect(await runInMemory(['--version'])).toEqual({ code: 0, stdout: `${version}\n`, stderr: '' });
+});
+
+test('-h names every command on one screen', async () => {
+  const { stdout } = await runInMemory(['-h']);
+  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
+  expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(Object.keys(commands)));
 });
 
 test('without arguments it teaches on standard error, with exit code 2', async () => {
@@ -73,9 +80,19 @@ describe.each(Object.entries(commands))('%s --help', (name, { load }) => {
   });
 
   test('fits 80 columns, and stays English whatever the system speaks', async () => {
-    const { stdout } = await runInMemory([name, '-h'], { env: { LC_ALL: 'de_DE.UTF-8' } });
+    const { stdout } = await runInMemory([name, '--help'], { env: { LC_ALL: 'de_DE.UTF-8' } });
     for (const line of proseLines(stdout)) expect(line.length).toBeLessThanOrEqual(80);
     expect(stdout).toContain('Show help');
+  });
+
+  test('has a short form that fits one screen and points to it', async () => {
+    const { code, stdout } = await runInMemory([name, '-h']);
+    expect(code).toBe(0);
+    expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
+    for (const line of proseLines(stdout)) expect(line.length).toBeLessThanOrEqual(80);
+    expect(stdout).toContain(`dedup-planner ${name} --help`);
+    const listed: Readonly<Record<string, readonly string[] | undefined>> = commonFlags;
+    for (const flag of listed[name] ?? Object.keys((await load()).flags)) expect(stdout).toContain(`--${flag} `);
   });
 
   test('is what help and its name print as well', async () => {

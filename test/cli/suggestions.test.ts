@@ -113,7 +113,7 @@ test('the flags that errors of plan suggest are accepted', async () => {
   const cwd = createProject({ 'work/infra/queue.tf': queue('orders') });
   const rejected: string[] = [];
   for (const example of flags) {
-    const rate = example.startsWith('--throughput') ? '' : '--throughput 5/s';
+    const rate = /^--(?:set workload\.)?throughput/.test(example) ? '' : '--throughput 5/s';
     const schema = example.startsWith('--table') ? '--from db' : '';
     const { code, stderr } = await paste(`plan ${rate} ${schema} ${example}`, cwd);
     if (code > 1) rejected.push(`${example}: ${stderr}`);

@@ -1,6 +1,6 @@
 import { InputError } from '../../errors/input-error.ts';
 import { inputAt, inputPaths, type Profile } from '../../model/inputs.ts';
-import { listKnownFigures, plan } from '../../model/index.ts';
+import { listKnownFigures, plan, ruleCatalogue } from '../../model/index.ts';
 import { selectedSheetFor } from '../../model/explore.ts';
 import { sections } from '../../profile/keys.ts';
 import { searchNames } from '../../profile/search.ts';
@@ -16,7 +16,7 @@ export const explain = command({
   positionals: {
     FIGURE: {
       type: 'string',
-      describe: 'A metric id, a profile key, or words to search for. Omit it to list all metrics.',
+      describe: 'A metric id, a profile key, a rule id, or words to search for. Omit it to list all metrics.',
     },
     ...profilePositional,
   },
@@ -25,9 +25,12 @@ export const explain = command({
     ['explain inbox.bytes --preset payments-ledger', 'Show how the inbox size is computed'],
     ['explain --preset payments-ledger', 'List every metric with its value'],
     ["explain 'visibility timeout'", 'Search inputs and metrics; no profile is needed'],
+    ['explain window.not-covered', 'Show the rule behind a finding'],
   ],
   run: (args, io) => {
     const id = args.FIGURE && io.deprecations.resolvePath(args.FIGURE);
+    const rule = ruleCatalogue.find((candidate) => candidate.id === id);
+    if (rule !== undefined) return report({ document: 'rules', read: () => rule, compute: (shown) => shown }, args, io);
     if (id !== undefined && inputAt(id) === undefined && !listKnownFigures().has(id) && !costFigure.test(id)) {
       return report({ document: 'search', read: () => id, compute: search }, args, io);
     }
@@ -54,12 +57,16 @@ function search(query: string): SearchResult {
   const looksLikeId = query.includes('.') && !sections.has(query);
   const matches = looksLikeId ? [] : searchNames(query);
   if (matches.length > 0) return { query, matches };
-  const suggestion = suggestId(query, [...listKnownFigures().keys(), ...inputPaths]);
+  const suggestion = suggestId(query, [
+    ...listKnownFigures().keys(),
+    ...inputPaths,
+    ...ruleCatalogue.map(({ id }) => id),
+  ]);
   throw new InputError([
     {
       place: 'explain',
       message: `no metric or input matches "${query}"`,
-      expected: 'a metric id, a profile key, or words to search for',
+      expected: 'a metric id, a profile key, a rule id, or words to search for',
       example: 'dedup-planner explain backlog',
       ...(suggestion !== undefined && { suggestion }),
     },

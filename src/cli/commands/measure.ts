@@ -80,6 +80,7 @@ export const measure = command({
       type: 'string',
       group: 'Load',
       describe: 'Fraction of the rows that each cleanup deletes during --churn.',
+      unit: 'share',
       example: '1 in 24',
       defaultDescription: '1 in 24',
     },

@@ -33,7 +33,7 @@ export const plan = command({
     ...failOnFlag,
   },
   examples: [
-    ['plan --throughput 2000/s --rebalance-rate 20/day --window 7d', 'Plan from flags alone'],
+    ['plan --source kafka --database postgres --throughput 2000/s', 'Plan from flags alone'],
     ['plan --preset payments-ledger --window 24h', 'Override one value of a preset'],
     ['plan service.yaml --full', 'Show every metric, condition and reason'],
     ['plan service.yaml --set consumer.movedShare=25%', 'Override a key that has no flag'],

@@ -17,7 +17,11 @@ export const malformedFlags: readonly MalformedRun[] = [
     argv: ['presets', '--format', 'json'],
     says: ['--format: unknown option for presets'],
   },
-  { what: 'a key as a flag', argv: ['plan', '--inbox.window', '7d'], says: ['--inbox.window', '--set inbox.window='] },
+  {
+    what: 'a key as a flag',
+    argv: ['plan', '--source.lease', '7d'],
+    says: ['--source.lease', '--set source.lease=7d'],
+  },
   { what: 'an unknown short flag', argv: ['plan', '-x'], says: ['-x: unknown option for plan'] },
   { what: 'a flag without a value at the end', argv: ['plan', '--window'], says: ['--window', '--window 7d'] },
   {
