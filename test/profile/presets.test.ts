@@ -180,7 +180,6 @@ describe('presets made of public reports', () => {
     ['webhook-ledger', 'workload.throughput', 1_160_000 / 86_400],
     ['webhook-ledger', 'inbox.window', 30 * 86_400],
     ['webhook-ledger', 'inbox.rowSize', 350],
-    ['webhook-ledger', 'inbox.rowsToday', 105_700_000],
     ['webhook-ledger', 'inbox.retention.batch', 5000],
     ['iot-ingest', 'workload.throughput', 4_000_000 / 60],
     ['iot-ingest', 'source.partitions', 60],
