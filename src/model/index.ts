@@ -25,7 +25,7 @@ export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/f
 export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
-export { type Assumption, rankAssumptions } from './plan/assumptions.ts';
+export { type Assumption, weighAssumptions } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
 export { listKnownFigures } from './plan/known-figures.ts';
 export { plan, planCorrected, type PlanOptions } from './plan/plan.ts';

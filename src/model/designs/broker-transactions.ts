@@ -27,7 +27,7 @@ export const brokerTransactions: Design = {
   where: 'in the broker',
   window: 'not needed: offsets and output commit together',
   covers: 'writes to the same cluster only',
-  uncovered: 'database writes, external calls, and readers that use read_uncommitted',
+  uncovered: 'database writes and external calls; readers that use read_uncommitted',
   missedResends: 'upstream and outbox relay resends in the input',
   conditions: (context) => [
     {
@@ -43,7 +43,7 @@ export const brokerTransactions: Design = {
     practice(context, 'practices.readers', ['read-committed'], {
       id: 'readers-read-committed',
       text: 'Every reader of the output uses read_committed.',
-      brief: 'isolation.level=read_committed on every reader',
+      brief: 'isolation.level=read_committed',
     }),
     practice(context, 'practices.transactionalId', ['stable-per-instance'], {
       id: 'one-transactional-id-an-instance',

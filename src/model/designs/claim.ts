@@ -28,7 +28,6 @@ const isFenced: Condition = {
 const heldClaimWaits: Condition = {
   id: 'held-claim-is-retried',
   text: 'A message whose claim another worker holds is not acknowledged, and is retried after the claim expires.',
-  brief: 'no acknowledgement while another worker holds the claim',
   holds: undefined,
 };
 
@@ -38,9 +37,9 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
   const isLost = deliversOnce(profile);
   const isShort = (value('window.coverage') ?? 1) < 1;
   return {
-    headline: `Claim each message key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards. Another worker takes over a claim after {claim.expiry}.`,
+    headline: `Claim each message key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards. Skip completed keys. Retry held ones: a claim expires after {claim.expiry}.`,
     reason: isCall
-      ? 'If the provider accepts an idempotency key, send one: that is safer (effect.idempotencyKeyWindow).'
+      ? 'An idempotency key at the provider is safer (effect.idempotencyKeyWindow).'
       : 'An inbox table in the database of the effect would be safer.',
     reasons: [
       `This removes resends and the redeliveries of completed messages. ${isLost ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} ${isCall ? 'a call' : 'an effect'} that a crash interrupts can be ${isLost ? 'lost' : 'repeated'}.`,
@@ -75,7 +74,8 @@ export const claim: Design = {
   where: "in a store outside the effect's transaction",
   window: 'the dedup window',
   covers: 'any effect, unless a crash interrupts it',
-  uncovered: 'a crash between the effect and the completion of its claim; duplicates after the window',
+  uncovered:
+    'a crash before the claim is marked complete, which repeats the effect; duplicates whose key has expired or changed',
   conditions: (context) => [
     windowCoversTheHorizons(context),
     uniqueAtCommit(context),

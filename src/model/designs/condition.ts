@@ -99,14 +99,11 @@ export function effectIsTransactional(context: DesignContext, design: DesignId):
   };
 }
 
-export const businessKey = (context: DesignContext): Condition => ({
-  ...practice(context, 'practices.key', ['business'], {
+export const businessKey = (context: DesignContext): Condition =>
+  practice(context, 'practices.key', ['business'], {
     id: 'business-key-before-first-attempt',
     text: 'The key identifies the business operation and is created before the first attempt.',
-    brief: 'the same key in every resend',
-  }),
-  risk: 'resends with a new key',
-});
+  });
 
 export const uniqueAtCommit = (context: DesignContext): Condition =>
   practice(context, 'practices.uniqueness', ['constraint'], {

@@ -50,7 +50,6 @@ export function eventTimeIsStable({ profile }: DesignContext): Condition {
   return {
     id: 'partition-time-is-stable',
     text: 'Rows are partitioned by an event time that is identical in every resend.',
-    brief: 'the same event time in every resend',
     risk: 'resends with a new event time',
     step: 'correct',
     ...(verdict.holds === false ? verdict : { holds: isStable }),
@@ -82,7 +81,7 @@ export const keyedInbox: Design = {
   where: "in the effect's database",
   window: 'the dedup window',
   covers: 'writes in the same database only',
-  uncovered: 'duplicates after the window; calls outside the transaction',
+  uncovered: 'duplicates whose key has expired or changed; calls outside the transaction',
   conditions,
   drawback: (context) =>
     `Stores ${rowsAndBytes(context, 'inbox.rows', 'inbox.plainBytes')}, and writes {design.keyedInbox.writesPerSecond} for its inserts and deletes.`,

@@ -47,7 +47,7 @@ export function commitsInOrder({ profile }: DesignContext): Condition {
     id: 'commits-in-order',
     step: 'correct',
     text: 'The records of a partition are committed in order.',
-    brief: 'in-order commits per partition',
+    risk: 'parallel work in a partition',
     ...(parallel === undefined && !profile.inputs.has('practices.handsOff') ? { holds: undefined } : unless(parallel)),
   };
 }
@@ -58,8 +58,7 @@ export function staysOnOneLog({ profile }: DesignContext): Condition {
     id: 'stays-on-one-log',
     step: 'correct',
     text: 'Consumers do not fail over to another cluster, where offsets differ.',
-    brief: 'no cluster failover',
-    risk: 'failover to another cluster',
+    risk: 'cluster failover',
     ...(failsOver === undefined ? { holds: undefined } : unless(failsOver ? because('source.failover') : undefined)),
   };
 }

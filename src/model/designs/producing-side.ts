@@ -118,7 +118,7 @@ export const shortWindowKeys: Mechanism = {
   tables: [shortTable],
   where: 'a small table of recent keys',
   window: 'keys for the longest resend delay, plus a margin',
-  leaves: 'resends after the window',
+  leaves: 'resends whose key has expired or changed',
   conditions: (context) => [businessKey(context), ...listRetentionConditions(context)],
   crossings: () => [keyTableCrossing('producer.upstreamHorizon')],
 };

@@ -90,7 +90,8 @@ export const externalKeyStoredResults: Design = {
   tables: [callsTable],
   where: 'at the provider, and a stored result for each call',
   window: "the provider's retention of keys, and the window of the stored results",
-  uncovered: 'a call whose result was not stored and that is repeated after its key has expired',
+  uncovered:
+    "a call that is repeated with a new key, or after the provider's key has expired and without a stored result",
   conditions: (context) => [
     ...keyConditions(context),
     resultIsStored(context),

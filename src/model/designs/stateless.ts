@@ -92,7 +92,7 @@ export const naturalIdempotence: Design = {
   where: 'none',
   window: 'no expiry',
   covers: 'this effect; a version also survives reordering',
-  uncovered: "the handler's other calls, messages and counters, and stale values if writes carry no version",
+  uncovered: "the handler's other calls, messages and counters; stale values, if writes carry no version",
   conditions: (context) => [
     {
       id: 'effect-is-idempotent',

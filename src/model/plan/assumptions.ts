@@ -1,15 +1,17 @@
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
-import type { InputPath, QuantityPath } from '../inputs/index.ts';
+import type { QuantityPath } from '../inputs/index.ts';
 import { isOpen, quantity } from '../inputs/profile.ts';
+import { isBusy } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
+import { rowSizeBasis } from '../tables/row-size-basis.ts';
 import { withUsedDefaults } from './used-inputs.ts';
 
 /** Something that a plan takes for granted about the service. */
 export interface Assumption {
-  /** The inputs that state it, the main one first. */
-  readonly inputs: readonly InputPath[];
+  /** The input that states it. */
+  readonly input: string;
   /** A template: a sentence without its period. */
   readonly text: string;
   /** How much another value changes the answer: 1 if it doubles a result. */
@@ -27,12 +29,12 @@ const quantities: readonly (readonly [QuantityPath, string])[] = [
   ['horizons.redelivery', 'Redeliveries end after {horizons.redelivery}'],
   ['source.retention', 'The source retains messages for {source.retention}'],
   ['effect.idempotencyKeyWindow', 'The provider retains a key for {effect.idempotencyKeyWindow}'],
-  ['inbox.rowSize', 'A row takes {inbox.rowSize}'],
-  ['inbox.key.length', 'A key has {inbox.key.length}'],
+  ['inbox.rowSize', 'The table takes {inbox.rowSize}'],
+  ['inbox.key.length', 'Keys are {inbox.key.length} long'],
   ['workload.peakFactor', 'The peak is {workload.peakFactor} times the mean'],
   ['consumer.commitInterval', 'Offsets are committed every {consumer.commitInterval}'],
-  ['consumer.rebalanceRate', 'Rebalances happen at {consumer.rebalanceRate}'],
-  ['consumer.crashRate', 'Consumers crash at {consumer.crashRate}'],
+  ['consumer.rebalanceRate', 'The rebalance rate is {consumer.rebalanceRate}'],
+  ['consumer.crashRate', 'The consumer crash rate is {consumer.crashRate}'],
   ['producer.retryRate', 'The producer retries {producer.retryRate} of its sends'],
   ['producer.upstreamRetryRate', 'Callers resend {producer.upstreamRetryRate} of messages'],
 ];
@@ -52,7 +54,7 @@ function listResults({ figures }: Plan, design: Design): readonly (readonly [id:
   return [
     [designFigure(design, 'bytes'), 1],
     ['duplicates.total', 0.6],
-    ['traffic.peakPerSecond', hasLoad || figures.has('provision.peakWriteUnits') ? 0.5 : 0],
+    ['traffic.peakPerSecond', hasLoad || figures.has('provision.peakWriteUnits') ? 0.7 : 0],
   ];
 }
 
@@ -71,7 +73,10 @@ function weigh(plan: Plan, design: Design, { value }: DesignContext): number {
 
 function listQuantities(plan: Plan, design: Design): readonly Assumption[] {
   const used = withUsedDefaults(plan);
+  // A row is sized either from its key or as a whole.
+  const unread = rowSizeBasis(plan.profile) === 'modelled' ? 'inbox.rowSize' : 'inbox.key.length';
   return quantities.flatMap(([input, words]) => {
+    if (input === unread) return [];
     const decision = plan.decisions.find((each) => each.input === input && each.kind === 'assumed');
     const value = decision?.value ?? (isAssumed(plan, input) ? quantity(used, input) : undefined);
     if (typeof value !== 'number' || value === 0) return [];
@@ -80,23 +85,27 @@ function listQuantities(plan: Plan, design: Design): readonly Assumption[] {
     // The retention of a log is already named as the replay that it allows.
     const isRepeated = input === 'source.retention' && plan.decisions.some((each) => each.input === 'horizons.replay');
     const weight = isRepeated ? 0 : weigh(plan, design, evaluateWith(plan.profile, { [input]: 2 * value }));
-    return { inputs: [input], text, weight };
+    return { input, text, weight };
   });
 }
 
 /** These decide between designs, so they outweigh any quantity. */
-function listChoices({ profile, decisions }: Plan, design: Design): readonly Assumption[] {
+function listChoices({ profile, decisions, findings, figures }: Plan, design: Design): readonly Assumption[] {
   const [isKindOpen, isHarmOpen] = [isOpen(profile, 'effect.kind'), isOpen(profile, 'effect.harm')];
   const retries = decisions.find(({ input }) => input === 'consumer.retryScope');
   const effect: Assumption = isKindOpen
-    ? { inputs: ['effect.kind'], text: 'Each message changes a value such as a balance', weight: 3 }
-    : { inputs: ['effect.harm'], text: 'A duplicate costs money', weight: 0.25 };
+    ? { input: 'effect.kind', text: 'Each message changes a value such as a balance', weight: 3 }
+    : { input: 'effect.harm', text: 'A duplicate costs money', weight: 0.25 };
   const hasState = design.tables.length > 0;
+  // One partition decides only where it limits the consumers.
+  const isLimit =
+    findings.some(({ inputs = [] }) => inputs.includes('source.partitions')) ||
+    isBusy({ value: (id) => figures.get<string>(id)?.value });
   return [
     ...((isKindOpen && design.id !== 'at-least-once') || (isHarmOpen && hasState) ? [effect] : []),
-    ...(retries ? [{ inputs: ['consumer.retryScope'], text: retries.text.slice(0, -1), weight: 2 } as const] : []),
-    ...(decisions.some(({ input }) => input === 'source.partitions') && !hasTable(design, 'offsets')
-      ? [{ inputs: ['source.partitions'], text: 'The log has one partition', weight: 2 } as const]
+    ...(retries ? [{ input: 'consumer.retryScope', text: retries.text.slice(0, -1), weight: 2 } as const] : []),
+    ...(isLimit && decisions.some(({ input }) => input === 'source.partitions') && !hasTable(design, 'offsets')
+      ? [{ input: 'source.partitions', text: 'The log has one partition', weight: 2 } as const]
       : []),
   ];
 }
@@ -105,11 +114,9 @@ function listChoices({ profile, decisions }: Plan, design: Design): readonly Ass
 const leastWeight = 0.1;
 
 /**
- * What the answer for a design rests on, the most influential first. A quantity is weighed by evaluating the plan with
+ * What the answer for a design rests on. A quantity is weighed by evaluating the plan with
  * twice its value.
  */
-export function rankAssumptions(plan: Plan, design: Design): readonly Assumption[] {
-  return [...listChoices(plan, design), ...listQuantities(plan, design)]
-    .filter(({ weight }) => weight >= leastWeight)
-    .toSorted((one, other) => Math.round(20 * other.weight) - Math.round(20 * one.weight));
+export function weighAssumptions(plan: Plan, design: Design): readonly Assumption[] {
+  return [...listChoices(plan, design), ...listQuantities(plan, design)].filter(({ weight }) => weight >= leastWeight);
 }

@@ -89,7 +89,7 @@ function explainUpsert({ profile }: DesignContext): Rationale {
 function explainTransactions(design: Design): Rationale {
   const hasKeys = hasShortWindow(design);
   return {
-    headline: `Input and output are in the same cluster: commit offsets and output in one broker transaction.${hasKeys ? ' Keep the keys of possible resends in a state store.' : ''}`,
+    headline: `Input and output are in the same cluster: commit offsets and output in one broker transaction.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
     reasons: [
       'Removes {duplicates.hop2} without a database, because offsets and output commit together.',
       ...when(hasKeys, 'A resend is a new record to the broker; a state store of {narrowCheck.rows} detects it.'),

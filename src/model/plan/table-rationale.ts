@@ -68,7 +68,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
 
 function weighOffsets({ value }: DesignContext, design: Design): string {
   const isSmaller = (value(designFigure(design, 'bytes')) ?? 0) < (value('inbox.coveringBytes') ?? 0) / 2;
-  return `This needs more code than an inbox table, but ${isSmaller ? 'stores far less' : 'covers a replay of any length'}.`;
+  return `Offsets need more code than an inbox table, but ${isSmaller ? 'far less space' : 'cover a replay of any length'}.`;
 }
 
 /** What the team must write, beyond the one insert of an inbox. */
@@ -118,12 +118,12 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
     : storeOf(profile).scripts === true
       ? `Set each message key and apply the effect in one ${storeName(profile)} script`
       : 'Insert each message key into an inbox table in the same transaction as the effect';
-  const rowByRow = method === 'ttl' ? 'let keys expire by TTL' : 'delete old rows in batches';
-  const cleanup = method === 'drop-partitions' ? 'drop old partitions by event time' : rowByRow;
+  const rowByRow = method === 'ttl' ? 'Let keys expire by TTL' : 'Delete old rows in batches';
+  const cleanup = method === 'drop-partitions' ? 'Drop old partitions by event time' : rowByRow;
   const late =
     method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
-    headline: `${keys}, and ${cleanup}.`,
+    headline: `${keys}, and skip messages whose key exists. ${cleanup}.`,
     reason: weighInbox(context, design, method),
     reasons: [
       ...explainInboxChoice(context, design, method),

@@ -123,7 +123,8 @@ function relieve(start: Trial): Trial {
 /** Below this rate, a commit per message is cheap enough to keep the handler simple. */
 const manyCommits = 5000;
 
-export const isBusy = ({ value }: DesignContext): boolean => (value('traffic.peakPerSecond') ?? 0) > manyCommits;
+export const isBusy = ({ value }: Pick<DesignContext, 'value'>): boolean =>
+  (value('traffic.peakPerSecond') ?? 0) > manyCommits;
 
 /** What a batch saves by a clear margin, as a clause. Without prices, the machine and the data stand in for them. */
 function describeSaving(single: Trial, batched: Trial): string | undefined {

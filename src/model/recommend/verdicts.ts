@@ -74,7 +74,7 @@ const inSeparateStore = {
   summary: 'Each message writes a unique key, separately from its effect; a duplicate finds the key and is skipped.',
   where: "in a store outside the effect's transaction",
   covers: 'any effect, unless the consumer crashes between the two writes',
-  uncovered: 'a crash between the key write and the effect; duplicates after the window',
+  uncovered: 'a crash between the key write and the effect; duplicates whose key has expired or changed',
 };
 
 const lastStepFirst: readonly Rejection['step'][] = ['cost', 'capacity', 'correct', 'possible'];

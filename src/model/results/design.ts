@@ -3,9 +3,9 @@ export interface Condition {
   readonly id: string;
   /** A template, see `Finding`. */
   readonly text: string;
-  /** A few words for the summary, which lists the condition unless the profile confirms it. */
+  /** The setting that meets it. The summary lists it unless the profile confirms it. */
   readonly brief?: string | undefined;
-  /** What a design misses if the condition fails. The summary lists it as not covered, in place of `brief`. */
+  /** What a design misses if the condition fails. The summary lists it as not covered, unless the profile confirms it. */
   readonly risk?: string;
   /** Decided from the profile; `undefined` where only a code review can tell. */
   readonly holds: boolean | undefined;

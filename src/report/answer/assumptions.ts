@@ -1,17 +1,10 @@
-import {
-  type Assumption,
-  type Design,
-  hasShortWindow,
-  type Plan,
-  rankAssumptions,
-  usesWindow,
-} from '../../model/index.ts';
-import { type Inline, joinedByCommas, type Text } from '../content.ts';
-import { levelMarks } from '../sections/findings.ts';
+import { type Assumption, type Design, type Plan, usesWindow, weighAssumptions } from '../../model/index.ts';
+import { constants } from '../../model/inputs.ts';
+import type { Text } from '../content.ts';
 import { asksForDelay } from '../sections/problem.ts';
-import { templateText } from '../template.ts';
+import { sentenceCase, templateText } from '../template.ts';
 
-/** An assumption as a report gives it. */
+/** An assumption in words, with the flag or key that states it. */
 export interface ListedAssumption {
   readonly inputs: readonly string[];
   readonly text: Text;
@@ -29,34 +22,27 @@ export const flagsByInput: Readonly<Record<string, string>> = {
   'inbox.rowSize': '--row-size',
 };
 
-/** What the user types to state these inputs. */
-const nameInputs = (inputs: readonly string[]): readonly Inline[] => [
-  ' (',
-  ...joinedByCommas(inputs.map((input) => ({ code: flagsByInput[input] ?? input }))),
-  ').',
-];
+/** These can come days late. The others outlast only a window that is shorter than usual. */
+const longDelays: ReadonlySet<string> = new Set(['redelivery', 'deadLetter', 'replay']);
 
-type Ranked = Pick<Assumption, 'weight'> & ListedAssumption;
-
-/** A window that covers the known delays is taken to cover the others. This stands for the warnings that ask for them. */
-function assumeDelays(plan: Plan, design: Design): readonly Ranked[] {
-  const [first, second] = plan.unknownDelays;
-  const isWarned = plan.findings.some(asksForDelay);
-  if (first === undefined || (!isWarned && (!usesWindow(design) || hasShortWindow(design)))) return [];
-  const labels = [first.label, ...(second === undefined ? [] : [second.label])];
-  const subject = plan.unknownDelays.length > 2 ? 'duplicate' : labels.join(' or ');
-  const text = `No ${subject} ${subject === 'duplicate' ? 'comes' : 'come'} after the window`;
-  const mark: readonly Inline[] = isWarned ? [{ strong: `${levelMarks.warning} `, tone: 'warning' }] : [];
-  return [{ inputs: [], text: [...mark, text, ...nameInputs([first.input])], weight: isWarned ? 4 : 0.2 }];
+/** A window is taken to cover the unknown delays. This stands for the warnings that ask for them. */
+function assumeDelays({ unknownDelays, findings, figures }: Plan, design: Design): readonly Assumption[] {
+  if (findings.some(asksForDelay)) {
+    const input = unknownDelays[0]?.input ?? 'source.deliveries';
+    return [{ input, text: 'Duplicates come before their key expires', weight: 4 }];
+  }
+  const isShort = (figures.get('window.effective')?.value ?? Infinity) < constants.usualWindow.value;
+  const delay = usesWindow(design) ? unknownDelays.find(({ id }) => isShort || longDelays.has(id)) : undefined;
+  return delay
+    ? [{ input: delay.input, text: `${sentenceCase(delay.label)} come before keys expire`, weight: 0.3 }]
+    : [];
 }
 
-/** What the answer for a design assumes, the most influential first, each with the flag or key that states it. */
-export function listAssumptions(plan: Plan, design: Design): readonly ListedAssumption[] {
-  const ranked = rankAssumptions(plan, design).map(({ inputs, text, weight }): Ranked => {
-    return { inputs, weight, text: [templateText(text, plan), nameInputs(inputs)].flat() };
-  });
-  const [delays] = assumeDelays(plan, design);
-  if (delays === undefined) return ranked;
-  const heavier = ranked.filter(({ weight }) => weight >= delays.weight);
-  return [...heavier, delays, ...ranked.slice(heavier.length)];
-}
+/** What the answer for a design assumes, the most influential first. Nearly equal weights keep their order. */
+export const listAssumptions = (plan: Plan, design: Design): readonly ListedAssumption[] =>
+  [...weighAssumptions(plan, design), ...assumeDelays(plan, design)]
+    .toSorted((one, other) => Math.round(20 * other.weight) - Math.round(20 * one.weight))
+    .map(({ input, text }) => ({
+      inputs: [input],
+      text: [templateText(text, plan), ' (', { code: flagsByInput[input] ?? input }, ').'].flat(),
+    }));

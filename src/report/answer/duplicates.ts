@@ -1,5 +1,5 @@
 import type { Plan } from '../../model/index.ts';
-import type { Cell, Inline, Text } from '../content.ts';
+import type { Amount, Cell, Inline, Text } from '../content.ts';
 import { listCauses } from '../sections/duplicates.ts';
 import { labelLine, type Part } from './parts.ts';
 
@@ -12,7 +12,7 @@ interface Cause {
   readonly counts: Counts;
 }
 
-/** The largest first, if there are more than the table has rows for. */
+/** The smallest of more causes share a row. */
 const mostCauses = 4;
 
 const sumCounts = (causes: readonly Cause[]): Counts =>
@@ -21,26 +21,36 @@ const sumCounts = (causes: readonly Cause[]): Counts =>
     return known.length === 0 ? undefined : known.reduce((sum, count) => sum + count, 0);
   });
 
-/** The causes with duplicates. All are rounded to the same place, so that a column adds up. */
 function listCounted(plan: Plan): readonly Cause[] {
   const read = (id: string): number | undefined =>
     plan.unbounded.includes(id) ? Infinity : plan.figures.get(id)?.value;
-  const causes = listCauses(plan)
+  return listCauses(plan)
     .map(({ words, ids }) => ({ label: words, ids, counts: ids.map(read) }))
     .filter(({ counts }) => counts.some((count = 0) => count > 0));
+}
+
+/** Rounds all counts to the same place, so that each column adds up. One that would vanish stays above zero. */
+function roundAlike(causes: readonly Cause[]): readonly Cause[] {
   const [mean = 0] = sumCounts(causes);
-  const scale = mean >= 100 || mean === 0 ? 1 : mean >= 10 ? 10 : 100;
+  const scale = mean >= 100 ? 1 : mean >= 10 ? 10 : 100;
   const round = (count: number | undefined): number | undefined =>
-    count === undefined ? undefined : Math.round(count * scale) / scale || (count > 0 ? Number.MIN_VALUE : 0);
+    count === undefined || count === 0 ? count : Math.round(count * scale) / scale || Number.MIN_VALUE;
   return causes.map((cause) => ({ ...cause, counts: cause.counts.map(round) }));
 }
 
-function printCount(count: number | undefined, figure: string | undefined): Inline {
+const toAmount = (value: number, figure: string | undefined): Amount => ({
+  value,
+  unit: 'msg/day',
+  bare: true,
+  ...(figure !== undefined && { figure }),
+});
+
+function printCell(count: number | undefined, figure: string | undefined): Cell {
   if (count === undefined) return '–';
   if (count === Infinity) return 'unbounded';
-  if (count > 0 && count < 0.01) return '<1';
+  if (count > 0 && count < 0.005) return '<1';
   const value = Math.round(count * 100) / 100;
-  return { value, unit: 'msg/day', bare: true, exact: true, ...(figure !== undefined && { figure }) };
+  return { ...toAmount(value, figure), ...(!Number.isInteger(value) && { exact: true }) };
 }
 
 const totalIds = ['duplicates.total', 'duplicates.worst'];
@@ -52,23 +62,27 @@ function describeInProse(causes: readonly Cause[], unknown: string): Text {
   const [mean = 0, worst = 0] = sumCounts(causes);
   const [largest] = causes.toSorted(bySize);
   const source = `${causes.length > 1 ? ', most' : ''} from ${largest?.label ?? ''}`;
-  const count = (value: number, id: string | undefined): readonly Inline[] =>
-    value === Infinity ? ['An unbounded number'] : [printCount(value, id), ' per day'];
-  const atWorst = worst === Infinity ? [' (unbounded at worst)'] : [' (', printCount(worst, totalIds[1]), ' at worst)'];
+  const count = (value: number, id: string | undefined): readonly Inline[] => {
+    if (value === Infinity) return ['An unbounded number'];
+    return value < 1 ? ['Less than 1 per day'] : [toAmount(value, id), ' per day'];
+  };
+  const upper: Inline = worst === Infinity ? 'unbounded' : toAmount(worst, totalIds[1]);
   return [
     ...(mean > 0 ? count(mean, totalIds[0]) : [...count(worst, totalIds[1]), ' at worst']),
-    ...(mean >= 0.01 && worst > mean ? atWorst : []),
+    ...(mean > 0 && worst > Math.max(1, 1.01 * mean) ? [' (', upper, ' at worst)'] : []),
     `${source}${unknown === '' ? '' : `, ${unknown}`}.`,
   ];
 }
 
 /** Duplicates per day by cause, if any rate is known: a table or, for one cause or in brief, a line. */
 export function summarizeDuplicates(plan: Plan, isBrief: boolean): Part | undefined {
-  const causes = listCounted(plan);
-  if (causes.length === 0) return undefined;
+  const counted = listCounted(plan);
+  if (counted.length === 0) return undefined;
   const names = plan.unknownCauses.map(({ words }) => words);
-  const unknown = names.length === 0 ? '' : `plus ${names.length > 2 ? 'causes with no rate' : names.join(' and ')}`;
-  if (isBrief || causes.length === 1) return labelLine('duplicates', 'Duplicates', [describeInProse(causes, unknown)]);
+  const unknown = names.length === 0 ? '' : `plus ${names.length > 2 ? 'causes of unknown rate' : names.join(' and ')}`;
+  if (isBrief || counted.length === 1)
+    return labelLine('duplicates', 'Duplicates', [describeInProse(counted, unknown)]);
+  const causes = roundAlike(counted);
   const others = causes.length > mostCauses ? causes.toSorted(bySize).slice(mostCauses - 1) : [];
   const rows: readonly Cause[] = [
     ...causes.filter((cause) => !others.includes(cause)),
@@ -77,7 +91,7 @@ export function summarizeDuplicates(plan: Plan, isBrief: boolean): Part | undefi
   ];
   const toCells = ({ label, ids, counts }: Cause): Cell[] => [
     label,
-    ...counts.map((count, column) => printCount(count, ids[column])),
+    ...counts.map((count, column) => printCell(count, ids[column])),
     ...(unknown === '' ? [] : [ids === totalIds ? unknown : '']),
   ];
   return {

@@ -1,5 +1,4 @@
 import { designOf, type DesignVerdict, type Gate, type Plan, planCorrected } from '../../model/index.ts';
-import type { Text } from '../content.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { type ListedAssumption, listAssumptions } from './assumptions.ts';
@@ -31,11 +30,9 @@ function findSubject({ designs, review, recommendation }: Plan): DesignVerdict |
   return designs.find((verdict) => verdict.key === key);
 }
 
-/** Load and price are those of the user's design, which is said where the summary has two. */
-function attribute({ review }: Plan, [first, ...rest]: readonly Text[]): readonly Text[] {
-  if (first === undefined) return [];
-  return [review?.rejection === undefined ? first : ['For your design: ', first].flat(), ...rest];
-}
+/** Load and price are those of the user's design, which the label says where the summary has two. */
+const attribute = ({ review }: Plan, label: string): string =>
+  review?.rejection === undefined ? label : `Your ${label.toLowerCase()}`;
 
 function addRemark(size: Part | undefined, remark: string): Part | undefined {
   return size?.kind === 'line' ? { ...size, sentences: [[...size.sentences, ` ${remark}`].flat()] } : size;
@@ -51,19 +48,20 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
   const subject = findSubject(plan);
   const assumptions = listAssumptions(plan, designOf(subject ?? plan.recommendation));
   const assumed = assumptions.slice(0, mostAssumed);
+  const assumedInputs = new Set(assumed.flatMap(({ inputs }) => inputs));
   // Without a named broker, the comparison of causes and designs is the question.
   const isBrief = problem !== undefined && stated.systems.length > 0;
   const size = summarizeSizes(stated, plan, !isBrief);
-  const isSmall = size?.kind === 'line' && isNegligible(plan);
+  const isSmall = size?.kind === 'line' && size.sentences.length === 1 && isNegligible(plan);
   const hasLoad = !isSmall && problem === undefined && subject?.key === plan.assessment.key;
   const parts = present([
     ...listProblems(stated),
-    ...listRecommendations(stated, plan, new Set(assumed.flatMap(({ inputs }) => inputs))),
+    ...listRecommendations(stated, plan, assumedInputs),
     problem?.fix?.duplicates === undefined ? summarizeDuplicates(stated, isBrief) : undefined,
     isSmall ? addRemark(size, 'The added load is negligible.') : size,
-    labelLine('load', 'Load', hasLoad ? attribute(plan, summarizeLoad(plan)) : []),
-    labelLine('request', 'Growth', attribute(plan, summarizeGrowth(plan))),
-    labelLine('cost', 'Cost', attribute(plan, summarizeCost(plan, size?.kind !== 'table'))),
+    labelLine('load', attribute(plan, 'Load'), hasLoad ? summarizeLoad(plan, assumedInputs) : []),
+    labelLine('request', attribute(plan, 'Growth'), summarizeGrowth(plan)),
+    labelLine('cost', attribute(plan, 'Cost'), summarizeCost(plan, size?.kind !== 'table')),
     labelLine('configure', 'Configure', subject && problem === undefined ? listSettings(subject) : []),
     labelLine('not-covered', 'Not covered', subject ? listUncovered(plan, subject) : []),
     labelLine(

@@ -1,34 +1,30 @@
 import type { DesignVerdict, Plan } from '../../model/index.ts';
-import { amountOf, type Inline, joinedByCommas, type Text } from '../content.ts';
+import { type Inline, joinedByCommas, type Text } from '../content.ts';
 import { present, sentenceCase } from '../template.ts';
 
 /** The settings that a design needs, unless the profile confirms them. */
 export function listSettings({ conditions }: DesignVerdict): readonly Text[] {
-  const open = conditions.flatMap(({ brief, risk, holds }) =>
-    holds === true || risk !== undefined ? [] : (brief ?? []),
+  const clauses = conditions.flatMap(({ brief, holds }) =>
+    holds === true || brief === undefined ? [] : { code: brief },
   );
-  const clauses = open.map((brief): Text => (/^[\w.]+=\w+$/.test(brief) ? { code: brief } : brief));
   return clauses.length === 0 ? [] : [joinedByCommas(clauses)];
 }
 
-/** The messages per day that a design loses, or lets through although it does remove others. */
-function countResidual(plan: Plan, { figures, guarantee }: DesignVerdict): readonly Inline[] {
-  const [producers, consumers, lost] = [figures.hop1Left, figures.hop2Left, figures.lost].map(
-    (id) => amountOf(plan, id ?? '')?.value ?? 0,
-  );
-  const missed = (producers ?? 0) + (consumers ?? 0);
-  const atRisk = missed + (lost ?? 0);
-  // Without any protection, the duplicates above are the count.
-  if (atRisk === 0 || missed >= (plan.figures.get('duplicates.total')?.value ?? 0) * 0.999) return [];
+/** The messages per day that a design loses, or lets through although it removes others. */
+function countResidual(plan: Plan, { id, figures, guarantee }: DesignVerdict): readonly Inline[] {
+  const read = (metric: string | undefined): number => plan.figures.get(metric ?? '')?.value ?? 0;
+  const repeated = Math.max(read(figures.hop2Left), id === 'claim' ? read('claim.repeatedPerDay') : 0);
+  const [missed, lost] = [read(figures.hop1Left) + repeated, read(figures.lost)];
+  // If a design removes nothing, the duplicates above are its count.
+  if (missed + lost === 0 || (lost === 0 && missed === read('duplicates.total') && id !== 'claim')) return [];
   const isCertain = lost === 0 && guarantee !== 'separate-store';
-  return [isCertain ? ' Applied twice: ' : ' At risk: up to ', { value: atRisk, unit: 'msg/day' }, '.'];
+  return [isCertain ? ' Applied twice: ' : ' At risk: up to ', { value: missed + lost, unit: 'msg/day' }, '.'];
 }
 
 /** What a design does not protect against, with the conditions that only a code review can confirm. */
 export function listUncovered(plan: Plan, verdict: DesignVerdict): readonly Text[] {
+  // Its headline says that it covers nothing.
+  if (verdict.key === 'atLeastOnce') return [];
   const risks = verdict.conditions.map(({ risk, holds }) => (holds === true ? undefined : risk));
-  const clauses = [verdict.uncovered, ...present(risks)]
-    .join('; ')
-    .replace('a new key; resends with a new', 'a new key or');
-  return [[`${sentenceCase(clauses)}.`, ...countResidual(plan, verdict)]];
+  return [[`${sentenceCase([verdict.uncovered, ...present(risks)].join('; '))}.`, ...countResidual(plan, verdict)]];
 }

@@ -1,9 +1,9 @@
 import { countShards, designOf, type DesignResources, hasShortWindow, type Plan } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
-import { amountOf, type Inline, type Text } from '../content.ts';
+import { amountOf, type Inline, plainText, type Text } from '../content.ts';
 import { describeBill, headlinePrice, printCost } from '../sections/cost.ts';
 import { describeLoad } from '../sections/load.ts';
-import { present } from '../template.ts';
+import { present, templateText } from '../template.ts';
 import { findPrice } from './sizes.ts';
 
 const findSelected = ({ provisioning }: Plan): DesignResources | undefined =>
@@ -23,30 +23,34 @@ export function isNegligible(plan: Plan): boolean {
 }
 
 /** What to provision and, if an outage makes that much more than the usual size, why. */
-function describeSpace(plan: Plan, { dataBytes = 0, diskBytes, memoryBytes }: DesignResources): readonly Inline[] {
+function describeSpace(
+  plan: Plan,
+  { dataBytes = 0, diskBytes, memoryBytes }: DesignResources,
+  assumed: ReadonlySet<string>,
+): readonly Inline[] {
   const space = diskBytes ?? memoryBytes;
-  // An offset table alone is too small to mention.
-  if (space === undefined || space < 1e6) return [];
-  const shards = countShards(plan.profile) > 1 ? ' per shard' : '';
   const usual = hasShortWindow(designOf(plan.assessment)) ? amountOf(plan, 'narrowCheck.bytes') : undefined;
   const grows = usual !== undefined && plan.figures.has('narrowCheck.backlogRows') && dataBytes > 1.2 * usual.value;
-  return [
-    ...(grows ? ['An outage grows the keys to ', toBytes(dataBytes), '; provision '] : ['Provision ']),
-    toBytes(space),
-    ` of ${diskBytes === undefined ? 'RAM' : 'disk'}${shards}.`,
-  ];
+  if (space === undefined || (diskBytes !== undefined && space < negligible.bytes && !grows)) return [];
+  const medium = ` of ${diskBytes === undefined ? 'RAM' : 'disk'}${countShards(plan.profile) > 1 ? ' per shard' : ''}`;
+  const outage = assumed.has('horizons.outage') ? ' in an outage' : ' after {horizons.outage} of outage';
+  const peak: readonly Text[] = grows ? [': keys reach ', toBytes(dataBytes), templateText(outage, plan)] : [];
+  return ['Provision ', toBytes(space), medium, ...peak, '.'].flat();
 }
 
 /** What the selected design needs of its store. */
-export function summarizeLoad(plan: Plan): readonly Text[] {
+export function summarizeLoad(plan: Plan, assumed: ReadonlySet<string>): readonly Text[] {
   const selected = findSelected(plan);
   if (selected === undefined) return [];
-  const space = describeSpace(plan, selected);
+  const space = describeSpace(plan, selected, assumed);
   const { peakWriteUnits } = selected;
   const units: readonly Inline[] =
     peakWriteUnits === undefined ? [] : [{ value: Math.ceil(peakWriteUnits), unit: '1' }, ' write units/s, '];
   const work = describeLoad(plan);
-  return present([space.length === 0 ? undefined : space, work && ['At peak: ', units, work].flat()]);
+  return present([
+    space.length === 0 ? undefined : space,
+    work && [plan.provisioning.machine ? 'At peak, with the effect: ' : 'At peak: ', units, work].flat(),
+  ]);
 }
 
 /** @param withPrice whether no table has the price */
@@ -54,8 +58,9 @@ export function summarizeCost(plan: Plan, withPrice: boolean): readonly Text[] {
   const bill = describeBill(plan);
   if (bill === undefined) return [];
   const price = findPrice(plan, designOf(plan.assessment));
-  const isShown = withPrice && price !== null && plan.cost?.lines.length !== 0;
-  return [isShown ? [{ strong: printCost(price) }, ' per month. ', bill].flat() : bill];
+  if (price === null || plan.cost?.lines.length === 0) return [bill];
+  if (withPrice) return [[{ strong: printCost(price) }, ' per month. ', bill].flat()];
+  return [`The price is ${plainText(bill).replace(/^./, (letter) => letter.toLowerCase())}`];
 }
 
 /** The size at the end of the projection, and the first limit. */

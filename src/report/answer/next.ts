@@ -1,6 +1,8 @@
 import { designOf, type Plan } from '../../model/index.ts';
 import type { Origin } from '../../model/inputs.ts';
 import type { Inline } from '../content.ts';
+import { findProblem } from '../sections/problem.ts';
+import { isKept } from './recommendation.ts';
 
 const nameOrigin = (origin: Origin): string | undefined => {
   if (origin.kind === 'preset') return `--preset ${origin.preset}`;
@@ -12,13 +14,16 @@ function findArgument({ profile }: Plan): string | undefined {
   const origins = [...profile.inputs.values()]
     .filter(({ path, origin }) => !path.startsWith('cost.') && origin.kind !== 'default' && origin.kind !== 'system')
     .map(({ origin }) => nameOrigin(origin));
+  // A preset that extends another has the values of both.
+  const own = `--preset ${profile.name}`;
+  if (origins.includes(own) && origins.every((origin) => origin?.startsWith('--preset '))) return own;
   return new Set(origins).size === 1 ? origins[0] : undefined;
 }
 
 /** What to do after reading the summary. Empty if the design needs nothing else. */
 export function describeNextStep(plan: Plan): readonly Inline[] {
-  if (plan.corrected !== undefined) return ['Next: apply the fix and plan again. '];
-  if (designOf(plan.selected).tables.length === 0 || !plan.selected.possible) return [];
+  if (findProblem(plan) !== undefined) return ['Next: apply the fix and plan again. '];
+  if (designOf(plan.selected).tables.length === 0 || (plan.review && !isKept(plan.review))) return [];
   const { inputs } = plan.profile;
   if (!inputs.has('inbox.store') && !inputs.has('effect.system')) {
     const isCall = inputs.get('effect.kind')?.value === 'external-call';
@@ -31,6 +36,6 @@ export function describeNextStep(plan: Plan): readonly Inline[] {
   }
   const argument = findArgument(plan);
   return argument === undefined
-    ? ['Next: run ', { code: 'ddl' }, ' with the same arguments. ']
+    ? ['Next: ', { code: 'dedup-planner ddl' }, ' with the same arguments. ']
     : ['Next: ', { code: `dedup-planner ddl ${argument}` }, '. '];
 }

@@ -7,9 +7,8 @@ import type { Statement } from './parts.ts';
 const firstSentence = (template: string): string => template.split(/(?<=\.) (?=[A-Z{])/)[0] ?? template;
 
 function stateWorst(plan: Plan, { level }: Finding): Statement {
-  const sentences = describeProblem(plan).map(({ label, text }) =>
-    label === 'Fix' ? [{ strong: 'Fix: ' }, text].flat() : text,
-  );
+  const [cause = '', advice = '', result] = describeProblem(plan).map(({ text }) => text);
+  const sentences = [cause, [{ strong: 'Fix: ' }, advice, result === undefined ? [] : [' ', result].flat()].flat()];
   return { kind: 'statement', topic: 'problem', mark: levelMarks[level], tone: level, sentences };
 }
 

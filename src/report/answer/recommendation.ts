@@ -1,4 +1,5 @@
-import { designOf, type DesignReview, type Plan } from '../../model/index.ts';
+import { designOf, type DesignReview, findKeyTable, type Plan } from '../../model/index.ts';
+import { quantity } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
@@ -8,7 +9,18 @@ import { describeRetention } from './retention.ts';
 /** The other chosen values are in the headline or in the sentence on the window. */
 const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);
 
-const listScale = ({ decisions }: Plan): Plan['decisions'] => decisions.filter(({ input }) => scaleInputs.has(input));
+/** Templates: the batch size and the shards. */
+const listScale = ({ decisions }: Plan, withReasons: boolean): readonly string[] =>
+  decisions
+    .filter(({ input }) => scaleInputs.has(input))
+    .map(({ text, reason }) => (withReasons ? `${text} ${reason}` : text));
+
+/** Explains why there are more rows than messages. */
+function countHandlers({ profile, recommendation }: Plan): string | undefined {
+  const handlers = quantity(profile, 'workload.handlers') ?? 1;
+  const hasKeys = findKeyTable(designOf(recommendation)) !== undefined;
+  return handlers > 1 && hasKeys ? `Each of the ${handlers} handlers has its own keys.` : undefined;
+}
 
 /** Whether the user can keep their own design, so that the rest of the summary describes it. */
 export const isKept = ({ verdict }: DesignReview): boolean => verdict === 'recommended' || verdict === 'acceptable';
@@ -31,33 +43,38 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
 export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlySet<string>): readonly Statement[] {
   const { recommendation, review } = plan;
   const hasProblem = findProblem(stated) !== undefined;
-  const say = (...templates: readonly (string | undefined)[]): Text =>
-    templateText(present(templates).join(' ').trim(), plan);
-  const state = (isVerdict: boolean, sentences: readonly Text[]): Statement => ({
+  const say = (templates: readonly (string | undefined)[]): readonly Text[] =>
+    present(templates).flatMap((template) => (template === '' ? [] : [templateText(template, plan)]));
+  const state = (isVerdict: boolean, ...templates: readonly (string | undefined)[]): Statement => ({
     kind: 'statement',
     topic: 'design',
     ...(isVerdict && !hasProblem ? { mark: '✓', tone: 'good' } : { mark: '→' }),
-    sentences,
+    sentences: say(templates),
   });
   const retention = describeRetention(plan, designOf(recommendation), assumed);
-  const scale = listScale(plan).map(({ text, reason }) => say(text, hasProblem ? undefined : reason));
+  const scale = listScale(plan, !hasProblem);
+  const details = [countHandlers(plan), ...scale];
   const verdict = review && describeReview(stated, plan, review);
+  const labelled = `Recommended: ${recommendation.headline}`;
   const reasons: readonly Statement[] =
     hasProblem || scale.length > 0 || recommendation.reason === undefined
       ? []
-      : [{ kind: 'statement', topic: 'reason', sentences: [say(recommendation.reason)] }];
+      : [{ kind: 'statement', topic: 'reason', sentences: say([recommendation.reason]) }];
   if (review?.verdict === 'acceptable') {
     const own = describeRetention(plan, designOf(review), assumed);
-    const first = say('Recommended:', recommendation.headline, retention === own ? undefined : retention);
-    return [state(true, [say(verdict, own), ...scale]), state(false, [first]), ...reasons];
+    return [
+      state(true, verdict, own),
+      state(false, labelled, retention === own ? '' : retention, ...details),
+      ...reasons,
+    ];
   }
   if (review === undefined || review.verdict === 'recommended') {
-    const opening = verdict ?? (stated === plan ? undefined : 'With the fix:');
-    return [state(true, [say(opening, recommendation.headline, retention), ...scale]), ...reasons];
+    const headline = hasProblem && review === undefined ? labelled : recommendation.headline;
+    return [state(true, verdict, headline, retention, ...details), ...reasons];
   }
   return [
-    ...(verdict === undefined ? [] : [state(false, [say(verdict)])]),
-    state(false, [say('Recommended:', recommendation.headline, retention), ...scale]),
+    ...(verdict === undefined ? [] : [state(false, verdict)]),
+    state(false, labelled, retention, ...details),
     ...reasons,
   ];
 }

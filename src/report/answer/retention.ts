@@ -8,7 +8,7 @@ const delayInputs: Readonly<Record<string, readonly string[]>> = {
   outbox: ['outbox.outage'],
   redelivery: ['horizons.redelivery', 'source.retention'],
   replay: ['horizons.replay', 'source.retention'],
-  deadLetter: ['horizons.deadLetter'],
+  deadLetter: ['horizons.deadLetter', 'source.retention'],
 };
 
 const resendInputs = ['producer.upstreamHorizon', 'horizons.producerRetry', 'outbox.outage', 'horizons.outage'];

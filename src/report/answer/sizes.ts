@@ -16,10 +16,19 @@ import {
   usesOutbox,
   usesWindow,
 } from '../../model/index.ts';
-import { type Amount, amountOf, type Cell, type Inline, type TableColumn, type Text, toDaily } from '../content.ts';
+import {
+  type Amount,
+  amountOf,
+  type Cell,
+  joinedByCommas,
+  plainText,
+  type TableColumn,
+  type Text,
+  toDaily,
+} from '../content.ts';
 import { headlinePrice, printCost } from '../sections/cost.ts';
 import { differs } from '../sections/problem.ts';
-import { present } from '../template.ts';
+import { present, sentenceCase } from '../template.ts';
 import { labelLine, type Part } from './parts.ts';
 import { isAssumed } from './workload.ts';
 
@@ -121,32 +130,36 @@ function measureAlternative(plan: Plan, design: Design, recommended: Design): Fo
   return window === undefined ? footprint : { ...footprint, label: [footprint.label, ', ', window].flat() };
 }
 
-/** The plan as stated, if its fixes change the tables, their size or their price. */
-function measureStated(stated: Plan, plan: Plan): Footprint | undefined {
+/** The plan as stated next to the plan with its fixes, if they differ in tables, size or price. */
+function compareFixed(stated: Plan, plan: Plan): readonly Footprint[] {
   const [design, fixed] = [designOf(stated.assessment), designOf(plan.assessment)];
-  const [before, after] = [measureDesign(stated, design, 'as stated'), measureDesign(plan, fixed)];
+  const [before, after] = [measureDesign(stated, design, 'as stated'), measureDesign(plan, fixed, 'with the fix')];
+  if (!haveSameTables(design, fixed)) return [before, after];
   const isRepriced = differs(before.price ?? 0, after.price ?? 0) && (before.price ?? 0) >= 0.01;
-  const isChanged = !haveSameTables(design, fixed) || differs(before.bytes?.value, after.bytes?.value) || isRepriced;
-  return isChanged ? before : undefined;
+  if (!isRepriced && !differs(before.bytes?.value, after.bytes?.value)) return [];
+  return [
+    { ...before, label: 'as stated' },
+    { ...after, label: 'with the fix' },
+  ];
 }
 
 const mark = (footprint: Footprint): Footprint => ({ ...footprint, label: ['→ ', footprint.label].flat() });
 
-/** The rows of the comparison. An arrow marks what to build, unless the rows say whose they are. */
-function listFootprints(stated: Plan, plan: Plan, withAlternative: boolean): readonly Footprint[] {
+/** The rows of a comparison, if there is one. An arrow marks what to build, unless the rows say whose they are. */
+function compareDesigns(stated: Plan, plan: Plan, withAlternative: boolean): readonly Footprint[] {
   const recommended = designOf(plan.recommendation);
   const { review } = plan;
   const yours = review && review.verdict !== 'impossible' ? designOf(review) : undefined;
-  const before = stated === plan ? undefined : measureStated(stated, plan);
+  const fixed = stated === plan ? [] : compareFixed(stated, plan);
   if (yours !== undefined && !haveSameTables(yours, recommended)) {
-    const rows = [before, measureDesign(plan, yours, 'yours'), measureDesign(plan, recommended, 'recommended')];
-    return present(rows);
+    const own = fixed.length > 0 ? fixed : [measureDesign(plan, yours, 'yours')];
+    return [...own, measureDesign(plan, recommended, 'recommended')];
   }
-  if (before !== undefined) return [before, measureDesign(plan, recommended, 'with the fix')];
+  if (fixed.length > 0 || !withAlternative || listOwnTables(recommended).length === 0) return fixed;
+  const alternative = findAlternative(plan, recommended);
+  if (alternative === undefined) return [];
   const own = plan.cost === undefined ? measureTables(plan, recommended) : [measureDesign(plan, recommended)];
-  if (measureTables(plan, recommended).length === 0) return [];
-  const alternative = withAlternative ? findAlternative(plan, recommended) : undefined;
-  return alternative === undefined ? own : [...own.map(mark), measureAlternative(plan, alternative, recommended)];
+  return [...own.map(mark), measureAlternative(plan, alternative, recommended)];
 }
 
 const printAmount = (amount: Amount | undefined, suffix = ''): Cell =>
@@ -155,13 +168,16 @@ const printAmount = (amount: Amount | undefined, suffix = ''): Cell =>
 function tabulate(footprints: readonly Footprint[]): Part {
   const isDaily = footprints.every(({ writes }) => (writes?.value ?? 0) < 1);
   const isPriced = footprints.some(({ price }) => price !== undefined);
-  const heads = ['rows', 'size', isDaily ? 'writes/day' : 'writes/s', ...(isPriced ? ['per month'] : [])];
+  const heads = ['rows', 'size', isPriced ? 'per month' : isDaily ? 'writes/day' : 'writes/s'];
   const toCells = ({ label, rows, bytes, writes, isPerPartition, price }: Footprint): Cell[] => [
     label,
     printAmount(rows, isPerPartition ? ' per partition' : ''),
     printAmount(bytes, isPerPartition ? '/partition' : ''),
-    printAmount(writes && isDaily ? toDaily(writes) : writes),
-    ...(isPriced ? [price === undefined ? '–' : printCost(price)] : []),
+    isPriced
+      ? price === undefined
+        ? '–'
+        : printCost(price)
+      : printAmount(writes && isDaily ? toDaily(writes) : writes),
   ];
   const columns = heads.map((head): TableColumn => ({ head, align: 'right' }));
   return {
@@ -171,21 +187,26 @@ function tabulate(footprints: readonly Footprint[]): Part {
   };
 }
 
-function describeFootprint({ rows, bytes, isPerPartition }: Footprint): readonly Inline[] {
-  const amounts = present([rows, bytes]).flatMap((amount, index) => (index === 0 ? [amount] : [', ', amount]));
-  return amounts.length === 0 ? [] : [...amounts, isPerPartition ? ' per partition.' : '.'];
+function describeFootprint({ label, rows, bytes, isPerPartition }: Footprint, withLabel: boolean): readonly Text[] {
+  const amounts = present([rows, bytes]);
+  const size = isPerPartition ? [...amounts.slice(0, 1), ' per partition'] : joinedByCommas(amounts);
+  return amounts.length === 0 ? [] : [[withLabel ? [sentenceCase(plainText(label)), ': '] : [], size, '.'].flat()];
 }
 
 /**
- * The size of what to build: a table if there is something to compare, and otherwise a line.
+ * The size of what to build: a table if there is something to compare, and otherwise a line for each table.
  * @param stated the plan before its fixes, or `plan` itself if it has none
  */
 export function summarizeSizes(stated: Plan, plan: Plan, withAlternative: boolean): Part | undefined {
-  const own = listFootprints(stated, plan, withAlternative);
-  const outbox = usesOutbox(plan.profile) ? measureTable(plan, outboxTable) : undefined;
-  const footprints = [...own, ...(outbox?.bytes === undefined ? [] : [{ ...outbox, label: "producer's outbox" }])];
-  const [only] = own;
-  if (footprints.length > 1 || (only === undefined && footprints.length > 0)) return tabulate(footprints);
-  const text = only === undefined ? [] : describeFootprint(only);
-  return labelLine('size', 'Size', text.length === 0 ? [] : [text]);
+  const outbox = usesOutbox(plan.profile)
+    ? { ...measureTable(plan, outboxTable), label: "producer's outbox" }
+    : undefined;
+  const compared = compareDesigns(stated, plan, withAlternative);
+  const isOutboxSized = outbox?.bytes !== undefined;
+  if (compared.length > 0) return tabulate([...compared, ...(isOutboxSized ? [outbox] : [])]);
+  const own = measureTables(plan, designOf(plan.recommendation));
+  return labelLine('size', 'Size', [
+    ...own.flatMap((footprint) => describeFootprint(footprint, own.length > 1 || isOutboxSized)),
+    ...(isOutboxSized ? describeFootprint(outbox, true) : []),
+  ]);
 }

@@ -1,5 +1,5 @@
-import { chosen, type Role } from '../../model/inputs.ts';
-import { type Plan, usesOutbox } from '../../model/index.ts';
+import { chosen } from '../../model/inputs.ts';
+import { findStore, type Plan, usesOutbox } from '../../model/index.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
 import { present } from '../template.ts';
@@ -40,30 +40,32 @@ const shortenName = (name: string): string =>
   name
     .replace(/(?: \(|,| with | for ).*/, '')
     .replace(/^(?:Apache|Amazon|AWS|Google|Microsoft) /, '')
-    .replace(/ (?:standard queue|queue|topic|consumer group|Data Streams|API v\d)$/, '');
+    .replace(/ (?:standard queue|queue|topic|consumer group|Data Streams|key|API v\d)$/, '');
+
+function describeSource({ inputs }: Plan['profile']): string {
+  if (inputs.get('source.kind')?.value === 'log') return 'a partitioned log';
+  return inputs.get('source.pushes')?.value === true ? 'webhooks' : 'a queue';
+}
 
 /** The systems on the path of a message. */
 function listStages({ profile, systems }: Plan): readonly string[] {
-  const nameOf = (role: Role): string | undefined => {
-    const system = systems.find((each) => each.role === role);
-    return system && shortenName(system.name);
-  };
-  const source = nameOf('source') ?? (chosen(profile, 'source.kind') === 'queue' ? 'queue' : 'partitioned log');
+  const [source, effect] = ['source', 'effect'].map((role) => systems.find((each) => each.role === role));
+  const kind = effects[chosen(profile, 'effect.kind') ?? ''];
+  // A database that is named for a call only holds the keys.
+  const isStore = kind !== undefined && effect !== undefined && findStore(effect.id) !== undefined;
+  const isFunction = profile.inputs.has('consumer.functionTimeout');
+  const isOnAws = /^(?:Amazon|AWS) /.test(source?.name ?? '');
   return present([
     usesOutbox(profile) ? 'outbox' : undefined,
-    source,
-    nameOf('effect') ?? effects[chosen(profile, 'effect.kind') ?? ''],
+    source === undefined ? describeSource(profile) : shortenName(source.name),
+    isFunction ? (isOnAws ? 'Lambda' : 'function') : undefined,
+    effect === undefined || isStore ? kind : shortenName(effect.name),
   ]).filter((stage, index, stages) => stage !== stages[index - 1]);
 }
 
 /** The throughput and the systems that were planned for, in one line. */
 export function describeWorkload(plan: Plan): Text {
   const stages = listStages(plan);
-  const isNamed = plan.systems.some(({ role }) => role === 'source');
-  const handlers = plan.profile.inputs.get('workload.handlers')?.value;
-  return [
-    describeRate(plan),
-    stages.length > 1 ? `, ${stages.join(' → ')}` : ` from ${isNamed ? '' : 'a '}${stages.join('')}`,
-    typeof handlers === 'number' && handlers > 1 ? `, ${handlers} handlers per message` : '',
-  ].flat();
+  const route = stages.map((stage) => stage.replace(/^a (?:partitioned )?/, '')).join(' → ');
+  return [describeRate(plan), stages.length > 1 ? `, ${route}` : ` from ${stages.join('')}`].flat();
 }

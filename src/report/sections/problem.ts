@@ -1,5 +1,13 @@
 import type { CorrectedPlan, Cure, Finding, Outcome, Plan } from '../../model/index.ts';
-import type { Amount, Cell, Section, TableColumn, Text } from '../content.ts';
+import {
+  type Amount,
+  amountText,
+  type Cell,
+  plainText,
+  type Section,
+  type TableColumn,
+  type Text,
+} from '../content.ts';
 import { paragraph, present, sentenceCase, tableOf, templateText } from '../template.ts';
 import { headlinePrice, printCost } from './cost.ts';
 
@@ -20,15 +28,15 @@ export function findProblem({ findings }: Plan): Finding | undefined {
   return isProblem ? first : undefined;
 }
 
-function describeResult({ case: kind, before, after }: NonNullable<Cure['duplicates']>): Text {
+/** @param cause the sentences before it, whose count is not repeated */
+function describeResult({ case: kind, before, after }: NonNullable<Cure['duplicates']>, cause: Text): Text {
   const count = (value: number): Amount => ({ value, unit: 'msg/day', bare: true });
-  return [
-    `Duplicates per day from this cause${kind === 'worst' ? ', in the worst case,' : ''} fall from `,
-    before === undefined ? 'an unbounded number' : count(before),
-    ' to ',
-    count(after),
-    '.',
-  ];
+  const upTo = kind === 'worst' ? 'up to ' : '';
+  const rest = after === 0 ? [] : [`, except for ${upTo}`, count(after), ' per day'];
+  if (before === undefined || plainText(cause).includes(`${amountText(count(before))} msg/day`))
+    return ['This removes these duplicates', ...rest, '.'];
+  if (after === 0) return [`This removes ${upTo}`, count(before), ' duplicates per day.'];
+  return [`These duplicates fall from ${upTo}`, count(before), ' to ', count(after), ' per day.'];
 }
 
 /** The worst problem, its fix and the result. Empty if there is none. */
@@ -37,11 +45,11 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
   if (problem === undefined) return [];
   const { rule, level, message, advice, fix } = problem;
   // The result gives the count, which the message of a cure would repeat.
-  const cause = fix?.rules[0] === rule ? fix.cause : message;
+  const cause = templateText(fix?.rules[0] === rule ? fix.cause : message, plan);
   return present<ProblemLine>([
-    { label: level === 'failure' ? 'Failure' : 'Warning', text: templateText(cause, plan) },
+    { label: level === 'failure' ? 'Failure' : 'Warning', text: cause },
     { label: 'Fix', text: templateText(advice, plan) },
-    fix?.duplicates && { label: 'Result', text: describeResult(fix.duplicates) },
+    fix?.duplicates && { label: 'Result', text: describeResult(fix.duplicates, cause) },
   ]);
 }
 

@@ -1,6 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import Drawing from 'cli-table3';
-import { printTable, type Table } from '../content.ts';
+import { type Piece, printTable, type Table } from '../content.ts';
 import { displayWidth, type Layout, lengthOf, linesOf, onOneLine, type Word, wordsOf, wrap } from './wrap.ts';
 
 /** Spaces between two columns. */
@@ -26,8 +26,11 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
   const heads = printed.heads.map((head, index) =>
     title !== undefined && index === 0 ? painted(title, color.bold) : painted(head, color.dim),
   );
+  // Labels line up with those that follow an arrow.
+  const hasArrows = printed.rows.some(([label = []]) => hasArrow(label));
+  const isSetIn = (label: readonly Piece[]): boolean => title !== undefined || (hasArrows && !hasArrow(label));
   const rows = printed.rows.map((row) =>
-    row.map((pieces, index) => [...(title !== undefined && index === 0 ? setIn : []), ...wordsOf(pieces, color)]),
+    row.map((pieces, index) => [...(index === 0 && isSetIn(pieces) ? setIn : []), ...wordsOf(pieces, color)]),
   );
   const columns = fitColumns(table, heads, rows, width - indent);
   if (columns === undefined) {
@@ -43,6 +46,8 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
   const head = heads.every((words) => words.length === 0) ? [] : [heads];
   return draw([...head, ...body], columns).map((line) => (' '.repeat(indent) + line).trimEnd());
 }
+
+const hasArrow = ([first]: readonly Piece[]): boolean => first?.text === '→ ';
 
 /** Sets a row in by two columns: this one and the space after it. */
 const setIn: Words = [{ shown: ' ', width: 1 }];
