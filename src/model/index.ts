@@ -1,6 +1,7 @@
 // The planner, for the other folders.
 export { declareDemand } from './capacity/demand-figures.ts';
 export { declareStoreLoad } from './capacity/load-figures.ts';
+export { holdsEffect } from './capacity/load.ts';
 export { statesDatabase } from './capacity/machines.ts';
 export { declareBill } from './cost/billing-figures.ts';
 export { chooseComparedMetric, chooseHeadline, headlineMetric, listHeadlineFigures } from './cost/headline.ts';

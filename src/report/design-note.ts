@@ -2,7 +2,7 @@ import type { Condition, Gate, Plan } from '../model/index.ts';
 import { listAlternatives } from './answer/alternatives.ts';
 import { answerOf, type FullAnswer } from './answer/index.ts';
 import { describeRest, type Part, selectParts } from './answer/parts.ts';
-import type { Text } from './content.ts';
+import type { Text, Tone } from './content.ts';
 import { listDifferences } from './diagram/differences.ts';
 import { traceFlow } from './diagram/flow.ts';
 import { renderMermaid } from './diagram/mermaid.ts';
@@ -51,18 +51,21 @@ const renderDetails = (plan: Plan, gate: Gate | undefined): string =>
     .map((section) => markdownSection({ ...section, reference: true }))
     .join('\n');
 
+const levelLabels: Readonly<Partial<Record<Tone, string>>> = { failure: '**Failure:**', warning: '**Warning:**' };
+
 function renderPart(part: Part): string {
   if (part.kind === 'table') return markdownBlock(part.table);
   const sentences = part.sentences.map(markdownText);
-  if (part.kind === 'line') return `- **${part.label}:** ${sentences.join(' ')}`;
-  return `${part.mark === undefined ? '' : `${part.mark} `}${sentences.join('<br>\n')}`;
+  if (part.kind === 'line') return `**${part.label}:** ${sentences.join(' ')}`;
+  const mark = levelLabels[part.tone ?? 'good'] ?? part.mark;
+  return `${mark === undefined ? '' : `${mark} `}${sentences.join('<br>\n')}`;
 }
 
-/** Labelled lines form one list. */
+/** Consecutive labelled lines form a list. */
 function renderAnswer({ name, workload }: FullAnswer, parts: readonly Part[]): readonly string[] {
   const body = parts.map((part, at) => {
-    const isListed = part.kind === 'line' && parts[at - 1]?.kind === 'line';
-    return `${at === 0 ? '' : isListed ? '\n' : '\n\n'}${renderPart(part)}`;
+    const [follows, precedes] = [-1, 1].map((step) => part.kind === 'line' && parts[at + step]?.kind === 'line');
+    return `${at === 0 ? '' : follows ? '\n' : '\n\n'}${follows || precedes ? '- ' : ''}${renderPart(part)}`;
   });
   return [`## ${markdownText(name ?? 'Deduplication plan')}`, markdownText(workload), body.join('')];
 }

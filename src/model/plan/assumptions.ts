@@ -54,7 +54,10 @@ function listResults({ figures }: Plan, design: Design): readonly (readonly [id:
   return [
     [designFigure(design, 'bytes'), 1],
     ['duplicates.total', 0.6],
-    ['traffic.peakPerSecond', hasLoad || figures.has('provision.peakWriteUnits') ? 0.7 : 0],
+    [
+      'traffic.peakPerSecond',
+      design.tables.length > 0 && (hasLoad || figures.has('provision.peakWriteUnits')) ? 0.7 : 0,
+    ],
   ];
 }
 

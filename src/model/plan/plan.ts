@@ -21,10 +21,10 @@ import {
 } from '../evaluation/horizons.ts';
 import { checkShortWindow, listMissingDelays } from '../evaluation/resend-window.ts';
 import type { Figure } from '../formula/figure.ts';
-import { type Profile, withValues } from '../inputs/profile.ts';
+import type { Profile } from '../inputs/profile.ts';
 import { roles } from '../inputs/system.ts';
 import { designToBuild } from '../recommend/choice.ts';
-import { configure } from '../recommend/configuration.ts';
+import { configure, restate } from '../recommend/configuration.ts';
 import { decide } from '../recommend/decide.ts';
 import { listDecisions } from '../recommend/parameters.ts';
 import { judgeDesigns } from '../recommend/verdicts.ts';
@@ -140,7 +140,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
 
 /** The plan of the same profile with the corrections of `corrected`, without details. Undefined if there are none. */
 export const planCorrected = ({ profile, corrected }: Plan): Plan | undefined =>
-  corrected && plan(withValues(profile, toValues(corrected.changes)), { details: false, unused: false });
+  corrected && plan(restate(profile, toValues(corrected.changes)), { details: false, unused: false });
 
 /** The metrics of designs that are no candidates here, and of tables that only they have, would be noise. */
 function withoutUnjudged(figures: ReadonlyMap<string, Figure>, judged: readonly Design[]): Map<string, Figure> {

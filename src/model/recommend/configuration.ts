@@ -44,5 +44,12 @@ export function configure(stated: Profile): Configuration {
   return { ...evaluate(withValues(profile, values, 'default')), scale };
 }
 
+/** The profile with these values. Its prices are those of one store, so they do not follow the keys to another. */
+export function restate(profile: Profile, values: Values): Profile {
+  if (values['inbox.store'] === undefined) return withValues(profile, values);
+  const { pricing: _, ...unpriced } = profile;
+  return withValues(unpriced, { ...values, 'cost.service': undefined });
+}
+
 /** Plans again with these values, as if the user had stated them. */
-export const reconfigure = (profile: Profile, values: Values): Configuration => configure(withValues(profile, values));
+export const reconfigure = (profile: Profile, values: Values): Configuration => configure(restate(profile, values));

@@ -188,7 +188,7 @@ const cheapEnough: Criterion = {
     }
     const { figure, limit } = exceeded;
     return {
-      reason: `Needs {${figure}}, above the limit of {${limit}} for a small inbox.`,
+      reason: `Needs {${figure}}, above the limit of {${limit}} for an inbox that deletes rows.`,
       ...evidenceOf(context, figure, quantity(context.profile, limit)),
     };
   },

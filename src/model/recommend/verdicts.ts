@@ -61,6 +61,8 @@ function verdictOf(
     covers,
     uncovered: uncoveredBy(design),
     ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && inSeparateStore),
+    ...(hasTable(design, 'short-window') &&
+      hasSeparateKeys(context.profile, design) && { uncovered: `${crashBetweenWrites}; ${uncoveredBy(design)}` }),
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),
     costs: costsOf(context, design),
@@ -70,11 +72,13 @@ function verdictOf(
   };
 }
 
+const crashBetweenWrites = 'a crash between the key write and the effect';
+
 const inSeparateStore = {
   summary: 'Each message writes a unique key, separately from its effect; a duplicate finds the key and is skipped.',
   where: "in a store outside the effect's transaction",
   covers: 'any effect, unless the consumer crashes between the two writes',
-  uncovered: 'a crash between the key write and the effect; duplicates whose key has expired or changed',
+  uncovered: `${crashBetweenWrites}; duplicates whose key has expired or changed`,
 };
 
 const lastStepFirst: readonly Rejection['step'][] = ['cost', 'capacity', 'correct', 'possible'];

@@ -74,11 +74,12 @@ export const designRules: readonly Rule[] = [
         : '';
       return {
         about,
-        message: `Keys in ${storeName(profile)} cannot commit with the effect${elsewhere}${despite}. Up to {inbox.atRiskPerCrash} per crash${clause(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')} are at risk of being ${risk}.${inbox}`,
+        message: `Keys in ${storeName(profile)} cannot commit with the effect${elsewhere}${despite}. A crash puts up to {inbox.atRiskPerCrash}${clause(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')} at risk of being ${risk}.${inbox}`,
         figures: ['inbox.atRiskPerCrash', 'inbox.atRiskPerDay'],
         inputs: ['inbox.store', 'effect.system'],
-        advice: isClaimed
-          ? "Write the keys in the effect's transaction, and remove inbox.store. Claims are for effects without a shared transaction."
+        ...(isAvoidable && effect && { fix: { 'inbox.store': effect.id } }),
+        advice: isAvoidable
+          ? "Write the keys in the effect's transaction, and remove inbox.store."
           : 'Write the keys in the same database and transaction as the effect, or make the effect idempotent. Otherwise claim each key and complete it afterwards.',
       };
     },

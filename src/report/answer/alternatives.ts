@@ -13,9 +13,16 @@ export function listAlternatives(plan: Plan): readonly ListItem[] {
   const nearest = recommended.tables.length === 0 ? undefined : findAlternative(plan, recommended);
   const isPlainer = ({ id, parts, possible }: DesignVerdict): boolean =>
     possible && id === recommendation.design && parts.length === 0 && recommendation.parts.length > 0;
+  // Without a deciding metric, the reason against a design with tables is its size, which the comparison shows.
+  const saysMore = (verdict: DesignVerdict): boolean =>
+    verdict.rejection?.step !== 'cost' ||
+    verdict.rejection.figure !== undefined ||
+    designOf(verdict).tables.length === 0;
   return designs
     .filter((verdict) => verdict.key === nearest?.key || verdict.key === review?.key || isPlainer(verdict))
-    .flatMap(({ name, rejected }) =>
-      rejected === undefined ? [] : { mark: '•', about: name, text: templateText(rejected, plan) },
+    .flatMap((verdict) =>
+      verdict.rejected !== undefined && saysMore(verdict)
+        ? { mark: '•', about: verdict.name, text: templateText(verdict.rejected, plan) }
+        : [],
     );
 }

@@ -28,8 +28,9 @@ const longDelays: ReadonlySet<string> = new Set(['redelivery', 'deadLetter', 're
 /** A window is taken to cover the unknown delays. This stands for the warnings that ask for them. */
 function assumeDelays({ unknownDelays, findings, figures }: Plan, design: Design): readonly Assumption[] {
   if (findings.some(asksForDelay)) {
-    const input = unknownDelays[0]?.input ?? 'source.deliveries';
-    return [{ input, text: 'Duplicates come before their key expires', weight: 4 }];
+    const input = usesWindow(design) ? unknownDelays[0]?.input : undefined;
+    const text = input === undefined ? 'Redeliveries have a limit' : 'Duplicates come before their key expires';
+    return [{ input: input ?? 'source.deliveries', text, weight: 4 }];
   }
   const isShort = (figures.get('window.effective')?.value ?? Infinity) < constants.usualWindow.value;
   const delay = usesWindow(design) ? unknownDelays.find(({ id }) => isShort || longDelays.has(id)) : undefined;

@@ -55,7 +55,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
   const isSmall = size?.kind === 'line' && size.sentences.length === 1 && isNegligible(plan);
   const hasLoad = !isSmall && problem === undefined && subject?.key === plan.assessment.key;
   const parts = present([
-    ...listProblems(stated),
+    ...listProblems(stated, plan),
     ...listRecommendations(stated, plan, assumedInputs),
     problem?.fix?.duplicates === undefined ? summarizeDuplicates(stated, isBrief) : undefined,
     isSmall ? addRemark(size, 'The added load is negligible.') : size,

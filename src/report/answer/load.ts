@@ -1,4 +1,11 @@
-import { countShards, designOf, type DesignResources, hasShortWindow, type Plan } from '../../model/index.ts';
+import {
+  countShards,
+  designOf,
+  type DesignResources,
+  hasShortWindow,
+  holdsEffect,
+  type Plan,
+} from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { amountOf, type Inline, plainText, type Text } from '../content.ts';
 import { describeBill, headlinePrice, printCost } from '../sections/cost.ts';
@@ -11,15 +18,17 @@ const findSelected = ({ provisioning }: Plan): DesignResources | undefined =>
 
 const toBytes = (value: number): Inline => ({ value, unit: 'B' });
 
-/** Any database has this much to spare. */
-const negligible = { vcpus: 0.1, iops: 100, bytes: 1e9 };
+/** Any store has this much to spare. */
+const negligible = { vcpus: 0.1, iops: 100, disk: 1e9, memory: 1e8, operations: 10 };
 
-/** Whether the load needs no planning. A stated database is always compared with it. */
+/** Whether the load was checked and needs no planning. */
 export function isNegligible(plan: Plan): boolean {
-  const { diskBytes = Infinity, iops = 0 } = findSelected(plan) ?? {};
-  const vcpus = plan.figures.get('provision.vcpusHigh')?.value ?? Infinity;
-  const isSmall = vcpus < negligible.vcpus && iops < negligible.iops && diskBytes < negligible.bytes;
-  return isSmall && plan.provisioning.spare === undefined;
+  const { diskBytes, memoryBytes = 0, iops = 0, peakWriteUnits } = findSelected(plan) ?? {};
+  const [vcpus, commands] = ['vcpusHigh', 'commands'].map((name) => plan.figures.get(`provision.${name}`)?.value);
+  if ((plan.provisioning.spare?.fraction ?? 1) < 0.5) return false;
+  if (diskBytes !== undefined)
+    return (vcpus ?? Infinity) < negligible.vcpus && iops < negligible.iops && diskBytes < negligible.disk;
+  return (peakWriteUnits ?? commands ?? Infinity) < negligible.operations && memoryBytes < negligible.memory;
 }
 
 /** What to provision and, if an outage makes that much more than the usual size, why. */
@@ -31,7 +40,7 @@ function describeSpace(
   const space = diskBytes ?? memoryBytes;
   const usual = hasShortWindow(designOf(plan.assessment)) ? amountOf(plan, 'narrowCheck.bytes') : undefined;
   const grows = usual !== undefined && plan.figures.has('narrowCheck.backlogRows') && dataBytes > 1.2 * usual.value;
-  if (space === undefined || (diskBytes !== undefined && space < negligible.bytes && !grows)) return [];
+  if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
   const medium = ` of ${diskBytes === undefined ? 'RAM' : 'disk'}${countShards(plan.profile) > 1 ? ' per shard' : ''}`;
   const outage = assumed.has('horizons.outage') ? ' in an outage' : ' after {horizons.outage} of outage';
   const peak: readonly Text[] = grows ? [': keys reach ', toBytes(dataBytes), templateText(outage, plan)] : [];
@@ -49,7 +58,12 @@ export function summarizeLoad(plan: Plan, assumed: ReadonlySet<string>): readonl
   const work = describeLoad(plan);
   return present([
     space.length === 0 ? undefined : space,
-    work && [plan.provisioning.machine ? 'At peak, with the effect: ' : 'At peak: ', units, work].flat(),
+    work &&
+      [
+        plan.provisioning.machine && holdsEffect(plan.profile) ? 'At peak, with the effect: ' : 'At peak: ',
+        units,
+        work,
+      ].flat(),
   ]);
 }
 

@@ -1,4 +1,4 @@
-import { type Gate, headlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
+import { type Gate, listHeadlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
 import { fewDigits, joinedByCommas, type Text } from '../content.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
@@ -33,7 +33,7 @@ function describeBudgets({ budgets }: Gate): readonly Text[] {
 
 /** How sure the recommendation is, and how far the metrics reach that a review asks for first. */
 function describeRanges(plan: Plan, { figures, designs }: Uncertainty): Text {
-  const spreads = headlineFigures.flatMap((id): readonly Text[] => {
+  const spreads = listHeadlineFigures(plan.profile).flatMap((id): readonly Text[] => {
     const [range, figure] = [figures.get(id), plan.figures.get(id)];
     if (range === undefined || figure === undefined) return [];
     const end = (value: number): Text => ({ value, unit: figure.unit, digits: fewDigits });

@@ -1,4 +1,4 @@
-import type { Finding, Plan } from '../../model/index.ts';
+import type { Finding, Level, Plan } from '../../model/index.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { asksForDelay, describeProblem, findProblem } from '../sections/problem.ts';
 import { templateText } from '../template.ts';
@@ -12,22 +12,41 @@ function stateWorst(plan: Plan, { level }: Finding): Statement {
   return { kind: 'statement', topic: 'problem', mark: levelMarks[level], tone: level, sentences };
 }
 
-/** @param isFixed whether its fix has been given already */
-function stateOther(plan: Plan, { level, message, advice }: Finding, isFixed: boolean): Statement {
-  const text = [message, ...(isFixed ? [] : [advice])].map(firstSentence).join(' ');
+function stateOther(plan: Plan, level: Level, templates: readonly string[]): Statement {
+  const text = templateText(templates.map(firstSentence).join(' '), plan);
   const topic = level === 'failure' ? level : 'warning';
-  return { kind: 'statement', topic, mark: levelMarks[level], tone: level, sentences: [templateText(text, plan)] };
+  return { kind: 'statement', topic, mark: levelMarks[level], tone: level, sentences: [text] };
 }
 
-/** The worst problem with its fix and result, and then the other failures and warnings in brief. */
-export function listProblems(plan: Plan): readonly Statement[] {
-  const worst = findProblem(plan);
-  const ranked = plan.findings.filter((finding) => finding.level !== 'info' && !asksForDelay(finding));
-  return ranked.flatMap((finding, index) => {
-    if (finding === worst) return stateWorst(plan, finding);
-    const isFixed = ranked
-      .slice(0, index)
-      .some(({ advice, fix }) => advice === finding.advice || fix?.rules.includes(finding.rule) === true);
-    return isFixed && finding.level === 'warning' ? [] : stateOther(plan, finding, isFixed);
+const listRanked = ({ findings }: Plan): readonly Finding[] =>
+  findings.filter((finding) => finding.level !== 'info' && !asksForDelay(finding));
+
+/** One fix can expose the next problem, and the summary describes the plan with both fixed. */
+function stateFurtherChanges(stated: Plan): readonly Statement[] {
+  const named = new Set(stated.findings.flatMap(({ fix }) => fix?.options[0] ?? []).map(({ input }) => input));
+  const texts = new Set(stated.corrected?.changes.filter(({ input }) => !named.has(input)).map(({ text }) => text));
+  if (texts.size === 0) return [];
+  return [{ kind: 'statement', topic: 'problem', sentences: [`After that, also ${[...texts].join(', and ')}.`] }];
+}
+
+/**
+ * The worst problem with its fix and result, and then the other failures and warnings in brief.
+ * @param plan the plan after its fixes, which decides what remains to be said
+ */
+export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
+  const worst = findProblem(stated);
+  const [ranked, remaining] = [listRanked(stated), listRanked(plan)];
+  const firstFixed = ranked.find(({ fix }) => fix !== undefined);
+  const before = ranked.flatMap((finding, index) => {
+    const { rule, level, message, advice } = finding;
+    if (finding === worst) return stateWorst(stated, finding);
+    const isAdvised = ranked.slice(0, index).some((each) => each.advice === advice || each.fix?.rules.includes(rule));
+    const isGone = finding !== firstFixed && remaining.every((each) => each.rule !== rule);
+    if (level === 'warning' && (isAdvised || isGone)) return [];
+    return stateOther(stated, level, isAdvised ? [message] : [message, advice]);
   });
+  const exposed = remaining
+    .filter(({ rule }) => ranked.every((each) => each.rule !== rule))
+    .map(({ level, message, advice }) => stateOther(plan, level, [`After the fix: ${message}`, advice]));
+  return [...before, ...stateFurtherChanges(stated), ...exposed];
 }

@@ -27,7 +27,6 @@ import {
   toDaily,
 } from '../content.ts';
 import { headlinePrice, printCost } from '../sections/cost.ts';
-import { differs } from '../sections/problem.ts';
 import { present, sentenceCase } from '../template.ts';
 import { labelLine, type Part } from './parts.ts';
 import { isAssumed } from './workload.ts';
@@ -129,6 +128,9 @@ function measureAlternative(plan: Plan, design: Design, recommended: Design): Fo
   const window = usesWindow(design) || hasShortWindow(design) ? amountOf(plan, id) : undefined;
   return window === undefined ? footprint : { ...footprint, label: [footprint.label, ', ', window].flat() };
 }
+
+/** A smaller change is not worth a table. */
+const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.1 * Math.max(one, other);
 
 /** The plan as stated next to the plan with its fixes, if they differ in tables, size or price. */
 function compareFixed(stated: Plan, plan: Plan): readonly Footprint[] {

@@ -38,9 +38,12 @@ const effects: Readonly<Record<string, string>> = { 'external-call': 'external c
 /** A name as engineers say it: without the vendor, the kind of resource or the details that follow it. */
 const shortenName = (name: string): string =>
   name
-    .replace(/(?: \(|,| with | for ).*/, '')
+    .replace(/(?: \(|,| with ).*/, '')
     .replace(/^(?:Apache|Amazon|AWS|Google|Microsoft) /, '')
-    .replace(/ (?:standard queue|queue|topic|consumer group|Data Streams|key|API v\d)$/, '');
+    .replace(
+      / (?:standard queue|queue|topic|consumer group|Data Streams|replicated tables|set of seen ids|key|API v\d)$/,
+      '',
+    );
 
 function describeSource({ inputs }: Plan['profile']): string {
   if (inputs.get('source.kind')?.value === 'log') return 'a partitioned log';

@@ -54,7 +54,7 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
 }
 
 /** A difference of less than 1% may not show in three digits. */
-export const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.01 * Math.max(one, other);
+const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.01 * Math.max(one, other);
 
 /** The corrected plan, if the fixes change the design, its size or its price. */
 function findResized(plan: Plan): CorrectedPlan | undefined {
