@@ -1,121 +1,125 @@
-import { input, select } from '@inquirer/prompts';
-import { headlineFigures, plan, type Plan } from '../model/index.ts';
-import { applies, choice, inputAt, type Profile } from '../model/inputs.ts';
-import { type FlagValue, InputError, loadProfile, type ProfileSources } from '../profile/index.ts';
-import type { WrittenInput } from '../profile/profile-text.ts';
-import { amountOf, amountText, printAmounts } from '../report/content.ts';
+import { input, search, select } from '@inquirer/prompts';
+import { InputError, loadProfile, type ProfileSources } from '../profile/index.ts';
+import type { Profile } from '../model/inputs.ts';
 import type { Conversation } from './io.ts';
-import { type Question, questions } from './questions.ts';
+import { PacedInput } from './paced-input.ts';
+import { type Choices, type Question, questions, unanswered } from './questions.ts';
+import { searchSystems } from './system-search.ts';
 
-/** A correct answer to show, from the declaration of the input. */
-function exampleOf({ path, choices }: Question): string {
-  const declaration = inputAt(path);
-  const example = declaration !== undefined && 'example' in declaration ? declaration.example : undefined;
-  return example ?? Object.keys(choices?.(undefined) ?? {})[0] ?? '';
+/** The values that the user gave, by path, and the profile that they make. */
+export interface Answers {
+  readonly given: ReadonlyMap<string, string>;
+  readonly profile: Profile;
 }
 
-/**
- * Asks what decides a plan, and says after each answer what it changes.
- * @returns every question that was asked, those without an answer as well
- */
-export async function interview(...args: Parameters<typeof answersOf>): Promise<readonly WrittenInput[] | 'cancelled'> {
+/** Asks what decides a plan. The values of the preset are the default answers. */
+export async function interview(
+  { input: terminal, output }: Conversation,
+  preset: string | undefined,
+  sources: ProfileSources,
+): Promise<Answers | 'cancelled'> {
+  const keys = new PacedInput(terminal);
   try {
-    return await answersOf(...args);
+    return await askAll({ input: keys, output }, preset, sources);
   } catch (error) {
     // Ctrl-C, or the end of the input.
     if (error instanceof Error && error.name === 'ExitPromptError') return 'cancelled';
     throw error;
+  } finally {
+    keys.release();
   }
 }
 
-async function answersOf(
+async function askAll(
   conversation: Conversation,
   preset: string | undefined,
   sources: ProfileSources,
-): Promise<readonly WrittenInput[]> {
-  const answers: FlagValue[] = [];
-  const asked: WrittenInput[] = [];
-  const load = (more: readonly FlagValue[] = []): Profile =>
-    loadProfile({ flags: [...answers, ...more], ...(preset === undefined ? {} : { preset }) }, sources);
+): Promise<Answers> {
+  const given = new Map<string, string>();
+  const load = (more: Readonly<Record<string, string>> = {}): Profile => {
+    const flags = [...given, ...Object.entries(more)].map(([path, text]) => ({ flag: path, path, text }));
+    return loadProfile({ flags, ...(preset !== undefined && { preset }) }, sources);
+  };
   let profile = preset === undefined ? undefined : load();
   for (const question of questions) {
-    if (profile !== undefined && !isFor(profile, question)) continue;
-    const { path, readOff } = question;
-    const start = profile?.inputs.get(path);
+    const { path, when, toInputs = (text: string) => ({ [path]: text }) } = question;
+    if (when?.(profile) === false) continue;
+    const before = profile;
+    const current = before?.inputs.get(path);
+    const inherited = current?.origin.kind === 'preset' ? current.written : undefined;
+    const isNew = (text: string): boolean => text !== unanswered && text !== inherited;
+    const validate = (text: string): true | string => !isNew(text) || findRejection(() => load(toInputs(text, before)));
+    const choices = question.choices?.(before);
     // Pressing Enter adds no system to a preset that names none.
-    const unset = preset !== undefined && question.choices !== undefined ? '' : undefined;
-    const known = start?.origin.kind === 'preset' ? start.written : unset;
-    const check = (value: string): true | string =>
-      value === '' || value === known || refusal(() => load([flagOf(path, value)]));
-    const text = await answerTo(question, profile, known, conversation, check);
-    asked.push({ path, example: exampleOf(question), comment: readOff, ...(text !== '' && { value: text }) });
-    if (text === '' || text === known) continue;
-    answers.push(flagOf(path, text));
-    const before = profile && plan(profile);
+    const start = inherited ?? (preset !== undefined && question.searches !== undefined ? unanswered : undefined);
+    const answer = await (choices === undefined
+      ? askQuantity(question, inherited, validate, conversation)
+      : askChoice(question, listValid(choices, inherited, validate), start, conversation));
+    if (!isNew(answer)) continue;
+    for (const [key, text] of Object.entries(toInputs(answer, before))) given.set(key, text);
     profile = load();
-    conversation.output.write(`  ${changesBetween(before, plan(profile))}\n`);
   }
-  return asked;
+  return { given, profile: profile ?? load() };
 }
 
-const flagOf = (path: string, text: string): FlagValue => ({ flag: path, path, text });
+type Validate = (text: string) => true | string;
 
-function isFor(profile: Profile, { path, of, when }: Question): boolean {
-  const fits = applies(profile, path) && (of === undefined || of === choice(profile, 'source.kind'));
-  return fits && (when?.(profile) ?? true);
-}
-
-/** One question; nothing is an answer to a quantity, since a plan says itself what it lacks. */
-async function answerTo(
-  { path, asks, readOff, choices, unit = '' }: Question,
-  profile: Profile | undefined,
-  known: string | undefined,
+/** An empty answer is valid, because the plan says what it assumes instead. */
+async function askQuantity(
+  { asks, addUnit = (text) => text }: Question,
+  inherited: string | undefined,
+  validate: Validate,
   conversation: Conversation,
-  check: (text: string) => true | string,
 ): Promise<string> {
-  const message = `${asks} (${readOff})`;
-  if (choices === undefined) {
-    // The default is in the notation of a profile, where a bare 0.1 is a fraction.
-    const addUnit = (text: string): string =>
-      text === known ? text : text.trim().replace(/^[\d.,]+(?:e[-+]?\d+)?$/i, `$&${unit}`);
-    const validate = (text: string): true | string => check(addUnit(text));
-    return addUnit(await input({ message, validate, ...(known !== undefined && { default: known }) }, conversation));
-  }
-  // A list cannot reject an answer, so it omits those that contradict the preset or an earlier answer.
-  const listed = Object.entries(choices(profile))
-    .filter(([value]) => check(value) === true)
-    .map(([value, name]) => ({ value, name, description: value }));
-  const current = profile?.inputs.get(path)?.value;
-  const start = typeof current === 'string' ? current : known;
-  return select(
-    { message, choices: listed, pageSize: 8, ...(start !== undefined && { default: start }) },
+  const complete = (text: string): string =>
+    text === inherited || text.trim() === '' ? text.trim() : addUnit(text.trim());
+  const answer = await input(
+    {
+      message: asks,
+      validate: (text) => validate(complete(text)),
+      transformer: (text, { isFinal }) => (isFinal ? complete(text) : text),
+      ...(inherited !== undefined && { default: inherited }),
+    },
     conversation,
   );
+  return complete(answer);
 }
 
-/** Why an answer cannot be taken, in the words of a profile's fault. */
-function refusal(load: () => unknown): true | string {
+/** A list cannot reject an answer, so it omits those that contradict the preset or an earlier answer. */
+function listValid(choices: Choices, inherited: string | undefined, validate: Validate): Choices {
+  const valid = Object.entries(choices).filter(([value]) => validate(value) === true);
+  if (inherited === undefined) return Object.fromEntries(valid);
+  // A profile cannot remove a value of its preset.
+  const { [unanswered]: _unanswered, ...others } = Object.fromEntries(valid);
+  return { ...others, [inherited]: choices[inherited] ?? inherited };
+}
+
+function askChoice(
+  { asks, searches }: Question,
+  choices: Choices,
+  start: string | undefined,
+  conversation: Conversation,
+): Promise<string> {
+  const describe = (value: string): { value: string; name: string } => ({ value, name: choices[value] ?? value });
+  const options = { pageSize: 8, ...(start !== undefined && { default: start }) };
+  if (searches === undefined)
+    return select({ ...options, message: asks, choices: Object.keys(choices).map(describe) }, conversation);
+  const source = (term: string | undefined) => searchSystems(term ?? '', choices, searches).map(describe);
+  return search({ ...options, message: `${asks} (type to search)`, source }, conversation);
+}
+
+/** Why an answer is rejected, in the words of a profile's error. */
+function findRejection(load: () => unknown): true | string {
   try {
     load();
     return true;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const [fault] = error.faults;
-    return [fault?.message, fault?.expected && `expected ${fault.expected}`].filter(Boolean).join('; ');
+    const hint =
+      fault?.suggestion === undefined
+        ? fault?.expected && `expected ${fault.expected}`
+        : `did you mean ${fault.suggestion}?`;
+    return [fault?.message, hint].filter(Boolean).join('; ');
   }
-}
-
-/** The answer of a plan, where it is another one now, and the first numbers that moved. */
-function changesBetween(before: Plan | undefined, after: Plan): string {
-  const design = after.recommendation.name;
-  const moved = headlineFigures.flatMap((id) => {
-    const amount = amountOf(after, id);
-    return amount === undefined || amount.value === before?.figures.get(id)?.value ? [] : [amount];
-  });
-  const printed = printAmounts(moved);
-  const numbers = moved
-    .slice(0, 3)
-    .map((amount) => `${after.figures.get(amount.figure ?? '')?.label ?? ''} ${amountText(amount, printed)}`);
-  const parts = [...(design === before?.recommendation.name ? [] : [`→ ${design}`]), ...numbers];
-  return parts.length === 0 ? 'no change to the plan' : parts.join(', ');
 }

@@ -1,5 +1,5 @@
+import type { ResolvedInput } from '../model/inputs.ts';
 import {
-  type FlagValue,
   InputError,
   loadProfile,
   type ProfileRequest,
@@ -10,29 +10,44 @@ import { parseQuantity } from '../units/index.ts';
 
 /**
  * Replaces a rate in `--peak` with the factor that a profile holds.
- * @throws InputError if the mean rate is not set or is above the peak.
+ * @throws InputError if the mean rate is not set, is a range or is above the peak.
  */
 export function withPeakFactor(request: ProfileRequest, sources: ProfileSources): ProfileRequest {
   const { flags = [] } = request;
   const peak = flags.find(({ flag }) => flag === '--peak');
-  const rate = peak && parseQuantity(peak.text, 'msg/s');
-  if (peak === undefined || rate?.ok !== true || rate.value === 0) return request;
-  const others = flags.filter((flag) => flag !== peak);
-  const mean = readStatedInputs({ ...request, flags: others }, sources).get('workload.throughput');
-  if (typeof mean?.value !== 'number') {
-    // An invalid throughput is not among the stated inputs, and its own error says more.
-    if (others.some(({ path }) => path === 'workload.throughput') || request.profile !== undefined)
-      loadProfile({ ...request, flags: others }, sources);
-    throw rejectPeak(peak, 'is a rate, but the mean rate is not set', '--throughput as well, or a factor');
-  }
-  if (rate.value < mean.value)
-    throw rejectPeak(peak, `is below the mean rate of ${mean.written}`, 'a higher rate, or a factor');
-  const text = String(Number((rate.value / mean.value).toPrecision(6)));
-  return { ...request, flags: [...others, { ...peak, text }] };
+  if (peak === undefined || readRate(peak.text) === undefined) return request;
+  const rest = { ...request, flags: flags.filter((flag) => flag !== peak) };
+  const mean = readStatedInputs(rest, sources).get('workload.throughput');
+  const mayBeInvalid =
+    (request.profile ?? request.preset) !== undefined || flags.some(({ path }) => path === 'workload.throughput');
+  // An invalid throughput is not among the stated inputs, and its own error says more.
+  if (mean === undefined && mayBeInvalid) loadProfile(rest, sources);
+  return { ...request, flags: [...rest.flags, { ...peak, text: convertPeak(peak.text, mean) }] };
 }
 
-function rejectPeak({ flag, text }: FlagValue, problem: string, expected: string): InputError {
-  return new InputError([{ place: flag, message: `"${text}" ${problem}`, expected, example: `${flag} 3x` }]);
+/**
+ * The factor for a peak that is written as a rate. Any other text is unchanged.
+ * @throws InputError if the mean rate is not set, is a range or is above the peak.
+ */
+export function convertPeak(
+  text: string,
+  mean: Pick<ResolvedInput, 'value' | 'range' | 'written'> | undefined,
+): string {
+  const rate = readRate(text);
+  if (rate === undefined) return text;
+  const reject = (problem: string, expected: string): InputError =>
+    new InputError([{ place: '--peak', message: `"${text}" ${problem}`, expected, example: '--peak 3x' }]);
+  if (typeof mean?.value !== 'number')
+    throw reject('is a rate, but the mean rate is not set', '--throughput as well, or a factor');
+  if (mean.range !== undefined) throw reject('is a rate, but the mean rate is a range', 'a factor');
+  if (rate < mean.value) throw reject(`is below the mean rate of ${mean.written}`, 'a higher rate, or a factor');
+  return String(Number((rate / mean.value).toPrecision(6)));
+}
+
+/** Zero has no unit, so it is left to the rules for a factor. */
+function readRate(text: string): number | undefined {
+  const rate = parseQuantity(text, 'msg/s');
+  return rate.ok && rate.value > 0 ? rate.value : undefined;
 }
 
 /** Whether a peak has no unit and is too large to be a usual factor. */

@@ -1,28 +1,31 @@
-import { modelledStores, plan } from '../model/index.ts';
-import { choice, type Profile, type Role } from '../model/inputs.ts';
+import { modelledStores } from '../model/index.ts';
+import { choice, type InputPath, inputs, type Profile, quantity, type Role } from '../model/inputs.ts';
 import { findSystem, systems } from '../systems/index.ts';
+import { parseQuantity } from '../units/index.ts';
+import { convertPeak, isLikelyRate } from './peak-rate.ts';
 
-/** A question that decides a plan. */
+/** Values to choose from, each with what it means. */
+export type Choices = Readonly<Record<string, string>>;
+
+/** A question that decides a plan. Its functions get the profile so far, which is undefined before the first answer. */
 export interface Question {
   /** The input that it gives. */
-  readonly path: string;
+  readonly path: InputPath;
   readonly asks: string;
-  /** Where a person reads the answer off. */
-  readonly readOff: string;
-  /** Words to choose from, each with what it means; a question without them takes a quantity. */
+  /** A question without choices takes a quantity. */
   readonly choices?: (profile: Profile | undefined) => Choices;
-  /** The unit that the question names, which a bare number therefore has. */
-  readonly unit?: string;
-  /** The kind of source that it makes sense for. */
-  readonly of?: 'log' | 'queue';
+  /** The choices are systems of this role, and too many to scroll through. */
+  readonly searches?: Role;
+  /** Adds the unit that a bare number has here. */
+  readonly addUnit?: (text: string) => string;
+  /** The inputs that an answer sets, if it is not simply the value of `path`. */
+  readonly toInputs?: (answer: string, profile: Profile | undefined) => Readonly<Record<string, string>>;
   /** Whether the answers so far leave it open. */
-  readonly when?: (profile: Profile) => boolean;
+  readonly when?: (profile: Profile | undefined) => boolean;
 }
 
-type Choices = Readonly<Record<string, string>>;
-
 /** Stands for an answer that is not on the list, or not known. */
-const open = '';
+export const unanswered = '';
 
 /** These lead their lists, so that each kind of system is on the first screen. */
 const common: readonly string[] = [
@@ -49,170 +52,133 @@ function listSystems(role: Role, fits: (id: string) => boolean = () => true): Ch
   const listed = Object.entries(systems)
     .filter(([id, { roles }]) => roles.some((other) => other === role) && fits(id))
     .toSorted(([one], [other]) => rank(one) - rank(other));
-  return { ...Object.fromEntries(listed.map(([id, { name }]) => [id, name])), [open]: 'something else' };
+  return Object.fromEntries(listed.map(([id, { name }]) => [id, name]));
 }
 
-/** A handler calls a service, writes to a broker, or else writes to a store. */
-const classifyTarget = (kind: string | undefined): string =>
-  kind === 'external-call' || kind === 'broker-write' ? kind : 'store';
+type Target = 'service' | 'broker' | 'store';
 
-function listTargets(profile: Profile | undefined): Choices {
-  const target = classifyTarget(profile && choice(profile, 'effect.kind'));
-  return listSystems(
-    'effect',
-    (id) => id === profile?.systems?.effect?.id || classifyTarget(findEffectKind(id)) === target,
-  );
+function classifyTarget(kind: string | undefined): Target {
+  if (kind === 'external-call') return 'service';
+  return kind === 'broker-write' ? 'broker' : 'store';
 }
+
+const findTarget = (profile: Profile | undefined): Target => classifyTarget(profile && choice(profile, 'effect.kind'));
 
 const findEffectKind = (id: string): string | undefined =>
   findSystem(id)?.defaults.effect?.find(({ path }) => path === 'effect.kind')?.value;
 
-const isCall = (profile: Profile): boolean => choice(profile, 'effect.kind') === 'external-call';
+function listTargets(profile: Profile | undefined): Choices {
+  return listSystems(
+    'effect',
+    (id) => id === profile?.systems?.effect?.id || classifyTarget(findEffectKind(id)) === findTarget(profile),
+  );
+}
 
-const isMissing =
-  (path: string) =>
-  (profile: Profile): boolean =>
-    plan(profile).missing.some(({ input }) => input === path);
+const isLog = (profile: Profile | undefined): boolean =>
+  profile !== undefined && choice(profile, 'source.kind') === 'log';
 
-/** In the order in which one answer leads to the next: source, effect, harm, the numbers, how late a duplicate can come. */
+/** Not a design of its own: an inbox in another store than the data. */
+const redisKeys = 'redis-keys';
+
+function listDesigns(profile: Profile | undefined): Choices {
+  const byTarget: Readonly<Record<Target, Choices>> = {
+    store: {
+      'inbox-table': 'an inbox table of processed message keys',
+      'time-partitioned-inbox': 'a time-partitioned inbox table',
+      [redisKeys]: 'dedup keys in Redis',
+      ...(isLog(profile) && { 'stored-offsets': 'offsets stored in the database' }),
+      'natural-idempotence': 'idempotent writes',
+    },
+    service: { 'provider-key': 'an idempotency key sent to the provider', claim: 'a key claimed before the call' },
+    broker: { 'broker-transactions': 'broker transactions' },
+  };
+  return {
+    [unanswered]: 'not built yet: recommend a design',
+    ...byTarget[findTarget(profile)],
+    'broker-dedup': "the broker's deduplication",
+    'at-least-once': 'no deduplication',
+  };
+}
+
+const parses = (text: string, unit: 'msg/s' | '1'): boolean => parseQuantity(text, unit).ok;
+
+/** In the order in which one answer leads to the next. The plan derives the window and the row size. */
 export const questions: readonly Question[] = [
   {
     path: 'source.system',
     asks: 'Where do the messages come from?',
-    readOff: 'the broker, task queue or webhook sender',
-    choices: () => listSystems('source'),
+    choices: () => ({ ...listSystems('source'), [unanswered]: 'something else' }),
+    searches: 'source',
   },
   {
     path: 'source.kind',
     asks: 'Is it a log or a queue?',
-    readOff: 'a log retains messages after they are consumed',
-    choices: () => ({
-      log: 'a log: messages are retained and consumers track an offset',
-      queue: 'a queue: acknowledged messages are deleted',
-    }),
-    when: ({ inputs }) => !inputs.has('source.system'),
+    // A broker that is not listed is more often a queue.
+    choices: () => ({ queue: inputs['source.kind'].meanings.queue, log: inputs['source.kind'].meanings.log }),
+    when: (profile) => profile?.inputs.has('source.system') !== true,
   },
+  { path: 'source.partitions', asks: 'How many partitions? (empty if unknown)', when: isLog },
   {
     path: 'effect.kind',
     asks: 'What does the handler do with a message?',
-    readOff: 'the kind of write it performs',
-    choices: () => ({
-      relative: 'a non-idempotent update: balance = balance + amount',
-      append: 'inserts a row or appends an entry',
-      absolute: 'an idempotent update: sets a value',
-      versioned: 'sets a value if its version is newer',
-      'external-call': 'calls another service: a payment, an e-mail',
-      'broker-write': 'writes to the same broker',
-    }),
+    choices: () => inputs['effect.kind'].meanings,
   },
   {
     path: 'effect.system',
-    asks: 'Which system does the handler write to or call?',
-    readOff: 'the database or service that the handler updates',
-    choices: listTargets,
+    asks: 'Which database does it write to?',
+    choices: (profile) => ({ ...listTargets(profile), [unanswered]: 'something else' }),
+    searches: 'effect',
+    when: (profile) => findTarget(profile) === 'store',
+  },
+  {
+    path: 'effect.system',
+    asks: 'Which service does it call?',
+    choices: (profile) => ({ [unanswered]: 'one without idempotency keys, or not sure', ...listTargets(profile) }),
+    searches: 'effect',
+    when: (profile) => findTarget(profile) === 'service',
   },
   {
     path: 'effect.idempotencyKeyWindow',
-    asks: 'How long does the provider retain an idempotency key?',
-    readOff: 'from its API reference; empty if it accepts no keys',
-    when: (profile) => profile.inputs.get('effect.idempotencyKeyWindow')?.origin.kind !== 'system',
+    asks: 'How long does it retain an idempotency key? (such as 24 h)',
+    when: (profile) =>
+      findTarget(profile) === 'service' &&
+      profile?.inputs.has('effect.system') === true &&
+      !profile.inputs.has('effect.idempotencyKeyWindow'),
   },
   {
     path: 'inbox.store',
-    asks: 'Which database can store the keys and results of calls?',
-    readOff: 'a database that the consumer controls',
+    asks: 'Which database can store the keys of calls?',
     choices: () => ({
       ...Object.fromEntries(modelledStores.map(({ id, name }) => [id, name])),
-      [open]: 'something else',
+      [unanswered]: 'something else',
     }),
-    when: isCall,
+    searches: 'effect',
+    when: (profile) => findTarget(profile) === 'service',
   },
   {
     path: 'effect.harm',
     asks: 'What is the impact of processing a message twice?',
-    readOff: 'what a user or an auditor would see',
-    choices: () => ({
-      financial: 'financial or legal',
-      'user-visible': 'visible to users',
-      internal: 'internal and repairable',
-      none: 'nothing',
-    }),
+    choices: () => inputs['effect.harm'].meanings,
   },
   {
     path: 'workload.throughput',
-    asks: 'What is the average message rate?',
-    readOff: 'from broker metrics, such as 2000/s or 2M/day',
-  },
-  { path: 'source.partitions', asks: 'How many partitions?', readOff: 'from the topic configuration', of: 'log' },
-  {
-    path: 'consumer.commitInterval',
-    asks: 'How often are offsets committed?',
-    readOff: 'auto.commit.interval.ms, or your own commit timer',
-    of: 'log',
+    asks: 'What is the mean message rate? (such as 2000/s or 3M/day)',
+    addUnit: (text) => (!parses(text, 'msg/s') && parses(`${text}/s`, 'msg/s') ? `${text}/s` : text),
   },
   {
-    path: 'consumer.rebalanceRate',
-    asks: 'How many rebalances per day?',
-    readOff: 'from the group coordinator log, including deploys',
-    unit: '/day',
-    of: 'log',
+    path: 'workload.peakFactor',
+    asks: 'And at peak? (such as 3x or 6000/s; empty if steady)',
+    addUnit: (text) => (isLikelyRate(text) ? `${text}/s` : text.replace(/^[\d.]+$/, '$&x')),
+    toInputs: (text, profile) => {
+      const mean = profile?.inputs.get('workload.throughput');
+      return { 'workload.peakFactor': convertPeak(text, mean) };
+    },
+    when: (profile) => profile !== undefined && quantity(profile, 'workload.throughput') !== undefined,
   },
   {
-    path: 'source.lease',
-    asks: 'How long until an unacknowledged message is redelivered?',
-    readOff: 'visibility timeout, lock duration, ack deadline or webhook timeout',
-    of: 'queue',
-  },
-  {
-    path: 'consumer.crashRate',
-    asks: 'How many consumer crashes per day?',
-    readOff: 'unclean restarts, including kills during deploys',
-    unit: '/day',
-    of: 'queue',
-  },
-  {
-    path: 'producer.retryRate',
-    asks: 'What percentage of sends is retried?',
-    readOff: 'retries divided by sends, from producer metrics',
-    unit: '%',
-  },
-  {
-    path: 'inbox.rowSize',
-    asks: 'How many bytes per inbox row?',
-    readOff: 'key, timestamp and indexes; empty for an estimate',
-    unit: ' B',
-  },
-  {
-    path: 'inbox.window',
-    asks: 'How long is the dedup window?',
-    readOff: 'at least the longest duplicate delay',
-  },
-  {
-    path: 'horizons.outage',
-    asks: 'What is the longest outage to plan for?',
-    readOff: 'a duration from your runbook, or none',
-  },
-  {
-    path: 'horizons.replay',
-    asks: 'How far back might an operator replay?',
-    readOff: 'topic retention, the age of the oldest backup, or none',
-  },
-  {
-    path: 'horizons.deadLetter',
-    asks: 'How old can a dead letter be when it is redriven?',
-    readOff: 'a duration from your dead-letter runbook, or none',
-  },
-  // These size only some designs, so they follow everything that decides the recommendation.
-  {
-    path: 'horizons.producerRetry',
-    asks: 'For how long does the producer client retry a send?',
-    readOff: 'its delivery timeout, such as 2 min',
-    when: isMissing('horizons.producerRetry'),
-  },
-  {
-    path: 'producer.upstreamHorizon',
-    asks: 'How long after the first attempt can the application resend a message?',
-    readOff: 'the retry period of its callers, such as 10 min, or none',
-    when: isMissing('producer.upstreamHorizon'),
+    path: 'design',
+    asks: 'How do you handle duplicates today?',
+    choices: listDesigns,
+    toInputs: (design) => (design === redisKeys ? { design: 'inbox-table', 'inbox.store': 'redis' } : { design }),
   },
 ];

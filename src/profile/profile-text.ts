@@ -16,22 +16,26 @@ export interface WrittenInput {
  */
 export function profileText(name: string, extended: string | undefined, inputs: readonly WrittenInput[]): string {
   const sections = new Map<string, WrittenInput[]>();
-  for (const input of inputs) {
+  const isTopLevel = ({ path }: WrittenInput): boolean => !path.includes('.');
+  for (const input of inputs.filter((each) => !isTopLevel(each))) {
     const section = input.path.split('.')[0] ?? '';
     sections.set(section, [...(sections.get(section) ?? []), input]);
   }
-  const head = [`name: ${scalar(name)}`, ...(extended === undefined ? [] : [`extends: ${scalar(extended)}`])];
+  const head = [
+    `name: ${scalar(name)}`,
+    ...(extended === undefined ? [] : [`extends: ${scalar(extended)}`]),
+    ...inputs.filter(isTopLevel).map((input) => inputLine(input.path, input)),
+  ];
   const parts = [...sections].map(([section, lines]) => {
     // A section of nothing but comments would be empty, which is no section.
     const heading = lines.some(({ value }) => value !== undefined) ? `${section}:` : `# ${section}:`;
-    return [heading, ...lines.map((line) => inputLine(section, line))].join('\n');
+    return [heading, ...lines.map((line) => `  ${inputLine(line.path.slice(section.length + 1), line)}`)].join('\n');
   });
   return `${[head.join('\n'), ...parts].join('\n\n')}\n`;
 }
 
-function inputLine(section: string, { path, value, example, comment }: WrittenInput): string {
-  const key = path.slice(section.length + 1);
-  return value === undefined ? `  # ${key}: ${example} # ${comment}` : `  ${key}: ${scalar(value)} # ${comment}`;
+function inputLine(key: string, { value, example, comment }: WrittenInput): string {
+  return value === undefined ? `# ${key}: ${example} # ${comment}` : `${key}: ${scalar(value)} # ${comment}`;
 }
 
 /** A bare number is written as one; YAML would put it in quotes as a text. */

@@ -101,6 +101,10 @@ const platforms: readonly Platform[] = [
   { role: 'source', pattern: /^sns$/, part: 'subscription', systems: ['sqs', 'sqs-fifo', 'webhook'] },
 ];
 
+/** The platform that a name means in this role. */
+export const findPlatform = (name: string, role: Role): Platform | undefined =>
+  platforms.find((platform) => platform.role === role && platform.pattern.test(simplifyName(name)));
+
 /** The source that stands for a whole family of names. */
 const genericSources: readonly (readonly [pattern: RegExp, source: string])[] = [
   [/mq$|queue|job|task|sidekiq|resque|bull|^rq$|hangfire|dramatiq|beanstalk|^nsq$|oban|pgboss/, 'queue'],
@@ -122,7 +126,7 @@ export function describeUnlistedSystem({ written: name, place, origin }: Stateme
   const flag = origin.kind === 'flag' ? origin.flag : undefined;
   const writeName = (id: string): string =>
     flag === undefined ? nest([[`${role}.system`, id]]) : `${flag}${flag.includes(' ') ? '=' : ' '}${id}`;
-  const platform = platforms.find((each) => each.role === role && each.pattern.test(simple));
+  const platform = findPlatform(name, role);
   if (platform !== undefined) {
     const { part, systems } = platform;
     const message = `"${name}" does not say which ${part} you use`;

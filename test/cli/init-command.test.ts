@@ -3,52 +3,133 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { questions } from '../../src/cli/questions.ts';
+import { searchSystems } from '../../src/cli/system-search.ts';
 import { plan } from '../../src/model/index.ts';
+import type { InputPath } from '../../src/model/inputs.ts';
 import { loadProfile } from '../../src/profile/index.ts';
-import { profileSources } from '../../src/files/profile-files.ts';
+import { presetNames, profileSources } from '../../src/files/profile-files.ts';
+import { sampleCases } from '../sample-cases.ts';
 import { folderWith } from './folder.ts';
-import { paste } from './paste.ts';
 import { runInMemory } from './program.ts';
 
 const down = '\u001B[B';
+const eraseLine = '\u0015';
 
-/** A person who answers each question once it is asked: with the text for its path, or by pressing enter. */
-function person(answers: Readonly<Record<string, string>>) {
+type Keys = Readonly<Partial<Record<InputPath, string>>>;
+
+/** A person who answers each question once it is asked: with the keys for its path and Enter, all in one write. */
+function person(answers: Keys) {
   const input = new PassThrough();
   const output = new PassThrough();
   // A terminal stays open after a question, as standard error does.
   output.end = () => output;
-  const open = [...questions];
+  const asked: string[] = [];
+  const open = new Set(questions);
   let said = '';
   output.on('data', (piece: Buffer) => {
     said += stripVTControlCharacters(piece.toString());
-    const asked = open.findIndex(({ asks }) => said.includes(asks));
-    if (asked < 0) return;
-    const [question] = open.splice(asked, 1);
-    setTimeout(() => input.write(`${answers[question?.path ?? ''] ?? ''}\r`), 20);
+    const question = [...open].find(({ asks }) => said.includes(asks));
+    if (question === undefined) return;
+    open.delete(question);
+    asked.push(question.path);
+    setTimeout(() => input.write(`${answers[question.path] ?? ''}\r`), 20);
   });
-  return { conversation: { input, output }, said: () => said };
+  return { conversation: { input, output }, asked, said: () => said };
 }
 
-test('init asks, says what each answer changes, and writes a profile that plan finds by itself', async () => {
+async function runInit(answers: Keys, args: readonly string[] = []) {
   const cwd = folderWith({});
-  const { conversation, said } = person({
-    'workload.throughput': '2000/s',
-    'producer.retryRate': '0.05%',
-    'inbox.window': '3 d',
+  const { conversation, asked, said } = person(answers);
+  const outcome = await runInMemory(['init', ...args], { cwd, conversation });
+  const [file] = readdirSync(cwd);
+  const text = file === undefined ? undefined : readFileSync(join(cwd, file), 'utf8');
+  const written: unknown = text === undefined ? undefined : parse(text);
+  return { ...outcome, cwd, asked, said: said(), text, written };
+}
+
+test('seven questions give a profile and end with its plan', async () => {
+  const { code, stdout, cwd, asked, written } = await runInit({
+    'source.system': 'sqs',
+    'effect.system': 'dynamo',
+    'workload.throughput': '20000',
+    'workload.peakFactor': '50000',
+    design: down,
   });
-  expect(await runInMemory(['init', '--preset', 'payments-ledger-queue'], { cwd, conversation })).toMatchObject({
-    code: 0,
-    stdout: '',
+  expect(code).toBe(0);
+  expect(asked).toHaveLength(7);
+  expect(written).toEqual({
+    name: 'service',
+    design: 'inbox-table',
+    source: { system: 'sqs-standard' },
+    effect: { kind: 'relative', system: 'dynamodb', harm: 'financial' },
+    workload: { throughput: '20000/s', peakFactor: 2.5 },
   });
-  expect(said()).toContain('inbox size');
-  const text = readFileSync(join(cwd, 'dedup-planner.yaml'), 'utf8');
-  expect(text).toContain('extends: payments-ledger-queue');
-  expect(text).toMatch(/ {2}window: 3 d # \S/);
-  const { code, stdout, stderr } = await runInMemory(['plan'], { cwd });
-  expect([code, stderr]).toEqual([0, 'Using dedup-planner.yaml from the current directory\n']);
-  expect(stdout).toMatch(/window of 3 d |Dedup window: (. )?3 d /);
+  expect(await runInMemory(['plan', 'dedup-planner.yaml'], { cwd })).toMatchObject({ code: 0, stdout });
+  expect(await runInMemory(['plan'], { cwd })).toMatchObject({
+    stderr: 'Using dedup-planner.yaml from the current directory\n',
+  });
+});
+
+test('the inputs in comments are valid once the comment signs are removed', async () => {
+  const { text = '' } = await runInit({ 'source.partitions': '12', 'workload.throughput': '800/s' });
+  const { code, stdout } = await runInMemory(['plan', '-', '--json'], { stdin: text.replaceAll(/^( *)# /gm, '$1') });
+  expect(code).toBe(0);
+  for (const path of ['source.partitions', 'inbox.window', 'inbox.rowSize', 'horizons.replay'])
+    expect(JSON.parse(stdout)).toMatchObject({ profile: { inputs: { [path]: { origin: { kind: 'file' } } } } });
+});
+
+test('an invalid answer is asked again', async () => {
+  const { said, written } = await runInit({
+    'workload.throughput': '100',
+    'workload.peakFactor': `50/s\r${eraseLine}3`,
+  });
+  expect(said).toContain('"50/s" is below the mean rate of 100/s');
+  expect(written).toHaveProperty('workload.peakFactor', '3x');
+});
+
+test('a source that is not on the list is asked for its kind, and a queue for no partitions', async () => {
+  const { asked, written } = await runInit({ 'source.system': 'sidekiq' });
+  expect(asked).not.toContain('source.partitions');
+  expect(written).toHaveProperty('source', { kind: 'queue' });
+});
+
+test('keys in Redis are an inbox in another store', async () => {
+  const { written } = await runInit({ 'workload.throughput': '5/s', design: down.repeat(3) });
+  expect(written).toMatchObject({ design: 'inbox-table', effect: { system: 'postgres' }, inbox: { store: 'redis' } });
+});
+
+test.each([
+  ['', { kind: 'external-call', harm: 'financial' }],
+  ['stripe', { kind: 'external-call', harm: 'financial', system: 'stripe' }],
+  ['http', { kind: 'external-call', harm: 'financial', system: 'idempotency-key-api', idempotencyKeyWindow: '2 h' }],
+])(
+  'a call to the provider "%s" is asked for a store, and for a key retention that is not known',
+  async (provider, effect) => {
+    const { written } = await runInit({
+      'source.system': 'webhook',
+      'effect.kind': down.repeat(2),
+      'effect.system': provider,
+      'effect.idempotencyKeyWindow': '2 h',
+      'inbox.store': 'pg',
+    });
+    expect(written).toHaveProperty('effect', effect);
+    expect(written).toHaveProperty('inbox.store', 'postgres');
+  },
+);
+
+test.each(sampleCases(presetNames(), 7))('pressing Enter throughout keeps the preset %s', async (preset) => {
+  const { code, written } = await runInit({}, ['orders.yaml', '--preset', preset]);
+  expect(code).toBe(0);
+  expect(written).toEqual({ name: 'orders', extends: preset });
+});
+
+test('with - the profile alone goes to standard output', async () => {
+  const { stdout, stderr, written } = await runInit({ 'workload.throughput': '5/s' }, ['-']);
+  expect(written).toBeUndefined();
+  expect(parse(stdout)).toHaveProperty('workload.throughput', '5/s');
+  expect(stderr).toBe(`\n${(await runInMemory(['plan', '-'], { stdin: stdout })).stdout}`);
 });
 
 test('init says in a pipe what to do instead', async () => {
@@ -57,24 +138,12 @@ test('init says in a pipe what to do instead', async () => {
   expect(stderr).toContain('presets show payments-ledger > dedup-planner.yaml');
 });
 
-test('init ends at Ctrl-C without a file, and without calling itself a defect', async () => {
-  const cwd = folderWith({});
-  const { conversation } = person({ 'effect.system': '\u0003' });
-  const { code, stderr } = await runInMemory(['init'], { cwd, conversation });
-  expect([code, stderr.trim()]).toEqual([130, 'Cancelled; no profile was written.']);
-  expect(readdirSync(cwd)).toEqual([]);
-});
-
-test('a source that is not on the list is asked for its kind, and a queue is asked no partitions', async () => {
-  const cwd = folderWith({});
-  // The last of the list is a step up from the first.
-  const up = '\u001B[A';
-  const { conversation, said } = person({ 'source.system': up, 'source.kind': down });
-  expect(await runInMemory(['init'], { cwd, conversation })).toMatchObject({ code: 0 });
-  expect(said()).toContain('Is it a log or a queue?');
-  expect(said()).not.toContain('How many partitions?');
-  const text = readFileSync(join(cwd, 'dedup-planner.yaml'), 'utf8');
-  expect(text).toMatch(/ {2}# system: \S+ # .*\n {2}kind: queue # /);
+test.each([
+  ['Ctrl-C', '\u0003'],
+  ['Ctrl-D', '\u0004'],
+])('%s ends init without a file', async (_name, key) => {
+  const { code, stderr, written } = await runInit({ 'effect.system': key });
+  expect([code, stderr.trim(), written]).toEqual([130, 'Cancelled; no profile was written.', undefined]);
 });
 
 test('init replaces no file unless it is told to', async () => {
@@ -87,52 +156,30 @@ test('init replaces no file unless it is told to', async () => {
 
 test('a profile that is named wins over the one in the folder', async () => {
   const cwd = folderWith({ 'dedup-planner.yaml': 'name: mine\nworkload: {throughput: 1/s}\n' });
-  const { stdout, stderr } = await runInMemory(['plan', '--preset', 'payments-ledger'], { cwd });
+  const { stdout, stderr } = await runInMemory(['plan', '--preset', 'payments-ledger', '--json'], { cwd });
   expect(stderr).toBe('');
-  expect(stdout).toMatch(/^payments-ledger: 2,000 msg\/s/);
+  expect(JSON.parse(stdout)).toHaveProperty('profile.name', 'payments-ledger');
 });
 
-test('Kafka to PostgreSQL ends in a sized plan, and in a command that prints it', async () => {
-  const cwd = folderWith({});
-  const { conversation } = person({
-    'workload.throughput': '800/s',
-    'consumer.rebalanceRate': '20',
-    'producer.retryRate': '0.1',
-    'inbox.rowSize': '120',
-    'producer.upstreamHorizon': '10 min',
-  });
-  const { stderr } = await runInMemory(['init', "Ann's orders.yaml"], { cwd, conversation });
-  const text = readFileSync(join(cwd, "Ann's orders.yaml"), 'utf8');
-  for (const line of [
-    'system: kafka',
-    'system: postgres',
-    'retryRate: 0.1%',
-    'rebalanceRate: 20/day',
-    'rowSize: 120 B',
-  ])
-    expect(text).toContain(`\n  ${line} #`);
-  const next = stderr.split('Next: ')[1]?.trim();
-  const { code, stdout } = await paste(`${next} --cost aws --budget 'cost.monthly <= 100 USD'`, cwd);
-  expect(code).toBe(0);
-  // 800/s × 86,400 s × 0.1%
-  expect(stdout).toContain('69,120');
-  expect(stdout).toMatch(/^Monthly cost: \$/m);
-});
-
-test('a webhook that calls a provider is asked for the key retention and for a store', async () => {
-  const cwd = folderWith({});
-  const { conversation, said } = person({
-    'source.system': down.repeat(5),
-    'effect.kind': down.repeat(4),
-    'effect.idempotencyKeyWindow': '24 h',
-    'workload.throughput': '5/s',
-  });
-  expect(await runInMemory(['init'], { cwd, conversation })).toMatchObject({ code: 0 });
-  const text = readFileSync(join(cwd, 'dedup-planner.yaml'), 'utf8');
-  for (const line of ['system: webhook', 'kind: external-call', 'idempotencyKeyWindow: 24 h', 'store: postgres'])
-    expect(text).toContain(`\n  ${line} #`);
-  expect(said()).toContain('Celery');
-  expect(said()).not.toContain('can the application resend');
+test.each([
+  ['source', 'sqs', 'sqs-standard'],
+  ['source', 'SQS FIFO', 'sqs-fifo'],
+  ['source', 'lambda', 'sqs-standard'],
+  ['source', 'kaf', 'kafka'],
+  ['source', 'kafak', 'kafka'],
+  ['source', 'nats', 'jetstream'],
+  ['source', 'redis', 'redis-streams'],
+  ['source', 'google', 'pubsub'],
+  ['source', 'Azure Service Bus', 'service-bus'],
+  ['source', 'stripe', 'stripe'],
+  ['source', 'zebra', ''],
+  ['effect', 'aurora', 'postgres'],
+  ['effect', 'mariadb', 'mysql'],
+  ['effect', 'sql server', 'sqlserver'],
+  ['effect', 'redis', 'redis'],
+] as const)('the search for the %s "%s" finds "%s" first', (role, term, id) => {
+  const choices = questions.find(({ searches }) => searches === role)?.choices?.(undefined) ?? {};
+  expect(searchSystems(term, choices, role)[0]).toBe(id);
 });
 
 const planOf = (answers: Readonly<Record<string, string>>) =>
@@ -144,17 +191,22 @@ const planOf = (answers: Readonly<Record<string, string>>) =>
     { comparison: false },
   );
 
-const offered = (path: string, answers?: Readonly<Record<string, string>>): readonly string[] =>
-  Object.keys(questions.find((each) => each.path === path)?.choices?.(answers && planOf(answers).profile) ?? {}).filter(
-    Boolean,
-  );
+function listOffered(path: InputPath, answers: Readonly<Record<string, string>>): readonly string[] {
+  const { profile } = planOf(answers);
+  const question = questions.find((each) => each.path === path && each.when?.(profile) !== false);
+  return Object.keys(question?.choices?.(profile) ?? {}).filter(Boolean);
+}
 
 const pipelines: readonly Readonly<Record<string, string>>[] = [
   { 'source.kind': 'log' },
   { 'source.kind': 'queue' },
-  ...offered('source.system').map((source) => ({ 'source.system': source, 'effect.system': 'postgres' })),
-  ...['relative', 'external-call', 'broker-write'].flatMap((kind) =>
-    offered('effect.system', { 'effect.kind': kind }).map((system) => ({
+  { 'source.system': 'kafka', 'effect.kind': 'broker-write' },
+  ...listOffered('source.system', { 'effect.system': 'postgres' }).map((source) => ({
+    'source.system': source,
+    'effect.system': 'postgres',
+  })),
+  ...['relative', 'external-call'].flatMap((kind) =>
+    listOffered('effect.system', { 'effect.kind': kind }).map((system) => ({
       'source.system': 'kafka',
       'effect.kind': kind,
       'effect.system': system,
@@ -162,15 +214,8 @@ const pipelines: readonly Readonly<Record<string, string>>[] = [
   ),
 ];
 
-test.each(pipelines)('%j has a size once the missing inputs that init asks for are set', (pipeline) => {
-  const known = { ...pipeline, 'workload.throughput': '800/s' };
-  const sizing = { 'horizons.producerRetry': '2 min', 'producer.upstreamHorizon': '10 min' };
-  const before = planOf(known);
-  const asked = Object.entries(sizing).filter(
-    ([path]) =>
-      before.missing.some(({ input }) => input === path) && questions.some((question) => question.path === path),
-  );
-  const { figures } = asked.length === 0 ? before : planOf({ ...known, ...Object.fromEntries(asked) });
+test.each(pipelines)('%j has a size from the answers of init alone', (pipeline) => {
+  const { figures } = planOf({ ...pipeline, 'workload.throughput': '800/s' });
   expect(figures.get('provision.dataBytes')?.value).toBeGreaterThanOrEqual(0);
   expect([...figures.values()].filter(({ id, bound }) => id.startsWith('provision.') && bound)).toEqual([]);
 });

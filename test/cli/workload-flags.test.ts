@@ -26,6 +26,7 @@ test.each([
 test.each([
   ['--peak 50/s --throughput 100/s', '--peak: "50/s" is below the mean rate of 100/s'],
   ['--peak 50/s', '--peak: "50/s" is a rate, but the mean rate is not set'],
+  ['--peak 50/s --throughput 1/s..9/s', 'is a rate, but the mean rate is a range'],
   ['--peak 50/s --throughput 100', '--throughput: "100" has no unit'],
   ['--throughput 5/s --effect email --set effect.kind=append', 'given more than once'],
 ])('%s is rejected', async (flags, message) => {

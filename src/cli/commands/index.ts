@@ -43,7 +43,7 @@ export const commands = {
   init: {
     line: 'init [FILE]',
     group: 'Plan',
-    summary: 'Create a profile by answering questions',
+    summary: 'Answer a few questions to get a profile and its plan',
     exitCodes: { 130: 'Cancelled; no profile was written' },
     load: async () => (await import('./init.ts')).init,
   },

@@ -1,25 +1,27 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { Readable } from 'node:stream';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../profile/index.ts';
-import { profileText } from '../../profile/profile-text.ts';
 import { command } from '../command.ts';
 import { profileSources } from '../../files/profile-files.ts';
+import { writeFirstProfile } from '../first-profile.ts';
 import { forceFlag, profileFlags } from '../flags.ts';
 import { openOutput } from '../output.ts';
 import { usualProfile } from '../profile-arguments.ts';
 import { exitCodes } from '../verdict.ts';
+import { plan } from './plan.ts';
 
-/** `dedup-planner init`: questions in, a commented profile out. */
+/** `dedup-planner init`: questions in, a commented profile and its plan out. */
 export const init = command({
   positionals: { FILE: { type: 'string', describe: `The profile to write (default: ${usualProfile})` } },
   flags: { preset: profileFlags.preset, ...forceFlag },
   examples: [
-    ['init', 'Create a profile interactively'],
+    ['init', 'Answer about seven questions and get a plan'],
     ['init orders.yaml --preset kafka-to-postgres', 'Use the values of a preset as default answers'],
   ],
   epilogue:
-    'Leave an answer empty if you do not know it; the plan lists missing inputs. `plan` reads dedup-planner.yaml by default.',
+    'Leave an answer empty if you do not know it; the plan says what it assumes. `plan` reads dedup-planner.yaml by default.',
   run: async ({ FILE: file = usualProfile, preset, force = false }, io) => {
     const { conversation } = io;
     if (conversation === undefined) throw new InputError([withoutTerminal]);
@@ -33,16 +35,23 @@ export const init = command({
       return exitCodes.cancelled;
     }
     const name = file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
-    output.write(profileText(name === 'dedup-planner' ? 'service' : name, preset, answers));
-    if (!output.isStandardOutput) io.stderr.write(`\nWrote ${file}. Next: dedup-planner plan ${quoteForShell(file)}\n`);
-    return exitCodes.fine;
+    const text = writeFirstProfile(name === 'dedup-planner' || name === '-' ? 'service' : name, preset, answers);
+    output.write(text);
+    io.stderr.write(
+      output.isStandardOutput
+        ? '\n'
+        : `\nWrote ${file}. To print its plan again: dedup-planner plan ${quoteForShell(file)}\n\n`,
+    );
+    if (!output.isStandardOutput) return plan.run({ PROFILE: file }, io);
+    // Standard output has the profile, and must stay valid YAML.
+    return plan.run({ PROFILE: '-' }, { ...io, stdin: Readable.from([text]), stdout: io.stderr });
   },
 });
 
 const withoutTerminal: Fault = {
   place: 'init',
   message: 'requires an interactive terminal',
-  expected: 'a terminal; in a script, copy a preset instead',
+  expected: 'a terminal; in a script, pass flags to plan or copy a preset',
   example: `dedup-planner presets show payments-ledger > ${usualProfile}`,
 };
 
