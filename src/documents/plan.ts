@@ -98,7 +98,15 @@ const feasibility = {
   ),
   choices: v.exactOptional(
     described(
-      v.array(v.object({ input: text, value: v.union([text, flag]), limit: text, text })),
+      v.array(
+        v.object({
+          input: text,
+          value: v.union([text, flag]),
+          with: v.exactOptional(described(v.record(text, text), 'Choices that it requires.')),
+          limit: text,
+          text,
+        }),
+      ),
       'Choices and switches that each remove a limit alone.',
     ),
   ),

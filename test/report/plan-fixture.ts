@@ -67,6 +67,7 @@ const recommendation: Recommendation = {
   parts: ['narrow-key-check', 'versions'],
   name: 'stored position + narrow key check',
   headline: 'Store the position with the effect.',
+  instruction: 'Store the position with the effect.',
   reasons: ['It removes {duplicates.hop2} with {position.rows}.'],
   decidedBy: ['position.rows', 'inbox.window'],
   conditions: [

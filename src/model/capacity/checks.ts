@@ -125,7 +125,14 @@ const brokerQuota: Check = {
 const fifoQuota: Check = {
   ...brokerQuota,
   raisedBy: ['producer.sendBatch'],
-  switches: [{ input: 'source.groupThroughput', value: true, text: 'high-throughput mode' }],
+  switches: [
+    {
+      input: 'source.groupThroughput',
+      value: true,
+      with: { 'producer.brokerWindowScope': 'message group' },
+      text: 'high-throughput mode',
+    },
+  ],
 };
 
 const isFifo = ({ systems }: Profile): boolean =>

@@ -25,7 +25,7 @@ const toCorrection = (input: string, value: number | string | boolean, text: str
 });
 
 const toOption = (remedy: Change | Choice): Option =>
-  Object.entries({ [remedy.input]: remedy.value, ...('with' in remedy && remedy.with) }).map(([input, value]) =>
+  Object.entries({ [remedy.input]: remedy.value, ...remedy.with }).map(([input, value]) =>
     toCorrection(input, value, `use ${remedy.text}`),
   );
 

@@ -31,9 +31,13 @@ export function recommend(
     design.explain?.(context) ?? explainDesign(context, design);
   const feasibility = checkFeasibility(context, design, findings);
   const price = describeOverhead(context, design);
+  const instruction = hasSeparateKeys(profile, design)
+    ? `${headline} This is a weaker guarantee, because ${storeName(profile)} cannot join the effect's transaction.`
+    : headline;
   return {
     ...nameDesign(profile, design),
-    headline: qualify(context, design, headline, feasibility, findings),
+    headline: qualify(instruction, feasibility, findings),
+    instruction,
     guarantee: guaranteeOf(context, design),
     ...feasibility,
     ...(price !== undefined && { price }),
@@ -56,21 +60,11 @@ function uncheckedThroughput({ profile }: DesignContext, design: Design, { feasi
   return [`To check that the consumers keep up with {traffic.peakPerSecond} at peak, set ${inputs}.`];
 }
 
-function qualify(
-  context: DesignContext,
-  design: Design,
-  headline: string,
-  { limits }: Feasibility,
-  findings: readonly Finding[],
-): string {
-  const { profile } = context;
+function qualify(instruction: string, { limits }: Feasibility, findings: readonly Finding[]): string {
   const unfixed = limits.filter(({ rule }) => !findings.some(({ fix }) => fix?.rules.includes(rule)));
   if (unfixed.length > 0)
-    return `Nothing fits as configured: ${describeLimits(unfixed)} After that is solved: ${headline}`;
-  const first = limits.length > 0 ? 'Apply the fix first. ' : '';
-  return hasSeparateKeys(profile, design)
-    ? `${first}${headline} This is a weaker guarantee, because ${storeName(profile)} cannot join the effect's transaction.`
-    : first + headline;
+    return `Nothing fits as configured: ${describeLimits(unfixed)} After that is solved: ${instruction}`;
+  return limits.length > 0 ? `Apply the fix first. ${instruction}` : instruction;
 }
 
 /** The review of the user's design, if there is one, and the design that `ddl` and `drill` build. */

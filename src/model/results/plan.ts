@@ -132,6 +132,8 @@ export interface Change {
 /** A choice or switch that alone removes one exceeded limit. */
 export interface Choice extends Omit<Change, 'value' | 'with'> {
   readonly value: string | boolean;
+  /** Choices that it requires. */
+  readonly with?: Readonly<Record<string, string>>;
 }
 
 /** Whether a design keeps up and fits. */
@@ -215,6 +217,8 @@ export interface Recommendation extends NamedDesign, Feasibility {
   readonly guarantee: Guarantee;
   /** A template: what to build, and whether a fix must come first. */
   readonly headline: string;
+  /** A template: what to build, without the limits that come first. */
+  readonly instruction: string;
   /** A template with its overhead in writes and storage, if that is known. */
   readonly price?: string;
   /** A template: the one reason that the summary gives, if the headline needs one. */

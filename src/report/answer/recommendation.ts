@@ -55,7 +55,7 @@ export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlyS
   const scale = listScale(plan, !hasProblem);
   const details = [countHandlers(plan), ...scale];
   const verdict = review && describeReview(stated, plan, review);
-  const labelled = `Recommended: ${recommendation.headline}`;
+  const labelled = `Recommended: ${recommendation.instruction}`;
   const reasons: readonly Statement[] =
     hasProblem || scale.length > 0 || recommendation.reason === undefined
       ? []
@@ -69,8 +69,8 @@ export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlyS
     ];
   }
   if (review === undefined || review.verdict === 'recommended') {
-    const headline = hasProblem && review === undefined ? labelled : recommendation.headline;
-    return [state(true, verdict, headline, retention, ...details), ...reasons];
+    const isSafe = recommendation.guarantee === 'full' || recommendation.guarantee === 'separate-store';
+    return [state(isSafe, verdict, recommendation.instruction, retention, ...details), ...reasons];
   }
   return [
     ...(verdict === undefined ? [] : [state(false, verdict)]),
