@@ -27,6 +27,8 @@ export function describeUnknownFlag(name: string, flag: string, value: string | 
   const typed = flag.replace(/^-+/, '');
   if (['profile', 'file'].includes(typed) && 'PROFILE' in command.positionals)
     return { ...fault, expected: 'the name of the profile as an argument, without a flag' };
+  if (listShorthands(command.flags).some(({ spelling }) => spelling === flag))
+    return { place: flag, message: 'takes no value', example: flag };
   const suggestions = suggestFlags(typed, value, command.flags);
   if (suggestions.length > 0) return { ...fault, suggestion: suggestions.join(' or ') };
   const hasFlags = Object.keys(command.flags).length > 0;
