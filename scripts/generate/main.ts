@@ -6,7 +6,9 @@ import { generatePrices } from './prices.ts';
 import { writeModule } from './write-module.ts';
 
 writeModule('ids', generateIds());
-writeModule('presets', generatePresets());
+const presets = generatePresets();
+writeModule('presets', presets.texts);
+writeModule('preset-trees', presets.trees);
 writeModule('prices', generatePrices());
 const grammar = generateHclGrammar();
 writeModule('hcl-grammar', grammar.text);

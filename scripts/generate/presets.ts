@@ -5,8 +5,8 @@ import { FaultList } from '../../src/profile/fault-list.ts';
 import { inPreset } from '../../src/profile/provenance.ts';
 import { readYaml } from '../../src/profile/yaml-tree.ts';
 
-/** The text and the parsed YAML of every preset. */
-export function generatePresets(): string {
+/** The texts of the presets and their parsed YAML, as two modules: a plan loads only the trees, and the page only the texts. */
+export function generatePresets(): Readonly<Record<'texts' | 'trees', string>> {
   const names = readdirSync('presets')
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => basename(file, '.yaml'));
@@ -17,14 +17,14 @@ export function generatePresets(): string {
     if (faults.inOrder().length > 0) throw new InputError(faults.inOrder());
     return { name, text, tree };
   });
-  return `import type { Tree } from '../profile/tree.ts';
-
-export const presetTexts: ReadonlyMap<string, string> = new Map([
+  const texts = `export const presetTexts: ReadonlyMap<string, string> = new Map([
 ${entries.map(({ name, text }) => `  ['${name}', ${JSON.stringify(text)}],`).join('\n')}
-]);
+]);`;
+  const trees = `import type { Tree } from '../profile/tree.ts';
 
-// Functions, so that only the presets in use are allocated. The page leaves them out and parses the texts.
+// Functions, so that only the presets in use are allocated.
 export const presetTrees: ReadonlyMap<string, () => Tree> = new Map<string, () => Tree>([
 ${entries.map(({ name, tree }) => `  ['${name}', () => (${JSON.stringify(tree)})],`).join('\n')}
 ]);`;
+  return { texts, trees };
 }

@@ -1,9 +1,8 @@
 import { isUtf8 } from 'node:buffer';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
-import { presetTexts, presetTrees } from '../generated/presets.ts';
+import { presetTrees } from '../generated/preset-trees.ts';
 import { InputError, type ProfileSources, type ProfileText } from '../profile/index.ts';
-import type { Tree } from '../profile/tree.ts';
 import { TOO_LONG } from '../profile/yaml-tree.ts';
 import { nearest } from '../units/index.ts';
 import { boundedBytes, Unreadable } from './bounded-bytes.ts';
@@ -57,9 +56,8 @@ const standardInput = 'standard input';
  */
 export function profileSources(cwd: string, read?: Set<string>): ProfileSources {
   return {
-    preset: presetText,
+    preset: (name) => presetTrees.get(name)?.(),
     presetNames,
-    presetTree,
     file: (path, from) =>
       readProfile(resolve(from === standardInput ? cwd : dirname(resolve(cwd, from)), path), cwd, read),
   };
@@ -143,9 +141,4 @@ export function remembering(cwd: string, read?: Set<string>): ProfileSources {
 }
 
 /** The names of the built-in presets, sorted. */
-export const presetNames = (): readonly string[] => [...presetTexts.keys()];
-
-/** The YAML of a preset with its comments, or undefined for an unknown name. */
-export const presetText = (name: string): string | undefined => presetTexts.get(name);
-
-const presetTree = (name: string): Tree | undefined => presetTrees.get(name)?.();
+export const presetNames = (): readonly string[] => [...presetTrees.keys()];

@@ -15,11 +15,9 @@ export interface ProfileText {
 
 /** Where texts come from that a profile names. Files are read by the caller: this folder knows no disk. */
 export interface ProfileSources {
-  /** The YAML text of a preset, or undefined when there is none of this name. */
-  readonly preset: (name: string) => string | undefined;
+  /** A preset as YAML text, or as parsed when the tool was built; undefined when there is none of this name. */
+  readonly preset: (name: string) => string | Tree | undefined;
   readonly presetNames: () => readonly string[];
-  /** A preset that was read when the tool was built: a run that has it does not read YAML. */
-  readonly presetTree?: (name: string) => Tree | undefined;
   /**
    * The file at `path`, relative to the file named `from`, under a name that is the same however it is reached.
    * Throws an InputError when it cannot be read.
@@ -39,7 +37,9 @@ export interface Chain {
 
 const LONGEST_CHAIN = 16;
 
-interface Link extends ProfileText {
+interface Link {
+  readonly name: string;
+  readonly text: string | Tree;
   readonly preset: boolean;
 }
 
@@ -71,8 +71,7 @@ function readChain(first: Link, sources: ProfileSources): Chain {
     const link: Link = next;
     visited.push(link);
     next = undefined;
-    const { statements, faults: own } =
-      visited.length > 1 || link.preset ? readBase(link, sources) : readLink(link, sources);
+    const { statements, faults: own } = visited.length > 1 || link.preset ? readBase(link, sources) : readLink(link);
     faults.push(...own);
     if (statements === undefined) {
       unreadable = true;
@@ -98,10 +97,10 @@ interface LinkReading {
   readonly faults: readonly Fault[];
 }
 
-function readLink(link: Link, { presetTree }: ProfileSources): LinkReading {
+function readLink(link: Link): LinkReading {
   const provenance: Provenance = link.preset ? inPreset(link.name) : inFile(link.name);
   const found = new FaultList();
-  const tree = (link.preset ? presetTree?.(link.name) : undefined) ?? readYaml(link.text, provenance, found);
+  const tree = typeof link.text === 'string' ? readYaml(link.text, provenance, found) : link.text;
   const statements = tree && readStatements(tree, '', provenance, found);
   return { statements, faults: found.inOrder() };
 }
@@ -114,8 +113,8 @@ const bases = new WeakMap<ProfileSources, Map<string, LinkReading>>();
 function readBase(link: Link, sources: ProfileSources): LinkReading {
   const known = bases.get(sources) ?? new Map<string, LinkReading>();
   bases.set(sources, known);
-  const key = JSON.stringify([link.preset, link.name, link.text]);
-  const reading = known.get(key) ?? readLink(link, sources);
+  const key = JSON.stringify([link.preset, link.name, link.preset ? '' : link.text]);
+  const reading = known.get(key) ?? readLink(link);
   if (known.size < MOST_BASES) known.set(key, reading);
   return reading;
 }

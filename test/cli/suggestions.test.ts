@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { commands, type Listed } from '../../src/cli/commands/index.ts';
-import { presetText, profileSources } from '../../src/files/profile-files.ts';
+import { profileSources } from '../../src/files/profile-files.ts';
+import { presetTexts } from '../../src/generated/presets.ts';
 import { inputAt, inputPaths } from '../../src/model/inputs.ts';
 import { inFlag } from '../../src/profile/provenance.ts';
 import { InputError, loadProfile, readSetting } from '../../src/profile/index.ts';
@@ -48,10 +49,10 @@ const createProject = (more: Readonly<Record<string, string>> = {}): string =>
       'work/db/schema.sql': 'CREATE TABLE processed_events (event_id uuid PRIMARY KEY);\n',
       'work/deploy/app.yaml': 'spring.kafka.consumer.max-poll-records: 50\n',
       'work/src/main/resources/consumer.properties': 'group.id=a\n',
-      'work/services/a/dedup-planner.yaml': presetText('sqs-to-postgres') ?? '',
+      'work/services/a/dedup-planner.yaml': presetTexts.get('sqs-to-postgres') ?? '',
       'work/services/a/config/consumer.properties': 'group.id=a\nmax.poll.records=50\n',
-      'work/.base/services/a/dedup-planner.yaml': presetText('sqs-to-postgres') ?? '',
-      'main/services/a/dedup-planner.yaml': presetText('sqs-to-postgres') ?? '',
+      'work/.base/services/a/dedup-planner.yaml': presetTexts.get('sqs-to-postgres') ?? '',
+      'main/services/a/dedup-planner.yaml': presetTexts.get('sqs-to-postgres') ?? '',
       ...more,
     }),
     'work',

@@ -3,7 +3,8 @@ import { InputError } from '../../errors/input-error.ts';
 import { renderPresets } from '../../report/catalogue.ts';
 import { command } from '../command.ts';
 import { notOneOf } from '../faults.ts';
-import { presetNames, presetText } from '../../files/profile-files.ts';
+import { presetNames } from '../../files/profile-files.ts';
+import { presetTexts } from '../../generated/presets.ts';
 import type { Io } from '../io.ts';
 import { openOutput, layoutOf } from '../output.ts';
 import { exitCodes } from '../verdict.ts';
@@ -43,14 +44,14 @@ function shown(name: string | undefined): string {
       },
     ]);
   }
-  const text = presetText(name);
+  const text = presetTexts.get(name);
   if (text === undefined) throw new InputError([notOneOf('presets show', name, names)]);
   return text;
 }
 
 /** The description that the preset gives itself, on one line. */
 function description(name: string): string {
-  const document: unknown = parse(presetText(name) ?? '');
+  const document: unknown = parse(presetTexts.get(name) ?? '');
   if (typeof document !== 'object' || document === null || !('description' in document)) return '';
   return String(document.description).trim().replaceAll(/\s+/g, ' ');
 }
