@@ -1,6 +1,5 @@
 import { applies, inputAt } from '../../model/inputs.ts';
 import type { Plan, SheetFigure } from '../../model/index.ts';
-import { printExact } from '../../units/index.ts';
 import type { Block } from '../content.ts';
 import { readerBlocks } from '../explain/input.ts';
 import {
@@ -34,10 +33,8 @@ export function explanation(plan: Plan, id: string): Explanation | undefined {
 }
 
 function figureBody(plan: Plan, figure: SheetFigure): Html {
-  const { id, expression, reads, note, source, unit } = figure;
+  const { id, expression, reads, note, source } = figure;
   const value = valueText(plan, id);
-  const exact = plan.figures.get(id)?.value;
-  const exactly = exact === undefined ? value : printExact(exact, unit);
   const numbers = withNumbers(plan, expression, reads);
   const parts = plan.figures.has(id) ? behind(plan, figure) : { inputs: [], constants: [] };
   const rest = [
@@ -45,7 +42,7 @@ function figureBody(plan: Plan, figure: SheetFigure): Html {
     ...originBlocks(plan, parts.inputs),
     ...constantBlocks(parts.constants),
   ];
-  return html`<p class="value">${value}${exactly === value ? undefined : html` <small>exactly ${exactly}</small>`}</p>
+  return html`<p class="value">${value}</p>
     <p>${note}</p>
     <dl class="formula">
       <dt>Metric</dt>
