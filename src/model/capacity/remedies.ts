@@ -163,3 +163,14 @@ export function findRemedies(context: DesignContext, check: Check): Remedies {
       .map((choice) => ({ ...choice, limit: check.rule })),
   };
 }
+
+/** Dropping a stored response changes what a duplicate gets back, so it is advice and never part of a corrected plan. */
+export function describeSmallerValues({ profile }: DesignContext, check: Check): string | undefined {
+  if (!check.raisedBy.includes('inbox.memory') || storeOf(profile).medium !== 'memory') return undefined;
+  const values = { 'inbox.columns': undefined };
+  if (!profile.inputs.has('inbox.columns') || !clears(profile, check, values)) return undefined;
+  const needed = runCheck(evaluateWith(profile, values), check)?.needed;
+  return needed === undefined
+    ? undefined
+    : `Without the stored response (inbox.columns), the keys need only ${printEstimate(needed, 'B')}.`;
+}

@@ -1,6 +1,7 @@
 import { printEstimate } from '../../units/index.ts';
 import { countDuplicates, describeCure, listCures, toValues } from '../capacity/cure.ts';
 import { listShortfalls } from '../capacity/feasibility.ts';
+import { describeSmallerValues } from '../capacity/remedies.ts';
 import { designOf } from '../designs/index.ts';
 import { inputAt } from '../inputs/index.ts';
 import { reconfigure } from '../recommend/configuration.ts';
@@ -39,9 +40,10 @@ function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): 
   const { changes, choices } = shortfall.findRemedies();
   const remedies = [...choices, ...changes];
   if (remedies.length === 0) return undefined;
+  const alternative = describeSmallerValues(context, shortfall.check);
   return {
     fix: { rules: [rule], cause: message, options: remedies.map(toOption) },
-    advice: `Use ${remedies.map(({ text }) => text).join(', or ')}.`,
+    advice: `Use ${remedies.map(({ text }) => text).join(', or ')}.${alternative === undefined ? '' : ` ${alternative}`}`,
   };
 }
 
