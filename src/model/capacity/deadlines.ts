@@ -175,11 +175,16 @@ function declareTimeLimit(profile: Profile, stop: Stop): Deadline {
     ...(isFunction && isFixed && { advised }),
     isAdvisory: (context) => !isLate(context),
     counts: ['duplicates.leaseExpiry', 'duplicates.leaseExpiryWorst'],
-    problem: (context) => `${hold}, but ${describeLimit(context, input, 'lease.firstInterval')}`,
+    problem: (context) => {
+      const limit = describeLimit(context, input, 'lease.firstInterval');
+      return isLate(context)
+        ? `${hold}, but ${limit}`
+        : `${hold}, and ${limit}, less than ${leaseOverFunction} times that`;
+    },
     consequence: (context) =>
       isLate(context)
         ? 'A message that takes longer is delivered again while it is being processed.'
-        : `Below ${leaseOverFunction} times the function timeout, a throttled invocation can cause a redelivery.`,
+        : 'A throttled invocation can then cause a redelivery.',
   });
 }
 
