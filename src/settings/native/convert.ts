@@ -125,10 +125,14 @@ function markUnknown(
   return [deriveFlag(first.candidate, 'practices.unknown', [...paths].join(', '))];
 }
 
+/** A binary size has many decimal digits, such as 2.147483648 GB for `2gb`. */
+const roundLongNumbers = (text: string): string =>
+  text.replaceAll(/\d+\.\d{5,}/g, (number) => String(Number(Number(number).toPrecision(3))));
+
 function writeNote({ candidate, evaluation, values, systems }: Reading, isSet: (path: string) => boolean): string {
   const typed = `${candidate.typed.path}=${candidate.typed.text}`;
   const read = [
-    ...values.map(({ path, text }) => `${path} = ${text}`),
+    ...values.map(({ path, text }) => `${path} = ${roundLongNumbers(text)}`),
     ...evaluation.unlimited.filter(({ input }) => !isSet(input)).map(({ input }) => `no value for ${input}`),
   ];
   const [dead] = evaluation.dead;
