@@ -1,4 +1,4 @@
-import { printQuantity } from '../units/index.ts';
+import { printEstimate, printQuantity } from '../units/index.ts';
 import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeUniqueColumns } from './message-key.ts';
 import { describeProgress, hidesBacklog } from './progress.ts';
@@ -22,7 +22,7 @@ function nameTable({ table, spec }: KeyTable): string {
 }
 
 const describeWindow = ({ windowSeconds, insertsPerSecond, missingInput }: KeyTable): string =>
-  `Dedup window: ${printQuantity(windowSeconds, 's')} at ${printQuantity(insertsPerSecond, 'row/s')}.` +
+  `Dedup window: ${printQuantity(windowSeconds, 's')} at ${printEstimate(insertsPerSecond, 'row/s')}.` +
   (missingInput === undefined ? '' : ` This window is an assumption: set ${missingInput} and print the script again.`);
 
 const describeSchedule = ({ cleanup }: KeyTable): string =>

@@ -2,10 +2,13 @@ import type { Bound, Level, Plan } from '../model/index.ts';
 import {
   type Estimate,
   estimateDigits,
+  isNegligible,
+  isSlowRate,
   type PrintedQuantity,
   printInParts,
   printEstimates,
-  SECONDS,
+  printExtreme,
+  rescaleSlowRates,
   type Unit,
   unitOfColumn,
 } from '../units/index.ts';
@@ -82,41 +85,27 @@ const ends = {
 /** Amounts as they print, by the amount. */
 export type PrintedAmounts = ReadonlyMap<Amount, PrintedQuantity>;
 
-/** Below this many per second, a rate is easier to read per day. */
-export const isSlowRate = (perSecond: number): boolean => perSecond > 0 && perSecond < 0.1;
-
-const dailyUnits: Readonly<Partial<Record<Unit, Unit>>> = { 'row/s': 'row/day', 'msg/s': 'msg/day' };
-
-/** A rate per second as a rate per day. */
-export const toDaily = (amount: Amount): Amount => ({
-  ...amount,
-  value: amount.value * SECONDS.day,
-  unit: dailyUnits[amount.unit] ?? amount.unit,
-});
-
-/** Rates that are read together keep one unit, and a bare number has its unit elsewhere. */
-function rescaleSlowRates(amounts: readonly Amount[]): readonly Amount[] {
-  const rates = amounts.filter(({ unit }) => unit in dailyUnits);
-  const areSlow = rates.every(
-    ({ value, bare, exact, digits }) => isSlowRate(value) && !bare && !exact && digits === undefined,
-  );
-  return areSlow ? amounts.map((amount) => (rates.includes(amount) ? toDaily(amount) : amount)) : amounts;
-}
+/** A lower bound of about 0 says only that the value is not known. */
+export const isVacuous = (amount: Amount): boolean => amount.bound === 'at-least' && isNegligible(amount);
 
 /** Prints amounts that are read together, as estimates unless they are `exact` or set their own digits. */
 export function printAmounts(amounts: readonly Amount[], style: keyof typeof ends = 'words'): PrintedAmounts {
-  const estimates = printEstimates(rescaleSlowRates(amounts).filter(({ digits }) => digits === undefined)).values();
-  return new Map(
-    amounts.map((amount) => {
-      const { value, unit, digits, bound, bare } = amount;
-      const printed =
-        digits === undefined
-          ? (estimates.next().value ?? noQuantity)
-          : printInParts(rounded(value, unit, digits), unit, digits);
-      const end = bound === undefined ? '' : ends[style][bound];
-      return [amount, { ...printed, number: `${end}${printed.number}`, unit: bare ? '' : printed.unit }];
-    }),
+  // A bare rate must stay in the unit that the words next to it give.
+  const scaled = amounts.map((amount): Amount =>
+    amount.bare && amount.unit.endsWith('/s') ? { ...amount, unit: '1' } : amount,
   );
+  const estimates = printEstimates(scaled.filter(({ digits }) => digits === undefined)).values();
+  const print = (amount: Amount): PrintedQuantity => {
+    const { value, unit, digits, bound, bare } = amount;
+    const printed =
+      digits === undefined
+        ? (estimates.next().value ?? noQuantity)
+        : (printExtreme(amount) ?? printInParts(rounded(value, unit, digits), unit, digits));
+    if (isVacuous(amount)) return { number: 'unknown', unit: '' };
+    const end = bound === undefined || /^[<>]/.test(printed.number) ? '' : ends[style][bound];
+    return { ...printed, number: `${end}${printed.number}`, unit: bare ? '' : printed.unit };
+  };
+  return new Map(amounts.map((amount, index) => [amount, print(scaled[index] ?? amount)]));
 }
 
 const noQuantity: PrintedQuantity = { number: '', unit: '' };
@@ -127,10 +116,23 @@ export function amountText(amount: Amount, printed: PrintedAmounts = printAmount
   return number + unit;
 }
 
+/** A template has the plural after its number. The nouns are listed, because a verb ends in s too. */
+const countedNoun =
+  /^( (?:[a-z]+ )?(?:vCPU|message|duplicate|write|partition|shard|node|instance|consumer|handler|relay|worker|command|commit|transaction|unit|key|time|attempt|volume))s\b/;
+
+/** Fits the words after a number to it: `1 vCPU`, and `400× its capacity` next to `90% of its capacity`. */
+function agreeWith(number: string, words: string): string {
+  if (number.endsWith('×')) return words.replace(/^ of /, ' ');
+  return /(?:^| )1$/.test(number) ? words.replace(countedNoun, '$1') : words;
+}
+
 /** A text in pieces, its numbers printed together, or as they were printed with others. */
 export function piecesOf(text: Text, printed: PrintedAmounts = printAmounts(amountsIn(text))): readonly Piece[] {
-  return partsOf(text).map((part): Piece => {
-    if (typeof part === 'string') return { kind: 'words', text: part };
+  return partsOf(text).map((part, index, parts): Piece => {
+    if (typeof part === 'string') {
+      const before = parts[index - 1];
+      return { kind: 'words', text: isAmount(before) ? agreeWith(amountText(before, printed), part) : part };
+    }
     if ('code' in part) return { kind: 'code', text: part.code };
     if ('strong' in part) return { kind: 'strong', text: part.strong, ...(part.tone && { tone: part.tone }) };
     if ('stated' in part) return { kind: 'number', text: part.stated, about: part.path };
@@ -159,9 +161,9 @@ export const fewDigits: number = estimateDigits;
 const stepDigits = 4;
 const mostDigits = 17;
 
-/** A duration is rounded when it is printed, in its display unit; rounding the seconds first would round it twice. */
+/** A duration or a slow rate is rounded in its display unit; rounding it in its base unit first would round it twice. */
 const rounded = (value: number, unit: Unit, digits: number): number =>
-  unit === 's' ? value : Number(value.toPrecision(digits));
+  unit === 's' || (unit.endsWith('/s') && isSlowRate(value)) ? value : Number(value.toPrecision(digits));
 
 /** A number that is known to few digits only (a percentile of samples, a step of a sweep), as one reads it; counts too. */
 export const printRounded = (value: number, unit: Unit, digits: number = fewDigits): string =>
@@ -170,11 +172,11 @@ export const printRounded = (value: number, unit: Unit, digits: number = fewDigi
 /** The same for numbers that are read one below the other, with more digits where two of them would read alike. */
 export function printRoundedTogether(values: readonly number[], unit: Unit): string[] {
   const different = new Set(values).size;
+  const print = (digits: number): string[] => values.map((value) => amountText({ value, unit, digits, exact: true }));
   for (let digits = stepDigits; digits < mostDigits; digits++) {
-    const texts = values.map((value) => printRounded(value, unit, digits));
-    if (new Set(texts).size === different) return texts;
+    if (new Set(print(digits)).size === different) return print(digits);
   }
-  return values.map((value) => printRounded(value, unit, mostDigits));
+  return print(mostDigits);
 }
 
 export type Cell = Text;
@@ -266,18 +268,20 @@ export interface PrintedTable {
 
 /** Prints the cells of a table. A unit shared by a column moves to its head. */
 export function printTable({ columns, rows }: Table): PrintedTable {
-  const units = columns.map(({ oneUnit }, index) =>
-    oneUnit ? sharedUnit(rows.map((row) => row[index]).filter(isAmount)) : undefined,
-  );
+  const printed = columns.map(({ head, oneUnit }, index) => {
+    const amounts = oneUnit ? rows.map((row) => row[index]).filter(isAmount) : [];
+    const scaled = rescaleSlowRates(amounts);
+    const unit = sharedUnit(scaled);
+    const cells = new Map<Cell, Amount>(
+      unit === undefined ? [] : amounts.map((amount, at) => [amount, { ...(scaled[at] ?? amount), bare: true }]),
+    );
+    return { head: [head, unit].filter(Boolean).join(', '), cells };
+  });
   const print = (cell: Cell, index: number): readonly Piece[] => {
-    // A bare number keeps the unit of its column; a slow rate would otherwise be printed per day.
-    const text: Text = units[index] !== undefined && isAmount(cell) ? { ...cell, bare: true } : cell;
+    const text = printed[index]?.cells.get(cell) ?? cell;
     return piecesOf(text, printAmounts(amountsIn(text), 'signs'));
   };
-  return {
-    heads: columns.map(({ head }, index) => [head, units[index]].filter(Boolean).join(', ')),
-    rows: rows.map((row) => row.map(print)),
-  };
+  return { heads: printed.map(({ head }) => head), rows: rows.map((row) => row.map(print)) };
 }
 
 function sharedUnit([first, ...others]: readonly Amount[]): string | undefined {

@@ -1,5 +1,5 @@
 import type { ResolvedInput } from '../model/inputs.ts';
-import { printEstimate, type Unit } from '../units/index.ts';
+import { isNegligible, printEstimate, type Unit } from '../units/index.ts';
 import { printMoney } from '../units/money.ts';
 import { type Amount, amountText, printAmounts } from './content.ts';
 import { inputText, present } from './template.ts';
@@ -22,8 +22,12 @@ export function printSides(base: number | undefined, head: number | undefined, u
   return amounts.map((amount) => (amount === undefined ? absent : amountText(amount, printed)));
 }
 
+/** Unlike a fraction of a whole, a change needs no further digits near 100%. */
+export const printRelative = (change: number): string => printSigned(Number(change.toPrecision(3)), 'share');
+
 export function printSigned(value: number, unit: Unit): string {
   const size = Math.abs(value);
+  if (isNegligible({ value, unit })) return '≈ 0';
   return `${value < 0 ? '−' : '+'}${unit === 'USD' ? printMoney(size) : printEstimate(size, unit)}`;
 }
 
@@ -39,6 +43,6 @@ export function isNoticeable(base: number | undefined, head: number | undefined,
 /** `+$6.14 (+50%)`; empty if a side is absent. */
 export function printChange(base: number | undefined, head: number | undefined, unit: 'B' | 'USD'): string {
   if (base === undefined || head === undefined) return '';
-  const relative = base === 0 ? '' : ` (${printSigned((head - base) / base, 'share')})`;
+  const relative = base === 0 ? '' : ` (${printRelative((head - base) / base)})`;
   return printSigned(head - base, unit) + relative;
 }

@@ -11,7 +11,15 @@ import {
 } from '../model/index.ts';
 import { levels } from '../model/inputs.ts';
 import { type Block, type Cell, type TableColumn, type ListItem, type Section } from './content.ts';
-import { absent, describeInput, isNoticeable, leastChange, printSides, printSigned } from './diff-cells.ts';
+import {
+  absent,
+  describeInput,
+  isNoticeable,
+  leastChange,
+  printRelative,
+  printSides,
+  printSigned,
+} from './diff-cells.ts';
 import { describeAtRisk, describeGuarantee } from './fleet/guarantees.ts';
 import { describeFinding } from './fleet/remarks.ts';
 import { markdownSections } from './markdown.ts';
@@ -19,6 +27,7 @@ import { listAccepted } from './sections/accepted.ts';
 import { inputText, originText, present } from './template.ts';
 import { renderSections } from './text/blocks.ts';
 import type { Layout } from './text/wrap.ts';
+import { isNegligible } from '../units/index.ts';
 import { describeCostChange } from './cost-change.ts';
 
 /** Whether the answer changed, and because of what, in sentences. */
@@ -86,9 +95,10 @@ function sideName({ name, savedBy }: PlanSnapshot): string {
  * @param withDesigns Whether to list the figures of every design as well.
  */
 export function diffReview(diff: PlanDiff, withDesigns: boolean): Section[] {
-  const ofDesigns = diff.figures.filter(({ id }) => id.startsWith('design.'));
+  const visible = diff.figures.filter(isVisible);
+  const ofDesigns = visible.filter(({ id }) => id.startsWith('design.'));
   const price = chooseComparedMetric([diff.base, diff.head]);
-  const ofModel = diff.figures.filter((change) => !ofDesigns.includes(change));
+  const ofModel = visible.filter((change) => !ofDesigns.includes(change));
   return present([
     findingsSection(diff),
     listAccepted(diff.head.accepted ?? []),
@@ -115,6 +125,12 @@ export function diffReview(diff: PlanDiff, withDesigns: boolean): Section[] {
     folded(figuresSection('Metrics', ofModel)) ?? { title: 'Metrics', blocks: [paragraph('No changes.')] },
     withDesigns ? folded(figuresSection('Metrics by design', ofDesigns)) : undefined,
   ]);
+}
+
+/** JSON has the changes that are too small to print. */
+function isVisible({ base, head, absolute, unit = '1' }: FigureChange): boolean {
+  const [before, after] = printSides(base, head, unit);
+  return before !== after && (absolute === undefined || !isNegligible({ value: absolute, unit }));
 }
 
 const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
@@ -157,7 +173,7 @@ function figureRow({ label, unit, base, head, absolute, relative }: FigureChange
     before,
     after,
     absolute === undefined ? absent : printSigned(absolute, unit ?? '1'),
-    relative === undefined || Math.abs(relative) < leastChange ? '' : printSigned(relative, 'share'),
+    relative === undefined || Math.abs(relative) < leastChange ? '' : printRelative(relative),
   ];
 }
 

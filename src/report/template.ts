@@ -8,6 +8,7 @@ import {
   type TableColumn,
   type Heading,
   type BulletList,
+  isVacuous,
   type ListItem,
   type Paragraph,
   plainText,
@@ -92,16 +93,19 @@ export function placeholders(text: string): string[] {
   return [...new Set(Array.from(text.matchAll(placeholder), ([, id]) => id ?? ''))];
 }
 
-/** A template with the figure or input of the plan in place of each `{figure.or.input.id}`; one that it does not have is n/a. */
+/** A template with the figure or input of the plan in place of each `{figure.or.input.id}`, or words if it has no value. */
 export function templateText(template: string, plan: Plan): Text {
   // Splitting at a pattern with a group puts the ids between the words.
-  const parts = template.replaceAll(aside, (text, id: string) => (isKnown(id, plan) ? text : '')).split(placeholder);
+  const parts = template
+    .replaceAll(aside, (text, id: string) => (isKnown(id, plan) || isEndless(id, plan) ? text : ''))
+    .split(placeholder);
   if (parts.length === 1) return parts[0] ?? '';
   return parts.map((piece, index) => {
     if (index % 2 === 0) return piece;
     const amount = amountNamed(piece, plan);
-    if (amount === undefined) return statedAt(piece, plan) ?? unknown(piece, plan);
-    return { ...amount, ...roundingAfter(parts[index - 1] ?? '') };
+    const before = parts[index - 1] ?? '';
+    if (amount === undefined) return statedAt(piece, plan) ?? unknown(piece, plan, before);
+    return { ...amount, ...roundingAfter(before) };
   });
 }
 
@@ -111,13 +115,26 @@ function roundingAfter(words: string): Pick<Amount, 'round'> {
   return words.endsWith('at most ') ? { round: 'down' } : {};
 }
 
-/** What stands for a number that follows from something nobody gave. */
-function unknown(id: string, { unknownCauses, unbounded }: Plan): string {
-  if (unbounded.includes(id)) return 'an unbounded number of messages';
+const unknownWords: Readonly<Partial<Record<Unit, string>>> = {
+  share: 'an unknown fraction',
+  msg: 'an unknown number of messages',
+  'msg/day': 'an unknown number of messages',
+  'msg/s': 'an unknown rate',
+  row: 'an unknown number of rows',
+  'row/s': 'an unknown number of rows',
+  s: 'an unknown time',
+  B: 'an unknown size',
+};
+
+const isEndless = (id: string, { horizons }: Plan): boolean =>
+  horizons.some(({ figure, seconds }) => seconds === Infinity && (id === figure || id === 'window.required'));
+
+/** Words for a number that is unknown or has no bound. */
+function unknown(id: string, plan: Plan, before: string): string {
+  if (plan.unbounded.includes(id)) return 'an unbounded number of messages';
+  if (isEndless(id, plan)) return /(?:\(| is )$/.test(before) ? 'unbounded' : 'an unlimited time';
   const unit = listKnownFigures().get(id)?.unit ?? inputUnit(id);
-  if (unit === undefined || unknownCauses.length === 0) return 'n/a';
-  if (unit === 'share') return 'an unknown fraction';
-  return unit === 'msg/day' ? 'an unknown number of messages' : 'an unknown number';
+  return unit === undefined || plan.unknownCauses.length === 0 ? 'n/a' : (unknownWords[unit] ?? 'an unknown number');
 }
 
 /** A template as plain text with its numbers at full precision, for JSON. */
@@ -129,7 +146,7 @@ export const fillRounded = (template: string, plan: Plan): string => plainText(t
 
 function amountNamed(id: string, plan: Plan): Amount | undefined {
   const figure = amountOf(plan, id);
-  if (figure !== undefined) return figure;
+  if (figure !== undefined) return isVacuous(figure) ? undefined : figure;
   const value = plan.profile.inputs.get(id)?.value;
   const unit = inputUnit(id);
   if (typeof value !== 'number' || unit === undefined || !applies(plan.profile, id)) return undefined;
@@ -146,7 +163,9 @@ function statedAt(path: string, plan: Plan): Stated | undefined {
  * Undefined when nothing remains.
  */
 export function sentence(plan: Plan, clauses: readonly string[]): Paragraph | undefined {
-  const sayable = clauses.filter((clause) => placeholders(clause).every((id) => plan.figures.has(id)));
+  const sayable = clauses.filter((clause) =>
+    placeholders(clause).every((id) => plan.figures.has(id) && isKnown(id, plan)),
+  );
   return sayable.length === 0 ? undefined : paragraph(templateText(`${sayable.join(', ')}.`, plan));
 }
 

@@ -1,6 +1,7 @@
 import { printPartsTogether, type Quantity } from './print-exact.ts';
-import { largestFilled, type PrintedQuantity, printInParts, wholeUnits } from './print.ts';
-import type { Unit } from './unit.ts';
+import { largestFilled, type PrintedQuantity, printInParts, printSignificant, wholeUnits } from './print.ts';
+import { rescaleSlowRates } from './slow-rate.ts';
+import { SECONDS, type Unit } from './unit.ts';
 
 /** Significant digits of an estimate. */
 export const estimateDigits = 3;
@@ -22,7 +23,45 @@ const isRescaled = (unit: Unit): boolean => /^(?:B|s|share)\b/.test(unit);
 const isWholeCount = ({ value, unit }: Quantity): boolean =>
   !isRescaled(unit) && Math.abs(value) < 10 ** reliableDigits && Number.isInteger(withoutNoise(value));
 
-const indivisible: ReadonlySet<Unit> = new Set(['row', 'partition', 'page']);
+const indivisible: ReadonlySet<Unit> = new Set(['B', 'row', 'partition', 'page']);
+
+/** The least that is worth a number. A unit that is not listed has 0.001. */
+const floors: Readonly<Partial<Record<Unit, number>>> = {
+  B: 1,
+  'B/s': 1,
+  'B/row': 1,
+  'page/s': 0.1,
+  share: 1e-5,
+  s: 1e-6,
+  USD: 0.01,
+  // These are printed per day.
+  'msg/s': 0.001 / SECONDS.day,
+  'row/s': 0.001 / SECONDS.day,
+};
+
+const floorOf = (unit: Unit): number => floors[unit] ?? 0.001;
+
+/** Whether a value is 0, or so close to it that its digits say nothing. */
+export const isNegligible = ({ value, unit }: Quantity): boolean => withoutNoise(Math.abs(value)) < floorOf(unit);
+
+const century = 36_500 * SECONDS.day;
+
+/**
+ * Prints a value that is too small or too large for its usual digits: `<0.001`, `288×` for 28,800%, `over 100 years`.
+ * Undefined for any other.
+ */
+export function printExtreme(estimate: Estimate): PrintedQuantity | undefined {
+  const { value, unit, round, exact } = estimate;
+  if (exact || !(value > 0 && value < Infinity)) return undefined;
+  if (unit === 'share' && value >= 100) return { number: printSignificant(value, '1', estimateDigits), unit: '×' };
+  if (unit === 'share' && value > 0.99999 && value < 1) return { number: '>99.999', unit: '%' };
+  if (unit === 's' && value > century && round === undefined) return { number: 'over 100 years', unit: '' };
+  if (unit !== 'B' && indivisible.has(unit) && value < 1) return printInParts(1, unit, 1);
+  if (!isNegligible(estimate)) return undefined;
+  const floor = printInParts(floorOf(unit), unit, estimateDigits);
+  // After "at least" or "at most", the floor itself is right.
+  return round === undefined ? { ...floor, number: `<${floor.number}` } : floor;
+}
 
 function roundEstimate(estimate: Estimate, digits: number): number {
   const { value, unit, round } = estimate;
@@ -58,9 +97,17 @@ function digitsNeeded(estimate: Estimate, neighbours: readonly Estimate[]): numb
  * Prints values that are read together with three significant digits (`145 GB`). Whole counts stay exact (`186,400
  * msg/day`), and digits are added where rounding would hide which of two values is larger.
  */
-export function printEstimates(estimates: readonly Estimate[]): PrintedQuantity[] {
+export function printEstimates(values: readonly Estimate[]): PrintedQuantity[] {
+  // Two results of different formulas can differ in their last bits, which is no reason for more digits.
+  const estimates = rescaleSlowRates(values).map((estimate) =>
+    estimate.exact || isWholeCount(estimate)
+      ? estimate
+      : { ...estimate, value: Number(estimate.value.toPrecision(12)) },
+  );
   return printPartsTogether(estimates).map((precise, index) => {
     const estimate = estimates[index];
+    const extreme = estimate && printExtreme(estimate);
+    if (extreme !== undefined) return extreme;
     const digits = estimate && digitsNeeded(estimate, estimates);
     if (estimate === undefined || digits === undefined) return precise;
     return printInParts(

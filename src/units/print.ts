@@ -1,4 +1,5 @@
 import { SECONDS, type Unit } from './unit.ts';
+import { isSlowRate, toDaily } from './slow-rate.ts';
 import { toDecimal, shiftDecimal, printDecimal } from './decimal.ts';
 
 interface ClockUnit {
@@ -117,7 +118,8 @@ export function unitOfColumn(unit: Unit): string | undefined {
 }
 
 /**
- * A value in `unit` for reading, at most six significant digits: `2,000 msg/s`, `7 d`, `145.152 GB`, `0.108%`. Whole
+ * A value in `unit` for reading, at most six significant digits: `2,000 msg/s`, `7 d`, `145.152 GB`, `0.108%`, and a
+ * slow rate per day. Whole
  * counts (messages, rows, partitions) are exact up to 1e15. What is printed parses back to the value within rounding,
  * unless it is negative, not finite, or beyond what parseQuantity accepts. An endless duration is `never`, any other
  * infinity `unbounded`, and NaN `n/a`.
@@ -132,7 +134,10 @@ export const printSignificant = (value: number, unit: Unit, significant: number)
 
 /** The same in two parts. */
 export function printInParts(value: number, unit: Unit, significant: number): PrintedQuantity {
-  return withSign(value, unit, (size) => printSize(size, unit, significant));
+  return withSign(value, unit, (size) => {
+    const shown = isSlowRate(size) ? toDaily({ value: size, unit }) : { value: size, unit };
+    return printSize(shown.value, shown.unit, significant);
+  });
 }
 
 /** The shortest digits that are exactly the value, in the unit itself (shares in %), however hard to read. */

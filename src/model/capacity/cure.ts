@@ -1,4 +1,4 @@
-import { printEstimate } from '../../units/index.ts';
+import { printCount, printEstimate } from '../../units/index.ts';
 import { retriesBatch } from '../delivery/handler-errors.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { causeFigures } from '../evaluation/causes.ts';
@@ -123,7 +123,7 @@ export function describeRetries({ profile, value }: DesignContext): string {
   const repeats =
     mean === undefined
       ? ''
-      : `, and each retry repeats ${printEstimate(mean, '1')} messages on average and ${printEstimate(value('error.repeatedWorst') ?? mean, '1')} at worst`;
+      : `, and each retry repeats ${printCount(mean, 'message')} on average and ${printEstimate(value('error.repeatedWorst') ?? mean, '1')} at worst`;
   return `One failed message returns its whole batch${repeats}.`;
 }
 

@@ -1,4 +1,4 @@
-import { printSignificant } from '../../units/index.ts';
+import { printCount, printEstimate, printPercent, printSignificant } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { findTargetUtilization, findUtilization, placeLoad, prepareLoad } from '../capacity/load.ts';
 import { hasAssumedLimits, toMachine } from '../capacity/machines.ts';
@@ -13,8 +13,6 @@ import type { Quote } from './quote.ts';
 const stepMargin = 0.15;
 
 const printBytes = (bytes: number): string => printSignificant(bytes, 'B', 3);
-const printPercent = (fraction: number): string => printSignificant(fraction, 'share', 2);
-const printCount = (count: number): string => printSignificant(count, '1', 3);
 
 /** @param copies the shards that the profile states, each of which needs this placement */
 export function namePlacement({ instance, shards }: Placement, copies: number): string {
@@ -53,7 +51,9 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
   const { vcpus, iops } = toMachine(service, instance);
   const use = placeLoad(toMachine(service, instance), quote).read;
   const disk =
-    iops === Infinity ? '' : ` and ${printPercent(use('provision.iopsUtilization'))} of its ${printCount(iops)} IOPS`;
+    iops === Infinity
+      ? ''
+      : ` and ${printPercent(use('provision.iopsUtilization'))} of its ${printEstimate(iops, '1')} IOPS`;
   const base = quote.base?.placement?.instance;
   const cheaper = listUpgrades(context.profile, service, undefined).filter(
     ({ hourly }) => hourly.amount < instance.hourly.amount,
@@ -61,7 +61,7 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
   const smallest = base === instance ? cheaper.find((size) => rate(size) <= 1) : undefined;
   const sentences = [
     Number.isFinite(read('provision.vcpus')) &&
-      `The peak uses ${printPercent(use('provision.cpuUtilization'))} of its ${printCount(vcpus)} vCPUs${disk}; the target is ${printPercent(target)}.`,
+      `The peak uses ${printPercent(use('provision.cpuUtilization'))} of its ${printCount(vcpus, 'vCPU')}${disk}; the target is ${printPercent(target)}.`,
     hasAssumedLimits(service, instance) &&
       'The price file lacks its vcpu or iops, so typical values for its memory are assumed.',
     base &&

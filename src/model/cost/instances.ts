@@ -53,7 +53,8 @@ export function findLowestRate(service: Service, chosen: Instance, units: (machi
     const rate = instance.hourly.amount / units(machine);
     return machine.vcpus >= least && (instance === chosen || !Number.isNaN(rate)) ? [rate] : [];
   });
-  return Math.min(...rates);
+  // `explain` prints the number as its formula.
+  return Number(Math.min(...rates).toPrecision(6));
 }
 
 /** The threads that the commands of a cache need at the target utilization. */

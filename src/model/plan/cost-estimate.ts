@@ -91,7 +91,7 @@ function listNotes({ service, read }: Quote): readonly string[] {
   if (low >= 1 && printMoney(low) !== printMoney(high)) {
     notes.push(`With the low and high estimates of the load, the share is ${printMoney(low)} to ${printMoney(high)}.`);
   }
-  if (read('cost.writesLow') > 0) {
+  if (read('cost.writes') >= 1 && read('cost.writesLow') > 0 && Number.isFinite(read('cost.monthly'))) {
     const least = printMoney(read('cost.writesLow'));
     notes.push(`Write I/O is the high estimate. It falls to ${least} if concurrent commits fill every log write.`);
   }

@@ -16,6 +16,7 @@ import {
   usesOutbox,
   usesWindow,
 } from '../../model/index.ts';
+import { toDaily } from '../../units/index.ts';
 import {
   type Amount,
   amountOf,
@@ -24,7 +25,6 @@ import {
   plainText,
   type TableColumn,
   type Text,
-  toDaily,
 } from '../content.ts';
 import { headlinePrice, printCost } from '../sections/cost.ts';
 import { present, sentenceCase } from '../template.ts';

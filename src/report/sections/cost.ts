@@ -1,5 +1,4 @@
 import { chooseHeadline, type CostEstimate, type CostLine, headlineMetric, type Plan } from '../../model/index.ts';
-import { printSignificant } from '../../units/index.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
 import type { Cell, Section, Table, TableColumn, Text } from '../content.ts';
 import { paragraph, present, sentenceCase } from '../template.ts';
@@ -128,19 +127,16 @@ function tabulateBill({ lines, monthly, totalMonthly, instance }: CostEstimate):
 function printLine({ label, quantity, unit, unitPrice, monthly }: CostLine): readonly Cell[] {
   return [
     label,
-    quantity === null ? 'unknown' : `${printQuantityBilled(quantity)} ${unit}`,
+    quantity === null ? 'unknown' : [{ value: quantity, unit: '1', digits: quantity < 1000 ? 3 : 4 }, ` ${unit}`],
     unitPrice === null ? 'unknown' : printUnitPrice(unitPrice),
     printCost(monthly),
   ];
 }
 
-const printQuantityBilled = (quantity: number): string =>
-  quantity > 0 && quantity < 0.01 ? '<0.01' : printSignificant(quantity, '1', quantity < 1000 ? 3 : 4);
-
 /** The services of a provider side by side. */
 export function servicesSection(plan: Plan): Section | undefined {
   const { cost } = plan;
-  if (cost === undefined || cost.services.length === 0) return undefined;
+  if (cost === undefined || cost.services.every(({ monthly }) => monthly === 0)) return undefined;
   const designs = [...new Set(cost.services.map(({ design }) => design))];
   const table: Table = {
     kind: 'table',

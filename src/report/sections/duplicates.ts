@@ -1,5 +1,5 @@
 import { commonFigures, type Plan } from '../../model/index.ts';
-import { amountOf, type Cell, type TableColumn, type Paragraph, type Section } from '../content.ts';
+import { amountOf, isVacuous, type Cell, type TableColumn, type Paragraph, type Section } from '../content.ts';
 import { figureRow, fillRounded, labelledFigures, present, tableOf } from '../template.ts';
 
 /** The causes of each hop, as their figures are called. */
@@ -92,7 +92,8 @@ function causeRow(plan: Plan, cause: string): Cell[] | undefined {
 function openTotal(plan: Plan): Paragraph | undefined {
   if (plan.unknownCauses.length === 0) return undefined;
   const causes = plan.unknownCauses.map(({ words }) => words).join(', ');
-  const total = plan.figures.has('duplicates.total') ? 'The total is {duplicates.total}. ' : '';
+  const sum = amountOf(plan, 'duplicates.total');
+  const total = sum === undefined || isVacuous(sum) ? '' : 'The total is {duplicates.total}. ';
   return { kind: 'paragraph', text: fillRounded(`${total}No rate is set for ${causes}.`, plan) };
 }
 

@@ -1,5 +1,6 @@
 import { type Plan, rowSizeBasis } from '../../model/index.ts';
-import { type Cell, figuresIn, type Section } from '../content.ts';
+import { isSlowRate } from '../../units/index.ts';
+import { type Cell, fewDigits, figuresIn, type Section } from '../content.ts';
 import { idsUnder, labelledFigures, paragraph, sentence } from '../template.ts';
 import { comparedFigures } from './storage.ts';
 
@@ -7,12 +8,14 @@ import { comparedFigures } from './storage.ts';
 export function trafficSection(plan: Plan): Section | undefined {
   const figures = plan.figures;
   const mean = figures.get('traffic.perSecond')?.value;
-  const seconds =
-    figures.get('traffic.peakPerSecond')?.value === mean
-      ? ['{traffic.peakPerSecond} on average and at peak']
-      : ['{traffic.perSecond} on average', '{traffic.peakPerSecond} at peak'];
+  const isSteady = figures.get('traffic.peakPerSecond')?.value === mean;
+  const peak = isSteady ? [] : ['{traffic.peakPerSecond} at peak'];
+  // A slow mean would be printed per day a second time.
+  const seconds = isSlowRate(mean ?? 0)
+    ? peak
+    : [`{traffic.perSecond} on average${isSteady ? ' and at peak' : ''}`, ...peak];
   const text = sentence(plan, ['{traffic.perDay} of unique messages', ...seconds]);
-  return text && { title: 'Traffic', blocks: [text], tells: ['traffic.perSecond'] };
+  return text && { title: 'Traffic', blocks: [text], tells: ['traffic.perSecond', 'traffic.peakPerSecond'] };
 }
 
 /** What was counted in a test or an incident. */
@@ -81,7 +84,8 @@ export function formulasSection(plan: Plan, { withConstants = true } = {}): Sect
   );
   const rows = shown.map(({ id, value, unit, expression, source }): Cell[] => [
     { code: id },
-    { value, unit, figure: id },
+    // A unit price can be far below a cent.
+    { value, unit, figure: id, ...(id.startsWith('price.') && { exact: true, digits: fewDigits }) },
     { code: expression },
     source,
   ]);

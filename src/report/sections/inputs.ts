@@ -1,5 +1,6 @@
 import { type Plan, withUsedDefaults } from '../../model/index.ts';
 import type { ResolvedInput } from '../../model/inputs.ts';
+import { printEstimate, printQuantity } from '../../units/index.ts';
 import type { Cell, Section, Table } from '../content.ts';
 import { applicableInputs, inputText, labelColumns, originText, writtenText } from '../template.ts';
 
@@ -20,7 +21,8 @@ function givenTable(inputs: readonly ResolvedInput[]): Table {
   const withWritten = written.some((text) => text !== undefined);
   const row = (input: ResolvedInput, index: number): Cell[] => [
     { code: input.path },
-    inputText(input),
+    // The next column has the exact value.
+    inputText(input, written[index] === undefined ? printQuantity : printEstimate),
     ...(withWritten ? [written[index] ?? ''] : []),
     originText(input.origin),
   ];

@@ -9,8 +9,16 @@ import {
   storeName,
   storeOf,
 } from '../../model/index.ts';
-import { printEstimate, printSignificant } from '../../units/index.ts';
-import type { Amount, Cell, Inline, Section, TableColumn, Text } from '../content.ts';
+import { printCount, printEstimate, printPercent, printSignificant } from '../../units/index.ts';
+import {
+  type Amount,
+  amountText,
+  type Cell,
+  type Inline,
+  type Section,
+  type TableColumn,
+  type Text,
+} from '../content.ts';
 import { paragraph, present } from '../template.ts';
 
 export const resourceLabels: Readonly<Record<ResourceName, string>> = {
@@ -30,23 +38,23 @@ function roughly({ figures }: Plan, id: string): Amount | undefined {
   return figure && { value: figure.value, unit: figure.unit, digits: figure.value < 100 ? 2 : 3 };
 }
 
-const printPercent = (fraction: number): string =>
-  fraction > 0 && fraction < 0.005 ? '<1%' : `${printSignificant(Math.round(fraction * 100), '1', 3)}%`;
-
 /** An estimate that was within this fraction of every measurement is given as one number. */
 const goodEnough = 0.3;
+
+const joinRange = (low: Amount, high: Amount): readonly Inline[] =>
+  amountText(low) === amountText(high) ? [high] : [low, '–', high];
 
 function describeIops({ profile }: Plan, iops: Amount): readonly Inline[] {
   const [low, high] = storeOf(profile).load?.ioRange ?? [1, 1];
   if (Math.max(1 - low, high - 1) <= goodEnough) return [{ ...iops, value: Math.ceil(iops.value) }];
   const scale = (factor: number): Amount => ({ value: Math.ceil(iops.value * factor), unit: '1', digits: 2 });
-  return [scale(low), '–', scale(high)];
+  return joinRange(scale(low), scale(high));
 }
 
 function describeDatabase(plan: Plan, { iops: limit }: ComparedMachine): readonly Inline[] | undefined {
   const [low, high, iops] = ['vcpusLow', 'vcpusHigh', 'iops'].map((name) => roughly(plan, `provision.${name}`));
   if (low === undefined || high === undefined || iops === undefined) return undefined;
-  const cpu: readonly Inline[] = high.value < 0.1 ? ['under 0.1 vCPU'] : [low, '–', high, ' vCPUs'];
+  const cpu: readonly Inline[] = high.value < 0.1 ? ['under 0.1 vCPU'] : [...joinRange(low, high), ' vCPUs'];
   return [...cpu, ...(limit === undefined ? [] : [' and ', ...describeIops(plan, iops), ' IOPS'])];
 }
 
@@ -79,7 +87,8 @@ export function describeLoad(plan: Plan, withDrain = false): Text | undefined {
   const { commands, quota, item } = selected.utilization ?? {};
   const rate = roughly(plan, 'provision.commands');
   if (rate !== undefined && commands !== undefined) {
-    return [rate, ` commands/s${perShard}, ${printPercent(commands)} of what one shard runs.`];
+    const count = rate.value < 1 ? ['under 1 command'] : [rate, ' commands'];
+    return [...count, `/s${perShard}, ${printPercent(commands)} of what one shard runs.`];
   }
   const clauses = present([
     quota === undefined ? undefined : `${printPercent(quota)} of the default table quota`,
@@ -118,7 +127,7 @@ export function describeBasis({ provisioning: { machine }, profile }: Plan): str
   if (machine === undefined) return 'At peak, relative to the limits of the store.';
   const stated = statesDatabase(profile);
   const limits = present([
-    `${printSignificant(machine.vcpus, '1', 3)} vCPUs`,
+    printCount(machine.vcpus, 'vCPU'),
     machine.iops === undefined ? undefined : `${printSignificant(machine.iops, '1', 6)} IOPS`,
     `${printEstimate(machine.cacheBytes, 'B')} of cache`,
   ]);

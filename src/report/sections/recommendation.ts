@@ -40,7 +40,7 @@ const reviewLine = (plan: Plan, { name, headline }: DesignReview): Text => templ
 const queueLine = ({ name, bytes, writesPerSecond }: QueueAlternative): Text => [
   name,
   ...(bytes === undefined ? [] : [', ', { value: bytes, unit: 'B' } as const]),
-  ...(writesPerSecond === undefined ? [] : [', ', { value: writesPerSecond, unit: '1' } as const, ' writes/s']),
+  ...(writesPerSecond === undefined ? [] : [', ', { value: writesPerSecond, unit: 'row/s' } as const, ' written']),
 ];
 
 function reviewBlocks(plan: Plan): Block[] {

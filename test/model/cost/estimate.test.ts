@@ -50,7 +50,7 @@ test('names the instance and a nearby step', () => {
   // 1.47 vCPUs against the 1.4 that a db.r6g.large carries.
   expect(planOn('aws-rds', { design: 'stored-offsets' }).cost?.instance).toMatchObject({
     name: 'db.m6g.xlarge',
-    nearStep: '4.6% less load fits db.r6g.large.',
+    nearStep: '5% less load fits db.r6g.large.',
   });
   expect(planOn('aws-rds', { ...flatInbox, 'workload.throughput': '500/s' }).cost?.instance?.nearStep).toBeUndefined();
 });

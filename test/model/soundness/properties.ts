@@ -10,7 +10,7 @@ import { planDocument } from '../../../src/report/json.ts';
 import { headlinePrice } from '../../../src/report/sections/cost.ts';
 import { printExact } from '../../../src/units/index.ts';
 import type { Given } from '../given.ts';
-import type { Dice, Service } from './services.ts';
+import { type Dice, listServices, type Service } from './services.ts';
 
 const sources = profileSources('.');
 
@@ -95,16 +95,9 @@ const neverShrinks: Property = ({ given, planned, dice }) => {
   );
 };
 
-const servicesByStore: Readonly<Record<string, readonly string[]>> = {
-  postgres: ['aws-rds', 'aws-aurora', 'gcp-cloud-sql'],
-  mysql: ['aws-rds', 'aws-aurora-io-optimized', 'gcp-cloud-sql'],
-  dynamodb: ['aws-dynamodb', 'aws-dynamodb-provisioned'],
-  redis: ['aws-elasticache', 'aws-elasticache', 'aws-elasticache-serverless', 'gcp-memorystore'],
-};
-
 /** Climbs in small steps through the rates at which instance sizes change, because a large step hides a fall. */
 const priceNeverFalls: Property = ({ given, planned, dice }) => {
-  const services = servicesByStore[given['inbox.store'] ?? given['effect.system'] ?? ''];
+  const services = listServices(given);
   if (services === undefined) return undefined;
   const pinned = {
     ...given,

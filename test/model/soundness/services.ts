@@ -51,6 +51,17 @@ const effects: readonly Given[] = [
   { 'effect.kind': 'external-call', 'inbox.store': 'postgres' },
 ];
 
+const servicesByStore: Readonly<Record<string, readonly string[]>> = {
+  postgres: ['aws-rds', 'aws-aurora', 'gcp-cloud-sql'],
+  mysql: ['aws-rds', 'aws-aurora-io-optimized', 'gcp-cloud-sql'],
+  dynamodb: ['aws-dynamodb', 'aws-dynamodb-provisioned'],
+  redis: ['aws-elasticache', 'aws-elasticache', 'aws-elasticache-serverless', 'gcp-memorystore'],
+};
+
+/** The cloud services that run the dedup store; undefined if none does. */
+export const listServices = (given: Given): readonly string[] | undefined =>
+  servicesByStore[given['inbox.store'] ?? given['effect.system'] ?? ''];
+
 /** The inputs that a team would know, with values that it might have. Some of them are mistakes. */
 function listOptions(dice: Dice, source: string, rate: number, effect: Given): readonly Given[] {
   const one = (path: string, ...values: string[]): Given => ({ [path]: dice.pick(values) });

@@ -5,13 +5,13 @@ import { planFully, properties } from './properties.ts';
 import { Dice, drawService } from './services.ts';
 
 /** Set TEST_SEED to try other services. */
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1) * 1_000_000;
+export const firstSeed = Number(process.env['TEST_SEED'] ?? 1) * 1_000_000;
 
 /** A test takes one group, which keeps it far below the timeout. */
 const groupSize = 50;
 const groupsPerHalf = byEffort(1, 20);
 
-const printFlags = (given: object): string =>
+export const printFlags = (given: object): string =>
   Object.entries(given)
     .map(([path, text]) => `--set ${path}=${text}`)
     .join(' ');

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { folderWith } from '../../cli/folder.ts';
+import { byEffort } from '../../effort.ts';
+import { findAbsurdValues, kindsInFormulas } from './absurd-values.ts';
+import { commandLines, makeExtreme, readOutput, writeProfiles } from './outputs.ts';
+import { Dice, drawService } from './services.ts';
+import { firstSeed, printFlags } from './suite.ts';
+
+test.each([
+  '1–1 IOPS',
+  'on 1 vCPUs',
+  '+0.000524%',
+  '0.0694 writes/s',
+  'exactly 3.3010329903991437 GB',
+  'at least 0 msg/day',
+  'uses 8.3e-7% of',
+  'a window of at least an\n  unknown number.',
+  'the longest delay (an unknown number, assuming',
+  'NaN rows',
+  'for {window.required}',
+])('"%s" is absurd', (text) => {
+  expect(findAbsurdValues(text)).not.toEqual([]);
+});
+
+test.each(Array.from({ length: byEffort(12, 300) }, (_, index) => firstSeed + index))(
+  'no output has an absurd value for the service of seed %i',
+  async (seed) => {
+    const dice = new Dice(seed + 2 ** 41);
+    const given = makeExtreme(drawService(seed).given, dice);
+    const folder = folderWith(writeProfiles(given, dice));
+    const faults: string[] = [];
+    for (const line of commandLines) {
+      const text = await readOutput(line, folder);
+      // There is no code for some stores.
+      if (text === undefined && !line.startsWith('ddl')) faults.push(`${line}: rejected`);
+      const found = findAbsurdValues(text ?? '', line.startsWith('explain') ? kindsInFormulas : []);
+      faults.push(...found.map((fault) => `${line}: ${fault}`));
+    }
+    expect(faults, printFlags(given)).toEqual([]);
+  },
+);
