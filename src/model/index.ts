@@ -15,7 +15,6 @@ export { designMetrics, listTerms } from './designs/design-figures.ts';
 export { type Design, findKeyTable, hasTable, listTables, usesWindow } from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
 export { readsKafka } from './designs/log-conditions.ts';
-export { headlineFigures } from './evaluation/causes.ts';
 export { derivedInputs } from './evaluation/derived.ts';
 export { evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
 export { windowCurve, type WindowPoint } from './evaluation/horizons.ts';
