@@ -11,7 +11,7 @@ import { chosen, type Role } from '../../model/inputs.ts';
 import { isAssumed } from '../answer/workload.ts';
 import { amountOf, joinedByCommas, type Text, type Tone } from '../content.ts';
 import { fillTemplate, present, sentenceCase, templateText } from '../template.ts';
-import { classifyCause, countMissed, hasUnmetCondition } from './missed.ts';
+import { classifyCause, countMissed, hasUnmetCondition, qualifyMissed } from './missed.ts';
 
 /** A box of the message flow diagram, with the hop that leaves it. */
 export interface Stage {
@@ -138,7 +138,7 @@ function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
     .filter(({ holds }) => holds === false)
     .map(({ text }): HopNote => ({ tone: 'failure', text: templateText(`Condition not met: ${text}`, plan) }));
   const missed = countMissed(plan, verdict);
-  const proviso = unmet.length > 0 && missed?.value === 0 ? [' once the conditions are met'] : [];
+  const proviso = unmet.length > 0 && missed?.value === 0 ? [' once the conditions are met'] : qualifyMissed(verdict);
   return {
     title: 'Missed duplicates',
     total: [missed ?? 'unknown', ...proviso],

@@ -12,6 +12,10 @@ export const classifyCause = (figure: string): keyof Coverage =>
 export const hasUnmetCondition = ({ conditions }: DesignVerdict): boolean =>
   conditions.some(({ holds }) => holds === false);
 
+/** Keys that commit separately can lose or repeat a message in a crash, which only the count of a claim includes. */
+export const qualifyMissed = ({ id, guarantee }: DesignVerdict): readonly string[] =>
+  guarantee === 'separate-store' && id !== 'claim' ? [' without a crash'] : [];
+
 /** The delays that the window of a design must span to remove each cause. */
 const delayIds: Readonly<Record<keyof Coverage, readonly string[]>> = {
   producerRetry: ['producerRetry'],
