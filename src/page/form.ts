@@ -1,107 +1,102 @@
-import { inputAt, inputPaths, type Profile } from '../model/inputs.ts';
+import { applies, inputAt, inputPaths } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
+import type { FullAnswer } from '../report/answer/index.ts';
+import { plainText } from '../report/content.ts';
 import { element } from './element.ts';
-import {
-  choiceControl,
-  type InputControl,
-  faultText,
-  mainChoices,
-  mainInputs,
-  type OnChange,
-  quantityControl,
-} from './field.ts';
-import type { Changes } from './replan.ts';
+import { buildField, buildSelector, type Field, type OnChange } from './field.ts';
+import { mainInputs } from './main-inputs.ts';
+import { presetSources } from './presets.ts';
+import type { Edits } from './replan.ts';
 
-/** The controls of the page. */
-export interface Form {
-  /** Shows the inputs of a plan as they are now. */
-  readonly show: (profile: Profile, changes: Changes) => void;
-  /** Lists what was changed, whether it can be planned or not. */
-  readonly showChanges: (changes: Changes) => void;
-  /** Says something about the inputs as a whole. */
-  readonly warn: (words: string) => void;
-  /** Tells each fault under the control that it is about, and the others above them all. */
-  readonly refuse: (faults: readonly Fault[]) => void;
+/** What the reader can do in the form. */
+export interface FormActions {
+  readonly change: OnChange;
+  /** Takes back the change of one input, or all edits. */
+  readonly undo: (path?: string) => void;
+  /** Starts again from a preset, or from the page's own profile. */
+  readonly choosePreset: (preset: string | undefined) => void;
 }
 
-/** Builds the controls. `onChange` hears a path and its new text, `onReset` that one input, or all, is to be as before. */
-export function buildForm(place: HTMLElement, onChange: OnChange, onReset: (path?: string) => void): Form {
+/** Shows the last valid plan with the edits. Each fault goes under its field, and those without a field are returned. */
+export type ShowForm = (
+  result: Pick<FullAnswer, 'plan' | 'assumptions'>,
+  edits: Edits,
+  faults: readonly Fault[],
+) => readonly Fault[];
+
+/** Builds the form. Whatever comes and goes while a slider moves is below the sliders, so that none of them jumps. */
+export function buildForm(place: HTMLElement, { change, undo, choosePreset }: FormActions): ShowForm {
+  const presets = buildSelector(
+    new Map(presetSources.presetNames().map((name) => [name, name])),
+    'the inputs of this report',
+    (name) => choosePreset(name === '' ? undefined : name),
+  );
+  presets.input.id = 'preset';
   const groups = mainInputs.map(({ title, inputs }) => {
-    const controls = inputs.flatMap((input) => {
-      const declaration = inputAt(input.path);
-      return declaration?.kind === 'quantity' ? [quantityControl(input, declaration, onChange)] : [];
-    });
-    return { title, controls };
+    const fields = inputs.map(({ path, stops }) => buildField(path, stops, change));
+    return { fields, element: buildGroup(title, ...fields.map((field) => field.element)) };
   });
-  groups.push({ title: 'Design choices', controls: mainChoices.flatMap((path) => choiceOf(path, onChange)) });
-  const controls = groups.flatMap((group) => group.controls);
-  const sets = groups.map((group) => ({
-    ...group,
-    element: element(
-      'fieldset',
-      {},
-      element('legend', {}, group.title),
-      ...group.controls.map((control) => control.element),
-    ),
-  }));
-  const general = element('p', { class: 'fault general', role: 'alert', hidden: '' });
-  const changed = element('ul', { class: 'changes', 'aria-label': 'Changed inputs' });
-  const reset = element('button', { type: 'button', class: 'quiet' }, 'Undo all changes');
-  reset.addEventListener('click', () => onReset());
-  const state = element('div', { class: 'state', hidden: '' }, changed, reset);
+  const main = groups.flatMap(({ fields }) => fields);
+  const more = new Map<string, Field>();
+  const moreGroup = buildGroup('More inputs');
+  const changed = element('ul', { class: 'changes' });
+  const undoAll = element('button', { type: 'button' }, 'Undo all changes');
+  undoAll.addEventListener('click', () => undo());
+  const changesGroup = buildGroup('Changes', changed, undoAll);
 
   place.append(
     element(
       'details',
-      { class: 'panel', ...(beside() ? { open: '' } : {}) },
+      // Above the plan, an open form would push it off the screen.
+      { class: 'panel', ...(window.matchMedia('(min-width: 66rem)').matches ? { open: '' } : {}) },
       element('summary', {}, element('h2', {}, 'Inputs')),
-      general,
-      state,
-      ...sets.map((set) => set.element),
-      otherInput(onChange),
+      element('div', { class: 'field choice' }, element('label', { for: 'preset' }, 'Preset'), presets.input),
+      ...groups.map((group) => group.element),
+      moreGroup,
+      buildAnyInput(change),
+      changesGroup,
     ),
   );
   place.hidden = false;
-  return {
-    show: (now, changes) => {
-      for (const control of controls) control.show(now, changes.get(control.path));
-      for (const set of sets) set.element.hidden = set.controls.every((control) => control.element.hidden);
-    },
-    showChanges: (changes) => {
-      state.hidden = changes.size === 0;
-      changed.replaceChildren(...[...changes].map(([path, text]) => changeItem(path, text, onReset)));
-    },
-    warn: (words) => {
-      general.hidden = false;
-      general.textContent = words;
-    },
-    refuse: (faults) => {
-      for (const control of controls) control.refuse(faults.filter(({ path }) => path === control.path));
-      const known = new Set(controls.filter((control) => !control.element.hidden).map(({ path }) => path));
-      const others = faults.filter(({ path = '' }) => !known.has(path));
-      general.hidden = others.length === 0;
-      general.textContent = others.map((fault) => `${fault.place}: ${faultText(fault)}`).join(' ');
-    },
+
+  return ({ plan, assumptions }, { preset, changes }, faults) => {
+    presets.show(preset ?? '');
+    const named = [...plan.missing, ...plan.decisions, ...plan.unused].map(({ input }) => input);
+    const assumed = new Map(assumptions.flatMap(({ inputs, text }) => inputs.map((path) => [path, plainText(text)])));
+    const wanted = new Set(
+      [...named, ...assumed.keys(), ...changes.keys()].filter((path) => inputAt(path) !== undefined),
+    );
+    for (const path of wanted) {
+      if (more.has(path) || main.some((field) => field.path === path)) continue;
+      const field = buildField(path, undefined, change);
+      more.set(path, field);
+      moreGroup.append(field.element);
+    }
+    moreGroup.hidden = ![...more.keys()].some((path) => wanted.has(path));
+    const fields = [...main, ...more.values()];
+    for (const field of fields) {
+      const { path } = field;
+      field.element.hidden = !wanted.has(path) && (more.has(path) || !applies(plan.profile, path));
+      field.show(plan, changes.get(path), assumed.get(path));
+      field.showFaults(faults.filter((fault) => fault.path === path));
+    }
+    changesGroup.hidden = changes.size === 0;
+    changed.replaceChildren(...[...changes].map(([path, text]) => buildChange(path, text, undo)));
+    return faults.filter(({ path }) => !fields.some((field) => field.path === path && field.element.checkVisibility()));
   };
 }
 
-/** Whether the controls stand beside the plan; above it they would push it off the screen. */
-const beside = (): boolean => window.matchMedia('(min-width: 66rem)').matches;
+const buildGroup = (title: string, ...children: readonly Node[]): HTMLElement =>
+  element('fieldset', {}, element('legend', {}, title), ...children);
 
-function choiceOf(path: string, onChange: OnChange): InputControl[] {
-  const declaration = inputAt(path);
-  if (declaration?.kind === 'choice') return [choiceControl(path, declaration.choices, declaration.label, onChange)];
-  return declaration?.kind === 'switch' ? [choiceControl(path, ['yes', 'no'], declaration.label, onChange)] : [];
-}
-
-function changeItem(path: string, text: string, onReset: (path: string) => void): HTMLLIElement {
-  const undo = element('button', { type: 'button', class: 'quiet', 'aria-label': `Undo ${path}` }, '×');
-  undo.addEventListener('click', () => onReset(path));
-  return element('li', {}, element('code', {}, `${path}=${text}`), undo);
+function buildChange(path: string, text: string, undo: (path: string) => void): HTMLLIElement {
+  const button = element('button', { type: 'button', 'aria-label': `Undo ${path}` }, '×');
+  button.addEventListener('click', () => undo(path));
+  return element('li', {}, element('code', {}, text === '' ? `${path} removed` : `${path}=${text}`), button);
 }
 
 /** Every other input, as `--set` takes it. */
-function otherInput(onChange: OnChange): HTMLElement {
+function buildAnyInput(onChange: OnChange): HTMLElement {
   const path = element('input', {
     id: 'other-path',
     type: 'text',
@@ -124,6 +119,5 @@ function otherInput(onChange: OnChange): HTMLElement {
     event.preventDefault();
     if (path.value.trim() !== '') onChange(path.value.trim(), text.value.trim());
   });
-  const note = 'Set any profile key, as with --set.';
-  return element('fieldset', {}, element('legend', {}, 'Other inputs'), element('p', { class: 'note' }, note), form);
+  return buildGroup('Any input', element('p', { class: 'note' }, 'Set any profile key, as with --set.'), form);
 }

@@ -1,45 +1,34 @@
 import type { Plan } from '../model/index.ts';
-import { announceDecision } from '../report/html/decision.ts';
+import { answerOf } from '../report/answer/index.ts';
+import { renderMarkdown } from '../report/design-note.ts';
+import { titlePage } from '../report/html/heading.ts';
+import { isStated } from '../report/html/input-value.ts';
 import { regions } from '../report/html/regions.ts';
-import { buildTools, byId } from './element.ts';
+import { byId } from './element.ts';
 import { openExplanations } from './explanations.ts';
+import { describeFault } from './field.ts';
 import { buildForm } from './form.ts';
-import { type Changes, embeddedIn, fromFragment, replan, toFragment } from './replan.ts';
+import { fromFragment, toFragment } from './link.ts';
+import { followLinksWithinPage, goTo, makeScrollersFocusable } from './navigation.ts';
+import { presetSources } from './presets.ts';
+import { listProfileFiles } from './profile-files.ts';
+import { type Edits, embeddedIn, findBase, replan } from './replan.ts';
+import { buildTools } from './tools.ts';
 import { buildChart } from './window-chart.ts';
 
-/** Links to a part of the page go there without changing the address, which carries the inputs. */
-export function goWithinPage(): void {
-  document.addEventListener('click', (event) => {
-    const link = event.target instanceof Element ? event.target.closest('a[data-go]') : null;
-    const goal = document.getElementById(link?.getAttribute('data-go') ?? '');
-    if (goal === null) return;
-    event.preventDefault();
-    if (goal instanceof HTMLDetailsElement) goal.open = true;
-    const heading = goal.querySelector<HTMLElement>('summary, h2');
-    const focused = goal.tabIndex >= 0 || goal.hasAttribute('tabindex') ? goal : (heading ?? goal);
-    if (!focused.hasAttribute('tabindex') && focused.tagName !== 'SUMMARY') focused.tabIndex = -1;
-    focused.focus({ preventScroll: true });
-    goal.scrollIntoView();
-  });
-}
-
-/** What scrolls sideways and holds nothing to focus must take the focus itself, or no keyboard can scroll it. */
-export function reachable(): void {
-  for (const scroller of document.querySelectorAll<HTMLElement>('.scroll')) {
-    const scrolls = scroller.scrollWidth > scroller.clientWidth;
-    if (scrolls && scroller.querySelector('button, a') === null) scroller.tabIndex = 0;
-    else scroller.removeAttribute('tabindex');
-  }
-}
+const unedited: Edits = { changes: new Map() };
 
 /** Wires the page: what is changed in a control, or came with the link, is planned again and shown everywhere. */
 function start(): void {
-  const embedded = embeddedIn(byId('profile').textContent ?? '');
-  const base = embedded.profile;
-  const first = replan(embedded, new Map());
+  const embedded = embeddedIn(byId('profile').textContent);
+  const first = replan(embedded, unedited);
   if (!first.ok) throw new Error('the profile of this page cannot be planned');
+  // The command line also judged budgets and a baseline, which the page cannot. Its answer holds until an input changes.
+  const originalAnswer = byId('answer').innerHTML;
   let plan: Plan = first.plan;
-  let changes: Changes = new Map();
+  let answer = answerOf(plan);
+  let isOriginal = true;
+  let edits = unedited;
   let spoken: ReturnType<typeof setTimeout> | undefined;
 
   const announce = (words: string): void => {
@@ -48,71 +37,78 @@ function start(): void {
     spoken = setTimeout(() => (byId('status').textContent = words), 600);
   };
   const drawChart = buildChart();
-  const form = buildForm(
-    byId('controls'),
-    (path, text) => change(new Map([...changes, [path, text]])),
-    (path) => {
-      change(new Map(path === undefined ? [] : [...changes].filter(([changed]) => changed !== path)));
-      byId('controls').querySelector('summary')?.focus();
+  const showForm = buildForm(byId('controls'), {
+    change: (path, text) => {
+      const changes = new Map([...edits.changes, [path, text]]);
+      if (text === '' && !isStated(findBase(embedded, edits), path)) changes.delete(path);
+      edit({ ...edits, changes });
     },
-  );
+    undo: (path) => {
+      edit({ ...edits, changes: new Map([...edits.changes].filter(([other]) => other !== (path ?? other))) });
+      byId('controls').querySelector('summary')?.focus({ preventScroll: true });
+    },
+    choosePreset: (preset) => edit({ ...unedited, preset }),
+  });
 
-  function change(next: Changes): void {
-    changes = next;
-    const planned = replan(embedded, changes);
+  function edit(next: Edits): void {
+    const planned = replan(embedded, next);
+    // A link can name a preset that this version does not have.
+    edits = next.preset === undefined || presetSources.presetNames().includes(next.preset) ? next : edits;
+    const fragment = toFragment(edits, embedded.profile);
     if (planned.ok) {
       plan = planned.plan;
-      show();
-      announce(announceDecision(plan));
-    } else {
-      announce('An input is invalid. The last valid plan is shown.');
+      answer = answerOf(plan);
+      isOriginal = fragment === '';
+      showPlan();
     }
-    form.refuse(planned.ok ? [] : planned.faults);
-    form.showChanges(changes);
+    announce(planned.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
+    const others = showForm({ plan, assumptions: answer.assumptions }, edits, planned.ok ? [] : planned.faults);
+    warn(others.map((fault) => `${fault.place}: ${describeFault(fault)}`).join(' '));
     byId('kept').hidden = planned.ok;
-    window.history.replaceState(null, '', toFragment(changes, base) || window.location.pathname);
+    window.history.replaceState(null, '', fragment || window.location.pathname);
   }
 
-  function show(): void {
-    const open = openDetails();
-    for (const [id, content] of Object.entries(regions(plan))) byId(id).innerHTML = content.text;
-    for (const id of open) document.getElementById(id)?.setAttribute('open', '');
-    for (const note of document.querySelectorAll<HTMLElement>('.stale-note')) note.hidden = changes.size === 0;
-    form.show(plan.profile, changes);
+  function showPlan(): void {
+    for (const [id, content] of Object.entries(regions(plan, answer))) byId(id).innerHTML = content.text;
+    if (isOriginal) byId('answer').innerHTML = originalAnswer;
+    for (const note of document.querySelectorAll<HTMLElement>('.stale-note')) note.hidden = isOriginal;
+    document.title = titlePage(plan);
     drawChart(plan);
-    reachable();
+    makeScrollersFocusable();
   }
 
-  function restore(): void {
-    const linked = fromFragment(window.location.hash, base);
-    if (linked === undefined) {
-      openLinkedSection();
-      return;
-    }
-    change(linked.changes);
-    if (!linked.samePage)
-      form.warn(
-        'This link comes from a report with other inputs or defaults. Its changes were applied to this report.',
-      );
+  function openLink(): void {
+    const linked = fromFragment(window.location.hash, embedded.profile);
+    if (linked === undefined) return goTo(window.location.hash.slice(1));
+    edit(linked);
+    if (!linked.samePage && byId('warning').hidden)
+      warn('This link comes from a report with other inputs or defaults. Its changes were applied to this report.');
   }
 
   openExplanations(() => plan);
-  buildTools(announce);
-  goWithinPage();
-  show();
-  restore();
-  window.addEventListener('hashchange', restore);
+  buildTools(
+    {
+      markdown: () => (isOriginal ? embedded.markdown : undefined) ?? renderMarkdown(plan),
+      profileFiles: () => listProfileFiles(plan.profile),
+    },
+    announce,
+  );
+  followLinksWithinPage();
+  showPlan();
+  showForm({ plan, assumptions: answer.assumptions }, edits, []);
+  openLink();
+  window.addEventListener('hashchange', openLink);
   // A table has its final width only once its section is open. The toggle event does not bubble.
-  document.addEventListener('toggle', reachable, { capture: true });
+  document.addEventListener('toggle', makeScrollersFocusable, { capture: true });
 }
 
-/** Unfolds the section named by a link such as `#findings`. */
-function openLinkedSection(): void {
-  const section = document.getElementById(window.location.hash.slice(1));
-  if (section instanceof HTMLDetailsElement) section.open = true;
-  section?.scrollIntoView();
-}
+/** The problems and the recommendation in the card, for a screen reader. */
+const readStatements = (): string =>
+  Array.from(document.querySelectorAll('.statement'), ({ textContent }) => textContent).join(' ');
 
-const openDetails = (): string[] => Array.from(document.querySelectorAll('main details[open][id]'), ({ id }) => id);
+function warn(words: string): void {
+  byId('warning').hidden = words === '';
+  byId('warning').textContent = words;
+}
 
 start();

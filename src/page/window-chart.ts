@@ -2,7 +2,8 @@ import uPlot from 'uplot';
 import { type Plan, windowCurve } from '../model/index.ts';
 import { printRounded } from '../report/content.ts';
 import { printSignificant, type Unit } from '../units/index.ts';
-import { byId, element, themeChange } from './element.ts';
+import { byId, element } from './element.ts';
+import { themeChange } from './tools.ts';
 
 const ticks = [1, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400, 30 * 86_400, 365 * 86_400];
 /** Pixels that the label of a tick takes. */
@@ -165,7 +166,6 @@ export function buildChart(): (plan: Plan) => void {
     const windows = windowsOf(shown);
     const curve = windowCurve(shown.profile, windows);
     place.hidden = curve.length === 0;
-    byId('chart-data').toggleAttribute('open', curve.length === 0);
     const markers = markersOf(shown);
     drawn = panels.flatMap((panel) => {
       const values = curve.map((point) => point[panel.number] ?? null);

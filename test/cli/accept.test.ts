@@ -57,7 +57,7 @@ describe('an accepted finding', () => {
     });
     const page = (await run(profile, 'plan a.yaml --format html')).stdout;
     const embedded = embeddedIn(/id="profile">(.*?)<\/script>/s.exec(page)?.[1] ?? '');
-    expect(replan(embedded, new Map([['inbox.window', '2d']]))).toMatchObject({
+    expect(replan(embedded, { changes: new Map([['inbox.window', '2d']]) })).toMatchObject({
       plan: { accepted: [{ reason: 'Redrives are reviewed', finding: { level: 'failure' } }] },
     });
   });

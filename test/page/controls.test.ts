@@ -1,11 +1,19 @@
 import { expect, it } from 'vitest';
 import { inputAt } from '../../src/model/inputs/index.ts';
-import { effectiveInput, mainChoices, mainInputs, stopNearest, stopsWith } from '../../src/page/field.ts';
-import { fromFragment, toFragment } from '../../src/page/replan.ts';
+import { presetNames } from '../../src/files/profile-files.ts';
+import { plan } from '../../src/model/index.ts';
+import { mainInputs } from '../../src/page/main-inputs.ts';
+import { loadPreset } from '../../src/page/presets.ts';
+import { findNearestStop, listStops } from '../../src/page/stops.ts';
+import { loadProfile } from '../../src/profile/index.ts';
+import { type ShownInput, showInput } from '../../src/report/html/input-value.ts';
+import { listOptions } from '../../src/report/html/input-words.ts';
 import { parseQuantity, printExact } from '../../src/units/index.ts';
-import { type Given, log, planOf, profileOf } from '../model/given.ts';
+import { type Given, log, nothing, planOf, profileOf } from '../model/given.ts';
 
-const sliders = mainInputs.flatMap(({ inputs }) => inputs);
+const inputs = mainInputs.flatMap((group) => group.inputs);
+const sliders = inputs.flatMap(({ path, stops }) => (stops === undefined ? [] : { path, stops }));
+const selectors = inputs.filter(({ stops }) => stops === undefined).map(({ path }) => path);
 
 it.each(sliders)('$path has stops that read back as what they are', ({ path, stops }) => {
   const declaration = inputAt(path);
@@ -19,53 +27,68 @@ it.each(sliders)('$path has stops that read back as what they are', ({ path, sto
   if (declaration.positive) expect(stops[0]).toBeGreaterThan(0);
 });
 
-it.each(mainChoices)('%s is a choice', (path) => {
-  expect(inputAt(path)?.kind).toMatch(/choice|switch/);
+it.each(selectors)('%s offers only values that a profile accepts, each in words of its own', (path) => {
+  const options = [...(listOptions(path) ?? [])];
+  expect(options.length).toBeGreaterThan(1);
+  expect(new Set(options.map(([, words]) => words)).size).toBe(options.length);
+  for (const [value] of options) expect(profileOf({ [path]: value }).inputs.get(path)?.written).toBe(value);
 });
 
 it('a slider stops at the value of the profile as well', () => {
-  const stops = stopsWith([1, 10, 100], 42);
-  expect(stops).toEqual([1, 10, 42, 100]);
-  expect(stopNearest(stops, 42)).toBe(2);
-  expect(stopNearest(stops, 0)).toBe(0);
+  const stops = listStops([1, 10, 100], '1', '42');
+  expect(stops.map(({ text }) => text)).toEqual(['1', '10', '42', '100']);
+  expect(findNearestStop(stops, 42)).toBe(2);
+  expect(findNearestStop(stops, 0)).toBe(0);
 });
 
-function startOf(path: string, given: Given) {
-  const slider = sliders.find((each) => each.path === path);
-  if (slider === undefined) throw new Error(`${path} has no slider`);
-  return effectiveInput(profileOf(given), slider);
-}
+it.each([
+  ['3000/day', '4,000/day'],
+  ['12 million per day', '15M/day'],
+  ['90 msg/min', '100/min'],
+  ['5/s', '10 msg/s'],
+])('the stop after %s is %s', (shown, next) => {
+  const texts = listStops([1, 10], 'msg/s', shown).map(({ text }) => text);
+  expect(texts[texts.indexOf(shown) + 1]).toBe(next);
+});
 
 it.each(['postgres', 'mysql', 'redis'])('the row size starts at the modelled size in %s', (store) => {
-  const given = { 'inbox.store': store };
-  const { figures, assessment } = planOf(given);
-  const modelled = figures.get(assessment.tables[0]?.figures['bytesPerRow'] ?? '')?.value ?? Number.NaN;
-  expect(startOf('inbox.rowSize', given)?.value).toBeCloseTo(modelled, 0);
+  const planned = planOf({ 'inbox.store': store });
+  const modelled = planned.figures.get(planned.assessment.tables[0]?.figures['bytesPerRow'] ?? '')?.value ?? Number.NaN;
+  const { text, mark } = showInput(planned, 'inbox.rowSize');
+  expect(Number.parseFloat(text)).toBeCloseTo(modelled, 0);
+  expect(mark).toBe('estimated');
 });
 
-it.each<[string, number | undefined, Given]>([
-  ['inbox.rowSize', 120, {}],
-  ['inbox.rowSize', 307.2, { 'inbox.store': 'postgres', 'inbox.rowSize': '0.3 KiB' }],
-  ['inbox.window', 7200, { 'inbox.generations': '2', 'inbox.generationPeriod': '1 h' }],
-  ['consumer.commitInterval', 5, log],
-  ['consumer.commitInterval', 0, { ...log, 'consumer.commitInterval': '0 s' }],
-  ['consumer.commitInterval', undefined, { ...log, 'consumer.commitBy': 'fetch' }],
-  ['consumer.commitEvery', 1, { ...log, 'consumer.commitBy': 'each', 'consumer.commitEvery': '50' }],
-])('%s starts at %s with %j', (path, value, given) => {
-  expect(startOf(path, given)?.value).toBe(value);
+it.each<[string, Given, ShownInput]>([
+  ['workload.throughput', { 'workload.throughput': '3000/day' }, { text: '3000/day' }],
+  ['workload.peakFactor', {}, { text: '1', mark: 'assumed' }],
+  ['inbox.rowSize', {}, { text: '120 B/row', mark: 'assumed' }],
+  ['inbox.rowSize', { 'inbox.store': 'postgres', 'inbox.rowSize': '0.3 KiB' }, { text: '0.3 KiB' }],
+  ['inbox.rowSize', { 'inbox.rowSize': '100..200 B' }, { text: '100..200 B' }],
+  ['inbox.window', { 'horizons.replay': '30 d' }, { text: '30 d', mark: 'chosen' }],
+  ['inbox.window', { 'inbox.generations': '2', 'inbox.generationPeriod': '1 h' }, { text: '2 h', mark: 'estimated' }],
+  ['producer.idempotent', {}, { text: 'no', mark: 'assumed' }],
+  ['horizons.deadLetter', {}, { text: '', mark: 'missing' }],
+  ['consumer.commitInterval', log, { text: '5 s', mark: 'assumed' }],
+  ['consumer.commitInterval', { ...log, 'source.system': 'kafka' }, { text: '5 s', mark: 'default' }],
+  ['consumer.commitInterval', { ...log, 'consumer.commitInterval': '0 s' }, { text: '0 s' }],
+  ['consumer.commitInterval', { ...log, 'consumer.commitBy': 'fetch' }, { text: '', mark: 'unused' }],
+  [
+    'consumer.commitEvery',
+    { ...log, 'consumer.commitBy': 'each', 'consumer.commitEvery': '50' },
+    { text: '1 msg/partition', mark: 'estimated' },
+  ],
+])('%s with %j shows %j', (path, given, shown) => {
+  expect(showInput(planOf(given), path)).toEqual(shown);
 });
 
-it('an input that the plan uses keeps its range', () => {
-  expect(startOf('inbox.rowSize', { 'inbox.rowSize': '100..200 B' })?.range).toMatchObject({ low: 100, high: 200 });
-});
-
-it('a fragment carries any text of any input', () => {
-  const base = { inputs: new Map() };
-  const changes = new Map([
-    ['workload.throughput', '2k msg/s'],
-    ['horizons.retryDelays', '30 s, 5 min & 50% = #1'],
-  ]);
-  expect(fromFragment(toFragment(changes, base), base)).toEqual({ changes, samePage: true });
-  expect(toFragment(new Map(), base)).toBe('');
-  expect(fromFragment('#findings', base)).toBeUndefined();
+it.each(presetNames())('every field of %s has a short text that --set accepts', (preset) => {
+  const base = loadPreset(preset);
+  const planned = plan(base);
+  for (const path of [...inputs.map((input) => input.path), ...planned.decisions.map(({ input }) => input)]) {
+    const { text } = showInput(planned, path);
+    expect(text).not.toMatch(/\d\.\d{4}/);
+    if (text !== '')
+      expect(loadProfile({ base, flags: [{ flag: '--set', path, text }] }, nothing).inputs.has(path)).toBe(true);
+  }
 });

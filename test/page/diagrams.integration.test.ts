@@ -20,9 +20,9 @@ const measure = (locator: Locator) =>
     return { right, bottom, width };
   });
 
-it('shows the decision and the message flow on the first screen, and folds the details', async () => {
+it('shows the whole answer on the first screen, and folds the details', async () => {
   const { page, close } = await openPlan(browser, preset);
-  expect((await measure(page.locator('#flow'))).bottom).toBeLessThan(900);
+  expect((await measure(page.locator('#answer'))).bottom).toBeLessThan(900);
   expect(await page.locator('.stage strong').allInnerTexts()).toEqual(['Producer', 'Broker', 'Consumer', 'Store']);
   expect(await page.locator('main details[open]').count()).toBe(0);
   await page.getByRole('link', { name: 'Findings' }).click();
@@ -51,7 +51,7 @@ it('draws only uncovered delays past the end of the window', async () => {
   expect(await replay.innerText()).toContain('not covered');
   expect((await measure(replay.locator('rect'))).right).toBeGreaterThan(limit.right);
   expect((await measure(outage.locator('rect'))).right).toBeLessThan(limit.right);
-  expect(await page.locator('#review').innerText()).toMatch(/Your design: inbox table.*not safe/);
+  expect(await page.locator('#answer .failure').innerText()).toMatch(/window of 1 d is too short.*Fix: /s);
   expect(await page.locator('.flow').count()).toBe(2);
   await close();
 });
@@ -63,7 +63,7 @@ it('leads with the required change when no design keeps up', async () => {
     '--set=inbox.messagesPerTransaction=1',
   ]);
   expect(await page.locator('#answer').innerText()).toMatch(
-    /^Failure: .*Fix: .*per transaction.*Recommended after changes/s,
+    /Failure:.*Fix: .*per transaction.*describes the inputs without the fix/s,
   );
   await close();
 });
@@ -73,9 +73,10 @@ it("shows the monthly cost, and replans with the user's price file", async () =>
   const args = [...preset, '--design=inbox-table', '--set=cost.service=aws-rds', '--prices', prices];
   const { page, close } = await openPlan(browser, args, { fragment: '#set=inbox.window%3D3+d' });
   expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...args, '--window=3d'])));
+  await page.getByText('Capacity and cost').click();
   expect(await page.locator('#monthly-cost table').isVisible()).toBe(true);
-  await page.locator('.tile', { hasText: 'Monthly cost of your design' }).getByRole('button', { name: '$' }).click();
-  expect(await page.getByRole('dialog').innerText()).toContain('cost.monthly');
+  const price = await page.locator('#side-by-side .design', { hasText: 'Your design' }).locator('.cost').innerText();
+  expect(await page.locator('#answer').innerText()).toContain(/\$[\d,.]+/.exec(price)?.[0] ?? 'a price');
   await close();
 });
 

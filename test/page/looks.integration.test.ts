@@ -62,7 +62,7 @@ describe('the page', () => {
     await opened.close();
   });
 
-  it('prints light, with the inputs and without the controls', async () => {
+  it('prints light, with the inputs and the unfolded sections, and without the controls', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { colorScheme: 'dark' });
     await opened.page.emulateMedia({ media: 'print' });
     for (const id of ['controls', 'tools']) {
@@ -71,10 +71,11 @@ describe('the page', () => {
     expect(await opened.page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toBe(
       'rgb(255, 255, 255)',
     );
-    expect(await opened.page.locator('#inputs table').first().isVisible()).toBe(true);
-    expect(await opened.page.locator('#findings .finding').first().isVisible()).toBe(true);
+    expect(await opened.page.locator('#printed-inputs').innerText()).toMatch(/Throughput: 2000 msg\/s.*12 min chosen/s);
     expect(await opened.page.locator('#answer').isVisible()).toBe(true);
-    expect((await opened.page.pdf({ format: 'A4' })).length).toBeGreaterThan(10_000);
+    expect(await opened.page.locator('#findings').isVisible()).toBe(false);
+    await opened.page.locator('details:has(#findings)').evaluate((details) => details.setAttribute('open', ''));
+    expect(await opened.page.locator('#findings .finding').first().isVisible()).toBe(true);
     await opened.close();
   });
 

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { plan } from '../../src/model/plan/plan.ts';
 import { profileSources } from '../../src/files/profile-files.ts';
 import { loadProfile } from '../../src/profile/index.ts';
-import { html, scriptData, templateHtml } from '../../src/report/html/markup.ts';
-import { fillRounded } from '../../src/report/template.ts';
+import { html, scriptData, textHtml } from '../../src/report/html/markup.ts';
+import { fillRounded, templateText } from '../../src/report/template.ts';
 
 const planned = plan(loadProfile({ preset: 'payments-ledger' }, profileSources(process.cwd())));
 
@@ -33,10 +33,10 @@ it.each([
   '{inbox.rows}{inbox.bytes} ({nothing}) (',
   '(): no numbers',
 ])('a sentence with linked numbers reads as the one without: %s', (template) => {
-  expect(wordsIn(templateHtml(planned, template).text)).toBe(fillRounded(template, planned));
+  expect(wordsIn(textHtml(planned, templateText(template, planned)).text)).toBe(fillRounded(template, planned));
 });
 
 it('the numbers of a sentence lead to their formulas', () => {
   const reason = planned.recommendation.reasons[0] ?? '';
-  expect(templateHtml(planned, reason).text).toContain('data-explain="inbox.coveringRows"');
+  expect(textHtml(planned, templateText(reason, planned)).text).toContain('data-explain="inbox.coveringRows"');
 });

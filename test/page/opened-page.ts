@@ -56,6 +56,14 @@ export async function openAnswer(
   };
 }
 
+/** Presses a copy button and reads the clipboard, for which the page needs both permissions. */
+export async function copyWith(page: Page, name: string): Promise<string> {
+  const button = await page.getByRole('button', { name }).elementHandle();
+  await button.click();
+  await page.waitForFunction((pressed) => pressed.textContent === 'Copied', button);
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
 async function newTab(browser: Browser, options: BrowserContextOptions): Promise<Tab> {
   const context = await browser.newContext({ viewport: { width: 1360, height: 900 }, ...options });
   const tab: Tab = { page: await context.newPage(), allowed: '', wrongs: [] };

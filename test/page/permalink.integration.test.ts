@@ -2,7 +2,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
-import { openPlan } from './opened-page.ts';
+import { copyWith, openPlan } from './opened-page.ts';
 
 const preset = ['--preset', 'payments-ledger'];
 
@@ -45,22 +45,39 @@ describe('a link to the page', () => {
     await opened.close();
   });
 
-  it('is copied, or shown where the browser does not let a page copy', async () => {
+  it('is copied', async () => {
     const opened = await openPlan(browser, preset, { permissions: ['clipboard-read', 'clipboard-write'] });
     await opened.page.locator('[id="input-inbox.window"]').fill('1 d');
     await opened.page.locator('[id="input-inbox.window"]').press('Enter');
-    await opened.page.getByRole('button', { name: 'Copy link' }).click();
-    const link = opened.page.locator('#link');
-    await opened.page.waitForFunction(
-      () =>
-        document.querySelector('#copy')?.textContent !== 'Copy link' ||
-        !document.querySelector('#link')?.hasAttribute('hidden'),
-    );
-    const copied = (await link.isVisible())
-      ? await link.inputValue()
-      : await opened.page.evaluate(() => navigator.clipboard.readText());
+    const copied = await copyWith(opened.page, 'Copy link');
     expect(copied).toBe(opened.page.url());
     expect(copied).toContain('#set=inbox.window%3D1+d');
     await opened.close();
+  });
+
+  it('is shown where the browser does not let a page copy', async () => {
+    const { page, close } = await openPlan(browser, preset, { permissions: [] });
+    await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    expect(await page.getByLabel('The link to copy').inputValue()).toBe(page.url());
+    await close();
+  });
+
+  it('of an earlier release opens with its old keys and names', async () => {
+    const fragment =
+      '#set=source.commitInterval%3D30+s&set=source.rebalanceRate%3D50%2Fday&set=design%3Dkeyed-inbox&of=1k3xq9z';
+    const { page, close } = await openPlan(browser, preset, { fragment });
+    const flags = ['--commit-interval=30s', '--rebalance-rate=50/day', '--design=keyed-inbox'];
+    expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...preset, ...flags])));
+    expect(await page.locator('[id="input-consumer.commitInterval"]').inputValue()).toBe('30 s');
+    expect(await page.getByLabel('Design to review').inputValue()).toBe('keyed-inbox');
+    await close();
+  });
+
+  it('with an unknown preset shows the plan of the file and the fault', async () => {
+    const { page, close } = await openPlan(browser, preset, { fragment: '#preset=telemetri' });
+    expect(await page.locator('.fault.general').innerText()).toContain('Did you mean "telemetry"?');
+    expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan(preset)));
+    await close();
   });
 });

@@ -1,5 +1,8 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { plan as planProfile } from '../../src/model/index.ts';
+import { loadPreset } from '../../src/page/presets.ts';
+import { regions } from '../../src/report/html/regions.ts';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
 import { openPlan } from './opened-page.ts';
@@ -70,7 +73,7 @@ describe('a changed input', () => {
     const sets = [...settings, 'effect.harm=none'].flatMap((setting) => ['--set', setting]);
     const plan = await commandLinePlan([...preset, ...sets]);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));
-    expect((await opened.page.locator('.answer').innerText()).toLowerCase()).toContain(plan.recommendation.name);
+    expect(await opened.page.locator('#flow figcaption').textContent()).toContain(plan.recommendation.name);
     await opened.page.getByRole('button', { name: 'Undo all changes' }).click();
     expect(await shownFigures(opened.page)).toEqual(numbersOf(await commandLinePlan(preset)));
     await opened.close();
@@ -129,7 +132,7 @@ describe('a changed input', () => {
     const setting = new URLSearchParams({ set: `${path}=${text}` }).toString();
     const changed = await openPlan(browser, preset, { fragment: `#${setting}` });
     const made = await openPlan(browser, [...preset, '--set', `${path}=${text}`], { javaScriptEnabled: false });
-    for (const id of ['answer', 'flow', 'side-by-side', 'timeline', 'window-table', 'plan']) {
+    for (const id of Object.keys(regions(planProfile(loadPreset('payments-ledger'))))) {
       expect(await wordsOf(changed.page, id), id).toBe(await wordsOf(made.page, id));
     }
     await changed.close();
@@ -161,9 +164,7 @@ describe('a changed input', () => {
     const opened = await openPlan(browser, preset);
     await write(opened.page, 'inbox.window', '1 d');
     await opened.page.waitForFunction(() => document.querySelector('[role=status]')?.textContent !== '');
-    expect(await opened.page.getByRole('status').textContent()).toMatch(
-      /Recommended: stored offsets.*186,400.*Findings: /s,
-    );
+    expect(await opened.page.getByRole('status').textContent()).toMatch(/Store the consumer offset.*12 min/s);
     await opened.close();
   });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { explain, loadProfile, plan } from '../../src/index.ts';
-import { fromFragment } from '../../src/page/replan.ts';
+import { fromFragment } from '../../src/page/link.ts';
 import { profileJsonSchema } from '../../src/profile/json-schema.ts';
 import { writeValue } from '../../src/profile/written-value.ts';
 import { runInMemory } from '../cli/program.ts';

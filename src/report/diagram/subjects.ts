@@ -8,7 +8,7 @@ export interface Subject {
   readonly verdict: DesignVerdict;
 }
 
-export const findRecommended = ({ designs }: Plan): DesignVerdict | undefined =>
+const findRecommended = ({ designs }: Plan): DesignVerdict | undefined =>
   designs.find(({ rejected }) => rejected === undefined);
 
 /** The user's design, unless it is the recommended one or cannot run on these systems. */

@@ -44,32 +44,22 @@ function tableHtml(plan: Plan, table: Table, caption: string): Html {
 export const sectionId = ({ title }: Pick<Section, 'title'>): string =>
   title.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
 
-/** A section that shows only its heading until it is opened. */
-export const foldSection = (plan: Plan, section: Section): Html =>
-  html`<details class="section ${section.reference && 'reference'}" id="${sectionId(section)}">
-    <summary><h2>${section.title}</h2></summary>
-    ${section.blocks.map((block) => blockHtml(plan, block, section.title))}
-  </details>`;
-
-/** A section that is always open. */
-export function sectionHtml(plan: Plan, section: Section): Html {
-  const id = sectionId(section);
-  const body = section.blocks.map((block) => blockHtml(plan, block, section.title));
-  return html`<section class="section" id="${id}" aria-labelledby="${id}-title">
-    <h2 id="${id}-title">${section.title}</h2>
-    ${body}
+/** A section under a heading of this level. */
+export const sectionHtml = (plan: Plan, section: Section, level: 2 | 3): Html =>
+  html`<section class="section" id="${sectionId(section)}">
+    <h${level}>${section.title}</h${level}>
+    ${section.blocks.map((block) => blockHtml(plan, block, section.title, level + 1))}
   </section>`;
-}
 
-/** One block. */
-export function blockHtml(plan: Plan, block: Block, title: string): Html {
+/** One block; a heading in it gets this level. */
+export function blockHtml(plan: Plan, block: Block, title: string, level = 3): Html {
   switch (block.kind) {
     case 'table':
       return tableHtml(plan, block, title);
     case 'paragraph':
       return html`<p>${textHtml(plan, block.text)}</p>`;
     case 'heading':
-      return html`<h3>${block.text}</h3>`;
+      return html`<h${level}>${block.text}</h${level}>`;
     case 'list':
       return html`<ul>
         ${block.items.map((item) => itemHtml(plan, item))}
@@ -102,7 +92,7 @@ const levelWords: Readonly<Record<Level, string>> = { failure: 'Failure', warnin
 
 function findingHtml(plan: Plan, { level, rule, message, advice }: FindingBlock): Html {
   return html`<article class="finding ${level}">
-    <h3><span class="level">${levelWords[level]}</span> <code>${rule}</code></h3>
+    <header><span class="level">${levelWords[level]}</span> <code>${rule}</code></header>
     <p>${textHtml(plan, message)}</p>
     ${advice === '' ? undefined : html`<p class="advice"><span aria-hidden="true">→ </span>${textHtml(plan, advice)}</p>`}
   </article>`;

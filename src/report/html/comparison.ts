@@ -1,11 +1,18 @@
-import type { DesignVerdict, Plan, Rejection } from '../../model/index.ts';
-import { describeSize } from '../answer/headline.ts';
+import {
+  designOf,
+  type DesignVerdict,
+  hasShortWindow,
+  type Plan,
+  type Rejection,
+  usesOutbox,
+} from '../../model/index.ts';
+import { isAssumed } from '../answer/workload.ts';
 import { type Amount, amountOf, type Text } from '../content.ts';
-import { countMissed, hasUnmetCondition } from '../diagram/missed.ts';
+import { countMissed, hasUnmetCondition, qualifyMissed } from '../diagram/missed.ts';
 import { findReviewed, labelRecommendation } from '../diagram/subjects.ts';
-import { printCost } from '../sections/cost.ts';
+import { headlinePrice, printCost } from '../sections/cost.ts';
 import { renderBar } from './bar.ts';
-import { type Html, html, templateHtml, textHtml } from './markup.ts';
+import { type Html, html, textHtml } from './markup.ts';
 
 interface Reading {
   readonly value: number;
@@ -19,9 +26,19 @@ interface Metric {
 }
 
 const toReading = (amount: Amount | undefined, absent: string): Reading =>
-  amount === undefined ? { value: 0, text: absent } : { value: amount.value, text: { ...amount, bare: true } };
+  amount === undefined ? { value: 0, text: absent } : { value: amount.value, text: amount };
 
-function readStorage(plan: Plan, design: DesignVerdict): Reading {
+/** The storage of a design, per partition where their count is unknown. */
+function describeSize(plan: Plan, { id, key, figures }: DesignVerdict): Text | undefined {
+  const size = amountOf(plan, figures.bytes ?? '') ?? amountOf(plan, figures.rows ?? '');
+  if (size === undefined || size.value === 0) return undefined;
+  const isPerPartition =
+    id === 'stored-position' && !hasShortWindow(designOf({ key })) && isAssumed(plan, 'source.partitions');
+  return isPerPartition ? [size, ' per partition'] : size;
+}
+
+function readStorage(plan: Plan, verdict: DesignVerdict): Reading {
+  const design = omitOutbox(plan, verdict);
   const bytes = amountOf(plan, design.figures.bytes ?? '');
   // A lower bound would draw a misleadingly short bar.
   const value = bytes === undefined || bytes.bound !== undefined ? 0 : bytes.value;
@@ -31,23 +48,25 @@ function readStorage(plan: Plan, design: DesignVerdict): Reading {
 function readMissed(plan: Plan, design: DesignVerdict): Reading {
   const missed = countMissed(plan, design);
   if (missed?.value === 0 && hasUnmetCondition(design)) return { value: 0, text: 'condition not met' };
-  return toReading(missed, 'unknown');
+  const { value, text } = toReading(missed, 'unknown');
+  return { value, text: [text, qualifyMissed(design)].flat() };
 }
 
-function readCost({ provisioning }: Plan, { key }: DesignVerdict): Reading {
-  const priced = provisioning?.designs.find((design) => design.key === key);
+function readCost(plan: Plan, { key }: DesignVerdict): Reading {
+  const priced = plan.provisioning.designs.find((design) => design.key === key);
   if (priced?.monthly === undefined) return { value: 0, text: '–' };
-  return { value: priced.monthly ?? 0, text: printCost(priced.monthly) };
+  const price = headlinePrice(plan, priced);
+  return { value: price ?? 0, text: printCost(price) };
 }
 
 const allMetrics: readonly Metric[] = [
   { id: 'storage', label: 'Storage', read: readStorage },
   {
     id: 'writes',
-    label: 'Extra writes/s',
-    read: (plan, { figures }) => toReading(amountOf(plan, figures.writesPerSecond ?? ''), '–'),
+    label: 'Extra writes',
+    read: (plan, design) => toReading(amountOf(plan, omitOutbox(plan, design).figures.writesPerSecond ?? ''), '–'),
   },
-  { id: 'missed', label: 'Missed duplicates/day', read: readMissed },
+  { id: 'missed', label: 'Missed duplicates', read: readMissed },
   { id: 'cost', label: 'Monthly cost', read: readCost },
 ];
 
@@ -64,23 +83,35 @@ const mostCompared = 5;
 const isComparable = ({ id, possible, rejection }: DesignVerdict): boolean =>
   rejection?.step !== 'possible' && (possible || id === 'keyed-inbox');
 
-/** Bars for the nearest designs that these systems can run, then the reason for every rejection. */
+/** The outbox is the producer's, whatever the consumer does, so a design is measured as its twin without one. */
+function omitOutbox({ designs }: Plan, design: DesignVerdict): DesignVerdict {
+  const parts = design.parts.filter((part) => part !== 'outbox');
+  if (parts.length === design.parts.length) return design;
+  return designs.find((other) => other.id === design.id && other.parts.join() === parts.join()) ?? design;
+}
+
+/** Bars for the nearest designs that these systems can run. Empty if there is nothing to build and nothing to review. */
 export function renderComparison(plan: Plan): Html {
-  const metrics = allMetrics.filter(({ id }) => id !== 'cost' || plan.cost !== undefined);
   const reviewed = findReviewed(plan);
-  const nearest = plan.designs.filter(isComparable).slice(0, mostCompared);
+  if (reviewed === undefined && designOf(plan.recommendation).tables.length === 0) return html``;
+  const metrics = allMetrics.filter(({ id }) => id !== 'cost' || plan.cost !== undefined);
+  const nearest = plan.designs
+    .filter(isComparable)
+    .filter((design, at, all) => all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at)
+    .slice(0, mostCompared);
   const compared = plan.designs.filter((design) => nearest.includes(design) || design === reviewed);
   const rows = compared.map(
     (design) =>
       html`<div class="design ${design.rejected === undefined ? 'chosen' : ''}">
-        <p>${design.name} ${renderBadges(plan, design)}</p>
+        <p>${omitOutbox(plan, design).name} ${renderBadges(plan, design)}</p>
         ${metrics.map((metric) => renderMetric(plan, metric, design, compared))}
       </div>`,
   );
-  return html`<div class="design heads" aria-hidden="true">
+  return html`${usesOutbox(plan.profile) ? html`<p>Every design also needs the producer's outbox, which is not counted here.</p>` : undefined}
+    <div class="design heads" aria-hidden="true">
       <span></span>${metrics.map(({ label }) => html`<span>${label}</span>`)}
     </div>
-    ${rows} ${renderRejections(plan)}`;
+    ${rows}`;
 }
 
 function renderBadges(plan: Plan, { key, rejection }: DesignVerdict): Html {
@@ -95,21 +126,4 @@ function renderMetric(plan: Plan, metric: Metric, design: DesignVerdict, compare
   return html`<div class="metric ${metric.id}">
     <span class="metric-label">${metric.label}</span> <span>${textHtml(plan, text)}</span> ${renderBar(value / largest)}
   </div>`;
-}
-
-function renderRejections(plan: Plan): Html {
-  const items = plan.designs.flatMap((design) =>
-    design.rejected === undefined
-      ? []
-      : html`<li>
-          <strong>${design.name}</strong> ${renderBadges(plan, design)}
-          <span class="about">${templateHtml(plan, design.rejected)}</span>
-        </li>`,
-  );
-  return html`<details id="rejections" class="ruled-out">
-    <summary>Reasons against the other designs (${items.length})</summary>
-    <ul>
-      ${items}
-    </ul>
-  </details>`;
 }

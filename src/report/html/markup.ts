@@ -1,7 +1,6 @@
 import { inputAt } from '../../model/inputs.ts';
 import type { Plan } from '../../model/index.ts';
 import { type Piece, piecesOf, type Text } from '../content.ts';
-import { templateText } from '../template.ts';
 
 /** Text that is HTML already. Made by `html` only, so that whatever a profile says has been escaped on its way in. */
 export class Html {
@@ -78,9 +77,6 @@ const escapeHtml = (text: string): string => text.replaceAll(/[&<>"']/g, (charac
 
 /** A text of a plan as HTML, the numbers and names in it linked to what explains them. */
 export const textHtml = (plan: Plan, text: Text): Html => piecesHtml(plan, piecesOf(text));
-
-/** A template filled in. */
-export const templateHtml = (plan: Plan, template: string): Html => textHtml(plan, templateText(template, plan));
 
 /** The same of pieces that were printed with others. */
 export function piecesHtml(plan: Plan, pieces: readonly Piece[]): Html {

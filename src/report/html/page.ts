@@ -1,11 +1,13 @@
 import { type Gate, isBaselineRule, type Plan } from '../../model/index.ts';
+import { answerOf } from '../answer/index.ts';
 import type { Section } from '../content.ts';
 import { acceptedSection } from '../sections/accepted.ts';
 import { budgetsSection } from '../sections/budgets.ts';
 import { findingBlock } from '../sections/findings.ts';
 import { present } from '../template.ts';
-import { review } from '../review.ts';
+import { renderMarkdown } from '../design-note.ts';
 import { sectionHtml } from './blocks.ts';
+import { titlePage } from './heading.ts';
 import { Html, html, pageFile, scriptData } from './markup.ts';
 import { regions } from './regions.ts';
 
@@ -30,17 +32,13 @@ export interface PageOptions {
  * the same model when an input is changed. No part of it may ask any address for anything.
  */
 export function renderPage(plan: Plan, { asset, version, gate }: PageOptions): string {
-  const { title, description } = review(plan);
-  const part = regions(plan);
+  const part = regions(plan, answerOf(plan, gate));
   const fixed = present([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
   const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'`;
-  const head = { title: `${title} · deduplication plan`, version, styles: asset.styles, sources };
+  const head = { title: titlePage(plan), version, styles: asset.styles, sources };
   const body = html` <a class="skip" href="#main" data-go="main">Skip to the plan</a>
     <header class="top">
-      <div>
-        <h1>${title}</h1>
-        ${description === undefined ? undefined : html`<p class="description">${description}</p>`}
-      </div>
+      <div id="heading">${part.heading}</div>
       <div id="tools" class="tools" hidden></div>
     </header>
     <div class="columns">
@@ -48,42 +46,68 @@ export function renderPage(plan: Plan, { asset, version, gate }: PageOptions): s
       <main id="main" tabindex="-1">
         <noscript><p class="notice">Enable JavaScript to change inputs and see formulas.</p></noscript>
         <p id="kept" hidden>An input is invalid. The last valid plan is shown.</p>
-        <section id="answer" class="card" aria-label="Decision">${part.answer}</section>
+        <p id="warning" class="fault general" role="alert" hidden></p>
+        <section id="answer" class="card" aria-label="Answer">${part.answer}</section>
         ${renderDiagram('flow', 'Message flow', part.flow)}
         ${renderDiagram('side-by-side', 'Design comparison', part['side-by-side'])}
-        <div id="utilization">${part.utilization}</div>
         ${renderDiagram('timeline', 'Dedup window and duplicate delays', part.timeline)}
         ${fixed.map(
           (section) =>
             html`<div class="fixed">
-              ${sectionHtml(plan, section)}
+              ${sectionHtml(plan, section, 2)}
               <p class="stale-note" hidden>
                 These results are for the original inputs. They are not checked again in the browser.
               </p>
             </div>`,
         )}
-        <div id="plan">${part.plan}</div>
-        <details class="section reference" id="window-chart">
-          <summary><h2>Inbox size by window</h2></summary>
-          <div id="chart" class="chart" hidden></div>
-          <details id="chart-data" open>
-            <summary>Chart data</summary>
-            <div id="window-table" class="scroll" role="group" aria-label="Inbox size and missed duplicates by window">
-              ${part['window-table']}
-            </div>
+        <section class="section print-only">
+          <h2>Inputs</h2>
+          <div id="printed-inputs">${part['printed-inputs']}</div>
+        </section>
+        <div id="plan">
+          <details class="section">
+            <summary><h2 id="script-title">${part['script-title']}</h2></summary>
+            <p id="script-tools" class="tools"></p>
+            <pre id="script" class="scroll" role="group" aria-labelledby="script-title">${part.script}</pre>
           </details>
-        </details>
+          <details class="section">
+            <summary><h2>Findings and reasons</h2></summary>
+            <div id="reasons">${part.reasons}</div>
+          </details>
+          <details class="section">
+            <summary><h2>Capacity and cost</h2></summary>
+            <div id="capacity">${part.capacity}</div>
+            <section class="section" id="window-chart">
+              <h3>Inbox size by window</h3>
+              <div id="chart" class="chart" hidden></div>
+              <div
+                id="window-table"
+                class="scroll"
+                role="group"
+                aria-label="Inbox size and missed duplicates by window"
+              >
+                ${part['window-table']}
+              </div>
+            </section>
+          </details>
+          <details class="section">
+            <summary><h2>Inputs and calculations</h2></summary>
+            <div id="calculations">${part.calculations}</div>
+          </details>
+        </div>
         <footer>
           <p>
-            Generated by dedup-planner ${version}. Select an underlined number to see its formula. This page makes no
-            network requests.
+            Generated by dedup-planner ${version}.
+            <span class="screen-only"
+              >Select an underlined number to see its formula. This page makes no network requests.</span
+            >
           </p>
         </footer>
       </main>
     </div>
     <div id="status" class="unseen" role="status"></div>
     <script type="application/json" id="profile">
-      ${scriptData(embeddedPlan(plan))}
+      ${scriptData({ ...embeddedPlan(plan), markdown: renderMarkdown(plan, gate) })}
     </script>
     ${new Html(`<script>${asset.script}</script>`)}`;
   return pageFile(head, body);

@@ -1,12 +1,12 @@
 import type { HorizonVerdict, Plan, ShortWindow } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
-import { describeWindow, usesInboxWindow } from '../answer/window.ts';
 import { type Amount, amountOf, type Text, type Tone } from '../content.ts';
 import { listSubjects } from '../diagram/subjects.ts';
 import { describeDelayCheck } from '../sections/short-window.ts';
 import { present, sentenceCase } from '../template.ts';
 import { renderBar, toPercent } from './bar.ts';
 import { type Html, html, textHtml } from './markup.ts';
+import { describeWindow, usesInboxWindow } from './window-verdict.ts';
 
 /** One bar on the time axis: a window or a duplicate delay. */
 interface Span {
@@ -26,7 +26,7 @@ const partWindows = [
   { part: 'external-idempotency-key', figure: 'keys.window', label: 'Window: keys at the provider' },
 ] as const;
 
-/** The dedup windows and every duplicate delay on one logarithmic time axis. */
+/** The dedup windows and every duplicate delay on one logarithmic time axis. Empty without a window. */
 export function renderTimeline(plan: Plan): Html {
   const verdict = describeWindow(plan);
   const inboxWindow = usesInboxWindow(plan) ? amountOf(plan, 'window.effective') : undefined;
@@ -36,13 +36,12 @@ export function renderTimeline(plan: Plan): Html {
     short === undefined
       ? plan.horizons.map((horizon) => describeDelay(plan, horizon, window !== undefined))
       : listCheckedDelays(plan, short);
-  const spans = [...listWindows(plan, inboxWindow), ...delays.toSorted((a, b) => a.seconds - b.seconds)];
+  const windows = listWindows(plan, inboxWindow);
+  if (windows.length === 0) return html``;
+  const spans = [...windows, ...delays.toSorted((a, b) => a.seconds - b.seconds)];
   const offsets =
     plan.assessment.design === 'stored-position' ? ' Stored offsets need no window for redeliveries or replays.' : '';
-  const summary = html`<p>
-    ${textHtml(plan, verdict ?? 'The selected design does not use an inbox window.')}${offsets}
-  </p>`;
-  if (spans.length === 0) return summary;
+  const summary = html`<p>${verdict && textHtml(plan, verdict)}${offsets}</p>`;
 
   const lengths = spans.map(({ seconds }) => seconds).filter((seconds) => seconds > 0 && Number.isFinite(seconds));
   const [from, to] = [Math.min(60, ...lengths) / 4, Math.max(day, ...lengths) * 3];

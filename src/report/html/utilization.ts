@@ -30,8 +30,8 @@ export function renderUtilization(plan: Plan): Html {
         ${resources.map((resource) => renderResource(design, resource))}
       </div>`,
   );
-  return html`<section class="section" aria-labelledby="utilization-title">
-    <h2 id="utilization-title">Utilization</h2>
+  return html`<section class="section" id="utilization">
+    <h3>Utilization</h3>
     <div class="diagram">
       <p>${describeBasis(plan)}</p>
       <div class="design heads" aria-hidden="true">

@@ -10,7 +10,7 @@ import { amountOf, type Inline, type Text } from '../content.ts';
 import { markFor } from '../sections/findings.ts';
 import { describeMargin, describeShortWindow } from '../sections/short-window.ts';
 import { fillRounded } from '../template.ts';
-import { isAssumed } from './workload.ts';
+import { isAssumed } from '../answer/workload.ts';
 
 /** The dedup window of the selected design. */
 export function describeWindow(plan: Plan): Text | undefined {
@@ -77,7 +77,13 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
   // A verdict that rests on an assumption or lacks a delay says so, and gets no tick.
   const conditions = [...(proviso === undefined ? [] : [proviso]), ...(assumed ?? []).map(stating)];
   const seconds = plan.figures.get('window.effective')?.value ?? 0;
-  const spare = describeMargin(seconds, horizon.seconds);
+  const provider =
+    designOf(plan.windowDesign).id === 'external-idempotency-key' ? amountOf(plan, 'keys.window') : undefined;
+  // The margin of the stored results says nothing about a call that never stored one.
+  const spare =
+    provider !== undefined && provider.value < seconds
+      ? [". A call that stored no result relies on the provider's key, which lasts ", provider]
+      : [` with ${describeMargin(seconds, horizon.seconds)}`];
   const unknown =
     plan.unknownDelays.length === 0
       ? []
@@ -97,7 +103,7 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
     ...window,
     ' covers ',
     ...delay,
-    ` with ${spare}`,
+    ...spare,
     ...unknown,
   ];
 }

@@ -1,0 +1,43 @@
+import type { Profile } from '../model/inputs.ts';
+import { migratePath, migrateValue } from '../profile/migration.ts';
+import type { Edits } from './replan.ts';
+
+/** The edits in a link, and whether the link was made on a page with the same inputs as this one. */
+export interface Linked extends Edits {
+  readonly samePage: boolean;
+}
+
+/** The part of an address after `#` that carries edits: `set=inbox.window=24h&set=…&of=…`, or `preset=…&set=…`. */
+export function toFragment({ preset, changes }: Edits, base: Profile): string {
+  if (preset === undefined && changes.size === 0) return '';
+  const parameters = new URLSearchParams(preset === undefined ? {} : { preset });
+  for (const [path, text] of changes) parameters.append('set', `${path}=${text}`);
+  // A preset replaces the inputs of the page, so its link means the same on every page.
+  if (preset === undefined) parameters.append('of', fingerprint(base));
+  return `#${parameters.toString()}`;
+}
+
+/** Reads what `toFragment` wrote; undefined for a fragment that carries no edits, such as the id of a section. */
+export function fromFragment(fragment: string, base: Profile): Linked | undefined {
+  const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
+  const settings = parameters.getAll('set').flatMap((setting) => {
+    const equals = setting.indexOf('=');
+    if (equals < 1) return [];
+    const path = migratePath(setting.slice(0, equals));
+    return [[path, migrateValue(path, setting.slice(equals + 1))] as const];
+  });
+  const preset = parameters.get('preset') ?? undefined;
+  if (preset === undefined && settings.length === 0) return undefined;
+  const of = parameters.get('of');
+  return { preset, changes: new Map(settings), samePage: of === null || of === fingerprint(base) };
+}
+
+/** A short number that differs for other inputs (FNV-1a, 32 bits). */
+function fingerprint({ inputs }: Profile): string {
+  const text = [...inputs.values()].map(({ path, value }) => `${path}=${JSON.stringify(value)}`).join('\n');
+  let hash = 0x81_1c_9d_c5;
+  for (let index = 0; index < text.length; index++) {
+    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01_00_01_93);
+  }
+  return (hash >>> 0).toString(36);
+}

@@ -1,0 +1,73 @@
+import { byId, element } from './element.ts';
+import type { Download } from './profile-files.ts';
+
+/** The event by which the page says that its colours have changed. */
+export const themeChange = 'themechange';
+
+/** What the buttons hand out, each for the plan that is shown then. */
+export interface Exports {
+  readonly markdown: () => string;
+  readonly profileFiles: () => readonly Download[];
+}
+
+type Announce = (words: string) => void;
+
+/** The buttons at the head of the page, and the one above the script. */
+export function buildTools({ markdown, profileFiles }: Exports, announce: Announce): void {
+  const place = byId('tools');
+  place.append(
+    buildCopyButton('Markdown', markdown, announce),
+    buildButton('Download profile', () => profileFiles().forEach(download)),
+    buildCopyButton('link', () => window.location.href, announce),
+    buildButton('Print', () => window.print()),
+    buildThemeChoice(),
+  );
+  place.hidden = false;
+  byId('script-tools').append(buildCopyButton('script', () => byId('script').textContent, announce));
+}
+
+function buildButton(label: string, act: () => void): HTMLButtonElement {
+  const button = element('button', { type: 'button' }, label);
+  button.addEventListener('click', act);
+  return button;
+}
+
+function download({ name, text }: Download): void {
+  const href = `data:application/yaml;charset=utf-8,${encodeURIComponent(text)}`;
+  element('a', { href, download: name }).click();
+}
+
+function buildCopyButton(what: string, read: () => string, announce: Announce): HTMLElement {
+  const label = `Copy ${what}`;
+  const field = element('textarea', { readonly: '', rows: '2', 'aria-label': `The ${what} to copy`, hidden: '' });
+  const copy = async (): Promise<void> => {
+    const text = read();
+    try {
+      await navigator.clipboard.writeText(text);
+      announce(`Copied the ${what}.`);
+      // The shorter label must not move the other buttons.
+      button.style.minWidth = `${button.getBoundingClientRect().width}px`;
+      button.textContent = 'Copied';
+      setTimeout(() => (button.textContent = label), 2000);
+    } catch {
+      // A browser that does not let the page write shows the text for the reader to copy.
+      field.hidden = false;
+      field.value = text;
+      field.select();
+      announce(`Copy the ${what} from the field.`);
+    }
+  };
+  const button = buildButton(label, () => void copy());
+  return element('span', { class: 'tool' }, button, field);
+}
+
+function buildThemeChoice(): HTMLElement {
+  const options = ['auto', 'light', 'dark'].map((theme) => element('option', { value: theme }, theme));
+  const select = element('select', { id: 'theme' }, ...options);
+  select.addEventListener('change', () => {
+    if (select.value === 'auto') document.documentElement.removeAttribute('data-theme');
+    else document.documentElement.setAttribute('data-theme', select.value);
+    document.dispatchEvent(new Event(themeChange));
+  });
+  return element('span', { class: 'tool' }, element('label', { for: 'theme' }, 'Theme'), select);
+}

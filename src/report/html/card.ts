@@ -1,0 +1,59 @@
+import type { Plan } from '../../model/index.ts';
+import type { FullAnswer } from '../answer/index.ts';
+import type { Part, Statement, Topic } from '../answer/parts.ts';
+import type { Inline, Text } from '../content.ts';
+import { findingCounts } from '../sections/findings.ts';
+import { blockHtml } from './blocks.ts';
+import { type Html, html, textHtml } from './markup.ts';
+
+/** These parts describe the inputs as stated. The others describe them after the fixes. */
+const statedTopics: ReadonlySet<Topic> = new Set(['problem', 'failure', 'warning', 'duplicates']);
+
+/** The page explains the stated plan, so a number that a fix changes must not lead to a formula with another result. */
+function unlinkChanged(stated: Plan, fixed: Plan, text: Text): Text {
+  const read = ({ figures, profile }: Plan, id: string): unknown => (figures.get(id) ?? profile.inputs.get(id))?.value;
+  const isChanged = (id: string): boolean => read(stated, id) !== read(fixed, id);
+  return [text].flat().map((inline): Inline => {
+    if (typeof inline === 'string') return inline;
+    if ('stated' in inline) return isChanged(inline.path) ? inline.stated : inline;
+    if (!('value' in inline)) return inline;
+    const { figure, ...unlinked } = inline;
+    return figure !== undefined && isChanged(figure) ? unlinked : inline;
+  });
+}
+
+const levelWords: Readonly<Record<string, string>> = { failure: 'Failure: ', warning: 'Warning: ' };
+
+function renderStatement({ topic, mark, tone }: Statement, sentences: readonly Html[]): Html {
+  const isProblem = statedTopics.has(topic);
+  const kind = isProblem ? 'outcome' : mark === undefined ? '' : 'verdict';
+  return html`<div class="statement ${kind} ${tone}">
+    <span class="mark" aria-hidden="true">${mark}</span>
+    ${isProblem ? html`<span class="unseen">${levelWords[tone ?? '']}</span>` : undefined}
+    <div>${sentences.map((sentence) => html`<p>${sentence}</p> `)}</div>
+  </div>`;
+}
+
+function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
+  const prepare = (text: Text): Text =>
+    fixed === plan || statedTopics.has(part.topic) ? text : unlinkChanged(plan, fixed, text);
+  if (part.kind === 'table') {
+    const table = { ...part.table, rows: part.table.rows.map((row) => row.map(prepare)) };
+    return blockHtml(plan, table, table.columns[0]?.head || 'Sizes');
+  }
+  const sentences = part.sentences.map((sentence) => textHtml(plan, prepare(sentence)));
+  if (part.kind === 'statement') return renderStatement(part, sentences);
+  return html`<dl class="line">
+    <dt>${part.label}</dt>
+    <dd>${sentences.map((sentence) => html`${sentence} `)}</dd>
+  </dl>`;
+}
+
+/** The first card of the page: the same answer as in the terminal and in Markdown, with every part of it. */
+export const renderCard = (plan: Plan, { workload, parts, plan: fixed }: FullAnswer): Html =>
+  html`<p class="workload">
+      <span>${textHtml(plan, workload)}</span>
+      <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
+    </p>
+    ${parts.map((part) => renderPart(plan, fixed, part))}
+    ${fixed === plan ? undefined : html`<p class="notice">The rest of this page describes the inputs without the fix.</p>`}`;

@@ -1,0 +1,82 @@
+import { designOf, evaluateProfile, findKeyTable, type Plan, resolveName, statedInbox } from '../../model/index.ts';
+import { inputAt, type Profile } from '../../model/inputs.ts';
+import { printEstimate } from '../../units/index.ts';
+import { inputText } from '../template.ts';
+
+/** Why an input has a value that nobody stated, or why the plan uses none. */
+export type InputMark = 'chosen' | 'assumed' | 'estimated' | 'default' | 'missing' | 'unused';
+
+/** An input as the form and the printed report show it. */
+export interface ShownInput {
+  /** As `--set` takes it. Empty if the plan has no value for it. */
+  readonly text: string;
+  readonly mark?: InputMark;
+}
+
+/** Whether the user or a preset gave the input. */
+export function isStated({ inputs }: Profile, path: string): boolean {
+  const input = inputs.get(path);
+  if (input === undefined || input.isMeasured === true) return false;
+  return input.origin.kind !== 'default' && input.origin.kind !== 'system';
+}
+
+/** The metrics that formulas read in place of an input, where the plan can supersede it. */
+const metricsUsed: ReadonlyMap<string, string> = new Map([
+  ['inbox.window', 'window.requested'],
+  ['inbox.rowSize', 'table.bytesPerRow'],
+  ['consumer.commitInterval', 'commit.interval'],
+  ['consumer.commitEvery', 'commit.count'],
+]);
+
+/** These say what to build, so their defaults assume nothing about the service. */
+const designSettings: ReadonlySet<string> = new Set([
+  'inbox.window',
+  'inbox.store',
+  'inbox.retention.kind',
+  'inbox.messagesPerTransaction',
+]);
+
+function readUsedValue(plan: Plan, path: string): number | string | boolean | undefined {
+  const value = plan.profile.inputs.get(path)?.value;
+  const metric = metricsUsed.get(path);
+  // A commit interval of 0 is in effect, although it turns the timer off.
+  if (metric === undefined || value === undefined || value === 0) return typeof value === 'object' ? undefined : value;
+  const id = resolveName(findKeyTable(designOf(plan.assessment)) ?? statedInbox, metric);
+  // A plan leaves out the metrics that only repeat an input.
+  const used = plan.figures.get(id)?.value ?? evaluateProfile(plan.profile).read(id);
+  return Number.isFinite(used) ? used : undefined;
+}
+
+/**
+ * The value that the plan uses for an input, in the user's words if it was stated.
+ * @param isAssumed whether the answer lists it as an assumption, as it does for the values of a preset
+ */
+export function showInput(plan: Plan, path: string, isAssumed = false): ShownInput {
+  const shown = describeValue(plan, path);
+  return isAssumed && shown.mark !== 'missing' ? { ...shown, mark: 'assumed' } : shown;
+}
+
+function describeValue(plan: Plan, path: string): ShownInput {
+  const input = plan.profile.inputs.get(path);
+  if (typeof input?.value === 'object') return { text: inputText(input) };
+  const decision = plan.decisions.find((each) => each.input === path);
+  const value = decision?.value ?? readUsedValue(plan, path);
+  if (value === undefined) {
+    if (input !== undefined) return { text: '', mark: 'unused' };
+    return plan.missing.some((each) => each.input === path) ? { text: '', mark: 'missing' } : { text: '' };
+  }
+  const isOwnValue = decision === undefined && value === input?.value;
+  if (isOwnValue && isStated(plan.profile, path)) {
+    const text = typeof value === 'number' ? input.written : inputText(input);
+    return plan.unused.some((each) => each.input === path) ? { text, mark: 'unused' } : { text };
+  }
+  // A decision holds a switch as text.
+  const text = inputText(
+    { path, value: inputAt(path)?.kind === 'switch' ? String(value) === 'true' : value },
+    printEstimate,
+  );
+  if (!isOwnValue) return { text, mark: decision?.kind ?? 'estimated' };
+  if (input.isMeasured === true) return { text, mark: 'estimated' };
+  const isSetting = input.origin.kind === 'system' || designSettings.has(path);
+  return { text, mark: isSetting ? 'default' : 'assumed' };
+}

@@ -1,0 +1,26 @@
+import { adaptPlan } from '../../ddl/adapt.ts';
+import { renderDdl } from '../../ddl/index.ts';
+import { chooseTarget, isDialect } from '../../ddl/targets.ts';
+import { InputError } from '../../errors/input-error.ts';
+import type { Plan } from '../../model/index.ts';
+import { listDesignProblems } from '../design-problems.ts';
+import { fillRounded } from '../template.ts';
+
+export function titleScript(plan: Plan): string {
+  const target = chooseTarget(plan, undefined, 'consumer');
+  if (isDialect(target)) return 'SQL';
+  return target === 'steps' ? 'Handler steps' : 'Handler code';
+}
+
+/** What `ddl` prints for the plan, or why it prints nothing. */
+export function printScript(plan: Plan): string {
+  if (!plan.selected.possible) return fillRounded(plan.selected.headline, plan);
+  try {
+    const { printed, judged } = adaptPlan(plan, undefined, {});
+    return renderDdl(printed, undefined, {}, listDesignProblems(judged));
+  } catch (error) {
+    // A table that has no script still has a plan.
+    if (error instanceof InputError) return error.message;
+    throw error;
+  }
+}

@@ -1,0 +1,139 @@
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { folderWith } from '../cli/folder.ts';
+import { runInMemory } from '../cli/program.ts';
+import { startBrowser } from './browser.ts';
+import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
+import { copyWith, openPlan } from './opened-page.ts';
+import { writeBusyProfile } from './services.ts';
+
+const webhook = ['--source=stripe', '--database=postgres', '--throughput=3000/day'];
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await startBrowser();
+});
+afterAll(() => browser.close());
+
+const findField = (page: Page, path: string): Locator =>
+  page.locator('.field', { has: page.locator(`[id="input-${path}"]`) });
+
+async function readField(page: Page, path: string): Promise<readonly string[]> {
+  const field = findField(page, path);
+  return [await field.locator('input[type=text], select').inputValue(), await field.locator('.input-mark').innerText()];
+}
+
+async function expectPlanOf(page: Page, args: readonly string[]): Promise<void> {
+  expect(await page.locator('#kept').isVisible()).toBe(false);
+  expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan(args)));
+}
+
+it('selects a source, a database and a cloud as the flags do', async () => {
+  const { page, close } = await openPlan(browser, webhook);
+  await page.getByLabel('Source', { exact: true }).selectOption('rabbitmq');
+  await page.getByLabel('Database or service').selectOption('mysql');
+  await page.getByLabel('Cloud').selectOption({ label: 'AWS' });
+  await expectPlanOf(page, ['--source=rabbitmq', '--database=mysql', '--throughput=3000/day', '--cost=aws']);
+  await close();
+});
+
+it('starts again from a preset, which the link carries', async () => {
+  const { page, close } = await openPlan(browser, webhook, { fragment: '#set=inbox.window%3D1+d' });
+  await page.getByLabel('Preset').selectOption('payments-ledger-queue');
+  await page.getByLabel('Cloud').selectOption('gcp');
+  await page.reload();
+  await expectPlanOf(page, ['--preset=payments-ledger-queue', '--cost=gcp']);
+  expect(await page.locator('h1').innerText()).toBe('payments-ledger-queue');
+  await page.getByLabel('Preset').selectOption('');
+  await expectPlanOf(page, webhook);
+  expect(new URL(page.url()).hash).toBe('');
+  await close();
+});
+
+it('removes a stated input when its field is emptied', async () => {
+  const { page, close } = await openPlan(browser, [...webhook, '--window=40d', '--cost=aws']);
+  await page.getByLabel('Cloud').selectOption('');
+  await page.getByLabel('Inbox window', { exact: true }).fill('');
+  await page.keyboard.press('Enter');
+  await expectPlanOf(page, webhook);
+  expect(await readField(page, 'inbox.window')).toEqual(['30 d', 'chosen']);
+  await close();
+});
+
+it('marks what was not stated, and has an empty field for each missing input', async () => {
+  const { page, close } = await openPlan(browser, [writeBusyProfile()]);
+  expect(await readField(page, 'workload.throughput')).toEqual(['20000/s', '']);
+  expect(await readField(page, 'workload.peakFactor')).toEqual(['1', 'assumed']);
+  expect(await readField(page, 'inbox.messagesPerTransaction')).toEqual(['50', 'chosen']);
+  expect(await readField(page, 'inbox.shortWindow.length')).toEqual(['12 min', 'chosen']);
+  expect(await readField(page, 'producer.retryRate')).toEqual(['', 'missing']);
+  await findField(page, 'producer.retryRate').getByRole('textbox').fill('0.1%');
+  await page.keyboard.press('Enter');
+  expect(await readField(page, 'producer.retryRate')).toEqual(['0.1%', '']);
+  expect(await findField(page, 'effect.kind').locator('option:checked').innerText()).toContain('updates a balance');
+  await close();
+});
+
+it.each([1360, 380])("keeps the user's unit and moves no slider when one is moved, at %i px", async (width) => {
+  const { page, close } = await openPlan(browser, webhook, { viewport: { width, height: 900 } });
+  await page.locator('.panel').evaluate((panel) => panel.setAttribute('open', ''));
+  const measure = (): Promise<number[]> =>
+    page.getByRole('slider').evaluateAll((sliders) => {
+      const top = document.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
+      return sliders.map((slider) => Math.round(slider.getBoundingClientRect().top - top));
+    });
+  const before = await measure();
+  for (const path of ['workload.throughput', 'workload.peakFactor', 'inbox.window']) {
+    await findField(page, path).getByRole('slider').press('ArrowRight');
+    expect(await measure()).toEqual(before);
+  }
+  expect(await readField(page, 'workload.throughput')).toEqual(['4,000/day', '']);
+  await close();
+});
+
+it('downloads a profile that the command line plans to the same result', async () => {
+  const { page, close } = await openPlan(browser, ['--preset=sqs-to-postgres']);
+  await page.getByLabel('Database or service').selectOption('mysql');
+  await findField(page, 'workload.throughput').getByRole('slider').press('ArrowRight');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download profile' }).click(),
+  ]);
+  expect(download.suggestedFilename()).toBe('sqs-to-postgres.yaml');
+  const file = join(folderWith({}), download.suggestedFilename());
+  await download.saveAs(file);
+  await expectPlanOf(page, [file]);
+  await close();
+});
+
+it('copies the Markdown and the SQL of the command line, before and after a change', async () => {
+  const budget = '--budget=inbox.bytes <= 1 GB';
+  const print = async (...args: readonly string[]): Promise<string> =>
+    (await runInMemory([...args, ...webhook])).stdout;
+  const { page, close } = await openPlan(browser, [...webhook, budget], {
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
+  expect(await copyWith(page, 'Copy Markdown')).toBe(await print('plan', '--format=markdown', budget));
+  await page.getByLabel('Design to review').selectOption('time-partitioned-inbox');
+  const design = '--set=design=time-partitioned-inbox';
+  expect(await copyWith(page, 'Copy Markdown')).toBe(await print('plan', '--format=markdown', design));
+  await page.getByRole('heading', { name: 'SQL' }).click();
+  const script = await copyWith(page, 'Copy script');
+  expect(script).toContain('PARTITION BY');
+  expect(script).toBe(await print('ddl', design));
+  await close();
+});
+
+it('is built as a site of one page and its licenses', async () => {
+  const folder = folderWith({});
+  execFileSync(process.execPath, ['scripts/build-site.mjs', folder]);
+  expect(readdirSync(folder).toSorted()).toEqual(['LICENSE.txt', 'THIRD-PARTY-NOTICES.txt', 'index.html']);
+  const page = await browser.newPage();
+  await page.goto(`${pathToFileURL(join(folder, 'index.html')).href}#preset=telemetry`);
+  await expectPlanOf(page, ['--preset=telemetry']);
+  await page.close();
+});
