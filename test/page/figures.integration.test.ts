@@ -47,15 +47,18 @@ describe('the figures of the page', () => {
     const { figures } = await commandLinePlan(['--preset', 'payments-ledger']);
     for (const { id, value, text: shown } of await shownNumbers(opened.page)) {
       // What lacks an unknown cause says so before its number.
-      const text = shown.replace(/^(?:at least|≥) /, '');
+      const text = shown.replace(/^(?:at least |≥ |[<>])/, '');
       const unit = figures[id]?.unit ?? '';
       if (!isUnit(unit)) throw new Error(`${unit} is no unit`);
       // In a table with a unit in its head the cell has the bare number.
       const parsed = [text, `${text} ${unit}`].map((words) => parseQuantity(words, unit)).find(({ ok }) => ok);
-      expect(parsed?.ok === true ? parsed.value : text, `${id}: ${text}`).toSatisfy(
+      expect(parsed?.ok === true ? parsed.value : text, `${id}: ${shown}`).toSatisfy((read: number) => {
+        // A value too near to zero or to 100% is printed as a limit.
+        if (shown.startsWith('<')) return Number(value) < read;
+        if (shown.startsWith('>')) return Number(value) > read;
         // Three significant digits are within half a percent.
-        (read: number) => Math.abs(read - Number(value)) <= 5e-3 * Math.abs(Number(value)),
-      );
+        return Math.abs(read - Number(value)) <= 5e-3 * Math.abs(Number(value));
+      });
     }
     await opened.close();
   });

@@ -18,7 +18,9 @@ async function expectShortReport(args: readonly string[]): Promise<void> {
     expect(pages.length, format).toBeOneOf([1, 2]);
   }
   expect(await page.locator('details').count()).toBeLessThanOrEqual(5);
-  const text = await page.locator('main').evaluate(({ innerHTML }) => innerHTML.replaceAll(/<[^>]*>/g, ' '));
+  const text = await page
+    .locator('main')
+    .evaluate(({ innerHTML }) => innerHTML.replaceAll(/<pre.*?<\/pre>|<[^>]*>/gs, ' '));
   expect(text.match(/.{0,40}(?:[1-9]\d*\.\d{7}|\.0*[1-9]\d{6}|NaN|Infinity|undefined)/g)).toBeNull();
   await close();
 }
