@@ -128,7 +128,8 @@ export function diffReview(diff: PlanDiff, withDesigns: boolean): Section[] {
 }
 
 /** JSON has the changes that are too small to print. */
-function isVisible({ base, head, absolute, unit = '1' }: FigureChange): boolean {
+function isVisible({ base, head, absolute, relative, unit = '1' }: FigureChange): boolean {
+  if (relative !== undefined && Math.abs(relative) < 0.001) return false;
   const [before, after] = printSides(base, head, unit);
   return before !== after && (absolute === undefined || !isNegligible({ value: absolute, unit }));
 }

@@ -4,7 +4,7 @@ import type { Cell, Section, Table, TableColumn, Text } from '../content.ts';
 import { paragraph, present, sentenceCase } from '../template.ts';
 
 export function printCost(monthly: number | null, isLowerBound = false): string {
-  if (monthly === null) return 'unknown';
+  if (monthly === null || (isLowerBound && monthly < 0.01)) return 'unknown';
   return isLowerBound ? `≥ ${printMoney(Math.floor(monthly * 100) / 100)}` : printMoney(monthly);
 }
 
