@@ -15,7 +15,7 @@ const starter = 'bin/dedup-planner.js';
 const preset = 'payments-ledger';
 const planning = ['plan', '--preset', preset];
 const rounds = 15;
-const startTarget = 8;
+const startTarget = 10;
 const ranges = '--format json --retry-rate 0.02%..0.2% --throughput 1000..4000/s --window 5d..9d'.split(' ');
 
 // Loading extra certificates can triple the time of a bare Node.js, which would flatter every ratio.
