@@ -2,10 +2,14 @@ import { readdirSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
+import { workloadFlags } from '../../src/cli/flags.ts';
 import { profileSources } from '../../src/files/profile-files.ts';
 import type { Plan } from '../../src/model/results/plan.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
+import { flagsByInput } from '../../src/report/answer/assumptions.ts';
+import { renderMarkdown } from '../../src/report/design-note.ts';
+import { renderFullText } from '../../src/report/full-text.ts';
 import { fillRounded } from '../../src/report/template.ts';
 import { renderText } from '../../src/report/text.ts';
 import { displayWidth } from '../../src/report/text/wrap.ts';
@@ -28,100 +32,187 @@ const huge = 'extends: kafka-to-postgres\nworkload: {throughput: 200000/s}';
 const impossible = 'extends: sqs-to-postgres\ndesign: stored-position';
 const bare = 'workload: {throughput: 5/s}';
 
-describe.each([...presets.map((preset) => `extends: ${preset}`), sixInputs, tiny, huge, impossible, bare])(
+const webhook = `source: {system: stripe}
+effect: {kind: relative, system: postgres, harm: financial}
+workload: {throughput: 3000/day}`;
+const kafka = `source: {system: kafka, partitions: 48}
+effect: {kind: relative, system: postgres, harm: financial}
+workload: {throughput: 20000/s}
+consumer: {rebalanceRate: 10/day}
+producer: {upstreamHorizon: 10 min}
+horizons: {outage: 4h, replay: 1d, deadLetter: none}`;
+const priced = (yaml: string): string => `${yaml}\ncost: {service: aws}`;
+const ofPresets = presets.map((preset) => `extends: ${preset}`);
+
+/** The text of a labelled line, or undefined if the summary has none. */
+function lineOf(yaml: string, label: string): string | undefined {
+  const match = new RegExp(`^${label} {2,}(.*(?:\\n {13}.*)*)`, 'm').exec(summary(ofYaml(yaml)));
+  return match === null ? undefined : unwrap(match[1] ?? '');
+}
+
+describe.each([...ofPresets, sixInputs, tiny, huge, impossible, bare, webhook, kafka, priced(kafka), priced(webhook)])(
   'the summary of %j',
   (yaml) => {
     const planned = ofYaml(yaml);
+    const text = summary(planned);
 
-    it('fits one screen and rounds its estimates', () => {
-      const text = summary(planned);
-      expect(linesOf(text).length).toBeLessThanOrEqual(45);
+    it('is short and rounds its estimates', () => {
+      expect(linesOf(text).length).toBeLessThanOrEqual(planned.cost === undefined ? 28 : 34);
       const fractions = text.match(/[\d,]+\.\d+/g) ?? [];
       expect(fractions.filter((number) => number.replaceAll(/^[0.]+|[.,]/g, '').length > 3)).toEqual([]);
       expect(text).not.toMatch(/\.\d+ rows(?!\/)|n\/a|undefined|NaN/);
     });
 
-    it.each([50, 80, 120])('prints only whole sentences in %d columns', (width) => {
-      const text = summary(planned, width);
-      const { recommendation, findings } = planned;
-      expect(Math.max(...linesOf(text).map(displayWidth))).toBeLessThanOrEqual(width);
-      expect(text).not.toContain('…');
-      const flat = unwrap(text);
-      const started = [
-        recommendation.headline,
-        ...findings
-          .filter(({ rule }) => rule !== 'design.unsuitable' && flat.includes(`(${rule})`))
-          .map(({ message }) => message),
-        ...recommendation.rejected.filter(({ name }) => flat.includes(`• ${name}:`)).map(({ reason }) => reason),
-        ...recommendation.flipPoints.slice(0, flat.includes('→ corrected') ? 0 : 1).map((point) => point.text),
-      ];
-      for (const sentence of started) expect(flat).toContain(unwrap(fillRounded(sentence, planned)));
+    it('gives each size and each price once', () => {
+      // Two rows of the comparison can be equally large.
+      const [table = ''] = /^ +rows +size .*(?:\n.+)+/m.exec(text) ?? [];
+      const amountsIn = (part: string): string[] => unwrap(part).match(/[\d.]+ [kMGT]B|\$[\d,.]*\d/g) ?? [];
+      const amounts = [...new Set(amountsIn(table)), ...amountsIn(text.replace(table, ''))];
+      expect(amounts).toEqual([...new Set(amounts)]);
+    });
+
+    it('has columns of duplicates that add up', () => {
+      const [, ...rows] = /^Duplicates per day.*(?:\n.+)+/m.exec(text)?.[0].split('\n') ?? [];
+      const cells = rows.map((row) => (row.match(/\d[\d,.]*/g) ?? []).map((cell) => Number(cell.replaceAll(',', ''))));
+      const [mean = 0, worst = 0] = cells.pop() ?? [];
+      expect(cells.reduce((sum, row) => sum + (row.length > 1 ? (row[0] ?? 0) : 0), 0)).toBeCloseTo(mean);
+      expect(cells.reduce((sum, row) => sum + (row.at(-1) ?? 0), 0)).toBeCloseTo(worst);
+    });
+
+    it('names no rule and at most three assumptions', () => {
+      expect(planned.findings.filter(({ rule }) => text.includes(rule))).toEqual([]);
+      expect(lineOf(yaml, 'Assumed')?.match(/\)\./g)?.length ?? 0).toBeLessThanOrEqual(3);
+    });
+
+    it.each([50, 120])('has the same sentences in %d columns', (width) => {
+      const other = summary(planned, width);
+      const sentences = (each: string) => unwrap(each).match(/[a-z]{4,}\./g);
+      expect(Math.max(...linesOf(other).map(displayWidth))).toBeLessThanOrEqual(width);
+      expect(sentences(other)).toEqual(sentences(text));
+    });
+
+    it('does not depend on the details of the plan', () => {
+      const profile = loadProfile({ profile: { name: 'p.yaml', text: yaml } }, sources);
+      const brief = plan(profile, { details: false });
+      expect(brief.recommendation.flipPoints).toEqual([]);
+      expect(summary(brief)).toBe(text);
+      expect(renderMarkdown(brief)).toBe(renderMarkdown(planned));
+    });
+
+    it('is a design note of at most 8,000 characters', () => {
+      const note = renderMarkdown(planned);
+      expect(note.length).toBeLessThanOrEqual(8000);
+      expect(note).toMatch(/```mermaid.*### Code review checklist/s);
+      expect(note).not.toContain('<details>');
     });
   },
 );
 
+it('no preset has a warning, except the one that reviews keys in Redis', () => {
+  const warned = ofPresets.flatMap((yaml) =>
+    ofYaml(yaml).findings.flatMap(({ level, rule }) => (level === 'info' ? [] : `${yaml}: ${rule}`)),
+  );
+  expect(warned).toEqual(['extends: redis-dedup-set: design.keys-in-another-store']);
+});
+
 describe('the summary', () => {
   it('shows the published numbers of the worked example', () => {
     const text = prose('extends: payments-ledger');
-    expect(text).toContain('total ≥ 186,400');
-    expect(text).toContain('rows 1,209,600,000 1,382,400,000 24 ');
-    expect(text).toContain('size 145 GB 166 GB 2.88 kB');
+    expect(text).toContain('producer retries 86,400 86,400 rebalances 100,000 200,000 total 186,400');
+    expect(text).toContain('→ stored offsets 24 ');
+    expect(text).toContain('inbox table, 7 d 1,209,600,000 145 GB');
   });
 
   it('sizes the six inputs with an assumed resend delay', () => {
     const text = prose(sixInputs);
     // 2,000 msg/s × 12 min × 1.1 until the next cleanup × 120 B
-    expect(text).toContain('Overhead: 190 MB');
-    expect(text).toContain('1 per partition 1,584,000');
-    expect(text).toContain('Assumed: Callers resend for up to 10 min (producer.upstreamHorizon).');
-    expect(text).toContain('On a queue: time-partitioned inbox, 166 GB');
-    expect(text).not.toContain('Throughput:');
+    expect(text).toContain('→ stored offsets 1 per partition 120 B/partition 2,000 → dedup table 1,584,000 190 MB');
+    expect(text).toContain('total 186,400 286,400 plus upstream resends');
+    expect(text).toContain('Callers resend for up to 10 min (producer.upstreamHorizon).');
+  });
+
+  it.each(['20/s', '2000/s'])('compares the inbox with stored offsets for six inputs at %s', (rate) => {
+    for (const window of ['7 d', '1 h']) {
+      const text = prose(sixInputs.replace('2000/s', rate).replace('7 d', window));
+      expect(text).toMatch(/producer retries [\d,]+ [\d,]+ rebalances/);
+      expect(/rows size writes\/s .*/.exec(text)?.[0]).toMatch(/offsets.*inbox|inbox.*offsets/);
+    }
+  });
+
+  it('needs 12 lines for a small webhook', () => {
+    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(12);
+    // 3,000 per day × 30 d
+    expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
+    expect(prose(webhook)).toContain('Next: dedup-planner ddl p.yaml.');
+  });
+
+  it('gives the batch as the reason', () => {
+    // 48 partitions ÷ (3 ms + 0.2 ms)
+    expect(prose(kafka)).toContain('50 messages per transaction. Without a batch, 48 partitions can commit only 15,000');
   });
 
   it('leads with the required change when nothing fits', () => {
-    expect(prose(huge)).toMatch(
-      /impact ✗ .* never drains.* Fix: Use consumers that process 300,000 msg\/s\. Recommended: .* Apply the fix first/,
-    );
+    expect(prose(huge)).toMatch(/PostgreSQL ✗ .* never drains.* Fix: Use consumers that process 300,000 msg\/s\. /);
+    expect(prose(huge)).toContain('Next: apply the fix and plan again.');
   });
 
-  it('gives a low rate per minute', () => {
-    expect(prose(tiny)).toContain(': 1 msg/min,');
+  it.each([
+    ['1/min', '1 msg/min'],
+    ['1.2M/day', '1,200,000 msg/day'],
+    ['0.5/s', '30 msg/min'],
+    ['36500/year', '99.9 msg/day'],
+  ])('gives a throughput of %s as %s', (rate, printed) => {
+    expect(prose(`workload: {throughput: ${rate}}`).split(' from ')[0]).toBe(printed);
   });
 
   it('explains an impossible design once', () => {
     expect(prose(impossible).match(/It requires/g)).toHaveLength(1);
   });
 
-  it('marks the recommended tables and omits impossible ones', () => {
-    expect(prose('extends: sqs-fifo-to-dynamodb')).toContain('Storage and writes → inbox with TTL rows');
-    expect(prose('extends: redis-dedup-set')).toContain('Storage and writes → dedup keys claims rows');
-    expect(prose('extends: sqs-to-postgres')).toContain('inbox table → time-partitioned rows');
-    expect(prose('extends: outbox-to-broker')).toContain('→ stored offsets → dedup table → outbox rows');
+  it.each(['analytics-read-model', 'kafka-to-warehouse', 'telemetry'])('has no size for %s', (preset) => {
+    expect(prose(`extends: ${preset}`)).not.toMatch(/\d [kMGT]B|rows/);
   });
 
-  it('marks assumptions', () => {
-    const text = prose(bare);
-    expect(text).toContain('5 msg/s, assumed: partitioned log, non-idempotent update, financial impact');
-    expect(text).toContain('(row size assumed)');
-    expect(text).toContain('Dedup window: 7 d (chosen)');
+  it("labels the user's design and the recommended one", () => {
+    expect(prose('extends: redis-dedup-set')).toMatch(/yours: dedup keys .* recommended: claims /);
+    expect(prose('extends: service-bus-to-sql')).toMatch(/yours: inbox table .* recommended: time-partitioned inbox /);
+  });
+
+  it('offers no stored offsets on a queue', () => {
+    for (const preset of ['sqs-to-postgres', 'rabbitmq-to-postgres', 'sqs-fifo-to-dynamodb'])
+      expect(prose(`extends: ${preset}`)).not.toContain('offsets');
+  });
+
+  it('gives the outbox a row of its own, and names the handlers', () => {
+    for (const preset of ['outbox-relay', 'outbox-to-broker'])
+      expect(prose(`extends: ${preset}`)).toMatch(/producer's outbox [\d,]+ /);
+    expect(prose('extends: outbox-relay')).toContain('Each of the 2 handlers has its own keys.');
+  });
+
+  it("judges the provider's window, which is shorter than that of the results", () => {
+    expect(prose('extends: pubsub-to-payment-api')).toContain('retention of 1 d covers a redelivery with no margin');
   });
 
   it('shows the most severe of forty findings and counts the rest', () => {
     const findings = Array.from({ length: 40 }, (_, index) => ({
       rule: `rule.number-${index}`,
       level: index < 2 ? ('failure' as const) : ('warning' as const),
-      message: 'Something is wrong.',
+      message: `Fault ${index} is here, and it takes many words to describe. `.repeat(4).trim(),
       figures: [],
-      advice: `Try ${index}.`,
+      advice: `Try ${'this and '.repeat(20)}number ${index}.`,
     }));
-    const text = summary(planFixture({ findings }));
-    const hidden = 40 - (text.match(/rule\.number/g)?.length ?? 0);
-    expect(linesOf(text).length).toBeLessThanOrEqual(45);
-    expect(text).toContain(`Other findings (${hidden} warnings not shown)\n  ✗ Something is wrong.`);
-    expect(text).toMatch(/^✗ Something is wrong\. \(rule\.number-0\)$/m);
+    const planned = { ...ofYaml(sixInputs), findings };
+    for (const text of [summary(planned), renderMarkdown(planned)]) {
+      const shown = new Set(text.match(/Fault \d+/g));
+      expect([...shown]).toEqual([...shown].map((_, index) => `Fault ${index}`));
+      expect(unwrap(text)).toContain(`has ${40 - shown.size} more warnings`);
+      expect(text).toContain('145 GB');
+    }
+    expect(linesOf(summary({ ...planned, findings: findings.slice(2) })).length).toBeLessThanOrEqual(28);
+    expect(renderMarkdown(planned).length).toBeLessThanOrEqual(8000);
   });
 
-  it('omits empty sections', () => {
+  it('omits empty parts', () => {
     expect(linesOf(summary(emptyPlan())).length).toBeLessThan(12);
   });
 
@@ -133,30 +224,100 @@ describe('the summary', () => {
   });
 });
 
+describe('the summary of a profile with a problem', () => {
+  const queue = 'workload: {throughput: 100/s}\nsource: {system: sqs}\neffect: {system: postgres}\n';
+
+  it('sizes the window of the fix, next to the stated one', () => {
+    const text = prose(`${queue}inbox: {window: 1 h}`);
+    // 100 msg/s × 1 h, and × the 4 d for which SQS retains a message
+    expect(text).toMatch(/Keep keys for 4 d.* as stated 360,000 .* with the fix 34,560,000 /);
+  });
+
+  it('does not recommend what the fix removes', () => {
+    const text = prose(`${queue}inbox: {store: redis}`);
+    expect(text).toMatch(/remove inbox\.store\. → Insert each message key into an inbox table in the same transaction/);
+    expect(prose(priced(`${queue}inbox: {store: redis}`))).not.toContain('ElastiCache');
+  });
+
+  it('names a change that only the first fix makes necessary', () => {
+    expect(prose(`${queue}inbox: {window: 1 h, freeDisk: 1 GB}`)).toMatch(/After that, also use [\d.]+ GB of free disk\./);
+  });
+
+  it('has a fix for the FIFO quota that leaves no failure', () => {
+    const { corrected } = ofYaml('workload: {throughput: 5000/s}\nsource: {system: sqs-fifo}');
+    expect(corrected).toMatchObject({ failures: [] });
+  });
+});
+
+describe('the assumptions of the summary', () => {
+  it('start with the effect, until it is stated', () => {
+    expect(lineOf(bare, 'Assumed')).toMatch(/^Each message changes a value such as a balance \(--effect\)\./);
+    expect(lineOf(`${bare}\neffect: {kind: relative}`, 'Assumed')).not.toContain('--effect');
+  });
+
+  it('have the row size only where it is not modelled, and the key length only where it is', () => {
+    expect(lineOf(bare, 'Assumed')).toContain('--row-size');
+    expect(lineOf(webhook, 'Assumed')).toBe('Keys are 30 B long (inbox.key.length).');
+    expect(lineOf(`${webhook}\ninbox: {key: {length: 28 B}}`, 'Assumed')).toBeUndefined();
+  });
+
+  it('have the peak only where the load matters', () => {
+    expect(lineOf(kafka, 'Assumed')).toContain('The peak equals the mean (--peak).');
+    expect(prose(webhook)).not.toContain('--peak');
+  });
+
+  it('include the values of a preset, unless the profile overrides them', () => {
+    expect(lineOf('extends: iot-ingest', 'Assumed')).toContain('60 B/row');
+    expect(lineOf('extends: iot-ingest\ninbox: {rowSize: 60 B}', 'Assumed')).not.toContain('60 B/row');
+  });
+
+  it('stand for the warnings that ask for a delay', () => {
+    const yaml = 'workload: {throughput: 2/s}\nsource: {system: rabbitmq}\neffect: {system: postgres}';
+    expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('window.no-horizon');
+    expect(lineOf(yaml, 'Assumed')).toMatch(/^Duplicates come before their key expires \(horizons\.redelivery\)/);
+    expect(ofYaml(`${yaml}\nhorizons: {redelivery: 1 d}`).findings.filter(({ level }) => level !== 'info')).toEqual([]);
+  });
+
+  it('name flags that set their inputs', () => {
+    const flags = Object.entries(workloadFlags).map(([name, { path }]) => [path, `--${name}`]);
+    expect(Object.fromEntries(flags)).toMatchObject(flagsByInput);
+  });
+});
+
 describe('the summary of keys in Redis', () => {
   const queue = 'workload: {throughput: 5/s}\nsource: {system: sqs}\n';
-  const requires = (yaml: string): string => /^Requires:.*(?:\n .*)*/m.exec(summary(ofYaml(yaml)))?.[0] ?? '';
 
   it.each([
     `${queue}effect: {system: redis}`,
     `${queue}effect: {system: redis}\ninbox: {eviction: volatile-lru}`,
     `${queue}effect: {kind: external-call}\ninbox: {store: valkey}`,
     `${queue}effect: {system: stripe}\ninbox: {store: redis}\ndesign: provider-key\nhorizons: {deadLetter: none}`,
-    'extends: payments-ledger\ninbox: {store: redis}\ndesign: stored-offsets',
+    'extends: redis-dedup-set',
   ])('requires noeviction: %j', (yaml) => {
-    expect(requires(yaml)).toContain('noeviction');
+    expect(prose(yaml)).toContain('noeviction');
   });
 
   it('does not once the profile confirms it', () => {
-    expect(requires(`${queue}effect: {system: redis}\ninbox: {eviction: noeviction}`)).toBe(
-      'Requires: the same key in every resend.',
-    );
+    expect(prose(`${queue}effect: {system: redis}\ninbox: {eviction: noeviction}`)).not.toContain('noeviction');
   });
 });
 
-it('says what stored offsets cost in code', () => {
-  expect(prose('extends: payments-ledger')).toContain(
-    'They need code for seeking on assignment, log ids, progress reports and dead letters.',
-  );
-  expect(prose('extends: payments-ledger\nproducer: {upstreamShare: 0%}')).toContain('log ids and dead letters.');
+describe('the full report', () => {
+  const report = (yaml: string): string => renderFullText(ofYaml(yaml), { width: 80, color: new Chalk({ level: 0 }) });
+
+  it('says what stored offsets cost in code', () => {
+    expect(unwrap(report('extends: payments-ledger'))).toContain(
+      'They need code for seeking on assignment, log ids, progress reports and dead letters.',
+    );
+    expect(unwrap(report('extends: payments-ledger\nproducer: {upstreamShare: 0%}'))).toContain('log ids and dead letters.');
+  });
+
+  it('has what the summary leaves out, with the conclusions first', () => {
+    const text = report(priced(kafka));
+    const titles = ['Findings', 'Recommendation', 'Open inputs', 'Provisioning', 'Services', 'Designs', 'Inputs'];
+    expect(text.split('\n').filter((line) => titles.includes(line))).toEqual(titles);
+    const [threshold] = ofYaml(priced(kafka)).recommendation.flipPoints;
+    expect(unwrap(text)).toContain(fillRounded(threshold?.text ?? 'a threshold', planFixture()));
+    expect(unwrap(text)).toMatch(/Missing • producer\.retryRate/);
+  });
 });

@@ -47,6 +47,10 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
   });
   const exposed = remaining
     .filter(({ rule }) => ranked.every((each) => each.rule !== rule))
-    .map(({ level, message, advice }) => stateOther(plan, level, [`After the fix: ${message}`, advice]));
+    .map(({ level, message, advice }): Statement => {
+      // The marks are those of the stated profile, like the exit code.
+      const { kind, topic, sentences } = stateOther(plan, level, [`After the fix: ${message}`, advice]);
+      return { kind, topic, sentences };
+    });
   return [...before, ...stateFurtherChanges(stated), ...exposed];
 }

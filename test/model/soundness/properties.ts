@@ -2,7 +2,7 @@ import { planVerdict } from '../../../src/cli/plan-verdict.ts';
 import { renderDdl as printScript } from '../../../src/ddl/index.ts';
 import { InputError } from '../../../src/errors/input-error.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
-import { type Plan, plan, renderDdl, renderJson, renderText } from '../../../src/index.ts';
+import { type Plan, plan, renderDdl, renderJson, renderMarkdown, renderText } from '../../../src/index.ts';
 import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
 import { designOf, evaluateProfile } from '../../../src/model/index.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
@@ -240,7 +240,17 @@ export const properties: Readonly<Record<string, Property>> = {
       opening.startsWith('✗') !== failures.length > 0 && 'the opening and the failures differ',
       planned.recommendation.feasible === false && failures.length === 0 && 'infeasible without a failure',
       ranks.some((rank, index) => rank < (ranks[index - 1] ?? 0)) && 'the findings are not in order',
-      ...failures.map((rule) => !text.includes(`(${rule})`) && `${rule} is not shown`),
+      text.match(/^✗/gm)?.length !== (failures.length || undefined) && 'not every failure is shown',
+    ];
+  },
+
+  'the summary and the design note are within their limits': ({ planned }) => {
+    const lines = renderText(planned).trimEnd().split('\n');
+    const most = planned.cost === undefined ? 28 : 34;
+    return [
+      lines.length > most && listRules(planned, 'failure').length === 0 && `the summary has ${lines.length} lines`,
+      lines.some((line) => line.length > 80) && 'a line is too long',
+      renderMarkdown(planned).length > 8000 && 'the note is too long',
     ];
   },
 
