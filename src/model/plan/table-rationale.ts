@@ -144,6 +144,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
 
 /** On a queue, a plain inbox has no rival. */
 function weighInbox(context: DesignContext, design: Design, method: CleanupMethod): string | undefined {
+  if (context.value('traffic.perSecond') === undefined) return undefined;
   if (choice(context.profile, 'source.kind') === 'queue')
     return method === 'drop-partitions'
       ? 'At this load, dropping partitions costs less than deleting rows.'

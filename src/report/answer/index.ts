@@ -12,8 +12,6 @@ import { isKept, listRecommendations } from './recommendation.ts';
 import { summarizeSizes } from './sizes.ts';
 import { describeWorkload } from './workload.ts';
 
-export type { Answer, Part } from './parts.ts';
-
 const mostAssumed = 3;
 
 /** An answer, and what a longer note needs in order to describe the same configuration. */
@@ -62,7 +60,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
     labelLine('load', attribute(plan, 'Load'), hasLoad ? summarizeLoad(plan, assumedInputs) : []),
     labelLine('request', attribute(plan, 'Growth'), summarizeGrowth(plan)),
     labelLine('cost', attribute(plan, 'Cost'), summarizeCost(plan, size?.kind !== 'table')),
-    labelLine('configure', 'Configure', subject && problem === undefined ? listSettings(subject) : []),
+    labelLine('configure', 'Configure', subject ? listSettings(subject) : []),
     labelLine('not-covered', 'Not covered', subject ? listUncovered(plan, subject) : []),
     labelLine(
       'assumed',

@@ -6,7 +6,8 @@ import { isKept } from './recommendation.ts';
 
 const nameOrigin = (origin: Origin): string | undefined => {
   if (origin.kind === 'preset') return `--preset ${origin.preset}`;
-  return origin.kind === 'file' && /^[\w./][\w./-]*\.(?:ya?ml|json)$/.test(origin.file) ? origin.file : undefined;
+  if (origin.kind !== 'file' || !/^[\p{L}\d_./][\p{L}\d_./ -]*\.(?:ya?ml|json)$/u.test(origin.file)) return undefined;
+  return origin.file.includes(' ') ? `"${origin.file}"` : origin.file;
 };
 
 /** The argument that names this profile, if one file or preset has all of its values. */

@@ -22,7 +22,8 @@ function describeDelay({ horizons, figures }: Plan, window: number, assumed: Rea
   if (seconds > window) return `, but ${label} can come {${figure}} late`;
   if (seconds === window) return `, because ${label} can come that late`;
   const isShown = delayInputs[id]?.some((input) => assumed.has(input)) === true;
-  return isShown ? `, which covers ${label}` : `, which covers ${label} after {${figure}}`;
+  if (isShown) return `, which covers ${label}`;
+  return `, which covers ${label} ${label.includes(' after ') ? `({${figure}})` : `after {${figure}}`}`;
 }
 
 function describeShortWindow({ figures, shortWindow }: Plan, assumed: ReadonlySet<string>): string {

@@ -51,7 +51,7 @@ const haveSameTables = (one: Design, other: Design): boolean =>
     .every((keys, _index, [first]) => keys.join() === first?.join());
 
 /** A plan sizes only one of several designs with the same tables. */
-export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
+const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
   provisioning.designs.find((each) => haveSameTables(designOf(each), design));
 
 export const findPrice = (plan: Plan, design: Design): number | null => {
@@ -94,7 +94,7 @@ function measureDesign(plan: Plan, design: Design, role?: string): Footprint {
     if (first === undefined || others.length === 0) return first;
     return { value: others.reduce((sum, { value }) => sum + value, first.value), unit: first.unit };
   };
-  const names = tables.map(({ label }) => label);
+  const names = tables.map(({ label }) => plainText(label));
   const name = names.length === 0 ? 'no table' : names.join(' + ').replace('stored offsets + ', 'offsets + ');
   return {
     label: role === undefined ? name : `${role}: ${name}`,

@@ -15,17 +15,20 @@ const periods = [
   ['day', SECONDS.day],
 ] as const;
 
+/** From this rate, a count for a longer period has too many digits. */
+const manyPerSecond = 1000;
+
 /** The period in which the user wrote the throughput, or the next one that holds a whole message. */
 function choosePeriod({ profile }: Plan, perSecond: number): (typeof periods)[number] {
   const written = /(?:\/|per )\s*([a-z]+)\s*$/i.exec(profile.inputs.get('workload.throughput')?.written ?? '')?.[1];
   const named = /^(?:s|min|h|ms)/.exec(written?.toLowerCase() ?? 's')?.[0] ?? 'day';
-  const first = periods.findIndex(([name]) => name === named);
+  const first = perSecond >= manyPerSecond ? 0 : periods.findIndex(([name]) => name === named);
   return periods.slice(Math.max(0, first)).find(([, seconds]) => perSecond * seconds >= 0.999) ?? periods[3];
 }
 
-function describeRate(plan: Plan): Text {
+function describeRate(plan: Plan): Text | undefined {
   const [mean, peak] = ['traffic.perSecond', 'traffic.peakPerSecond'].map((id) => plan.figures.get(id)?.value);
-  if (mean === undefined) return 'throughput not set';
+  if (mean === undefined) return undefined;
   const [name, seconds] = choosePeriod(plan, mean);
   const rate = { stated: `${printEstimate(mean * seconds, '1')} msg/${name}`, path: 'workload.throughput' };
   if (peak === undefined || peak === mean) return rate;
@@ -70,5 +73,6 @@ function listStages({ profile, systems }: Plan): readonly string[] {
 export function describeWorkload(plan: Plan): Text {
   const stages = listStages(plan);
   const route = stages.map((stage) => stage.replace(/^a (?:partitioned )?/, '')).join(' → ');
-  return [describeRate(plan), stages.length > 1 ? `, ${route}` : ` from ${stages.join('')}`].flat();
+  const rate = describeRate(plan);
+  return [rate ?? 'An unknown throughput', stages.length > 1 ? `, ${route}` : ` from ${stages.join('')}`].flat();
 }
