@@ -32,10 +32,14 @@ describe('the text of a diff', () => {
   });
 
   it('never prints two values that differ alike', () => {
-    const printed = text({ 'workload.throughput': '2000.000001 msg/s' }, 200);
+    const printed = text({ 'workload.throughput': '2002.5 msg/s' }, 200);
     const [, before, after] = /mean throughput +(\S+ msg\/s) +(\S+ msg\/s)/.exec(printed) ?? [];
     expect(before).toBeDefined();
     expect(before).not.toBe(after);
+  });
+
+  it('leaves out a change that would take many digits to show', () => {
+    expect(text({ 'workload.throughput': '2000.000001 msg/s' }, 200)).not.toContain('mean throughput');
   });
 
   it('of nothing says so', () => {
