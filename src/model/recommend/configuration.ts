@@ -1,3 +1,4 @@
+import { findServiceFor, runsStore } from '../cost/services.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { contextOf, evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
@@ -44,11 +45,16 @@ export function configure(stated: Profile): Configuration {
   return { ...evaluate(withValues(profile, values, 'default')), scale };
 }
 
-/** The profile with these values. Its prices are those of one store, so they do not follow the keys to another. */
+/** The profile with these values. Keys in another store have a price only if a named service or provider runs it. */
 export function restate(profile: Profile, values: Values): Profile {
-  if (values['inbox.store'] === undefined) return withValues(profile, values);
-  const { pricing: _, ...unpriced } = profile;
-  return withValues(unpriced, { ...values, 'cost.service': undefined });
+  const { pricing, ...unpriced } = profile;
+  const store = values['inbox.store'];
+  if (typeof store !== 'string' || pricing === undefined || runsStore(pricing.service, store))
+    return withValues(profile, values);
+  const service = findServiceFor(pricing.compared, store);
+  return service === undefined
+    ? withValues(unpriced, { ...values, 'cost.service': undefined })
+    : withValues({ ...profile, pricing: { ...pricing, service } }, values);
 }
 
 /** Plans again with these values, as if the user had stated them. */
