@@ -39,10 +39,10 @@ export function writeProfiles(given: Given, dice: Dice): Readonly<Record<string,
   return { 'a.yaml': write(given), 'b.yaml': write({ ...given, ...edit }) };
 }
 
-/** Formulas and the table of their values are left out, because they have the full precision of constants and prices. */
+/** Code, formulas and the rows of unit prices are left out: they are exact, and `undefined` is valid in a handler. */
 const readVisibleText = (html: string): string =>
   html
-    .replaceAll(/<(script|style|code)\b[^]*?<\/\1>/g, (element) => (element.includes('price.') ? '\0' : ' '))
+    .replaceAll(/<(script|style|pre|code)\b[^]*?<\/\1>/g, (element) => (element.includes('price.') ? '\0' : ' '))
     .replaceAll(/\0[^]*?<\/tr>/g, '')
     .replaceAll(/<\/?(?:span|a|b|strong|button|em|data|abbr)\b[^>]*>/g, '')
     .replaceAll(/<[^>]*>/g, '  ')
