@@ -26,11 +26,13 @@ export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: Markdo
   const answer = answerOf(plan, gate);
   // These have sections of their own.
   const parts = answer.parts.filter(({ topic }) => topic !== 'assumed');
+  // A review shows the user's design as it is, with the conditions that it does not meet.
+  const drawn = plan.review === undefined ? answer.plan : plan;
   const sections = [
-    ...renderSection('Message flow', renderDiagram(answer.plan)),
+    ...renderSection('Message flow', renderDiagram(drawn)),
     ...renderSection('Alternatives', renderAlternatives(answer.plan)),
     ...renderSection('Assumptions', renderList(answer.assumptions.slice(0, mostAssumptions).map(({ text }) => text))),
-    ...renderSection('Code review checklist', renderChecklist(answer.plan)),
+    ...renderSection('Code review checklist', renderChecklist(drawn)),
   ];
   const render = (selected: readonly Part[], end: readonly string[]): string =>
     `${[...renderAnswer(answer, selected), ...sections, ...end].join('\n\n')}\n`;

@@ -43,7 +43,8 @@ export const brokerTransactions: Design = {
     practice(context, 'practices.readers', ['read-committed'], {
       id: 'readers-read-committed',
       text: 'Every reader of the output uses read_committed.',
-      brief: 'isolation.level=read_committed',
+      brief: 'isolation.level=read_committed on every reader',
+      setting: 'isolation.level=read_committed',
     }),
     practice(context, 'practices.transactionalId', ['stable-per-instance'], {
       id: 'one-transactional-id-an-instance',

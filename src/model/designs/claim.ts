@@ -28,6 +28,7 @@ const isFenced: Condition = {
 const heldClaimWaits: Condition = {
   id: 'held-claim-is-retried',
   text: 'A message whose claim another worker holds is not acknowledged, and is retried after the claim expires.',
+  brief: 'no acknowledgement while a claim is held',
   holds: undefined,
 };
 

@@ -38,11 +38,11 @@ export function practice<Path extends ChoicePath>(
   { profile }: DesignContext,
   path: Path,
   good: readonly ChoiceWord<Path>[],
-  { id, text, brief }: Pick<Condition, 'id' | 'text' | 'brief'>,
+  words: Pick<Condition, 'id' | 'text' | 'brief' | 'setting'>,
 ): Condition {
   const said = chosen(profile, path);
   const holds = said === undefined ? undefined : good.includes(said);
-  const condition = { id, text, brief, holds, isPractice: true } as const;
+  const condition = { ...words, holds, isPractice: true } as const;
   return holds === false ? { ...condition, instead: because(path) } : condition;
 }
 
@@ -103,6 +103,7 @@ export const businessKey = (context: DesignContext): Condition =>
   practice(context, 'practices.key', ['business'], {
     id: 'business-key-before-first-attempt',
     text: 'The key identifies the business operation and is created before the first attempt.',
+    brief: 'the same key in every resend',
   });
 
 export const uniqueAtCommit = (context: DesignContext): Condition =>
@@ -137,6 +138,7 @@ export function listEvictionConditions({ profile }: DesignContext): readonly Con
       id: 'keys-are-not-evicted',
       text: 'The server uses maxmemory-policy noeviction, so that full memory does not remove keys.',
       brief: 'maxmemory-policy noeviction',
+      setting: 'maxmemory-policy noeviction',
       holds: chosen(profile, 'inbox.eviction') === 'noeviction' ? true : undefined,
     },
   ];

@@ -16,6 +16,7 @@ export function listClientSettings(context: DesignContext, storesOffsets: boolea
     id: 'reads-committed',
     text: 'The consumer uses isolation.level=read_committed, so that it skips the records of aborted transactions.',
     brief: 'isolation.level=read_committed',
+    setting: 'isolation.level=read_committed',
   });
   const hasTransactions = flag(profile, 'producer.transactional') === true;
   return [
@@ -23,10 +24,11 @@ export function listClientSettings(context: DesignContext, storesOffsets: boolea
       id: 'no-silent-offset-reset',
       text: `The consumer uses ${reset}, so that an offset out of range does not skip the backlog.`,
       brief: reset,
+      setting: reset,
     }),
     // Without transactions the setting has no effect, until a producer starts to use them.
     isolation.holds === false && !hasTransactions
-      ? { id: isolation.id, text: isolation.text, brief: isolation.brief, holds: undefined }
+      ? { id: isolation.id, text: isolation.text, brief: isolation.brief, setting: isolation.setting, holds: undefined }
       : isolation,
   ];
 }
@@ -47,6 +49,7 @@ export function commitsInOrder({ profile }: DesignContext): Condition {
     id: 'commits-in-order',
     step: 'correct',
     text: 'The records of a partition are committed in order.',
+    brief: 'in-order commits per partition',
     risk: 'parallel work in a partition',
     ...(parallel === undefined && !profile.inputs.has('practices.handsOff') ? { holds: undefined } : unless(parallel)),
   };
@@ -58,6 +61,7 @@ export function staysOnOneLog({ profile }: DesignContext): Condition {
     id: 'stays-on-one-log',
     step: 'correct',
     text: 'Consumers do not fail over to another cluster, where offsets differ.',
+    brief: 'no cluster failover',
     risk: 'cluster failover',
     ...(failsOver === undefined ? { holds: undefined } : unless(failsOver ? because('source.failover') : undefined)),
   };

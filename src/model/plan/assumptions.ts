@@ -1,5 +1,6 @@
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
+import { hasShortWindow } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import type { QuantityPath } from '../inputs/index.ts';
 import { isOpen, quantity } from '../inputs/profile.ts';
@@ -53,6 +54,7 @@ function listResults({ figures }: Plan, design: Design): readonly (readonly [id:
   const hasLoad = (figures.get('provision.vcpusHigh')?.value ?? 0) >= noticeableVcpus;
   return [
     [designFigure(design, 'bytes'), 1],
+    ['narrowCheck.window', hasShortWindow(design) ? 1.2 : 0],
     ['duplicates.total', 0.6],
     [
       'traffic.peakPerSecond',

@@ -3,8 +3,10 @@ export interface Condition {
   readonly id: string;
   /** A template, see `Finding`. */
   readonly text: string;
-  /** The setting that meets it. The summary lists it unless the profile confirms it. */
+  /** A few words for the printed code, which lists the condition unless the profile confirms it. */
   readonly brief?: string | undefined;
+  /** The setting that meets it. The summary lists it unless the profile confirms it. */
+  readonly setting?: string | undefined;
   /** What a design misses if the condition fails. The summary lists it as not covered, unless the profile confirms it. */
   readonly risk?: string;
   /** Decided from the profile; `undefined` where only a code review can tell. */

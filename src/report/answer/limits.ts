@@ -4,8 +4,8 @@ import { present, sentenceCase } from '../template.ts';
 
 /** The settings that a design needs, unless the profile confirms them. */
 export function listSettings({ conditions }: DesignVerdict): readonly Text[] {
-  const clauses = conditions.flatMap(({ brief, holds }) =>
-    holds === true || brief === undefined ? [] : { code: brief },
+  const clauses = conditions.flatMap(({ setting, holds }) =>
+    holds === true || setting === undefined ? [] : { code: setting },
   );
   return clauses.length === 0 ? [] : [joinedByCommas(clauses)];
 }

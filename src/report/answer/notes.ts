@@ -1,24 +1,28 @@
-import { type Gate, listHeadlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
+import { type Gate, listHeadlineFigures, type Plan, rowSizeBasis, type Uncertainty } from '../../model/index.ts';
 import { fewDigits, joinedByCommas, type Text } from '../content.ts';
+import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
 
-/** Notes that answer what a user asks about their own table: its message key, and whether cleanup keeps up. */
-const tableNotes: readonly string[] = ['table.message-key', 'table.cleanup-keeps-up'];
+/** Notes that answer what a user asks about their own table: its message key, its window and its cleanup. */
+const tableNotes: readonly string[] = ['table.message-key', 'table.window-measured', 'table.cleanup-keeps-up'];
 
 const describeTable = (plan: Plan): readonly Text[] =>
   plan.findings
     .filter(({ rule, level }) => level === 'info' && tableNotes.includes(rule))
     .map(({ message }) => templateText(message, plan));
 
-/** How many inputs were measured from event logs. */
+/** Whether the row size was measured, and how many inputs were measured from event logs. */
 function describeMeasured({ profile }: Plan): readonly Text[] {
   const logs = applicableInputs(profile).flatMap(({ origin }) =>
     origin.kind === 'file' && origin.counted !== undefined ? [origin.counted] : [],
   );
-  if (logs.length === 0) return [];
-  return [`${logs.length} ${logs.length === 1 ? 'input' : 'inputs'} by ${[...new Set(logs)].join('; ')}`];
+  const count = `${logs.length} ${logs.length === 1 ? 'input' : 'inputs'}`;
+  return present([
+    rowSizeBasis(profile) === 'measured' ? 'The row size is measured.' : undefined,
+    logs.length === 0 ? undefined : `${count} by ${[...new Set(logs)].join('; ')}.`,
+  ]);
 }
 
 /** The first budget that failed, by name. */
@@ -58,11 +62,8 @@ function describeIgnored({ unused }: Plan): readonly Text[] {
   return named.length === 0 ? [] : [[...joinedByCommas(named), `${more}.`]];
 }
 
-const describeAccepted = ({ accepted = [] }: Plan): readonly Text[] =>
-  accepted.map(({ rule, reason, finding }) => [
-    { code: rule },
-    finding === undefined ? ' no longer matches a finding; remove it from accept.' : `: ${reason}`,
-  ]);
+const describeAccepted = (plan: Plan): readonly Text[] =>
+  fillAccepted(plan).map((entry) => [{ code: entry.rule }, ': ', describeAcceptance(entry)].flat());
 
 /** The lines that only some profiles have: what was ignored, read, accepted or asked for. */
 export function listNotes(plan: Plan, gate: Gate | undefined): readonly LabelledLine[] {
@@ -72,7 +73,7 @@ export function listNotes(plan: Plan, gate: Gate | undefined): readonly Labelled
     labelLine('request', 'Your table', describeTable(plan)),
     labelLine('note', 'Measured', describeMeasured(plan)),
     labelLine('request', 'Ranges', plan.uncertainty ? [describeRanges(plan, plan.uncertainty)] : []),
-    labelLine('note', 'Accepted', describeAccepted(plan)),
+    labelLine('request', 'Accepted', describeAccepted(plan)),
     labelLine(hasFailed ? 'failure' : 'request', 'Budgets', gate ? describeBudgets(gate) : []),
   ]);
 }

@@ -1,4 +1,4 @@
-import type { Finding, Level, Plan } from '../../model/index.ts';
+import type { Cure, Finding, Level, Plan } from '../../model/index.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { asksForDelay, describeProblem, findProblem } from '../sections/problem.ts';
 import { templateText } from '../template.ts';
@@ -21,12 +21,19 @@ function stateOther(plan: Plan, level: Level, templates: readonly string[]): Sta
 const listRanked = ({ findings }: Plan): readonly Finding[] =>
   findings.filter((finding) => finding.level !== 'info' && !asksForDelay(finding));
 
-/** One fix can expose the next problem, and the summary describes the plan with both fixed. */
-function stateFurtherChanges(stated: Plan): readonly Statement[] {
-  const named = new Set(stated.findings.flatMap(({ fix }) => fix?.options[0] ?? []).map(({ input }) => input));
-  const texts = new Set(stated.corrected?.changes.filter(({ input }) => !named.has(input)).map(({ text }) => text));
-  if (texts.size === 0) return [];
-  return [{ kind: 'statement', topic: 'problem', sentences: [`After that, also ${[...texts].join(', and ')}.`] }];
+type Change = Cure['options'][number][number];
+
+/** The corrections that no finding proposes: one fix can expose the next problem, or need more of the same remedy. */
+function listFurtherChanges({ findings, corrected }: Plan): readonly Change[] {
+  const proposed = findings.flatMap(({ fix }) => fix?.options[0] ?? []);
+  const isProposed = ({ input, value }: Change): boolean =>
+    proposed.some((each) => each.input === input && each.value === value);
+  return corrected?.changes.filter((change) => !isProposed(change)) ?? [];
+}
+
+function stateChanges(changes: readonly Change[]): readonly Statement[] {
+  const texts = [...new Set(changes.map(({ text }) => text))].join(', and ');
+  return texts === '' ? [] : [{ kind: 'statement', topic: 'problem', sentences: [`After that, also ${texts}.`] }];
 }
 
 /**
@@ -36,6 +43,7 @@ function stateFurtherChanges(stated: Plan): readonly Statement[] {
 export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
   const worst = findProblem(stated);
   const [ranked, remaining] = [listRanked(stated), listRanked(plan)];
+  const further = listFurtherChanges(stated);
   const firstFixed = ranked.find(({ fix }) => fix !== undefined);
   const before = ranked.flatMap((finding, index) => {
     const { rule, level, message, advice } = finding;
@@ -43,7 +51,8 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
     const isAdvised = ranked.slice(0, index).some((each) => each.advice === advice || each.fix?.rules.includes(rule));
     const isGone = finding !== firstFixed && remaining.every((each) => each.rule !== rule);
     if (level === 'warning' && (isAdvised || isGone)) return [];
-    return stateOther(stated, level, isAdvised ? [message] : [message, advice]);
+    const isSuperseded = finding.fix?.options[0]?.some(({ input }) => further.some((each) => each.input === input));
+    return stateOther(stated, level, isAdvised || isSuperseded === true ? [message] : [message, advice]);
   });
   const exposed = remaining
     .filter(({ rule }) => ranked.every((each) => each.rule !== rule))
@@ -52,5 +61,5 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
       const { kind, topic, sentences } = stateOther(plan, level, [`After the fix: ${message}`, advice]);
       return { kind, topic, sentences };
     });
-  return [...before, ...stateFurtherChanges(stated), ...exposed];
+  return [...before, ...stateChanges(further), ...exposed];
 }

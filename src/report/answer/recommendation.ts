@@ -1,7 +1,7 @@
 import { designOf, type DesignReview, findKeyTable, type Plan } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
-import { findProblem } from '../sections/problem.ts';
+import { asksForDelay, findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
 import type { Statement } from './parts.ts';
 import { describeRetention } from './retention.ts';
@@ -43,12 +43,13 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
 export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlySet<string>): readonly Statement[] {
   const { recommendation, review } = plan;
   const hasProblem = findProblem(stated) !== undefined;
+  const isSound = stated.findings.every((finding) => finding.level === 'info' || asksForDelay(finding));
   const say = (templates: readonly (string | undefined)[]): readonly Text[] =>
     present(templates).flatMap((template) => (template === '' ? [] : [templateText(template, plan)]));
   const state = (isVerdict: boolean, ...templates: readonly (string | undefined)[]): Statement => ({
     kind: 'statement',
     topic: 'design',
-    ...(isVerdict && !hasProblem ? { mark: '✓', tone: 'good' } : { mark: '→' }),
+    ...(isVerdict && isSound ? { mark: '✓', tone: 'good' } : { mark: '→' }),
     sentences: say(templates),
   });
   const retention = describeRetention(plan, designOf(recommendation), assumed);

@@ -32,9 +32,9 @@ function describeShortWindow({ figures, shortWindow }: Plan, assumed: ReadonlySe
   if (window === undefined) return '';
   if (required === undefined || required === 0) return `${opening}.`;
   if (required > window) return `${opening}, but a resend can come {narrowCheck.required} late.`;
-  const isAssumed = (shortWindow?.assumed.length ?? 0) > 0 || resendInputs.some((input) => assumed.has(input));
-  if (isAssumed) return `${opening}.`;
-  return `${opening}, because a resend can come ${required === window ? 'that' : '{narrowCheck.required}'} late.`;
+  if (resendInputs.some((input) => assumed.has(input))) return `${opening}.`;
+  const link = (shortWindow?.assumed.length ?? 0) > 0 ? 'assuming that' : 'because';
+  return `${opening}, ${link} a resend can come ${required === window ? 'that' : '{narrowCheck.required}'} late.`;
 }
 
 /** The provider's keys are the window that a repeated call depends on, whatever the stored results add. */

@@ -19,10 +19,10 @@ export function listAccepted(entries: readonly FilledAcceptance[]): Section | un
   return items.length === 0 ? undefined : { title: 'Accepted findings', blocks: [{ kind: 'list', items }] };
 }
 
-export const acceptedSection = (plan: Plan): Section | undefined =>
-  listAccepted(
-    (plan.accepted ?? []).map(({ finding, ...entry }) => ({
-      ...entry,
-      ...(finding && { finding: { message: templateText(finding.message, plan) } }),
-    })),
-  );
+export const fillAccepted = (plan: Plan): readonly FilledAcceptance[] =>
+  (plan.accepted ?? []).map(({ finding, ...entry }) => ({
+    ...entry,
+    ...(finding && { finding: { message: templateText(finding.message, plan) } }),
+  }));
+
+export const acceptedSection = (plan: Plan): Section | undefined => listAccepted(fillAccepted(plan));
