@@ -34,7 +34,7 @@ describe('an accepted finding', () => {
     const page = readFileSync(new URL('../../docs/profiles.md', import.meta.url), 'utf8');
     const example = /## Accepted findings.*?```yml\n(.*?)```/s.exec(page)?.[1] ?? '';
     const { code, stdout } = await run(example, 'plan a.yaml --fail-on failure');
-    expect([code, stdout]).toEqual([0, expect.stringContaining('Accepted findings')]);
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/^Accepted +window\.not-covered: /m)]);
   });
 
   it('is not reported as resolved', async () => {
@@ -93,7 +93,7 @@ describe('the reason', () => {
   const profile = accepting('window.not-covered', '{inbox.bytes} <img src=x> **b** @team\n::error::x');
 
   it.each(reports)('is no template in %s', async (line) => {
-    expect((await run(profile, line)).stdout).toMatch(/(?:Accepted: |"reason": ?")\{inbox.bytes\}/);
+    expect((await run(profile, line)).stdout).toMatch(/(?:Accepted:\s+|"reason": ?")\{inbox.bytes\}/);
   });
 
   it.each(['plan a.yaml --format markdown', 'check a.yaml --format markdown'])('is no markup in %s', async (line) => {

@@ -94,12 +94,12 @@ describe('the planner chooses', () => {
 test('the summary gives one size for a table with a TTL', async () => {
   const { text } = await run('plan --source sqs --database dynamodb --throughput 50/s');
   expect(new Set(text.match(/[\d.]+ GB/g)).size).toBe(1);
-  expect(text).toContain('no failures or warnings');
+  expect(text).not.toMatch(/[!✗]/);
 });
 
-test('the summary gives the usual size, the peak and the disk in one line', async () => {
+test('the summary gives the peak and the disk in one line', async () => {
   expect((await run('plan --preset payments-ledger')).text).toContain(
-    'Provisioning: 190 MB normally, 2.78 GB at peak after an outage of 2 h; provision 3.34 GB disk',
+    'Provision 3.34 GB of disk: keys reach 2.78 GB after 2 h of outage.',
   );
 });
 
@@ -140,7 +140,7 @@ describe('a stated value', () => {
     const { text } = await run(
       `plan --source kafka --database postgres --throughput 100/s --partitions 12 --set ${setting}`,
     );
-    expect(text).toContain(`Ignored: ${setting.split('=')[0]} (${reason}).`);
+    expect(text).toContain(`Ignored ${setting.split('=')[0]} (${reason}).`);
   });
 
   test('whose check passes is not ignored', async () => {
@@ -157,15 +157,17 @@ describe('the summary opens with the cause, its fix and the result', () => {
   test('for a producer that is not idempotent', async () => {
     // 800 msg/s × 86,400 s × 0.001%
     expect(await open('--source kafka --throughput 800/s --retry-rate 0.001% --set producer.idempotent=false')).toMatch(
-      /^✗ .*Fix: Set enable\.idempotence=true.* fall from 691 to 0\.$/,
+      /^✗ .*Fix: Set enable\.idempotence=true.* This removes 691 duplicates per day\.$/,
     );
   });
 
   test('for two relays that lock no rows', async () => {
     const flags =
       '--source rabbitmq --database postgres --throughput 1/s --set outbox.relays=2 --set outbox.claim=none';
-    expect(await open(flags)).toMatch(/^! .*Fix: .*SKIP LOCKED.* fall from 86,400 to 0\.$/);
-    expect((await run(`plan ${flags}`)).text).toContain('competing relays');
+    expect(await open(flags)).toMatch(
+      /^! .* up to 86,400 msg\/day\. Fix: .*SKIP LOCKED.* This removes these duplicates\./,
+    );
+    expect((await run(`plan ${flags} --full`)).text).toContain('competing relays');
   });
 
   test('for a visibility timeout below six function timeouts, which leaves the plan feasible', async () => {
@@ -245,8 +247,8 @@ test('a quota that every design exceeds does not keep the planner from the much 
 
 test('the assumed partition is named where it decides against stored offsets', async () => {
   const { text } = await run('plan --source kinesis --database dynamodb --throughput 120000/s');
-  expect(text).toContain('Recommended: inbox table with TTL');
-  expect(text).toContain('The log has one partition (source.partitions).');
+  expect(text).toContain('Let keys expire by TTL.');
+  expect(text).toContain('The log has one partition (--partitions).');
 });
 
 test('a batch and shards are each explained by the plan that has only the other', async () => {

@@ -19,9 +19,9 @@ cost: {service: aws-rds, prices: prices.yaml}`,
 const run = (line: string, ...rest: string[]) => runInMemory([...line.split(' '), ...rest], { cwd: folderWith(files) });
 
 test.each([
-  ['plan week.yaml', /Storage +324 GiB-months +\$1 +\$324/],
-  ['plan week.yaml --full', /Monthly cost/],
-  ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb', /list prices as of 2024-11/],
+  ['plan week.yaml --full', /Monthly cost[^]*Storage +324 GiB-months +\$1 +\$324/],
+  ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb', /list\s+prices/],
+  ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb --full', /list prices as of 2024-11/],
   ['plan week.yaml --set inbox.window=1d..7d --samples 100', /cost\s+per\s+month\s+[\d.]+\sUSD\s+to/],
   ['explain cost.monthly week.yaml', /price\.storage = 1 USD/],
   ['explain cost.monthly week.yaml --window 90d --set inbox.key.order=random', /price\.instance/],
@@ -77,7 +77,7 @@ test('without a stated instance, the share leads in a plan, in check and in diff
 });
 
 test('a plan without a service has a hint and no money', async () => {
-  const { stdout } = await run('plan --preset payments-ledger');
+  const { stdout } = await run('plan --preset payments-ledger --full');
   expect(stdout).toContain('--cost');
   expect(stdout).not.toMatch(/\$|USD/);
 });

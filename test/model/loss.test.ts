@@ -78,7 +78,7 @@ describe('without a retry', () => {
 
   test('an interrupted call is lost, not repeated', () => {
     const summary = summarize(planFor('github', { ...crashes, 'effect.kind': 'external-call' }));
-    expect(summary).toContain('lose up to 2 msg/day. (delivery.not-retried) Fix: Fetch missed events');
+    expect(summary).toContain('lose up to 2 msg/day. Fix: Fetch missed events');
     expect(summary).not.toContain('repeated');
   });
 

@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { type Plan, renderDdl, renderText } from '../../src/index.ts';
+import { plainText } from '../../src/report/content.ts';
+import { describeWindow } from '../../src/report/html/window-verdict.ts';
 import { planOf, planPreset } from '../ddl/plans.ts';
 
 const kafka = { source: { system: 'kafka' }, effect: { system: 'postgres' } };
 const ledger = (values = {}): Plan => planPreset('payments-ledger', values);
 const summarize = (plan: Plan): string => renderText(plan).replaceAll(/\s+/g, ' ');
+const judgeWindow = (plan: Plan): string => plainText(describeWindow(plan) ?? '');
 const levelOf = (plan: Plan, rule: string) => plan.findings.find((finding) => finding.rule === rule)?.level;
 const behindRelay = (outbox: Record<string, string>, more = {}): Plan =>
   planOf({ ...kafka, producer: { upstreamHorizon: 'none' }, outbox: { restartTime: '30 s', ...outbox }, ...more });
@@ -29,8 +32,8 @@ describe('the short dedup window', () => {
     expect(plan.shortWindow?.covered).toBeUndefined();
     // 10 min of resends and a relay outage of 1 h.
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
-    expect(summarize(plan)).toMatch(/Dedup window: 1 h 24 min covers [^.]*, as assumed/);
-    expect(summarize(plan)).toContain('Callers resend for up to 10 min (producer.upstreamHorizon).');
+    expect(judgeWindow(plan)).toMatch(/^1 h 24 min covers [^.]*, as assumed/);
+    expect(summarize(plan)).toContain('The relay is down for up to 1 h (outbox.outage).');
     expect(levelOf(plan, 'window.resend-delay-unknown')).toBe('warning');
     expect(renderDdl(plan, 'postgres')).toContain('This window is an assumption');
   });
@@ -56,27 +59,28 @@ describe('the short dedup window', () => {
 
 describe('the summary', () => {
   test('gives the verdict on the window that is built', () => {
-    expect(summarize(ledger())).toContain('✓ 12 min covers an upstream resend (10 min) with 2 min to spare');
-    expect(summarize(ledger())).not.toContain('✓ 7 d');
-    expect(summarize(ledger({ design: 'inbox-table' }))).toMatch(
-      /Dedup window: 7 d covers .* with no margin\. Unknown delays: dead-letter redrives\./,
+    expect(summarize(ledger())).toContain('Keep keys for 12 min.');
+    expect(judgeWindow(ledger())).toContain('✓ 12 min covers an upstream resend (10 min) with 2 min to spare');
+    expect(summarize(ledger())).not.toContain('for 7 d');
+    expect(judgeWindow(ledger({ design: 'inbox-table' }))).toMatch(
+      /^7 d covers .* with no margin\. Unknown delays: dead-letter redrives\./,
     );
-    expect(summarize(ledger({ design: 'inbox-table', horizons: { deadLetter: 'none' } }))).toMatch(
+    expect(judgeWindow(ledger({ design: 'inbox-table', horizons: { deadLetter: 'none' } }))).toMatch(
       /✓ 7 d covers .* with no margin/,
     );
     expect(summarize(ledger({ inbox: { shortWindow: { length: '1 min' } } }))).toContain(
       '✗ The short dedup window of 1 min does not cover the longest resend delay (10 min)',
     );
-    expect(summarize(behindRelay({}))).not.toContain('✓');
-    expect(summarize(planPreset('telemetry'))).not.toContain('Dedup window');
+    expect(judgeWindow(behindRelay({}))).not.toContain('✓');
+    expect(summarize(planPreset('telemetry'))).not.toContain('Keep keys');
   });
 
   test.each([
     ['auto.offset.reset=none', {}, { consumer: { offsetReset: 'none' } }],
     ['isolation.level=read_committed', {}, { practices: { readers: 'read-committed' } }],
-    ['the same event time', { design: 'time-partitioned-inbox' }, { producer: { stableEventTime: true } }],
+    ['a new event time', { design: 'time-partitioned-inbox' }, { producer: { stableEventTime: true } }],
     [
-      'the same event time',
+      'a new event time',
       { inbox: { shortWindow: { retention: 'drop-partitions' } } },
       { producer: { stableEventTime: true } },
     ],
@@ -121,7 +125,8 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     expect(plan.figures.get('narrowCheck.rows')?.value).toBeCloseTo(2000 * 13_680);
     expect(plan.figures.get('narrowCheck.backlogRows')?.value).toBe(14_400_000);
     expect(plan.figures.get('narrowCheck.deletesPerSecond')?.value).toBe(0);
-    expect(summarize(plan)).toContain(
+    expect(summarize(plan)).toContain('Keep keys for 3 h 48 min');
+    expect(judgeWindow(plan)).toContain(
       '✓ 3 h 48 min covers an upstream resend plus a consumer outage and its drain (3 h 10 min)',
     );
     expect(renderDdl(plan, system)).toContain('13680');
@@ -136,7 +141,7 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     const unstated = { ...kafka, ...offsets, producer: { upstreamHorizon: '10 min' } };
     const plan = planOf(unstated);
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
-    expect(summarize(plan)).toMatch(/Dedup window: 1 h 24 min covers [^.]*, as assumed/);
+    expect(judgeWindow(plan)).toMatch(/^1 h 24 min covers [^.]*, as assumed/);
     expect(summarize(plan)).toContain('Consumers are down for up to 1 h (horizons.outage).');
     expect(renderDdl(plan, system)).toContain('assumption');
     const stated = planOf({ ...unstated, inbox: { shortWindow: { length: '12 min' } } });

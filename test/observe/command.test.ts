@@ -110,7 +110,9 @@ test('writes a profile whose plan cites the log', async () => {
   expect(code).toBe(0);
   expect(stdout).toMatch(/"counted": "observe, [\d,]+ events, 2026-11-01 to 2026-11-04"/);
   const text = await runInMemory(['plan', 'service.yaml'], { cwd });
-  expect(text.stdout).toMatch(/Measured: \d inputs by observe, [\d,]+ events, 2026-11-01 to 2026-11-04/);
+  expect(text.stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /Measured \d inputs by observe, [\d,]+ events, 2026-11-01 to 2026-11-04/,
+  );
 });
 
 test('writes a likely retry rate of zero for a log without duplicates', async () => {

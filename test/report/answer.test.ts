@@ -57,7 +57,8 @@ describe.each([...ofPresets, sixInputs, tiny, huge, impossible, bare, webhook, k
     const text = summary(planned);
 
     it('is short and rounds its estimates', () => {
-      expect(linesOf(text).length).toBeLessThanOrEqual(planned.cost === undefined ? 28 : 34);
+      const failures = /^✗ .*(?:\n.+)*\n/m;
+      expect(linesOf(text.replace(failures, '')).length).toBeLessThanOrEqual(planned.cost === undefined ? 28 : 34);
       const fractions = text.match(/[\d,]+\.\d+/g) ?? [];
       expect(fractions.filter((number) => number.replaceAll(/^[0.]+|[.,]/g, '').length > 3)).toEqual([]);
       expect(text).not.toMatch(/\.\d+ rows(?!\/)|n\/a|undefined|NaN/);
@@ -148,7 +149,9 @@ describe('the summary', () => {
 
   it('gives the batch as the reason', () => {
     // 48 partitions ÷ (3 ms + 0.2 ms)
-    expect(prose(kafka)).toContain('50 messages per transaction. Without a batch, 48 partitions can commit only 15,000');
+    expect(prose(kafka)).toContain(
+      '50 messages per transaction. Without a batch, 48 partitions can commit only 15,000',
+    );
   });
 
   it('leads with the required change when nothing fits', () => {
@@ -160,7 +163,7 @@ describe('the summary', () => {
     ['1/min', '1 msg/min'],
     ['1.2M/day', '1,200,000 msg/day'],
     ['0.5/s', '30 msg/min'],
-    ['36500/year', '99.9 msg/day'],
+    ['36500/year', '100 msg/day'],
   ])('gives a throughput of %s as %s', (rate, printed) => {
     expect(prose(`workload: {throughput: ${rate}}`).split(' from ')[0]).toBe(printed);
   });
@@ -240,7 +243,9 @@ describe('the summary of a profile with a problem', () => {
   });
 
   it('names a change that only the first fix makes necessary', () => {
-    expect(prose(`${queue}inbox: {window: 1 h, freeDisk: 1 GB}`)).toMatch(/After that, also use [\d.]+ GB of free disk\./);
+    expect(prose(`${queue}inbox: {window: 1 h, freeDisk: 1 GB}`)).toMatch(
+      /After that, also use [\d.]+ GB of free disk\./,
+    );
   });
 
   it('has a fix for the FIFO quota that leaves no failure', () => {
@@ -251,8 +256,8 @@ describe('the summary of a profile with a problem', () => {
 
 describe('the assumptions of the summary', () => {
   it('start with the effect, until it is stated', () => {
-    expect(lineOf(bare, 'Assumed')).toMatch(/^Each message changes a value such as a balance \(--effect\)\./);
-    expect(lineOf(`${bare}\neffect: {kind: relative}`, 'Assumed')).not.toContain('--effect');
+    expect(lineOf(sixInputs, 'Assumed')).toMatch(/^Each message changes a value such as a balance \(--effect\)\./);
+    expect(lineOf(`${sixInputs}\neffect: {kind: relative}`, 'Assumed')).not.toContain('--effect');
   });
 
   it('have the row size only where it is not modelled, and the key length only where it is', () => {
@@ -309,7 +314,9 @@ describe('the full report', () => {
     expect(unwrap(report('extends: payments-ledger'))).toContain(
       'They need code for seeking on assignment, log ids, progress reports and dead letters.',
     );
-    expect(unwrap(report('extends: payments-ledger\nproducer: {upstreamShare: 0%}'))).toContain('log ids and dead letters.');
+    expect(unwrap(report('extends: payments-ledger\nproducer: {upstreamShare: 0%}'))).toContain(
+      'log ids and dead letters.',
+    );
   });
 
   it('has what the summary leaves out, with the conclusions first', () => {

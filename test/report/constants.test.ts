@@ -4,7 +4,7 @@ import { runInMemory } from '../cli/program.ts';
 const queue = ['plan', '--source', 'queue', '--database', 'postgres', '--throughput', '50/s'];
 
 test('Markdown has no rows for internal constants, and keeps the source of each price', async () => {
-  const { stdout } = await runInMemory([...queue, '--cost', 'aws', '--format', 'markdown']);
+  const { stdout } = await runInMemory([...queue, '--cost', 'aws', '--format', 'markdown', '--full']);
   expect(stdout).not.toMatch(/^\| (?:no charge|one GiB|hours per month|`billing\.)/m);
   expect(stdout).toContain('| `price.storage` |');
 });

@@ -11,22 +11,22 @@ const titles = (report: string): string[] => report.split('\n').filter((line) =>
 const escapeCharacter = String.fromCodePoint(27);
 
 describe('the text report', () => {
-  it('reads in the order of a review', () => {
+  it('has the conclusions first and the inputs last', () => {
     expect(titles(text())).toEqual([
       'Balances of a payments ledger.',
-      'Inputs',
-      'Traffic',
-      'Systems',
+      'Worst problem',
+      'Findings',
+      'Recommendation',
       'Duplicates per day',
       'Observed',
+      'Dedup window',
+      'Designs',
       'Storage and writes',
       'Cleanup',
-      'Dedup window',
+      'Traffic',
       'Other metrics',
-      'Worst problem',
-      'Designs',
-      'Recommendation',
-      'Findings',
+      'Systems',
+      'Inputs',
     ]);
   });
 
@@ -59,13 +59,13 @@ describe('the text report', () => {
       [
         'Deduplication plan',
         '',
+        'Findings',
+        '  None.',
+        '',
         'Recommendation',
         '  stored position + narrow key check',
         '',
         '  Store the position with the effect.',
-        '',
-        'Findings',
-        '  None.',
         '',
       ].join('\n'),
     );

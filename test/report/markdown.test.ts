@@ -36,15 +36,17 @@ describe('codeSpan', () => {
 });
 
 describe('the Markdown report', () => {
+  const full = { full: true };
+
   it('looks like this', () => {
-    expect(renderMarkdown(planFixture())).toMatchSnapshot();
+    expect(renderMarkdown(planFixture(), undefined, full)).toMatchSnapshot();
   });
 
   it('has as many cells in each row of a table as in its head', () => {
     const plan = planFixture();
     const inputs = new Map([['effect.system', input('effect.system', 'a|b <i> `c`', 'a|b')]]);
     const figures = figuresById([figure('brand.new', 1, 'msg', { label: 'a|b', expression: 'a | b', source: '|' })]);
-    const report = renderMarkdown({ ...plan, profile: { name: 'a|b', inputs }, figures });
+    const report = renderMarkdown({ ...plan, profile: { name: 'a|b', inputs }, figures }, undefined, full);
     for (const table of report.split('\n\n').filter((part) => part.startsWith('|'))) {
       const borders = table.split('\n').map((row) => row.match(/(?<!\\)\|/g)?.length);
       expect(new Set(borders).size, table).toBe(1);
@@ -53,22 +55,25 @@ describe('the Markdown report', () => {
   });
 
   it('gives the answer first and folds everything else away', () => {
-    const report = renderMarkdown(planFixture());
+    const report = renderMarkdown(planFixture(), undefined, full);
     const [answer = ''] = report.split('<details>');
-    expect(answer).toContain('**Recommended:** **stored position');
-    expect(answer).toContain('`drain.never-ends`');
-    expect(report.match(/^### (?!Code review checklist)/gm)).toBeNull();
+    expect(answer).toMatch(/\*\*Failure:\*\* .*→ Store the position with the effect/s);
+    expect(answer.replace('### Details', '').trim()).toBe(
+      renderMarkdown(planFixture())
+        .replace(/`dedup-planner plan --full`.*/, '')
+        .trim(),
+    );
     const folded = [...report.matchAll(/<details>\n<summary>(.*)<\/summary>\n\n/g)].map(([, title]) => title);
     expect(folded).toEqual(expect.arrayContaining(['Inputs', 'Designs', 'Findings', 'Formulas']));
     expect(report.match(/<\/details>/g)).toHaveLength(folded.length);
   });
 
   it('leaves out every section whose figures are all absent', () => {
-    const titles = renderMarkdown(emptyPlan()).match(/^## .*|<summary>.*/gm);
+    const titles = renderMarkdown(emptyPlan(), undefined, full).match(/^## .*|<summary>.*/gm);
     expect(titles).toEqual([
       '## Deduplication plan',
-      '<summary>Recommendation</summary>',
       '<summary>Findings</summary>',
+      '<summary>Recommendation</summary>',
     ]);
   });
 });

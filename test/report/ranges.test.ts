@@ -21,7 +21,7 @@ const endless = withUncertainty(
 describe('a plan of ranges', () => {
   it.each([
     ['text', renderFullText(varying, page)],
-    ['Markdown', renderMarkdown(varying)],
+    ['Markdown', renderMarkdown(varying, undefined, { full: true })],
   ])('says in %s how far the headline figures spread, which design wins, and which findings come and go', (_, text) => {
     expect(text).toContain('1,000 samples (seed 1) of workload.throughput, inbox.window.');
     expect(text).toMatch(/inbox size[ |]+[\d.]+ GB[ |]+[\d.]+ GB[ |]+[\d.]+ [GT]B/);

@@ -8,7 +8,7 @@ const consumer = 'group.id=billing\nauto.offset.reset=earliest\n';
 test.each(['plan', 'check'])('%s --from warns when the files contain nothing relevant', async (command) => {
   const cwd = folderWith({ 'app.json': '{"port": 80}' });
   const { stdout } = await runInMemory([command, '--from', '.', '--set', 'workload.throughput=5/s'], { cwd });
-  expect(stdout).toContain('settings.nothing-read');
+  expect(stdout).toMatch(command === 'plan' ? /^! No /m : /settings\.nothing-read/);
 });
 
 test.each(['src/it/resources', 'api/src/integrationTest/resources', 'Api.UnitTests', 'tests'])(

@@ -128,7 +128,7 @@ describe('stores', () => {
       expect(planned(given).recommendation).toMatchObject({ design: 'claim', guarantee: 'separate-store' });
       const plan = planned({ ...given, design: 'inbox-table' });
       expect(plan.designs.find(({ key }) => key === plan.review?.key)?.loses).toBe(40);
-      expect(findingOf(plan, 'design.keys-in-another-store')?.message).toContain('10 msg per crash');
+      expect(findingOf(plan, 'design.keys-in-another-store')?.message).toContain('A crash puts up to 10 msg');
     },
   );
 

@@ -78,7 +78,7 @@ const window: readonly RuleCase[] = [
     rule: 'design.keys-in-another-store',
     speaks: { ...duplicates, design: 'inbox-table', 'effect.system': 'postgres', 'inbox.store': 'mysql' },
     silent: { ...duplicates, 'effect.system': 'mysql', 'inbox.store': 'mariadb' },
-    says: '100 msg per crash (1,000 msg/day)',
+    says: 'A crash puts up to 100 msg (1,000 msg/day)',
   },
   {
     rule: 'design.table-exceeds-memory',

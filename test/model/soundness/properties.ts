@@ -6,6 +6,8 @@ import { type Plan, plan, renderDdl, renderJson, renderMarkdown, renderText } fr
 import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
 import { designOf, evaluateProfile } from '../../../src/model/index.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
+import { plainText } from '../../../src/report/content.ts';
+import { describeWindow } from '../../../src/report/html/window-verdict.ts';
 import { planDocument } from '../../../src/report/json.ts';
 import { headlinePrice } from '../../../src/report/sections/cost.ts';
 import { printExact } from '../../../src/units/index.ts';
@@ -193,7 +195,10 @@ export const properties: Readonly<Record<string, Property>> = {
 
   'the corrected plan is what its changes give': ({ given, planned: { corrected } }) => {
     if (corrected === undefined) return undefined;
-    const after = planOf({ ...given, ...toGiven(corrected.changes) });
+    const changes = toGiven(corrected.changes);
+    // Prices are those of one store.
+    const { 'cost.service': _, ...unpriced } = given;
+    const after = planOf({ ...('inbox.store' in changes ? unpriced : given), ...changes });
     return [
       after.assessment.key !== corrected.after.key && `the design is ${after.assessment.key}`,
       !isClose(read(after, 'provision.dataBytes'), corrected.after.bytes) && 'the size differs',
@@ -277,7 +282,7 @@ export const properties: Readonly<Record<string, Property>> = {
       ...given,
     };
     const planned = tryPlan(stated);
-    if (planned === undefined || !flatten(renderText(planned)).includes('Dedup window: ✓')) return undefined;
+    if (planned === undefined || !plainText(describeWindow(planned) ?? '').startsWith('✓')) return undefined;
     const id = omitted === 'producer.upstreamHorizon' ? 'upstream' : omitted.replace('horizons.', '');
     const isKnown = omitted === '' || planned.profile.inputs.has(omitted) || planned.figures.has(`horizon.${id}`);
     // Stored offsets and the idempotent producer remove every other duplicate, however late it is.

@@ -87,9 +87,9 @@ test('the summary names the message key, and a stated key may have a default', a
 
 test.each([
   ['6 h', [], '✗ The window of 6 h is too short'],
-  ['6.998 d', [], 'Dedup window: 7 d (measured) covers'],
-  ['30 d', [], 'Dedup window: 30 d (measured) covers'],
-  ['6 h', ['inbox.window=7d'], 'only if the table, which holds less, is still filling'],
+  ['6.998 d', [], 'Keep keys for 7 d, because a manual replay can come that late'],
+  ['30 d', [], 'The dedup window is taken from the table'],
+  ['6 h', ['inbox.window=7d'], '! The table'],
 ])('a measured retention of %s with %j gives "%s"', async (retention, set, verdict) => {
   const { plan } = await planTable(sound, [
     'source.kind=queue',

@@ -117,7 +117,10 @@ test('tables with other names are listed next to configuration', async () => {
 });
 
 test('a replica count alone is not a JetStream stream', async () => {
-  const { stdout } = await run({ 'host.json': '{"deploy": {"numReplicas": 2}}' }, 'plan --throughput 1/s --from .');
+  const { stdout } = await run(
+    { 'host.json': '{"deploy": {"numReplicas": 2}}' },
+    'plan --throughput 1/s --from . --full',
+  );
   expect(stdout).toContain('settings.nothing-read');
 });
 
