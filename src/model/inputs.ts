@@ -1,14 +1,6 @@
 // Inputs and profiles, without loading the planner.
 export { constants } from './formula/constants.ts';
-export {
-  type ChoiceWord,
-  inputAt,
-  type InputPath,
-  inputPaths,
-  inputs,
-  type QuantityPath,
-  saysNone,
-} from './inputs/index.ts';
+export { inputAt, type InputPath, inputPaths, inputs, type QuantityPath, saysNone } from './inputs/index.ts';
 export {
   type Applicability,
   type ChoiceInput,

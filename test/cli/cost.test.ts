@@ -81,3 +81,12 @@ test('a plan without a service has a hint and no money', async () => {
   expect(stdout).toContain('--cost');
   expect(stdout).not.toMatch(/\$|USD/);
 });
+
+test('JSON has the vCPUs and IOPS of the chosen size', async () => {
+  const { stdout } = await run('plan --preset sqs-to-postgres --cost aws-rds --format json');
+  // The baseline of a large instance on RDS
+  expect(JSON.parse(stdout)).toMatchObject({
+    cost: { instance: { name: expect.stringMatching(/\.large$/) } },
+    figures: { 'billing.instanceVcpus': { value: 2 }, 'billing.instanceIops': { value: 3600 } },
+  });
+});

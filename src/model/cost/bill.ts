@@ -78,7 +78,14 @@ export function evaluateBill(
     'billing.gibibyte': lookUpRule('one GiB', GiB, 'B'),
     'billing.dedicated': lookUpRule('the service is used only for dedup', Number(isDedicated)),
     'billing.instanceMemory': lookUpRule('memory of the chosen size', placement?.instance.memory, 'B'),
-    'billing.instanceVcpus': lookUpRule('vCPUs of the chosen size', machine?.vcpus),
+    'billing.instanceVcpus': {
+      ...lookUpRule('vCPUs of the chosen size', machine?.vcpus),
+      isListed: isDatabaseServer(service),
+    },
+    'billing.instanceIops': {
+      ...lookUpRule('IOPS of the chosen size', machine?.iops),
+      isListed: billing === 'instance',
+    },
     'billing.usualCache': lookUpRule('cache of the usual instance', usual ? toMachine(service, usual).cache : 0, 'B'),
     'billing.ioLow': lookUpRule('lowest measured ÷ estimated I/O', ioRange?.[0]),
     'billing.ioHigh': lookUpRule('highest measured ÷ estimated I/O', ioRange?.[1]),

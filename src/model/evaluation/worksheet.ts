@@ -8,6 +8,8 @@ export interface FixedValue {
   readonly unit: Unit;
   readonly value: number;
   readonly source: string;
+  /** It is a metric of the plan even if no formula reads it. */
+  readonly isListed?: boolean;
 }
 
 export type FixedValues = Readonly<Record<string, FixedValue>>;
@@ -41,8 +43,8 @@ export function evaluateWorksheet(sheet: Sheet, lookups: FixedValues, below: Wor
     read,
     listFigures: () => [
       ...Object.entries(lookups)
-        .filter(([id]) => sheet.inputs.includes(id))
-        .map(([id, lookup]) => ({
+        .filter(([id, { isListed }]) => isListed === true || sheet.inputs.includes(id))
+        .map(([id, { isListed: _, ...lookup }]) => ({
           ...lookup,
           id,
           expression: String(lookup.value),
