@@ -285,7 +285,7 @@ test('the default commit interval is listed only for a client that commits on a 
 
 test('a batch that saves much is chosen whether the shards are chosen or stated', async () => {
   const flags =
-    '--source spring-kafka --database mysql --throughput 98000/s --cost aws --set producer.upstreamHorizon=24h';
+    '--source spring-kafka --database mysql --throughput 200000/s --cost aws --set producer.upstreamHorizon=1h';
   const chosen = await planned(flags);
   expect(decided(chosen)).toMatchObject({ 'inbox.messagesPerTransaction': 50, 'provision.shards': 4 });
   expect(decided(await planned(`${flags} --set provision.shards=4`))['inbox.messagesPerTransaction']).toBe(50);

@@ -192,6 +192,13 @@ describe('the summary', () => {
     expect(prose('extends: outbox-relay')).toContain('Each of the 2 handlers has its own keys.');
   });
 
+  it('says that an outbox is not sized until its retention is set', () => {
+    const yaml = `${bare}\noutbox: {relays: 1, claim: single`;
+    expect(lineOf(`${yaml}}`, 'Not sized')).toBe("The producer's outbox (outbox.rowRetention).");
+    // 5 msg/s × 1 d
+    expect(prose(`${yaml}, rowRetention: 1 d}`)).toMatch(/outbox:? 432,000 (?!.*Not sized)/);
+  });
+
   it("judges the provider's window, which is shorter than that of the results", () => {
     expect(prose('extends: pubsub-to-payment-api')).toContain('retention of 1 d covers a redelivery with no margin');
   });

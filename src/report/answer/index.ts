@@ -1,4 +1,12 @@
-import { designOf, type DesignVerdict, type Gate, type Plan, planCorrected } from '../../model/index.ts';
+import {
+  designOf,
+  type DesignVerdict,
+  type Finding,
+  type Gate,
+  hasTable,
+  type Plan,
+  planCorrected,
+} from '../../model/index.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { type ListedAssumption, listAssumptions } from './assumptions.ts';
@@ -32,6 +40,12 @@ function findSubject({ designs, review, recommendation }: Plan): DesignVerdict |
 const attribute = ({ review }: Plan, label: string): string =>
   review?.rejection === undefined ? label : `Your ${label.toLowerCase()}`;
 
+/** Whether the result of a fix already gives the duplicates of the plan. */
+function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
+  const fixed = problem?.fix?.duplicates;
+  return fixed !== undefined && (figures.get('duplicates.total')?.value ?? 0) <= 1.01 * (fixed.before ?? Infinity);
+}
+
 function addRemark(size: Part | undefined, remark: string): Part | undefined {
   return size?.kind === 'line' ? { ...size, sentences: [[...size.sentences, ` ${remark}`].flat()] } : size;
 }
@@ -49,13 +63,13 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
   const assumedInputs = new Set(assumed.flatMap(({ inputs }) => inputs));
   // Without a named broker, the comparison of causes and designs is the question.
   const isBrief = problem !== undefined && stated.systems.length > 0;
-  const size = summarizeSizes(stated, plan, !isBrief);
+  const size = summarizeSizes(stated, plan, !isBrief || hasTable(designOf(plan.recommendation), 'offsets'));
   const isSmall = size?.kind === 'line' && size.sentences.length === 1 && isNegligible(plan);
   const hasLoad = !isSmall && problem === undefined && subject?.key === plan.assessment.key;
   const parts = present([
     ...listProblems(stated, plan),
     ...listRecommendations(stated, plan, assumedInputs),
-    problem?.fix?.duplicates === undefined ? summarizeDuplicates(stated, isBrief) : undefined,
+    countsAll(stated, problem) ? undefined : summarizeDuplicates(stated, isBrief),
     isSmall ? addRemark(size, 'The added load is negligible.') : size,
     labelLine('load', attribute(plan, 'Load'), hasLoad ? summarizeLoad(plan, assumedInputs) : []),
     labelLine('request', attribute(plan, 'Growth'), summarizeGrowth(plan)),

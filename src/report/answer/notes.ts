@@ -1,4 +1,11 @@
-import { type Gate, listHeadlineFigures, type Plan, rowSizeBasis, type Uncertainty } from '../../model/index.ts';
+import {
+  type Gate,
+  listHeadlineFigures,
+  type Plan,
+  rowSizeBasis,
+  type Uncertainty,
+  usesOutbox,
+} from '../../model/index.ts';
 import { fewDigits, joinedByCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
@@ -54,6 +61,11 @@ function describeRanges(plan: Plan, { figures, designs }: Uncertainty): Text {
   ];
 }
 
+const describeUnsized = ({ profile, figures }: Plan): readonly Text[] =>
+  usesOutbox(profile) && !figures.has('outbox.bytes') && !profile.inputs.has('outbox.rowRetention')
+    ? [["The producer's outbox (", { code: 'outbox.rowRetention' }, ').']]
+    : [];
+
 const mostIgnored = 3;
 
 function describeIgnored({ unused }: Plan): readonly Text[] {
@@ -69,6 +81,7 @@ const describeAccepted = (plan: Plan): readonly Text[] =>
 export function listNotes(plan: Plan, gate: Gate | undefined): readonly LabelledLine[] {
   const hasFailed = gate?.budgets.some(isBroken) === true;
   return present([
+    labelLine('note', 'Not sized', describeUnsized(plan)),
     labelLine('ignored', 'Ignored', describeIgnored(plan)),
     labelLine('request', 'Your table', describeTable(plan)),
     labelLine('note', 'Measured', describeMeasured(plan)),

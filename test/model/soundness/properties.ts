@@ -196,9 +196,10 @@ export const properties: Readonly<Record<string, Property>> = {
   'the corrected plan is what its changes give': ({ given, planned: { corrected } }) => {
     if (corrected === undefined) return undefined;
     const changes = toGiven(corrected.changes);
-    // Prices are those of one store.
+    // The provider may have no service for another store.
     const { 'cost.service': _, ...unpriced } = given;
-    const after = planOf({ ...('inbox.store' in changes ? unpriced : given), ...changes });
+    const priced = 'inbox.store' in changes ? tryPlan({ ...given, ...changes }) : planOf({ ...given, ...changes });
+    const after = priced ?? planOf({ ...unpriced, ...changes });
     return [
       after.assessment.key !== corrected.after.key && `the design is ${after.assessment.key}`,
       !isClose(read(after, 'provision.dataBytes'), corrected.after.bytes) && 'the size differs',
