@@ -9,7 +9,14 @@ import { type Outcome, runInMemory } from '../cli/program.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** The pages for users whose commands need nothing but the files below. */
-const pages = ['README.md', 'docs/answer.md', 'docs/duplicates.md', 'docs/profiles.md', 'docs/settings.md', 'docs/observe.md'];
+const pages = [
+  'README.md',
+  'docs/answer.md',
+  'docs/duplicates.md',
+  'docs/profiles.md',
+  'docs/settings.md',
+  'docs/observe.md',
+];
 const everyPage = pages.map((path) => readFileSync(join(root, path), 'utf8')).join('\n');
 
 const blocks = (language: string): string[] =>
