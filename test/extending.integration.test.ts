@@ -149,7 +149,7 @@ describe('one file and one line in the registry add', () => {
   it('a system: to the list, to profiles with its defaults, to the settings that are read, and to completion', () => {
     expect(run('systems')).toContain('paper-tape');
     expect(run('systems', 'show', 'paper-tape')).toContain('Paper tape');
-    expect(run('plan', ...example, '--set', 'effect.system=paper-tape')).toContain('paper-tape');
+    expect(run('plan', ...example, '--set', 'effect.system=paper-tape')).toContain('→ Paper tape');
     expect(run('plan', '--throughput', '5/s', '--set', 'effect.system=paper-tape', '--full')).toMatch(
       /effect\.transactionTime +7 ms +paper-tape/,
     );
@@ -184,7 +184,7 @@ describe('one file and one line in the registry add', () => {
     });
 
     it('is reported', () => {
-      expect(run('plan', ...flags)).toMatch(/→ receipts.*\n +rows +17,280,000/);
+      expect(run('plan', ...flags)).toMatch(/yours: receipts +17,280,000/);
       expect(run('plan', ...example, '--full')).toMatch(/✓ paper ledger/);
       expect(run('plan', ...flags, '--format', 'html')).toContain('Your design: paper ledger');
       expect(run('explain', 'design.paperLedger.rows', ...flags)).toContain('17,280,000 rows');
@@ -211,7 +211,7 @@ describe('one file and one line in the registry add', () => {
   });
 
   it('a rule: to the findings, their list and the reports of a pipeline', () => {
-    expect(run('plan', ...example)).toContain('✗ The paper is jammed. (paper.jam)');
+    expect(run('plan', ...example)).toContain('✗ The paper is jammed.');
     expect(run('rules')).toContain('paper.jam');
     expect(run('check', 'preset:payments-ledger', '--format', 'junit')).toContain('finding paper.jam');
     expect(run('check', 'preset:payments-ledger', '--format', 'sarif')).toContain('"ruleId": "paper.jam"');
