@@ -249,6 +249,12 @@ describe('the summary of a profile with a problem', () => {
     expect(prose(priced(`${queue}inbox: {store: redis}`))).not.toContain('ElastiCache');
   });
 
+  it.each(['stored-offsets', 'at-least-once'])('has only the size of the inbox that replaces %s', (design) => {
+    const text = prose(`${webhook}\ndesign: ${design}`);
+    expect(text.match(/90,000/g)).toHaveLength(1);
+    expect(text).not.toMatch(/as stated|your design/);
+  });
+
   it('names a change that only the first fix makes necessary', () => {
     expect(prose(`${queue}inbox: {window: 1 h, freeDisk: 1 GB}`)).toMatch(
       /After that, also use [\d.]+ GB of free disk\./,

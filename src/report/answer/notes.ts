@@ -47,7 +47,13 @@ function describeRanges(plan: Plan, { figures, designs }: Uncertainty): Text {
   const spreads = listHeadlineFigures(plan.profile).flatMap((id): readonly Text[] => {
     const [range, figure] = [figures.get(id), plan.figures.get(id)];
     if (range === undefined || figure === undefined) return [];
-    const end = (value: number): Text => ({ value, unit: figure.unit, digits: fewDigits });
+    const namesUnit = figure.unit === 'msg/day' && figure.label.endsWith(' per day');
+    const end = (value: number): Text => ({
+      value,
+      unit: figure.unit,
+      digits: fewDigits,
+      ...(namesUnit && { bare: true }),
+    });
     return [[`${figure.label} `, end(range.low), ' to ', end(range.high)].flat()];
   });
   const { design, parts } = plan.recommendation;

@@ -1,4 +1,4 @@
-import type { Cure, Finding, Level, Plan } from '../../model/index.ts';
+import { type Cure, type Finding, isBaselineRule, type Level, type Plan } from '../../model/index.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { asksForDelay, describeProblem, findProblem } from '../sections/problem.ts';
 import { templateText } from '../template.ts';
@@ -49,10 +49,11 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
     const { rule, level, message, advice } = finding;
     if (finding === worst) return stateWorst(stated, finding);
     const isAdvised = ranked.slice(0, index).some((each) => each.advice === advice || each.fix?.rules.includes(rule));
-    const isGone = finding !== firstFixed && remaining.every((each) => each.rule !== rule);
+    // The plan after the fixes is not compared with the baseline.
+    const isGone = finding !== firstFixed && !isBaselineRule(rule) && remaining.every((each) => each.rule !== rule);
     if (level === 'warning' && (isAdvised || isGone)) return [];
     const isSuperseded = finding.fix?.options[0]?.some(({ input }) => further.some((each) => each.input === input));
-    return stateOther(stated, level, isAdvised || isSuperseded === true ? [message] : [message, advice]);
+    return stateOther(stated, level, isAdvised || (isSuperseded ?? isGone) ? [message] : [message, advice]);
   });
   const exposed = remaining
     .filter(({ rule }) => ranked.every((each) => each.rule !== rule))

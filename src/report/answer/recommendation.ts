@@ -27,6 +27,8 @@ export const isKept = ({ verdict }: DesignReview): boolean => verdict === 'recom
 
 /** @param stated the plan before its fixes, or `plan` itself if it has none */
 function describeReview(stated: Plan, plan: Plan, review: DesignReview): string | undefined {
+  // A design that the fix names is not the user's.
+  if (stated.corrected?.changes.some(({ input }) => input === 'design') === true) return undefined;
   const yours = `${stated === plan ? 'Your' : 'With the fix, your'} design (${review.name})`;
   if (review.verdict === 'recommended') return `${yours} is the recommended one.`;
   if (review.verdict === 'acceptable') return `${yours} is correct.`;

@@ -135,6 +135,7 @@ const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.1 * M
 /** The plan as stated next to the plan with its fixes, if they differ in tables, size or price. */
 function compareFixed(stated: Plan, plan: Plan): readonly Footprint[] {
   const [design, fixed] = [designOf(stated.assessment), designOf(plan.assessment)];
+  if (stated.review?.verdict === 'impossible' || measureTables(stated, design).length === 0) return [];
   const [before, after] = [measureDesign(stated, design, 'as stated'), measureDesign(plan, fixed, 'with the fix')];
   if (!haveSameTables(design, fixed)) return [before, after];
   const isRepriced = differs(before.price ?? 0, after.price ?? 0) && (before.price ?? 0) >= 0.01;

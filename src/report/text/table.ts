@@ -35,7 +35,12 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
   const columns = fitColumns(table, heads, rows, width - indent);
   if (columns === undefined) {
     const head = title === undefined ? [] : [color.bold(title)];
-    return [...head, ...rows.flatMap((row) => stacked(row, printed.heads, width, indent))];
+    return [
+      ...head,
+      ...rows.flatMap((row) =>
+        stacked(title === undefined ? row.map(withoutInset) : row, printed.heads, width, indent),
+      ),
+    ];
   }
   const labelWidth = isLabelled(table) ? (columns[0]?.width ?? 0) : Infinity;
   const body = rows.flatMap(([label = [], ...cells]) => {
@@ -51,6 +56,8 @@ const hasArrow = ([first]: readonly Piece[]): boolean => first?.text === '→ ';
 
 /** Sets a row in by two columns: this one and the space after it. */
 const setIn: Words = [{ shown: ' ', width: 1 }];
+
+const withoutInset = (words: Words): Words => words.filter((word) => !setIn.includes(word));
 
 const painted = (text: string, paint: ChalkInstance): Words =>
   wordsOf([{ kind: 'words', text }], paint).map(({ shown, width }) => ({ shown: paint(shown), width }));
