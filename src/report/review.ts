@@ -28,12 +28,14 @@ import { growthSection, provisioningSection } from './sections/provisioning.ts';
 
 type Builder = (plan: Plan) => Section | undefined;
 
-/** What is wrong, what to build and what it takes. */
+/** Findings come before the recommendation, unless all of them are notes. */
+const listOpening = ({ findings }: Plan): readonly Builder[] =>
+  findings.some(({ level }) => level !== 'info')
+    ? [problemSection, findingsSection, acceptedSection, recommendationSection]
+    : [recommendationSection, findingsSection, acceptedSection];
+
+/** What the design rests on, and what it takes. */
 const conclusions: readonly Builder[] = [
-  problemSection,
-  findingsSection,
-  acceptedSection,
-  recommendationSection,
   decisionsSection,
   duplicatesSection,
   observedSection,
@@ -59,7 +61,11 @@ const reference: readonly Builder[] = [systemsSection, inputsSection];
  */
 export function review(plan: Plan, gate?: Gate): Review {
   const build = (builders: readonly Builder[]): Section[] => present(builders.map((section) => section(plan)));
-  const body = [...build(conclusions), ...present([gate && budgetsSection(gate.budgets)]), ...build(calculations)];
+  const body = [
+    ...build([...listOpening(plan), ...conclusions]),
+    ...present([gate && budgetsSection(gate.budgets)]),
+    ...build(calculations),
+  ];
   const end = build(reference);
   const { name, description } = plan.profile;
   return {

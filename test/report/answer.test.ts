@@ -334,7 +334,7 @@ describe('the full report', () => {
 
   it('has what the summary leaves out, with the conclusions first', () => {
     const text = report(priced(kafka));
-    const titles = ['Findings', 'Recommendation', 'Open inputs', 'Provisioning', 'Services', 'Designs', 'Inputs'];
+    const titles = ['Recommendation', 'Findings', 'Open inputs', 'Provisioning', 'Services', 'Designs', 'Inputs'];
     expect(text.split('\n').filter((line) => titles.includes(line))).toEqual(titles);
     const [threshold] = ofYaml(priced(kafka)).recommendation.flipPoints;
     expect(unwrap(text)).toContain(fillRounded(threshold?.text ?? 'a threshold', planFixture()));

@@ -59,13 +59,13 @@ describe('the text report', () => {
       [
         'Deduplication plan',
         '',
-        'Findings',
-        '  None.',
-        '',
         'Recommendation',
         '  stored position + narrow key check',
         '',
         '  Store the position with the effect.',
+        '',
+        'Findings',
+        '  None.',
         '',
       ].join('\n'),
     );

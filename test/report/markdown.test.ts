@@ -72,8 +72,8 @@ describe('the Markdown report', () => {
     const titles = renderMarkdown(emptyPlan(), undefined, full).match(/^## .*|<summary>.*/gm);
     expect(titles).toEqual([
       '## Deduplication plan',
-      '<summary>Findings</summary>',
       '<summary>Recommendation</summary>',
+      '<summary>Findings</summary>',
     ]);
   });
 });
