@@ -1,6 +1,6 @@
 import { applies, inputAt, type Origin, type Profile, type ResolvedInput, saysNone } from '../model/inputs.ts';
 import { listKnownFigures, type Plan, usesOutbox } from '../model/index.ts';
-import { printQuantity, type Unit } from '../units/index.ts';
+import { printQuantity, toDaily, type Unit } from '../units/index.ts';
 import {
   type Amount,
   amountOf,
@@ -24,8 +24,16 @@ export function inputUnit(path: string): Unit | undefined {
   return declaration?.kind === 'quantity' || declaration?.kind === 'quantities' ? declaration.unit : undefined;
 }
 
+/** A rate such as 20/min has no end in msg/s, but is a whole number per day. */
+function printInput(value: number, unit: Unit): string {
+  const daily = toDaily({ value, unit });
+  const isEndless = Number(value.toPrecision(6)) !== Number(value.toPrecision(12));
+  const isDaily = isEndless && value < 1000 && Number.isInteger(Number(daily.value.toPrecision(12)));
+  return isDaily ? printQuantity(daily.value, daily.unit) : printQuantity(value, unit);
+}
+
 /** A value as a report prints it: quantities in the unit a person expects, yes or no, words, lists with commas. */
-export function inputText({ path, value }: Pick<ResolvedInput, 'path' | 'value'>, print = printQuantity): string {
+export function inputText({ path, value }: Pick<ResolvedInput, 'path' | 'value'>, print = printInput): string {
   const unit = inputUnit(path);
   const number = (item: number): string => (unit === undefined ? String(item) : print(item, unit));
   if (typeof value === 'number') return value === 0 && saysNone(path) ? 'none' : number(value);

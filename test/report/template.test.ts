@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate, placeholders } from '../../src/report/template.ts';
+import { fillTemplate, inputText, placeholders } from '../../src/report/template.ts';
 import { figure, figuresById, planFixture } from './plan-fixture.ts';
 
 describe('fillTemplate', () => {
@@ -38,4 +38,13 @@ describe('placeholders', () => {
   it('names each id once, in order', () => {
     expect(placeholders('{b.two} {a.one} {b.two} {}')).toEqual(['b.two', 'a.one']);
   });
+});
+
+it.each([
+  [20 / 60, '28,800 msg/day'],
+  [1_200_000 / 86_400, '1,200,000 msg/day'],
+  [0.25, '0.25 msg/s'],
+  [2000, '2,000 msg/s'],
+])('a throughput of %d per second is echoed as %s', (value, text) => {
+  expect(inputText({ path: 'workload.throughput', value })).toBe(text);
 });
