@@ -72,12 +72,18 @@ const describeUnsized = ({ profile, figures }: Plan): readonly Text[] =>
     ? [["The producer's outbox (", { code: 'outbox.rowRetention' }, ').']]
     : [];
 
-const mostIgnored = 3;
+/** More would not fit in a summary. */
+const mostIgnored = 10;
 
+/** Inputs with the same reason share it. */
 function describeIgnored({ unused }: Plan): readonly Text[] {
+  const shown = unused.slice(0, mostIgnored);
   const more = unused.length > mostIgnored ? ` and ${unused.length - mostIgnored} more` : '';
-  const named = unused.slice(0, mostIgnored).map(({ input, reason }): Text => [{ code: input }, ` (${reason})`]);
-  return named.length === 0 ? [] : [[...joinedByCommas(named), `${more}.`]];
+  const groups = [...new Set(shown.map(({ reason }) => reason))].map((reason): Text => {
+    const inputs = shown.filter((each) => each.reason === reason).map(({ input }) => ({ code: input }));
+    return [...joinedByCommas(inputs), ` (${reason})`];
+  });
+  return groups.length === 0 ? [] : [[...joinedByCommas(groups), `${more}.`]];
 }
 
 const describeAccepted = (plan: Plan): readonly Text[] =>

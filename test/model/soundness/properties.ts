@@ -324,7 +324,7 @@ export const properties: Readonly<Record<string, Property>> = {
     if (added.unused.some(({ input }) => input === path))
       return [
         summarize(added) !== summarize(planned) && `${path} is called unused`,
-        !flatten(renderText(added)).includes(`${path} (`) && `${path} is not shown`,
+        !new RegExp(` Ignored .*${path}(?:,| \\()`).test(flatten(renderText(added))) && `${path} is not shown`,
       ];
     // A value that is rejected has been checked too.
     const isUsed =
