@@ -27,8 +27,8 @@ export function inputUnit(path: string): Unit | undefined {
 /** A rate such as 20/min has no end in msg/s, but is a whole number per day. */
 function printInput(value: number, unit: Unit): string {
   const daily = toDaily({ value, unit });
-  const isEndless = Number(value.toPrecision(6)) !== Number(value.toPrecision(12));
-  const isDaily = isEndless && value < 1000 && Number.isInteger(Number(daily.value.toPrecision(12)));
+  const isEndless = Number(value.toPrecision(10)) !== Number(value.toPrecision(13));
+  const isDaily = isEndless && Number.isInteger(Number(daily.value.toPrecision(12)));
   return isDaily ? printQuantity(daily.value, daily.unit) : printQuantity(value, unit);
 }
 

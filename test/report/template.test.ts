@@ -43,6 +43,7 @@ describe('placeholders', () => {
 it.each([
   [20 / 60, '28,800 msg/day'],
   [1_200_000 / 86_400, '1,200,000 msg/day'],
+  [100_000_000 / 86_400, '100,000,000 msg/day'],
   [0.25, '0.25 msg/s'],
   [2000, '2,000 msg/s'],
 ])('a throughput of %d per second is echoed as %s', (value, text) => {

@@ -1,6 +1,6 @@
 import { type Plan, withUsedDefaults } from '../../model/index.ts';
 import type { ResolvedInput } from '../../model/inputs.ts';
-import { printEstimate, printQuantity } from '../../units/index.ts';
+import { printEstimate } from '../../units/index.ts';
 import type { Cell, Section, Table } from '../content.ts';
 import { applicableInputs, inputText, labelColumns, originText, writtenText } from '../template.ts';
 
@@ -22,7 +22,7 @@ function givenTable(inputs: readonly ResolvedInput[]): Table {
   const row = (input: ResolvedInput, index: number): Cell[] => [
     { code: input.path },
     // The next column has the exact value.
-    inputText(input, written[index] === undefined ? printQuantity : printEstimate),
+    written[index] === undefined ? inputText(input) : inputText(input, printEstimate),
     ...(withWritten ? [written[index] ?? ''] : []),
     originText(input.origin),
   ];

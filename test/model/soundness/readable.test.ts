@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../../cli/folder.ts';
 import { byEffort } from '../../effort.ts';
+import type { Given } from '../given.ts';
 import { findAbsurdValues, kindsInFormulas } from './absurd-values.ts';
 import { commandLines, makeExtreme, readOutput, writeProfiles } from './outputs.ts';
 import { Dice, drawService } from './services.ts';
@@ -22,20 +23,29 @@ test.each([
   expect(findAbsurdValues(text)).not.toEqual([]);
 });
 
+async function listFaults(given: Given, dice: Dice): Promise<readonly string[]> {
+  const folder = folderWith(writeProfiles(given, dice));
+  const faults: string[] = [];
+  for (const line of commandLines) {
+    const text = await readOutput(line, folder);
+    // There is no code for some stores.
+    if (text === undefined && !line.startsWith('ddl')) faults.push(`${line}: rejected`);
+    const found = findAbsurdValues(text ?? '', line.startsWith('explain') ? kindsInFormulas : []);
+    faults.push(...found.map((fault) => `${line}: ${fault}`));
+  }
+  return faults;
+}
+
+test.each(['717121/day', '100000000/day'])('no output has an absurd value at %s', async (rate) => {
+  const given = { 'source.system': 'sqs-standard', 'effect.system': 'mysql', 'workload.throughput': rate };
+  expect(await listFaults(given, new Dice(1))).toEqual([]);
+});
+
 test.each(Array.from({ length: byEffort(12, 300) }, (_, index) => firstSeed + index))(
   'no output has an absurd value for the service of seed %i',
   async (seed) => {
     const dice = new Dice(seed + 2 ** 41);
     const given = makeExtreme(drawService(seed).given, dice);
-    const folder = folderWith(writeProfiles(given, dice));
-    const faults: string[] = [];
-    for (const line of commandLines) {
-      const text = await readOutput(line, folder);
-      // There is no code for some stores.
-      if (text === undefined && !line.startsWith('ddl')) faults.push(`${line}: rejected`);
-      const found = findAbsurdValues(text ?? '', line.startsWith('explain') ? kindsInFormulas : []);
-      faults.push(...found.map((fault) => `${line}: ${fault}`));
-    }
-    expect(faults, printFlags(given)).toEqual([]);
+    expect(await listFaults(given, dice), printFlags(given)).toEqual([]);
   },
 );
