@@ -84,7 +84,6 @@ export const partitionedTable: TableSpec = {
   ...plainTable,
   key: 'partitionedTable',
   label: 'time-partitioned inbox',
-  heading: 'time-partitioned',
   from: [...plainTable.from, ...inboxPartitions.from],
   cleanup: () => 'drop-partitions',
   partitionLength: inboxPartitions,

@@ -153,7 +153,6 @@ export const shortTable: TableSpec = {
   key: 'shortTable',
   name: 'inbox',
   label: 'short-window dedup table',
-  heading: 'dedup table',
   role: 'short-window',
   from: [
     'inbox.shortWindow.retention',

@@ -38,8 +38,6 @@ export interface TableSpec {
   /** Its name in SQL. */
   readonly name: string;
   readonly label: string;
-  /** A shorter label for the summary. */
-  readonly heading?: string;
   readonly role: TableRole;
   /** The inputs that the functions below read, other than the store, key, columns, indexes and cleanup method. */
   readonly from: readonly InputPath[];
