@@ -13,17 +13,33 @@ const delayInputs: Readonly<Record<string, readonly string[]>> = {
 
 const resendInputs = ['producer.upstreamHorizon', 'horizons.producerRetry', 'outbox.outage', 'horizons.outage'];
 
-/** A clause on the longest delay, against a window. The length is left out where the summary gives it as assumed. */
-function describeDelay({ horizons, figures }: Plan, window: number, assumed: ReadonlySet<string>): string | undefined {
+/** The longest delay against a window. */
+interface Coverage {
+  readonly fit: 'short' | 'exact' | 'ample';
+  /** A template: a clause on how late a duplicate can come if the window is short, and otherwise a name of the delay. */
+  readonly delay: string;
+}
+
+/** The length of the delay is left out where the summary gives it as assumed. */
+function findCoverage({ horizons, figures }: Plan, window: number, assumed: ReadonlySet<string>): Coverage | undefined {
   const [longest] = horizons.toSorted((one, other) => other.seconds - one.seconds);
   if (longest === undefined || longest.seconds === 0) return undefined;
   const { id, label, figure, seconds } = longest;
-  if (!figures.has(figure)) return `, but ${label} can come at any time`;
-  if (seconds > window) return `, but ${label} can come {${figure}} late`;
-  if (seconds === window) return `, because ${label} can come that late`;
+  if (!figures.has(figure)) return { fit: 'short', delay: `${label} can come at any time` };
+  if (seconds > window) return { fit: 'short', delay: `${label} can come {${figure}} late` };
+  if (seconds === window) return { fit: 'exact', delay: label };
   const isShown = delayInputs[id]?.some((input) => assumed.has(input)) === true;
-  if (isShown) return `, which covers ${label}`;
-  return `, which covers ${label} ${label.includes(' after ') ? `({${figure}})` : `after {${figure}}`}`;
+  const length = label.includes(' after ') ? ` ({${figure}})` : ` after {${figure}}`;
+  return { fit: 'ample', delay: isShown ? label : label + length };
+}
+
+/** @param link what joins a delay that is as long as the window */
+function appendCoverage(coverage: Coverage | undefined, link: 'because' | 'and'): string {
+  if (coverage === undefined) return '';
+  const { fit, delay } = coverage;
+  return { short: `, but ${delay}`, exact: `, ${link} ${delay} can come that late`, ample: `, which covers ${delay}` }[
+    fit
+  ];
 }
 
 function describeShortWindow({ figures, shortWindow }: Plan, assumed: ReadonlySet<string>): string {
@@ -41,12 +57,16 @@ function describeShortWindow({ figures, shortWindow }: Plan, assumed: ReadonlySe
 function describeProviderWindow(plan: Plan, design: Design, window: number, assumed: ReadonlySet<string>): string {
   const results = hasTable(design, 'call-results') ? 'Keep results for {window.effective}. ' : '';
   const length = assumed.has('effect.idempotencyKeyWindow') ? '' : ' of {keys.window}';
-  const delay = describeDelay(plan, window, assumed)
-    ?.replace(', which covers', ' covers')
-    .replace(/^, because (.*) can come that late$/, ' covers $1 with no margin')
-    .replace(', but', ' is too short:');
-  if (delay !== undefined) return `${results}The provider's key retention${length}${delay}.`;
-  return length === '' ? results.trim() : `${results}The provider retains a key for {keys.window}.`;
+  const coverage = findCoverage(plan, window, assumed);
+  if (coverage === undefined)
+    return length === '' ? results.trim() : `${results}The provider retains a key for {keys.window}.`;
+  const { fit, delay } = coverage;
+  const verdict = {
+    short: `is too short: ${delay}`,
+    exact: `covers ${delay} with no margin`,
+    ample: `covers ${delay}`,
+  };
+  return `${results}The provider's key retention${length} ${verdict[fit]}.`;
 }
 
 /**
@@ -60,8 +80,8 @@ export function describeRetention(plan: Plan, design: Design, assumed: ReadonlyS
     return describeProviderWindow(plan, design, provider.value, assumed);
   const [window, requested] = [amountOf(plan, 'window.effective'), amountOf(plan, 'window.requested')];
   if (window === undefined || !usesWindow(design)) return '';
-  const delay = describeDelay(plan, window.value, assumed) ?? '';
+  const coverage = findCoverage(plan, window.value, assumed);
   return requested === undefined || requested.value === window.value
-    ? `Keep keys for {window.effective}${delay}.`
-    : `Keys last {window.effective} instead of {window.requested} (${plan.window?.label ?? 'a limit'})${delay.replace(', because', ', and')}.`;
+    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because')}.`
+    : `Keys last {window.effective} instead of {window.requested} (${plan.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
 }
