@@ -32,6 +32,8 @@ export interface Check {
   readonly table?: TableSpec;
   /** A template: a clause that states the problem. */
   readonly problem: (context: DesignContext) => string;
+  /** The same without the peak, for a text that has given it already. */
+  readonly briefProblem?: string;
   /** The inputs that raise the capacity. */
   readonly raisedBy: readonly QuantityPath[];
   readonly switches?: readonly Switch[];

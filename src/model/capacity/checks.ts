@@ -46,13 +46,18 @@ function checkCleanup(rule: string, table: TableSpec, available: ValueId): Check
 const hasPeak = (value: DesignContext['value']): boolean =>
   value('traffic.peakPerSecond') !== value('traffic.perSecond');
 
+const againstPeak = (briefProblem: string): Pick<Check, 'problem' | 'briefProblem'> => ({
+  problem: () => `the peak is {traffic.peakPerSecond}, but ${briefProblem}`,
+  briefProblem,
+});
+
 /** The checks that tell whether the consumers keep up. */
 export const throughputChecks: readonly Check[] = [
   {
     rule: 'position.partition-ceiling',
     needed: ['traffic.peakPerSecond'],
     available: 'position.ceiling',
-    problem: () => 'the peak is {traffic.peakPerSecond}, but {source.partitions} can commit only {position.ceiling}',
+    ...againstPeak('{source.partitions} can commit only {position.ceiling}'),
     raisedBy: ['source.partitions', 'inbox.messagesPerTransaction'],
     threshold: {
       inputs: ['workload.throughput', 'effect.transactionTime'],
@@ -100,8 +105,9 @@ const flushCeiling: Check = {
   needed: ['traffic.peakPerSecond'],
   available: 'position.flushCeiling',
   isAdvisory: true,
-  problem: () =>
-    `the peak is {traffic.peakPerSecond}, but {source.partitions} can commit only {position.flushCeiling}, at {load.flushTime} per commit and ${printEstimate(constants.batchedMessageTime.value, 's')} per message`,
+  ...againstPeak(
+    `{source.partitions} can commit only {position.flushCeiling}, at {load.flushTime} per commit and ${printEstimate(constants.batchedMessageTime.value, 's')} per message`,
+  ),
   raisedBy: ['inbox.messagesPerTransaction', 'source.partitions'],
 };
 

@@ -162,12 +162,10 @@ function findSaving(single: Trial): { readonly batched: Trial; readonly reason: 
 function describeLack({ context, exceeded }: Trial, input: typeof batchInput | typeof shardInput): string {
   const check = exceeded.find(({ raisedBy }) => raisedBy.includes(input)) ?? exceeded[0];
   if (check === undefined || !isExceeded(context, check)) return 'no instance of the service is large enough';
-  const problem = check
-    .problem(context)
-    .replace('the peak is {traffic.peakPerSecond}, but ', '')
-    .replaceAll(/\{(position\.\w+)\}/g, (_match, id: string) =>
-      printEstimate(context.value(id) ?? Number.NaN, 'msg/s'),
-    );
+  const problem = (check.briefProblem ?? check.problem(context)).replaceAll(
+    /\{(position\.\w+)\}/g,
+    (_match, id: string) => printEstimate(context.value(id) ?? Number.NaN, 'msg/s'),
+  );
   return check.rule === 'store.near-capacity' ? `too little headroom is left: ${problem}` : problem;
 }
 
