@@ -1,4 +1,4 @@
-import { inputAt, type InputPath } from '../model/inputs.ts';
+import { flaggedInputs, inputAt, type InputPath } from '../model/inputs.ts';
 import type { Flag, FlagGroup, Positional } from './command.ts';
 import { formatNames, type DocumentKind, formats } from './formats.ts';
 import { failOnLevels } from '../gate/fail-on.ts';
@@ -49,33 +49,21 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
   };
 }
 
+const declared = inputFlags('Workload', flaggedInputs);
+
 /** The inputs that have a flag of their own; `--set` reaches all the others. */
 export const workloadFlags = {
-  throughput: { ...inputFlag('Workload', 'workload.throughput'), brief: 'Mean message rate', example: '2000/s' },
+  ...declared,
+  throughput: { ...declared.throughput, brief: 'Mean message rate', example: '2000/s' },
   peak: {
-    ...inputFlag('Workload', 'workload.peakFactor'),
+    ...declared.peak,
     describe: 'Peak throughput, as a multiple of the mean or as a rate such as 6000/s.',
     brief: 'Peak, as a multiple of the mean or as a rate',
     example: '3x',
   },
-  effect: {
-    ...inputFlag('Workload', 'effect.kind'),
-    brief: 'The handler: update, insert, upsert, call, publish',
-    example: 'update',
-  },
-  impact: {
-    ...inputFlag('Workload', 'effect.harm'),
-    brief: 'A duplicate: financial, user-visible, internal, none',
-  },
-  ...inputFlags('Workload', {
-    partitions: 'source.partitions',
-    'commit-interval': 'consumer.commitInterval',
-    'rebalance-rate': 'consumer.rebalanceRate',
-    'retry-rate': 'producer.retryRate',
-    'row-size': 'inbox.rowSize',
-    window: 'inbox.window',
-  }),
-  design: { ...inputFlag('Workload', 'design'), example: 'inbox-table' },
+  effect: { ...declared.effect, brief: 'The handler: update, insert, upsert, call, publish', example: 'update' },
+  impact: { ...declared.impact, brief: 'A duplicate: financial, user-visible, internal, none' },
+  design: { ...declared.design, example: 'inbox-table' },
 } as const satisfies Record<string, Flag>;
 
 /** The flags that price a plan. */

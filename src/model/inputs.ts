@@ -1,5 +1,6 @@
 // Inputs and profiles, without loading the planner.
 export { constants } from './formula/constants.ts';
+export { flaggedInputs, nameFlagOrKey } from './inputs/flags.ts';
 export { inputAt, type InputPath, inputPaths, inputs, type QuantityPath, saysNone } from './inputs/index.ts';
 export {
   type Applicability,

@@ -2,12 +2,10 @@ import { readdirSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
-import { workloadFlags } from '../../src/cli/flags.ts';
 import { profileSources } from '../../src/files/profile-files.ts';
 import type { Plan } from '../../src/model/results/plan.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
-import { flagsByInput } from '../../src/report/answer/assumptions.ts';
 import { renderMarkdown } from '../../src/report/design-note.ts';
 import { renderFullText } from '../../src/report/full-text.ts';
 import { fillRounded } from '../../src/report/template.ts';
@@ -294,11 +292,6 @@ describe('the assumptions of the summary', () => {
     expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('window.no-horizon');
     expect(lineOf(yaml, 'Assumed')).toMatch(/^Duplicates come before their key expires \(horizons\.redelivery\)/);
     expect(ofYaml(`${yaml}\nhorizons: {redelivery: 1 d}`).findings.filter(({ level }) => level !== 'info')).toEqual([]);
-  });
-
-  it('name flags that set their inputs', () => {
-    const flags = Object.entries(workloadFlags).map(([name, { path }]) => [path, `--${name}`]);
-    expect(Object.fromEntries(flags)).toMatchObject(flagsByInput);
   });
 });
 

@@ -1,5 +1,5 @@
 import { type Assumption, type Design, type Plan, usesWindow, weighAssumptions } from '../../model/index.ts';
-import { constants } from '../../model/inputs.ts';
+import { constants, nameFlagOrKey } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { asksForDelay } from '../sections/problem.ts';
 import { sentenceCase, templateText } from '../template.ts';
@@ -9,18 +9,6 @@ export interface ListedAssumption {
   readonly inputs: readonly string[];
   readonly text: Text;
 }
-
-/** The assumed inputs that have a flag of their own. */
-export const flagsByInput: Readonly<Record<string, string>> = {
-  'effect.kind': '--effect',
-  'effect.harm': '--impact',
-  'workload.peakFactor': '--peak',
-  'source.partitions': '--partitions',
-  'consumer.commitInterval': '--commit-interval',
-  'consumer.rebalanceRate': '--rebalance-rate',
-  'producer.retryRate': '--retry-rate',
-  'inbox.rowSize': '--row-size',
-};
 
 /** These can come days late. The others outlast only a window that is shorter than usual. */
 const longDelays: ReadonlySet<string> = new Set(['redelivery', 'deadLetter', 'replay']);
@@ -45,5 +33,5 @@ export const listAssumptions = (plan: Plan, design: Design): readonly ListedAssu
     .toSorted((one, other) => Math.round(20 * other.weight) - Math.round(20 * one.weight))
     .map(({ input, text }) => ({
       inputs: [input],
-      text: [templateText(text, plan), ' (', { code: flagsByInput[input] ?? input }, ').'].flat(),
+      text: [templateText(text, plan), ' (', { code: nameFlagOrKey(input) }, ').'].flat(),
     }));
