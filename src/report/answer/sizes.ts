@@ -27,6 +27,7 @@ import {
   type Text,
 } from '../content.ts';
 import { headlinePrice, printCost } from '../sections/cost.ts';
+import { differsBy } from '../sections/problem.ts';
 import { present, sentenceCase } from '../template.ts';
 import { labelLine, type Part } from './parts.ts';
 import { isAssumed } from './workload.ts';
@@ -130,7 +131,7 @@ function measureAlternative(plan: Plan, design: Design, recommended: Design): Fo
 }
 
 /** A smaller change is not worth a table. */
-const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.1 * Math.max(one, other);
+const notable = 0.1;
 
 /** The plan as stated next to the plan with its fixes, if they differ in tables, size or price. */
 function compareFixed(stated: Plan, plan: Plan): readonly Footprint[] {
@@ -138,8 +139,8 @@ function compareFixed(stated: Plan, plan: Plan): readonly Footprint[] {
   if (stated.review?.verdict === 'impossible' || measureTables(stated, design).length === 0) return [];
   const [before, after] = [measureDesign(stated, design, 'as stated'), measureDesign(plan, fixed, 'with the fix')];
   if (!haveSameTables(design, fixed)) return [before, after];
-  const isRepriced = differs(before.price ?? 0, after.price ?? 0) && (before.price ?? 0) >= 0.01;
-  if (!isRepriced && !differs(before.bytes?.value, after.bytes?.value)) return [];
+  const isRepriced = differsBy(notable, before.price, after.price) && (before.price ?? 0) >= 0.01;
+  if (!isRepriced && !differsBy(notable, before.bytes?.value, after.bytes?.value)) return [];
   return [
     { ...before, label: 'as stated' },
     { ...after, label: 'with the fix' },

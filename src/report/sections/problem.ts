@@ -53,8 +53,12 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
   ]);
 }
 
-/** A difference of less than 1% may not show in three digits. */
-const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > 0.01 * Math.max(one, other);
+/** Whether two sizes or prices are further apart than a fraction of the larger. */
+export const differsBy = (fraction: number, one?: number | null, other?: number | null): boolean =>
+  Math.abs((one ?? 0) - (other ?? 0)) > fraction * Math.max(one ?? 0, other ?? 0);
+
+/** A smaller difference may not show in three digits. */
+const visible = 0.01;
 
 /** The corrected plan, if the fixes change the design, its size or its price. */
 function findResized(plan: Plan): CorrectedPlan | undefined {
@@ -62,8 +66,10 @@ function findResized(plan: Plan): CorrectedPlan | undefined {
   if (corrected === undefined) return undefined;
   const { before, after } = corrected;
   const [was, is] = [headlinePrice(plan, before), headlinePrice(plan, after)];
-  const changesPrice = differs(was ?? 0, is ?? 0) && printCost(was) !== printCost(is);
-  return before.key !== after.key || differs(before.bytes, after.bytes) || changesPrice ? corrected : undefined;
+  const changesPrice = differsBy(visible, was, is) && printCost(was) !== printCost(is);
+  return before.key !== after.key || differsBy(visible, before.bytes, after.bytes) || changesPrice
+    ? corrected
+    : undefined;
 }
 
 /** The plan as stated next to the plan with its fixes. */
