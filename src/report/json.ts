@@ -11,6 +11,7 @@ import {
   type Acceptance,
   type BudgetVerdict,
   type Condition,
+  type CostEstimate,
   type DesignPart,
   type DesignReview,
   type DesignVerdict,
@@ -65,7 +66,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     ...(plan.shortWindow && { shortWindow: plan.shortWindow }),
     ...(plan.onQueue && { onQueue: plan.onQueue }),
     provisioning: plan.provisioning,
-    ...(plan.cost && { cost: plan.cost }),
+    ...(plan.cost && { cost: costDocument(plan.cost) }),
     findings: plan.findings.map(
       ({ rule, level, message, figures, advice, inputs: triggers, basis, fix, concerns }) => ({
         rule,
@@ -88,6 +89,8 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     ...(plan.uncertainty && { uncertainty: uncertaintyDocument(plan.uncertainty) }),
   };
 }
+
+const costDocument = ({ parts: _parts, ...cost }: CostEstimate): NonNullable<PlanDocument['cost']> => cost;
 
 function acceptanceDocument(plan: Plan, { rule, reason, finding }: Acceptance): SnapshotAcceptance {
   if (finding === undefined) return { rule, reason };

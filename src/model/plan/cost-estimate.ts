@@ -12,7 +12,14 @@ import { inputAt } from '../inputs/index.ts';
 import { GiB, isDatabaseServer, type Price, type Pricing } from '../inputs/prices.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { configure } from '../recommend/configuration.ts';
-import { components, type CostEstimate, type CostLine, knownOrNull } from '../results/cost.ts';
+import {
+  components,
+  type CostEstimate,
+  type CostLine,
+  knownOrNull,
+  type PriceSource,
+  type Unpriced,
+} from '../results/cost.ts';
 import { compareServices, findSaving } from './savings.ts';
 
 /** A metric of the selected design, even if its value is unknown. */
@@ -37,17 +44,22 @@ export function estimateCost(
   const hasState = listStoredTables(profile, design).length > 0;
   const instance = hasState ? explainInstance(context, design, quote) : undefined;
   const saving = comparison ? findSaving(context, design, quote) : undefined;
+  const { sources, region } = findBasis(quote);
+  const unpriced = Number.isFinite(quote.monthly) ? undefined : explainUnknown(quote);
   return {
     service: service.id,
     serviceName: service.name,
     design: design.name,
     currency: 'USD',
-    basis: describeBasis(quote),
+    basis: [sources.map(describeSource).join(' and ') || 'no prices', region ?? []].flat().join(', '),
     ...listAmounts(quote),
     isLowerBound: false,
     weaker: hasSeparateKeys(profile, design),
     lines: hasState ? listLines(quote) : [],
-    ...(!Number.isFinite(quote.monthly) && { problem: `${pricing.place}: ${explainUnknown(quote)}` }),
+    ...(unpriced && {
+      problem: [`${pricing.place}:`, unpriced.reason, unpriced.detail ?? [], unpriced.fix ?? []].flat().join(' '),
+    }),
+    parts: { sources, ...(unpriced && { unpriced }) },
     ...(instance && { instance }),
     ...(saving && { saving }),
     notes: hasState
@@ -103,21 +115,31 @@ function listNotes({ service, read }: Quote): readonly string[] {
   return service.note === undefined ? notes : [...notes, service.note];
 }
 
-function describeBasis({ service, placement }: Quote): string {
+/** The region is that of all prices, if they have one in common. */
+function findBasis({ service, placement }: Quote): {
+  readonly sources: readonly PriceSource[];
+  readonly region?: string;
+} {
   const prices = [...Object.values(service.prices), ...(placement ? [placement.instance.hourly] : [])];
   const listRegions = (among: readonly Price[]): readonly string[] => [
     ...new Set(among.flatMap(({ region = service.region }) => region ?? [])),
   ];
   const [region = service.region, otherRegion] = listRegions(prices);
-  const parts = [true, false].flatMap((isList) => {
+  const sources = [true, false].flatMap((isList): readonly PriceSource[] => {
     const group = prices.filter(({ isListPrice }) => isListPrice === isList);
     const dates = group.flatMap(({ date }) => date ?? []).toSorted();
-    const where = otherRegion === undefined ? '' : ` for ${listRegions(group).join(' and ')}`;
-    const asOf = dates.length === 0 ? '' : ` as of ${[...new Set([dates[0], dates.at(-1)])].join(' to ')}`;
-    return group.length === 0 ? [] : [`${isList ? 'list' : 'your'} prices${where}${asOf}`];
+    const source: PriceSource = {
+      owner: isList ? 'list' : 'your',
+      ...(otherRegion !== undefined && { regions: listRegions(group).join(' and ') }),
+      ...(dates.length > 0 && { dates: [...new Set([dates[0], dates.at(-1)])].join(' to ') }),
+    };
+    return group.length === 0 ? [] : [source];
   });
-  return [parts.join(' and ') || 'no prices', otherRegion === undefined && region].filter(Boolean).join(', ');
+  return { sources, ...(region !== undefined && otherRegion === undefined && { region }) };
 }
+
+const describeSource = ({ owner, regions, dates }: PriceSource): string =>
+  `${owner} prices${regions === undefined ? '' : ` for ${regions}`}${dates === undefined ? '' : ` as of ${dates}`}`;
 
 /** A note and not an error, because a service can inherit prices from one with another billing model. */
 function describeUnusedPrices({ service, listFigures }: Quote): readonly string[] {
@@ -131,33 +153,48 @@ function describeUnusedPrices({ service, listFigures }: Quote): readonly string[
     );
 }
 
-function explainUnknown(quote: Quote): string {
+function explainUnknown(quote: Quote): Unpriced {
   const { service, placement, read } = quote;
   if (!Number.isFinite(read('provision.dataBytes') + read('provision.writesPerSecond'))) {
-    return 'the size of the design is unknown. Set workload.throughput.';
+    return { reason: 'the size of the design is unknown.', fix: 'Set workload.throughput.' };
   }
   if (quote.excessiveBytes !== undefined) {
     const [needed, limit] = [quote.excessiveBytes, (service.rules.maximumGiB ?? 0) * GiB].map((bytes) =>
       printSignificant(bytes, 'B', 3),
     );
-    return `no size of ${service.id} is large enough. The data needs ${needed} of storage, and the limit is ${limit}. Shorten the window, or split the workload with provision.shards.`;
+    return {
+      reason: `no size of ${service.id} is large enough.`,
+      detail: `The data needs ${needed} of storage, and the limit is ${limit}.`,
+      fix: 'Shorten the window, or split the workload with provision.shards.',
+    };
   }
   const largest = service.instances.at(-1);
   if (placement === undefined && largest !== undefined) {
-    const lead = `no instance of ${service.id} is large enough.`;
+    const reason = `no instance of ${service.id} is large enough.`;
     const larger = 'or add a larger size with --prices.';
     if (isDatabaseServer(service) && Number.isFinite(read('provision.vcpus'))) {
       const [vcpus, iops] = [read('provision.vcpus'), read('provision.iops')].map((count) =>
         printSignificant(count, '1', 3),
       );
-      return `${lead} The peak needs ${vcpus} vCPUs${service.billing === 'instance' ? ` and ${iops} IOPS` : ''} plus headroom, and the largest size is ${largest.name}. Batch messages, set provision.shards, ${larger}`;
+      return {
+        reason,
+        detail: `The peak needs ${vcpus} vCPUs${service.billing === 'instance' ? ` and ${iops} IOPS` : ''} plus headroom, and the largest size is ${largest.name}.`,
+        fix: `Batch messages, set provision.shards, ${larger}`,
+      };
     }
     return Number.isNaN(read('provision.memoryBytes'))
-      ? 'the size of the hot index is unknown for this store, so no instance can be chosen.'
-      : `${lead} The ${describeMemory(quote)}, and the largest size is ${largest.name}. Shorten the window, set provision.shards, ${larger}`;
+      ? { reason: 'the size of the hot index is unknown for this store, so no instance can be chosen.' }
+      : {
+          reason,
+          detail: `The ${describeMemory(quote)}, and the largest size is ${largest.name}.`,
+          fix: `Shorten the window, set provision.shards, ${larger}`,
+        };
   }
   const missing = listLines(quote).filter(
     ({ monthly, component }) => monthly === null && component !== 'effectSurcharge',
   );
-  return `${service.id} has no price for ${missing.map(({ component }) => component).join(' and ')}. Add it with --prices.`;
+  return {
+    reason: `${service.id} has no price for ${missing.map(({ component }) => component).join(' and ')}.`,
+    fix: 'Add it with --prices.',
+  };
 }

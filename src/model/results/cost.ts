@@ -114,6 +114,23 @@ export interface ServiceCost {
   readonly weaker: boolean;
 }
 
+/** Whose prices were used: the provider's or the user's. */
+export interface PriceSource {
+  readonly owner: 'list' | 'your';
+  /** Set if the prices of a bill are from several regions. */
+  readonly regions?: string;
+  /** Such as `2024-11`, or `2024-06 to 2024-11`. */
+  readonly dates?: string;
+}
+
+/** Why a design has no price, in sentences. */
+export interface Unpriced {
+  /** It starts in lower case, as it follows the place of `cost.service`. */
+  readonly reason: string;
+  readonly detail?: string;
+  readonly fix?: string;
+}
+
 /** The monthly cost of the selected design. */
 export interface CostEstimate extends ServiceCost {
   readonly serviceName: string;
@@ -123,6 +140,8 @@ export interface CostEstimate extends ServiceCost {
   readonly lines: readonly CostLine[];
   /** Why `monthly` is null. */
   readonly problem?: string;
+  /** The parts of `basis` and `problem`, for a text with less room. They are not in JSON. */
+  readonly parts: { readonly sources: readonly PriceSource[]; readonly unpriced?: Unpriced };
   readonly instance?: InstanceChoice;
   readonly saving?: Saving;
   readonly notes: readonly string[];

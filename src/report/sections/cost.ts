@@ -22,17 +22,18 @@ const chooseFitting = (texts: readonly string[]): string | undefined =>
 
 /** What the headline price pays for, and the whole bill, without that price itself; undefined without a service. */
 export function describeBill(plan: Plan): Text | undefined {
-  const { cost, profile } = plan;
+  const { cost } = plan;
   if (cost === undefined) return undefined;
-  if (cost.problem !== undefined && headlinePrice(plan, cost) === null) {
-    const [reason = '', ...rest] = cost.problem.replace(`${profile.pricing?.place}: `, '').split(/(?<=\.) /);
+  const { sources, unpriced } = cost.parts;
+  if (unpriced !== undefined && headlinePrice(plan, cost) === null) {
+    const { reason, fix } = unpriced;
     const opening = reason.startsWith(cost.service) ? reason : sentenceCase(reason);
-    return chooseFitting([[opening, ...rest.slice(-1)].join(' '), opening]);
+    return chooseFitting([present([opening, fix]).join(' '), opening]);
   }
   if (cost.lines.length === 0) return `This design stores nothing in ${cost.serviceName}.`;
-  const dated = cost.basis.replaceAll(' as of', ',').replace(/(?<=\d), [^,]+$/, '');
-  const undated = cost.basis.match(/(?:list|your)(?= prices)/g)?.join(' and ');
-  const bases = [` (${dated})`, ...(undated === undefined ? [] : [` (${undated} prices)`]), ''];
+  const dated = sources.map(({ owner, dates }) => present([`${owner} prices`, dates]).join(', ')).join(' and ');
+  const undated = `${sources.map(({ owner }) => owner).join(' and ')} prices`;
+  const bases = sources.length === 0 ? [''] : [` (${dated})`, ` (${undated})`, ''];
   return chooseFitting(bases.map((basis) => `${explainHeadline(plan, cost)}${basis}.`));
 }
 
