@@ -5,7 +5,7 @@ import type { Fault } from '../errors/input-error.ts';
 import { lastWord } from './keys.ts';
 import type { Layer } from './merge.ts';
 import type { Statement } from './statements.ts';
-import { whereOf } from './provenance.ts';
+import { retypeFlag, whereOf } from './provenance.ts';
 
 /** Two numbers of which the first cannot be above the second. */
 interface Order {
@@ -58,6 +58,9 @@ export function inconsistencies(merged: ReadonlyMap<string, Statement>, layers: 
   ];
 }
 
+const suggestValue = ({ origin, path }: Statement, text: string): string =>
+  retypeFlag(origin, text) ?? `${lastWord(path)}: ${text}`;
+
 function belowTheMean(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const peak = merged.get('workload.peakFactor');
   if (peak === undefined || numberOf(peak, 'low') >= 1) return [];
@@ -67,7 +70,7 @@ function belowTheMean(merged: ReadonlyMap<string, Statement>): readonly Fault[] 
       given: peak.written,
       message: `a peak factor of ${peak.written} puts the peak below the mean rate`,
       expected: 'the peak rate divided by the mean rate, at least 1',
-      example: 'peakFactor: 3',
+      example: suggestValue(peak, '3'),
     },
   ];
 }
@@ -81,7 +84,7 @@ function outOfOrder(merged: ReadonlyMap<string, Statement>, { smaller, larger, u
       given: part.written,
       message: `${smaller} is above ${larger}, which is ${whole.written} (${whole.place})`,
       expected: `at most ${printQuantity(numberOf(whole, 'high'), unit)}: ${why}`,
-      example: `${lastWord(smaller)}: ${whole.written}`,
+      example: suggestValue(part, whole.written),
     },
   ];
 }
@@ -105,7 +108,7 @@ function lengthOfFixed(merged: ReadonlyMap<string, Statement>, layers: readonly 
       given: length.written,
       message: `inbox.key.length cannot be set for a key of type ${type.written} (${type.place})`,
       expected: 'a length for text and bytes only',
-      example: 'key: {type: text, length: 36}',
+      example: retypeFlag(type.origin, 'text') ?? 'key: {type: text, length: 36}',
     },
   ];
 }
@@ -123,7 +126,7 @@ function tooLongAKey(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
       given: length.written,
       message: `a key of ${length.written} exceeds the index key limit of ${model?.name} (${store.place})`,
       expected: `at most ${printQuantity(limit, 'B')}; store a hash of longer keys`,
-      example: 'key: {type: bytes, length: 32}',
+      example: retypeFlag(length.origin, '32B') ?? 'key: {type: bytes, length: 32}',
     },
   ];
 }
@@ -145,7 +148,7 @@ export function foreignCommitRule(
       given: said.written,
       message: `${source.name} does not support commitBy "${said.written}"`,
       expected: `one of: ${known.join(', ')}`,
-      example: `commitBy: ${known[0] ?? ''}`,
+      example: suggestValue(said, known[0] ?? ''),
     },
   ];
 }

@@ -70,6 +70,12 @@ export function inFlag(flag: string, path: string, key: string = path): Provenan
   };
 }
 
+/** Another value for the flag that gave this one, as it is typed. Undefined if no flag with a single value did. */
+export function retypeFlag(origin: Origin, text: string): string | undefined {
+  if (origin.kind !== 'flag' || origin.flag.startsWith('--vary')) return undefined;
+  return `${origin.flag}${origin.flag.includes(' ') ? '=' : ' '}${quoteForShell(text)}`;
+}
+
 /** A default that a system of the catalogue fills in, and the fact it follows from. */
 export function inSystem(system: string, fact: string, source: string): Provenance {
   return {

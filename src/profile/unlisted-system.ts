@@ -4,6 +4,7 @@ import { findStore } from '../model/index.ts';
 import type { InputPath } from '../model/inputs.ts';
 import { findSystem, type Role, systemIds } from '../systems/index.ts';
 import { nearest } from '../units/index.ts';
+import { retypeFlag } from './provenance.ts';
 import type { Statement } from './statements.ts';
 import { listSystemsNamed, simplifyName } from './system-names.ts';
 
@@ -123,9 +124,7 @@ function classifySystem(name: string, role: Role): SystemClass {
 /** The error for a name that is not a listed system of this role: the nearest names, and the inputs that replace it. */
 export function describeUnlistedSystem({ written: name, place, origin }: Statement, role: Role): Fault {
   const simple = simplifyName(name);
-  const flag = origin.kind === 'flag' ? origin.flag : undefined;
-  const writeName = (id: string): string =>
-    flag === undefined ? nest([[`${role}.system`, id]]) : `${flag}${flag.includes(' ') ? '=' : ' '}${id}`;
+  const writeName = (id: string): string => retypeFlag(origin, id) ?? nest([[`${role}.system`, id]]);
   const platform = findPlatform(name, role);
   if (platform !== undefined) {
     const { part, systems } = platform;
@@ -153,7 +152,7 @@ export function describeUnlistedSystem({ written: name, place, origin }: Stateme
       system === undefined ? `unknown system "${name}"` : `"${name}" (${system.name}) cannot be used as ${role}.system`,
     expected: `a name from \`dedup-planner systems\` (nearest: ${names.join(', ')}), or, in place of the name, the inputs of ${noun}`,
     example:
-      flag === undefined
+      origin.kind !== 'flag'
         ? nest(described)
         : described.map(([path, text]) => `--set ${path}=${quoteForShell(text)}`).join(' '),
     ...(suggestion !== undefined && { suggestion }),

@@ -25,6 +25,9 @@ test.each([
 
 test.each([
   ['--peak 50/s --throughput 100/s', '--peak: "50/s" is below the mean rate of 100/s'],
+  ['--peak 0.5', 'for example: --peak 3'],
+  ['--set workload.peakFactor=0.5', 'for example: --set workload.peakFactor=3'],
+  ['--set observed.deliveries=9 --set observed.unique=10', 'for example: --set observed.unique=9'],
   ['--peak 50/s', '--peak: "50/s" is a rate, but the mean rate is not set'],
   ['--peak 50/s --throughput 1/s..9/s', 'is a rate, but the mean rate is a range'],
   ['--peak 50/s --throughput 100', '--throughput: "100" has no unit'],
