@@ -155,7 +155,7 @@ function findSaving(single: Trial): { readonly batched: Trial; readonly reason: 
   const isWorse = batched.penalty > single.penalty && addsProblem(single, batched);
   const saving = isWorse ? undefined : describeSaving(single, batched);
   if (saving === undefined) return undefined;
-  return { batched, reason: `At {traffic.peakPerSecond}, a commit for each message ${saving}.` };
+  return { batched, reason: `At this load, a commit for each message ${saving}.` };
 }
 
 /** What goes wrong in a trial that lacks this input. Its ceilings are not those of the plan, so they are filled in here. */
