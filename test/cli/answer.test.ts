@@ -103,6 +103,17 @@ test('the summary gives the peak and the disk in one line', async () => {
   );
 });
 
+test.each([
+  ['--database postgres', true],
+  ['--database postgres --set horizons.outage=1h', false],
+  ['--database mongodb', false],
+  ['--database postgres --design inbox-table', false],
+])('with %s, the disk is said to leave out an outage: %s', async (flags, isLeftOut) => {
+  const { text } = await run(`plan --source kafka --throughput 9000/s ${flags}`);
+  expect(text).toMatch(/Provision [\d.]+ [GT]B of disk/);
+  expect(text.includes('an outage needs more (horizons.outage)')).toBe(isLeftOut);
+});
+
 describe('a stated value', () => {
   test('that is wrong keeps its metrics, next to the corrected plan', async () => {
     const flags = '--source sqs --database postgres --throughput 5000/s --cost aws-rds';

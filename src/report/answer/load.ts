@@ -31,6 +31,10 @@ export function isNegligible(plan: Plan): boolean {
   return (peakWriteUnits ?? commands ?? Infinity) < negligible.operations && memoryBytes < negligible.memory;
 }
 
+/** A TTL has to outlast an outage, so one is assumed for it. */
+const countsOutage = ({ figures, shortWindow }: Plan): boolean =>
+  figures.has('narrowCheck.backlogRows') || shortWindow?.assumed.includes('horizons.outage') === true;
+
 /** What to provision and, if an outage makes that much more than the usual size, why. */
 function describeSpace(
   plan: Plan,
@@ -44,7 +48,9 @@ function describeSpace(
   const medium = ` of ${diskBytes === undefined ? 'RAM' : 'disk'}${countShards(plan.profile) > 1 ? ' per shard' : ''}`;
   const outage = assumed.has('horizons.outage') ? ' in an outage' : ' after {horizons.outage} of outage';
   const peak: readonly Text[] = grows ? [': keys reach ', toBytes(dataBytes), templateText(outage, plan)] : [];
-  return ['Provision ', toBytes(space), medium, ...peak, '.'].flat();
+  const caveat: readonly Inline[] =
+    usual !== undefined && !countsOutage(plan) ? ['; an outage needs more (', { code: 'horizons.outage' }, ')'] : [];
+  return ['Provision ', toBytes(space), medium, ...peak, ...caveat, '.'].flat();
 }
 
 /** What the selected design needs of its store. */
