@@ -37,8 +37,10 @@ const program = {
   mainFields: ['module', 'main'],
   // Drivers are optional, and the two parsers load WebAssembly files from their own packages.
   external: [...Object.keys(peerDependencies), 'web-tree-sitter', 'libpg-query'],
-  // CommonJS dependencies call require() for Node's built-in modules.
-  banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
+  // CommonJS dependencies call require() for Node's built-in modules. yargs imports createRequire under its own name.
+  banner: {
+    js: "import * as nodeModule from 'node:module'; const require = nodeModule.createRequire(import.meta.url);",
+  },
 };
 
 const bundles = await Promise.all([
