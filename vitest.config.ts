@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** `.ci/run` collects JSON reports to count the tests of all tiers. */
 const report = process.env['TEST_REPORT'];
@@ -23,6 +24,15 @@ const independent = [
   '{extending,install,workflows}',
 ].map((name) => `test/${name}.integration.test.ts`);
 
+const isLong = ({ moduleId }: TestSpecification): number => Number(moduleId.includes('/test/model/soundness/'));
+
+/** Without earlier timings the smallest files run last, and those of the random services take the longest. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return (await super.sort(files)).toSorted((one, other) => isLong(other) - isLong(one));
+  }
+}
+
 export default defineConfig({
   test: {
     ...(report === undefined ? {} : { reporters: ['default', ['json', { outputFile: report }]] }),
@@ -34,6 +44,7 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     maxWorkers: '100%',
+    sequence: { sequencer: LongestFirst },
     // Transforming the sources again would take a tenth of every run.
     experimental: { fsModuleCache: true },
     coverage: { include: ['src/**'] },
