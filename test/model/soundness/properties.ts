@@ -3,13 +3,15 @@ import { renderDdl as printScript } from '../../../src/ddl/index.ts';
 import { InputError } from '../../../src/errors/input-error.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
 import { type Plan, plan, renderDdl, renderJson, renderMarkdown, renderText } from '../../../src/index.ts';
+import { chooseHeadline } from '../../../src/model/cost/headline.ts';
 import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
 import { designOf, evaluateProfile } from '../../../src/model/index.ts';
+import { estimateCost } from '../../../src/model/plan/cost-estimate.ts';
+import { configure } from '../../../src/model/recommend/configuration.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { plainText } from '../../../src/report/content.ts';
 import { describeWindow } from '../../../src/report/html/window-verdict.ts';
 import { planDocument } from '../../../src/report/json.ts';
-import { headlinePrice } from '../../../src/report/sections/cost.ts';
 import { printExact } from '../../../src/units/index.ts';
 import type { Given } from '../given.ts';
 import { type Dice, listServices, type Service } from './services.ts';
@@ -97,6 +99,19 @@ const neverShrinks: Property = ({ given, planned, dice }) => {
   );
 };
 
+/** The findings of a whole plan would take most of the time, and do not affect its price. */
+function priceOf(given: Given) {
+  const { context, choice } = configure(load(given));
+  const { profile } = context;
+  if (profile.pricing === undefined) throw new Error('the service has no prices');
+  const cost = estimateCost(context, choice.selected, profile.pricing, false);
+  return {
+    key: choice.selected.key,
+    price: chooseHeadline(profile, cost) ?? Infinity,
+    bill: cost.totalMonthly ?? Infinity,
+  };
+}
+
 /** Climbs in small steps through the rates at which instance sizes change, because a large step hides a fall. */
 const priceNeverFalls: Property = ({ given, planned, dice }) => {
   const services = listServices(given);
@@ -111,9 +126,7 @@ const priceNeverFalls: Property = ({ given, planned, dice }) => {
   const start = dice.between(1, 30_000);
   const steps = [1, 1.15, 1.3, 1.5, 1.75, 2].map((factor) => {
     const rate = write('workload.throughput', Math.round(start * factor * 10) / 10);
-    const step = planOf({ ...pinned, 'workload.throughput': rate });
-    const [price, bill] = [step.cost && headlinePrice(step, step.cost), step.cost?.totalMonthly];
-    return { rate, key: step.assessment.key, price: price ?? Infinity, bill: bill ?? Infinity };
+    return { rate, ...priceOf({ ...pinned, 'workload.throughput': rate }) };
   });
   return steps.flatMap(({ rate, key, price, bill }, index) => {
     const before = steps[index - 1];
