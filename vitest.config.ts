@@ -29,6 +29,7 @@ const isLong = ({ moduleId }: TestSpecification): number => Number(moduleId.incl
 /** Without earlier timings the smallest files run last, and those of the random services take the longest. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    // oxlint-disable-next-line unicorn/no-array-sort -- This is the method of the sequencer, not that of an array.
     return (await super.sort(files)).toSorted((one, other) => isLong(other) - isLong(one));
   }
 }
