@@ -9,6 +9,7 @@ describe('fillTemplate', () => {
     ['a {source.kind}, idempotent: {producer.idempotent}', 'a log, idempotent: no'],
     ['{no.such.figure} of {inbox.countLimit}', 'n/a of n/a'],
     ['a lease of {source.lease} on a log', 'a lease of n/a on a log'],
+    ['up to {position.rows}, or up to {inbox.countLimit}', 'up to 24 rows, or n/a'],
     ['{} { } {1} stay', '{} { } {1} stay'],
   ])('fills %s', (template, text) => {
     expect(fillTemplate(template, planFixture())).toBe(text);

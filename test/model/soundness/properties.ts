@@ -35,7 +35,7 @@ function attempt<Result>(compute: () => Result): Result | undefined {
   }
 }
 
-const tryPlan = (given: Given, how = planOf): Plan | undefined => attempt(() => how(given));
+export const tryPlan = (given: Given, how = planOf): Plan | undefined => attempt(() => how(given));
 
 /** A value in base units, as a user would type it. */
 function write(path: string, value: number | string): string {

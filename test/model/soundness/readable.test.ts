@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
+import { inputAt, inputPaths } from '../../../src/model/inputs.ts';
+import { fillRounded } from '../../../src/report/template.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
 import { findAbsurdValues, kindsInFormulas } from './absurd-values.ts';
 import { commandLines, makeExtreme, readOutput, writeProfiles } from './outputs.ts';
+import { tryPlan } from './properties.ts';
 import { Dice, drawService } from './services.ts';
 import { firstSeed, printFlags } from './suite.ts';
 
@@ -39,6 +42,25 @@ async function listFaults(given: Given, dice: Dice): Promise<readonly string[]> 
 test.each(['717121/day', '100000000/day'])('no output has an absurd value at %s', async (rate) => {
   const given = { 'source.system': 'sqs-standard', 'effect.system': 'mysql', 'workload.throughput': rate };
   expect(await listFaults(given, new Dice(1))).toEqual([]);
+});
+
+/** A random service states few choices, and a mistake in one has a text of its own. */
+const statedChoices = inputPaths.flatMap((path) => {
+  const input = inputAt(path);
+  const values = input?.kind === 'choice' ? input.choices : input?.kind === 'switch' ? ['true', 'false'] : [];
+  return values.map((value) => ({ [path]: value }));
+});
+
+test.each<Given>([
+  { 'source.system': 'kafka', 'effect.system': 'postgres', 'workload.throughput': '50/s' },
+  { 'source.system': 'sqs-standard', 'effect.system': 'dynamodb', 'outbox.relays': '2' },
+])('no stated choice gives a finding with an absurd value for %j', (service) => {
+  const plans = statedChoices.flatMap((stated) => tryPlan({ ...service, ...stated }) ?? []);
+  const texts = plans.flatMap((planned) =>
+    planned.findings.map(({ message, advice }) => fillRounded(`${message} ${advice}`, planned)),
+  );
+  expect(plans.length).toBeGreaterThan(0.9 * statedChoices.length);
+  expect(texts.flatMap((text) => findAbsurdValues(text))).toEqual([]);
 });
 
 test.each(Array.from({ length: byEffort(12, 300) }, (_, index) => firstSeed + index))(
