@@ -2,7 +2,7 @@ import type { SolveDocument } from '../documents/solve.ts';
 import { inputAt } from '../model/inputs.ts';
 import type { Solution, SolvedPoint } from '../model/explore.ts';
 import { printEstimate, printQuantity, type Unit } from '../units/index.ts';
-import { inputUnit } from './template.ts';
+import { inputText, inputUnit } from './template.ts';
 import { type Layout, wrap } from './text/wrap.ts';
 
 /** A solution in words: what the input may be, what the figure comes to there, and what both are now. */
@@ -20,7 +20,7 @@ export function renderSolution(solution: Solution, figureUnit: Unit, { width, co
     ...(reason === undefined ? [] : wrap(reason, Math.min(width, 100), 2)),
     ...new Set(ends.map((end) => `  ${at(end)}`)),
     ...(closest === undefined ? [] : [`  closest ${at(closest)}`]),
-    `  currently ${nowWords(now, value, figure, constraint.figure)}`,
+    `  currently ${nowWords(now, (amount) => inputText({ path: input, value: amount }), figure, constraint.figure)}`,
   ];
   return `${lines.join('\n')}\n`;
 }

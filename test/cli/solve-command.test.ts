@@ -82,3 +82,10 @@ describe('solve', () => {
     expect(stderr).toContain(words);
   });
 });
+
+test('solve echoes a daily throughput as it was stated', async () => {
+  const { stdout } = await runInMemory(
+    'solve workload.throughput --source sqs --throughput 717121/day --such-that inbox.bytes<=50GB'.split(' '),
+  );
+  expect(stdout).toContain('currently 717,121 msg/day:');
+});
