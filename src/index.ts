@@ -1,5 +1,5 @@
 import { Chalk } from 'chalk';
-import { type JsonSchema, jsonSchemaOf } from './documents/index.ts';
+import { type JsonSchema, jsonSchemaOf } from './documents/json-schema.ts';
 import { planSchema } from './documents/plan.ts';
 import { profileSources, readProfile } from './files/profile-files.ts';
 import { pageAsset } from './generated/page-asset.ts';

@@ -1,6 +1,7 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { documentSchemas, jsonSchemaOf } from '../src/documents/index.ts';
+import { documentSchemas } from '../src/cli/documents.ts';
+import { jsonSchemaOf } from '../src/documents/json-schema.ts';
 import { formats } from '../src/cli/formats.ts';
 import { runInMemory } from './cli/program.ts';
 

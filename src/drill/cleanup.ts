@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { StoreError } from '../connections/driver.ts';
-import { createdAt, isSpaceName, type SpaceName } from '../measure/store.ts';
+import { createdAt, isSpaceName, type SpaceName } from '../connections/scratch-name.ts';
 import type { Broker } from './brokers/broker.ts';
 import { openBroker } from './brokers/index.ts';
 import { type Closable, closeAfter } from './closing.ts';

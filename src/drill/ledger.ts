@@ -1,6 +1,6 @@
 import { replyText } from '../connections/driver.ts';
 import type { Row } from '../connections/sql-connection.ts';
-import type { SpaceName } from '../measure/store.ts';
+import type { SpaceName } from '../connections/scratch-name.ts';
 import type { Database } from './databases/database.ts';
 
 /** Why a delivery was not applied. These are keys of the JSON report. */

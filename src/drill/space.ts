@@ -1,5 +1,5 @@
 import { messageOf, StoreError } from '../connections/driver.ts';
-import { newSpaceName } from '../measure/store.ts';
+import { newSpaceName } from '../connections/scratch-name.ts';
 import type { Broker, QueueSettings } from './brokers/broker.ts';
 import { removeDrill } from './cleanup.ts';
 import type { Database } from './databases/database.ts';

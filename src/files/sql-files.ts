@@ -8,7 +8,7 @@ import { type History, readMigrations } from '../settings/table/migrations.ts';
 import { findPrintedDesign, guessRole, selectTables } from '../settings/table/select-tables.ts';
 import { listInputs } from '../settings/table/table-inputs.ts';
 import { mostBytes } from '../settings/tree.ts';
-import { unicodeText } from '../settings/unicode.ts';
+import { unicodeText } from './unicode.ts';
 
 interface SqlRequest {
   /** The values of `--table`. */

@@ -1,7 +1,7 @@
 import { type Limits, StoreError } from '../connections/driver.ts';
 import type { StoreAddress } from '../connections/store-url.ts';
 import { openStore } from './open-store.ts';
-import { createdAt, type SpaceName } from './store.ts';
+import { createdAt, type SpaceName } from '../connections/scratch-name.ts';
 
 /** What a clean-up did. */
 export interface Cleaned {

@@ -10,7 +10,7 @@ import {
 } from '../model/index.ts';
 import { isUnique, isVariable } from '../model/inputs.ts';
 import type { KeyOrder, MeasuredColumn, MeasuredIndex, TableShape } from './row-shape.ts';
-import { lengthOf } from './row-source.ts';
+import { lengthOf } from '../connections/scratch-values.ts';
 
 /** The user's own table in PostgreSQL or MySQL. None of its names, type names or predicates reach the SQL. */
 export function shapeExistingTable(table: DeclaredTable, dialect: Dialect, { order }: KeyOrder): TableShape {

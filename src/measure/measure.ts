@@ -6,7 +6,8 @@ import { openStore } from './open-store.ts';
 import type { RowShape } from './row-shape.ts';
 import { rowSource } from './row-source.ts';
 import type { StoreAddress, StoreKind } from '../connections/store-url.ts';
-import { newSpaceName, type Sizes, type SpaceName, type Store } from './store.ts';
+import { newSpaceName, type SpaceName } from '../connections/scratch-name.ts';
+import type { Sizes, Store } from './store.ts';
 
 /** What to load, and where. */
 export interface MeasureRequest {

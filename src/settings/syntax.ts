@@ -1,6 +1,6 @@
 import { settingsKinds } from '../systems/settings-registry.ts';
 import { mostBytes, type Node, refuse } from './tree.ts';
-import { unicodeText } from './unicode.ts';
+import { unicodeText } from '../files/unicode.ts';
 
 /** A settings file under the name that messages give it. */
 export interface SettingsFile {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readReferenceCases } from '../../src/cli/reference-cases.ts';
+import { readReferenceCases } from '../../src/files/reference-cases.ts';
 import type { ReferenceRun } from '../../src/documents/reference-case.ts';
 import { checkPlan, planRun } from '../../src/gate/verify.ts';
 import type { Plan } from '../../src/model/results/plan.ts';

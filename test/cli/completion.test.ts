@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { inputPaths } from '../../src/model/inputs/index.ts';
 import { commands } from '../../src/cli/commands/index.ts';
 import { complete } from '../../src/cli/completion.ts';
-import { documentSchemas } from '../../src/documents/index.ts';
+import { documentSchemas } from '../../src/cli/documents.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { runInMemory } from './program.ts';
 

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { parseBroker } from '../../src/drill/brokers/address.ts';
 import { openBroker } from '../../src/drill/brokers/index.ts';
-import { newSpaceName } from '../../src/measure/store.ts';
+import { newSpaceName } from '../../src/connections/scratch-name.ts';
 import type { Given } from '../model/given.ts';
 import { services } from '../services.ts';
 import { expectAgreement, predict } from './agreement.ts';

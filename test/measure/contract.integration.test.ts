@@ -4,7 +4,7 @@ import { openStore } from '../../src/measure/open-store.ts';
 import { Cancelled, defaultLimits, StoreError } from '../../src/connections/driver.ts';
 import { measure, type MeasureRequest } from '../../src/measure/measure.ts';
 import { rowSource } from '../../src/measure/row-source.ts';
-import { newSpaceName } from '../../src/measure/store.ts';
+import { newSpaceName } from '../../src/connections/scratch-name.ts';
 import { parseStore } from '../../src/connections/store-url.ts';
 import { measuredStores, prepareStores } from './measured-stores.ts';
 import { shapeInbox } from './tables.ts';

@@ -5,7 +5,7 @@ import { connectRedis } from '../../src/connections/redis.ts';
 import { parseStore } from '../../src/connections/store-url.ts';
 import { clean } from '../../src/measure/clean.ts';
 import { keyPrefix } from '../../src/measure/redis/entries.ts';
-import { markerText, newSpaceName } from '../../src/measure/store.ts';
+import { markerText, newSpaceName } from '../../src/connections/scratch-name.ts';
 import { runInMemory } from '../cli/program.ts';
 import { failure } from './failure.ts';
 import { measureJson } from './measure-json.ts';

@@ -7,7 +7,7 @@ import { withoutRowSize } from '../../src/measure/estimate.ts';
 import { createTable as createMysqlTable } from '../../src/measure/mysql/space.ts';
 import { createTable } from '../../src/measure/postgres/space.ts';
 import { rowSource } from '../../src/measure/row-source.ts';
-import { newSpaceName } from '../../src/measure/store.ts';
+import { newSpaceName } from '../../src/connections/scratch-name.ts';
 import { prepareTable, selectTable } from '../../src/measure/table.ts';
 import { evaluateProfile } from '../../src/model/evaluation/evaluation.ts';
 import { metricOf } from '../../src/model/tables/metric-ids.ts';

@@ -6,7 +6,7 @@ import { plan } from '../../src/model/plan/plan.ts';
 import { renderDiffMarkdown, renderDiffText } from '../../src/report/diff.ts';
 import { renderDiffJson } from '../../src/report/diff-json.ts';
 import { diffSchema } from '../../src/documents/diff.ts';
-import { jsonSchemaOf } from '../../src/documents/index.ts';
+import { jsonSchemaOf } from '../../src/documents/json-schema.ts';
 import { profileWith, snapshotOf } from '../gate/profiles.ts';
 
 const diff = (values: Readonly<Record<string, string>> = {}) =>

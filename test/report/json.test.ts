@@ -2,7 +2,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
 import { planDocument, renderJson } from '../../src/report/json.ts';
 import { planSchema } from '../../src/documents/plan.ts';
-import { type JsonSchema, jsonSchemaOf } from '../../src/documents/index.ts';
+import { type JsonSchema, jsonSchemaOf } from '../../src/documents/json-schema.ts';
 import { emptyPlan, figure, figuresById, planFixture } from './plan-fixture.ts';
 
 const validate = new Ajv2020({ strict: true, allErrors: true }).compile(jsonSchemaOf(planSchema));

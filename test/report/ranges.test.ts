@@ -6,7 +6,7 @@ import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
 import { planDocument } from '../../src/report/json.ts';
 import { renderMarkdown } from '../../src/report/design-note.ts';
 import { planSchema } from '../../src/documents/plan.ts';
-import { jsonSchemaOf } from '../../src/documents/index.ts';
+import { jsonSchemaOf } from '../../src/documents/json-schema.ts';
 import { printRounded, printRoundedTogether } from '../../src/report/content.ts';
 import { renderFullText } from '../../src/report/full-text.ts';
 import { ranged } from '../model/uncertainty/ranged-profile.ts';

@@ -5,7 +5,7 @@ import { cleanDrills } from '../../drill/cleanup.ts';
 import { type DrillObserver, runDrill } from '../../drill/drill.ts';
 import type { DrillRequest } from '../../drill/schedule.ts';
 import type { Servers } from '../../drill/servers.ts';
-import { createdAt } from '../../measure/store.ts';
+import { createdAt } from '../../connections/scratch-name.ts';
 import { parseStore } from '../../connections/store-url.ts';
 import { renderCrash, renderDrillSummary, renderDrillHeader } from '../../report/drill.ts';
 import { version } from '../../version.ts';

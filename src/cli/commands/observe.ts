@@ -13,7 +13,7 @@ import type { ObserveDocument } from '../../documents/observe.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { type FailOn, refusedFindingLevels } from '../../gate/fail-on.ts';
 import { writeValue } from '../../profile/written-value.ts';
-import { unicodeText } from '../../settings/unicode.ts';
+import { unicodeText } from '../../files/unicode.ts';
 import { version } from '../../version.ts';
 import { command, type Flag } from '../command.ts';
 import { boundedBytes } from '../../files/bounded-bytes.ts';

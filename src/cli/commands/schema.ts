@@ -1,5 +1,5 @@
-import { documentSchemas } from '../../documents/index.ts';
 import { command } from '../command.ts';
+import { documentSchemas } from '../documents.ts';
 import { exitCodes } from '../verdict.ts';
 import { createPriceSchema } from '../../profile/prices/schema.ts';
 
@@ -8,10 +8,10 @@ const names = ['profile', ...Object.keys(documentSchemas), 'prices'];
 
 /** The libraries that make a schema are loaded here only. */
 async function schemaOf(name: string): Promise<object> {
-  if (name === 'prices') return (await import('../../documents/index.ts')).jsonSchemaOf(createPriceSchema());
+  if (name === 'prices') return (await import('../../documents/json-schema.ts')).jsonSchemaOf(createPriceSchema());
   const [, load] = Object.entries(documentSchemas).find(([document]) => document === name) ?? [];
   if (load === undefined) return (await import('../../profile/json-schema.ts')).profileJsonSchema();
-  const [{ jsonSchemaOf }, document] = await Promise.all([import('../../documents/index.ts'), load()]);
+  const [{ jsonSchemaOf }, document] = await Promise.all([import('../../documents/json-schema.ts'), load()]);
   return jsonSchemaOf(document);
 }
 

@@ -2,7 +2,7 @@ import { verifyCases } from '../../gate/verify.ts';
 import { profileSources } from '../../files/profile-files.ts';
 import { command } from '../command.ts';
 import { reportFlags } from '../flags.ts';
-import { readReferenceCases } from '../reference-cases.ts';
+import { readReferenceCases } from '../../files/reference-cases.ts';
 import { report } from '../skeleton.ts';
 import { exitCodes } from '../verdict.ts';
 

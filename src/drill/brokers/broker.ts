@@ -1,4 +1,4 @@
-import type { SpaceName } from '../../measure/store.ts';
+import type { SpaceName } from '../../connections/scratch-name.ts';
 import type { BrokerAddress } from './address.ts';
 import type { BrokerConnection } from '../embedded/protocol.ts';
 import type { Delivery, OutgoingMessage } from './message.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { messageOf } from '../../connections/driver.ts';
-import { spacePrefix } from '../../measure/store.ts';
+import { spacePrefix } from '../../connections/scratch-name.ts';
 import { type Broker, type BrokerAdapter, groups, type QueueSettings } from './broker.ts';
 import { decodePayload, type Delivery, encodePayload } from './message.ts';
 import { connectNats, type NatsClient, type StreamMessage, watchErrors } from './nats-client.ts';

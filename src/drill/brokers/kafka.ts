@@ -1,5 +1,5 @@
 import { waitFor } from '../../connections/driver.ts';
-import { spacePrefix } from '../../measure/store.ts';
+import { spacePrefix } from '../../connections/scratch-name.ts';
 import type { BrokerAddress } from './address.ts';
 import { type BrokerAdapter, groups } from './broker.ts';
 import { encodePayload, findNextOffsets } from './message.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { replyText } from '../../connections/driver.ts';
 import { connectRedis, readRedisServer, type RedisConnection } from '../../connections/redis.ts';
-import { spacePrefix } from '../../measure/store.ts';
+import { spacePrefix } from '../../connections/scratch-name.ts';
 import type { BrokerAddress } from './address.ts';
 import { type BrokerAdapter, groups, type Handler, type SubscribeOptions, type Subscription } from './broker.ts';
 import { decodePayload, type Delivery, encodePayload, type Payload } from './message.ts';

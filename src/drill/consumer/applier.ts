@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { randomKey } from '../../measure/row-source.ts';
-import { createdAt } from '../../measure/store.ts';
+import { randomKey } from '../../connections/scratch-values.ts';
+import { createdAt } from '../../connections/scratch-name.ts';
 import type { Column } from '../../model/inputs.ts';
 import type { Delivery } from '../brokers/message.ts';
 import { applyClaimed } from './claim.ts';

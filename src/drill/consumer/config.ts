@@ -1,6 +1,6 @@
 import type { StoreAddress } from '../../connections/store-url.ts';
 import type { ApplicationStatement } from '../../ddl/script.ts';
-import type { SpaceName } from '../../measure/store.ts';
+import type { SpaceName } from '../../connections/scratch-name.ts';
 import type { Column } from '../../model/inputs.ts';
 import type { BrokerAddress } from '../brokers/address.ts';
 import type { QueueSettings } from '../brokers/broker.ts';

@@ -1,4 +1,4 @@
-import type { SpaceName } from '../../measure/store.ts';
+import type { SpaceName } from '../../connections/scratch-name.ts';
 import type { Delivery } from '../brokers/message.ts';
 import type { Session } from '../databases/database.ts';
 import type { ClaimEvent, SkipReason } from '../ledger.ts';

@@ -1,5 +1,5 @@
 import type { SqlConnection } from '../../connections/sql-connection.ts';
-import { createdAt, type SpaceName } from '../../measure/store.ts';
+import { createdAt, type SpaceName } from '../../connections/scratch-name.ts';
 
 /** A connection without a default schema: every statement qualifies its tables. */
 export type Session = Pick<SqlConnection, 'query' | 'close'>;

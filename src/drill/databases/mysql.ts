@@ -1,5 +1,5 @@
 import { replyText } from '../../connections/driver.ts';
-import { isSpaceName, spacePrefix } from '../../measure/store.ts';
+import { isSpaceName, spacePrefix } from '../../connections/scratch-name.ts';
 import { type SchemaCatalog, writeMarker } from './database.ts';
 
 const markerTable = 'dedup_planner_marker';

@@ -1,4 +1,4 @@
-import { isSpaceName, spacePrefix } from '../../measure/store.ts';
+import { isSpaceName, spacePrefix } from '../../connections/scratch-name.ts';
 import { type SchemaCatalog, writeMarker } from './database.ts';
 
 export const postgresCatalog: SchemaCatalog = {

@@ -1,6 +1,7 @@
 import type { RowSource, Value } from '../row-source.ts';
 import { completion, type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
-import { describeIndex, type PartSize, type Space, type SpaceName } from '../store.ts';
+import type { SpaceName } from '../../connections/scratch-name.ts';
+import { describeIndex, type PartSize, type Space } from '../store.ts';
 import { StoreError, waitFor } from '../../connections/driver.ts';
 import type { QueryResult, Row, SqlConnection } from '../../connections/sql-connection.ts';
 

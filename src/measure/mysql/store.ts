@@ -2,7 +2,8 @@ import { replyText, StoreError, waitFor } from '../../connections/driver.ts';
 import { findActiveSchemas, isBusy, startHeartbeat } from '../../connections/heartbeat.ts';
 import { preventReplication } from '../../connections/replication.ts';
 import { readServerVersion, type SqlConnection } from '../../connections/sql-connection.ts';
-import { isSpaceName, markerText, type SpaceName, spacePrefix, type Store } from '../store.ts';
+import { isSpaceName, markerText, type SpaceName, spacePrefix } from '../../connections/scratch-name.ts';
+import type { Store } from '../store.ts';
 import { createTable, mysqlSpace } from './space.ts';
 
 /** MySQL has no database comments, so the marker is the comment of this table. */

@@ -1,7 +1,8 @@
 import { laidOut } from '../../model/index.ts';
 import { completion, joinNames, type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
 import type { RowSource } from '../row-source.ts';
-import { describeIndex, type PartSize, type Space, type SpaceName } from '../store.ts';
+import type { SpaceName } from '../../connections/scratch-name.ts';
+import { describeIndex, type PartSize, type Space } from '../store.ts';
 import type { Query, SqlConnection } from '../../connections/sql-connection.ts';
 
 /** Runs a transaction in which no name can resolve to a user's table, function, type or operator. */

@@ -1,7 +1,8 @@
 import { replyText } from '../../connections/driver.ts';
 import { findActiveSchemas, startHeartbeat } from '../../connections/heartbeat.ts';
 import type { SqlConnection } from '../../connections/sql-connection.ts';
-import { isSpaceName, markerText, type SpaceName, spacePrefix, type Store } from '../store.ts';
+import { isSpaceName, markerText, type SpaceName, spacePrefix } from '../../connections/scratch-name.ts';
+import type { Store } from '../store.ts';
 import { createTable, postgresSpace, runIsolated } from './space.ts';
 
 /** PostgreSQL or PGlite. Each run has its own schema. */

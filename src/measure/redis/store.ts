@@ -1,15 +1,8 @@
 import { replyText, StoreError, waitFor } from '../../connections/driver.ts';
 import { readRedisServer, type RedisConnection } from '../../connections/redis.ts';
 import type { RowSource } from '../row-source.ts';
-import {
-  isSpaceName,
-  type Leftover,
-  markerText,
-  type Space,
-  type SpaceName,
-  spacePrefix,
-  type Store,
-} from '../store.ts';
+import { isSpaceName, markerText, type SpaceName, spacePrefix } from '../../connections/scratch-name.ts';
+import type { Leftover, Space, Store } from '../store.ts';
 import { describeEntries, keyPrefix } from './entries.ts';
 import { checkCapacity, checkSingleShard } from './preflight.ts';
 import { redisSpace, unlinkKeys } from './space.ts';

@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { isSpaceName, markerText, type SpaceName } from '../store.ts';
+import { isSpaceName, markerText, type SpaceName } from '../../connections/scratch-name.ts';
 
 /** What a run may create in its folder: its marker, the database, and what SQLite puts beside one. */
 const ownFiles = ['marker.json', 'marker.json.draft', 'inbox.db', 'inbox.db-journal', 'inbox.db-wal', 'inbox.db-shm'];

@@ -1,5 +1,5 @@
 import { InputError } from '../../errors/input-error.ts';
-import { encodingOf } from '../../settings/unicode.ts';
+import { encodingOf } from '../../files/unicode.ts';
 import { maxRecordBytes, readBytes, type StoredFile } from './file-content.ts';
 
 export const lineBreak = /\r\n?|\n/;

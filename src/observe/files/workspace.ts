@@ -12,7 +12,7 @@ import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { codeOf, StoreError } from '../../connections/driver.ts';
-import { isSpaceName, newSpaceName } from '../../measure/store.ts';
+import { isSpaceName, newSpaceName } from '../../connections/scratch-name.ts';
 
 const marker = 'observe.json';
 

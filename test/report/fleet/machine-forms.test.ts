@@ -9,7 +9,7 @@ import { renderFleetGithub } from '../../../src/report/fleet/github.ts';
 import { renderFleetJunit } from '../../../src/report/junit.ts';
 import { renderFleetSarif } from '../../../src/report/sarif.ts';
 import { checkSchema } from '../../../src/documents/check.ts';
-import { jsonSchemaOf } from '../../../src/documents/index.ts';
+import { jsonSchemaOf } from '../../../src/documents/json-schema.ts';
 import { brokenBudget, fleet, row } from '../../gate/fleet-fixture.ts';
 import { complaintsAbout } from './well-formed.ts';
 

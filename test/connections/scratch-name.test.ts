@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createdAt, isSpaceName, markerText, newSpaceName } from '../../src/measure/store.ts';
+import { createdAt, isSpaceName, markerText, newSpaceName } from '../../src/connections/scratch-name.ts';
 
 test('a new name is recognised, and says when it was made', () => {
   const name = newSpaceName(new Date('2026-06-01T12:00:00.500Z'));
