@@ -18,9 +18,9 @@ const independent = [
   'ddl/conformance/servers',
   'ddl/{claims,exactly-once,invalid-keys,queries,shapes,stated-indexes,transactions,upgrade,upgrade-in-place}',
   'ddl/kafka/operations',
-  'observe/{clickhouse,postgres,recipes,spark,trino}',
+  'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
   'page/*',
-  'settings/table/replay',
+  'tools/settings/table/replay',
   '{extending,install,workflows}',
 ].map((name) => `test/${name}.integration.test.ts`);
 

@@ -99,14 +99,14 @@ async function measureAccuracy() {
   const bundle = join(folder, 'trials.mjs');
   await build({
     absWorkingDir: root,
-    entryPoints: ['test/observe/trials.ts'],
+    entryPoints: ['test/tools/observe/trials.ts'],
     outfile: bundle,
     bundle: true,
     format: 'esm',
     platform: 'node',
     banner: { js: "import{createRequire as r}from'node:module';const require=r(import.meta.url);" },
   });
-  /** @type {typeof import('../test/observe/trials.ts')} */
+  /** @type {typeof import('../test/tools/observe/trials.ts')} */
   const { ours, naive, qualityOf, rarelySeen, shapes } = await import(pathToFileURL(bundle).href);
   const percent = (/** @type {number} */ value) => `${(100 * value).toFixed(1)}%`;
   console.log('\nlog                    window      bias    ±  coverage   naive bias  coverage');

@@ -46,7 +46,7 @@ const program = {
 const bundles = await Promise.all([
   build({ ...program, entryPoints: { cli: 'src/cli/main.ts' }, plugins: [coreChunk('src/cli/run.ts')] }),
   // Built separately, so that it does not load the planner.
-  build({ ...program, entryPoints: { 'drill-consumer': 'src/drill/consumer-program.ts' } }),
+  build({ ...program, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
 ]);
 
 /** @type {string[]} */

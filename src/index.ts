@@ -13,7 +13,7 @@ import { renderPage } from './report/html/page.ts';
 import { renderJson as renderJsonAs } from './report/json.ts';
 import { renderText as renderTextOn } from './report/text.ts';
 import type { Settings } from './library/settings.ts';
-import { refuseConflicts, selectVariant } from './settings/select-variant.ts';
+import { refuseConflicts, selectVariant } from './tools/settings/select-variant.ts';
 import { version } from './version.ts';
 
 export {
@@ -65,7 +65,7 @@ export type { DdlDialect, DdlFile } from './ddl/index.ts';
 export type { DdlOptions } from './ddl/schema.ts';
 export type { DdlTarget } from './ddl/targets.ts';
 export type { DiffDocument } from './documents/diff.ts';
-export type { SettingsDocument } from './documents/settings.ts';
+export type { SettingsDocument } from './tools/settings/document.ts';
 export type { SolveDocument } from './documents/solve.ts';
 export type { SweepDocument } from './documents/sweep.ts';
 export type { FigureId } from './generated/ids.ts';

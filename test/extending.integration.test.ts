@@ -78,12 +78,12 @@ export const renderTelegram = ({ recommendation }: Plan) => \`\${recommendation.
     ],
   },
   {
-    file: 'src/settings/readers/tape.ts',
+    file: 'src/tools/settings/readers/tape.ts',
     text: `import { readProperties } from './properties.ts';
 export const readTape = (text: string, file: string) => readProperties(text.replaceAll('~', '='), file);`,
     lines: [
       [
-        'src/settings/syntax.ts',
+        'src/tools/settings/syntax.ts',
         "  redis: {\n    title: 'redis.conf'",
         "  tape: { title: 'punched tape', endings: ['tape'], read: async (text, file) => (await import('./readers/tape.ts')).readTape(text, file) },",
       ],

@@ -1,7 +1,7 @@
 // Compares the MongoDB size model with the blocks that a collection uses, after it has filled and after one turnover.
 import { parseArgs } from 'node:util';
 import { MongoClient } from 'mongodb';
-import { prepareTable } from '../../src/measure/table.ts';
+import { prepareTable } from '../../src/tools/measure/table.ts';
 import { evaluateProfile, plainTable } from '../../src/model/index.ts';
 import { type Profile, sumOf } from '../../src/model/inputs.ts';
 import { loadProfile } from '../../src/profile/index.ts';

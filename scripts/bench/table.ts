@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { connectPostgres } from '../../src/connections/postgres.ts';
-import { parseStore } from '../../src/connections/store-url.ts';
-import { findMedian } from '../../src/settings/table/live/catalog.ts';
-import { readDatabase } from '../../src/settings/table/live/read-database.ts';
+import { connectPostgres } from '../../src/tools/connections/postgres.ts';
+import { parseStore } from '../../src/tools/connections/store-url.ts';
+import { findMedian } from '../../src/tools/settings/table/live/catalog.ts';
+import { readDatabase } from '../../src/tools/settings/table/live/read-database.ts';
 
 const address = parseStore(process.argv[2] ?? '', process.env, '--from');
 const schema = `dedup_bench_${randomBytes(6).toString('hex')}`;

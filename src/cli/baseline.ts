@@ -4,7 +4,7 @@ import { displayName, readProfile } from '../files/profile-files.ts';
 import { type Baseline, noBaseline } from '../gate/index.ts';
 import type { PlanOptions, PlanSnapshot } from '../model/index.ts';
 import { type FlagValue, InputError, type ProfileSources } from '../profile/index.ts';
-import type { SettingsLayer } from '../settings/index.ts';
+import type { SettingsLayer } from '../tools/settings/index.ts';
 import type { DirectoryPair } from './baseline-directory.ts';
 import type { Io } from './io.ts';
 import { type OperandOptions, type OperandText, parseOperand, readOperandText } from './operand.ts';

@@ -14,7 +14,7 @@ import {
 import { type FleetFinding, type FleetRow, type Gate, type Plan, plan, type ProfileChange } from '../model/index.ts';
 import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../profile/index.ts';
 import { snapshotPlan } from '../report/snapshot.ts';
-import type { SettingsFinding } from '../settings/index.ts';
+import type { SettingsFinding } from '../tools/settings/index.ts';
 import { type BaselineSource, type Counterpart, markNew } from './baseline.ts';
 import type { FleetMember } from './fleet-files.ts';
 import type { Io } from './io.ts';

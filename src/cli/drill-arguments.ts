@@ -1,11 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
-import type { BrokerAddress } from '../drill/brokers/address.ts';
-import { type CauseName, causeNames, causes } from '../drill/causes.ts';
-import { getDialect } from '../drill/databases/index.ts';
-import { extractDesign } from '../drill/design.ts';
-import type { DrillRequest } from '../drill/schedule.ts';
-import type { Servers } from '../drill/servers.ts';
+import type { BrokerAddress } from '../tools/drill/brokers/address.ts';
+import { type CauseName, causeNames, causes } from '../tools/drill/causes.ts';
+import { getDialect } from '../tools/drill/databases/index.ts';
+import { extractDesign } from '../tools/drill/design.ts';
+import type { DrillRequest } from '../tools/drill/schedule.ts';
+import type { Servers } from '../tools/drill/servers.ts';
 import { InputError } from '../errors/input-error.ts';
 import { plan as createPlan, type Plan } from '../model/index.ts';
 import { choice } from '../model/inputs.ts';

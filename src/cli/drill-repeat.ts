@@ -1,6 +1,6 @@
-import { splitBootstrapList } from '../drill/brokers/address.ts';
+import { splitBootstrapList } from '../tools/drill/brokers/address.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
-import type { DrillRequest } from '../drill/schedule.ts';
+import type { DrillRequest } from '../tools/drill/schedule.ts';
 import type { DrillArguments } from './drill-arguments.ts';
 import { profileFlags, workloadFlags } from './flags.ts';
 

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { type Fault, InputError, isProfile } from '../profile/index.ts';
-import type { SettingsVariant } from '../settings/index.ts';
+import type { SettingsVariant } from '../tools/settings/index.ts';
 import { displayName, readProfile } from '../files/profile-files.ts';
 import type { Io } from './io.ts';
 import { labelSource, readOperands } from './settings-files.ts';

@@ -1,11 +1,11 @@
-import type { DrillDocument } from '../documents/drill.ts';
+import type { DrillDocument } from '../tools/drill/document.ts';
 import type { Verification } from '../documents/verify.ts';
-import type { ObserveDocument } from '../documents/observe.ts';
-import type { SettingsDocument } from '../documents/settings.ts';
+import type { ObserveDocument } from '../tools/observe/document.ts';
+import type { SettingsDocument } from '../tools/settings/document.ts';
 import type { DirectoryDiff, Fleet, Gate, Plan, PlanDiff, RuleDescription } from '../model/index.ts';
 import type { Sensitivity, Solution, Sweep } from '../model/explore.ts';
-import type { Comparison } from '../measure/comparison.ts';
-import type { Measurement } from '../measure/measure.ts';
+import type { Comparison } from '../tools/measure/comparison.ts';
+import type { Measurement } from '../tools/measure/measure.ts';
 import type { DdlOptions } from '../ddl/schema.ts';
 import type { DdlTarget } from '../ddl/targets.ts';
 import { renderText } from '../report/text.ts';
@@ -93,10 +93,10 @@ export const formats: Readonly<Record<string, Format>> = {
       sweep: async () => (await import('../report/sweep/index.ts')).sweepFormats.text,
       sensitivity: async () => (await import('../report/sensitivity.ts')).sensitivityFormats.text,
       measure: measurement('text'),
-      drill: async () => (await import('../report/drill.ts')).drillFormats.text,
+      drill: async () => (await import('../tools/drill/report.ts')).drillFormats.text,
       verify: async () => (await import('../report/verification.ts')).verificationFormats.text,
-      observe: async () => (await import('../report/observe/index.ts')).observeFormats.text,
-      settings: async () => (await import('../report/settings.ts')).renderSettingsText,
+      observe: async () => (await import('../tools/observe/report/index.ts')).observeFormats.text,
+      settings: async () => (await import('../tools/settings/report.ts')).renderSettingsText,
       systems: () =>
         import('../report/catalogue.ts').then(
           ({ renderSystem, renderSystems }) =>
@@ -160,10 +160,10 @@ export const formats: Readonly<Record<string, Format>> = {
       sweep: async () => (await import('../report/sweep/index.ts')).sweepFormats.json,
       sensitivity: async () => (await import('../report/sensitivity.ts')).sensitivityFormats.json,
       measure: measurement('json'),
-      drill: async () => (await import('../report/drill.ts')).drillFormats.json,
+      drill: async () => (await import('../tools/drill/report.ts')).drillFormats.json,
       verify: async () => (await import('../report/verification.ts')).verificationFormats.json,
-      observe: async () => (await import('../report/observe/index.ts')).observeFormats.json,
-      settings: async () => (await import('../report/settings.ts')).renderSettingsJson,
+      observe: async () => (await import('../tools/observe/report/index.ts')).observeFormats.json,
+      settings: async () => (await import('../tools/settings/report.ts')).renderSettingsJson,
       systems: () =>
         import('../report/catalogue.ts').then(
           ({ renderSystemsJson }) =>
@@ -195,10 +195,10 @@ export const formats: Readonly<Record<string, Format>> = {
       sweep: async () => (await import('../report/sweep/index.ts')).sweepFormats.markdown,
       sensitivity: async () => (await import('../report/sensitivity.ts')).sensitivityFormats.markdown,
       measure: measurement('markdown'),
-      drill: async () => (await import('../report/drill.ts')).drillFormats.markdown,
+      drill: async () => (await import('../tools/drill/report.ts')).drillFormats.markdown,
       verify: async () => (await import('../report/verification.ts')).verificationFormats.markdown,
-      observe: async () => (await import('../report/observe/index.ts')).observeFormats.markdown,
-      settings: async () => (await import('../report/settings.ts')).renderSettingsMarkdown,
+      observe: async () => (await import('../tools/observe/report/index.ts')).observeFormats.markdown,
+      settings: async () => (await import('../tools/settings/report.ts')).renderSettingsMarkdown,
     },
   },
   html: {
@@ -212,7 +212,7 @@ export const formats: Readonly<Record<string, Format>> = {
               renderPage(plan, { asset: pageAsset, version, ...(gate && { gate }) }),
         ),
       observe: () =>
-        Promise.all([import('../report/observe/page.ts'), import('../generated/page-asset.ts')]).then(
+        Promise.all([import('../tools/observe/report/page.ts'), import('../generated/page-asset.ts')]).then(
           ([{ renderObservePage }, { pageAsset }]) =>
             (document) =>
               renderObservePage(document, pageAsset),
@@ -238,7 +238,7 @@ export const formats: Readonly<Record<string, Format>> = {
     endings: ['xml'],
     of: {
       check: async () => (await import('../report/junit.ts')).renderFleetJunit,
-      drill: async () => (await import('../report/drill.ts')).drillFormats.junit,
+      drill: async () => (await import('../tools/drill/report.ts')).drillFormats.junit,
       verify: async () => (await import('../report/verification.ts')).verificationFormats.junit,
     },
   },
@@ -247,7 +247,7 @@ export const formats: Readonly<Record<string, Format>> = {
     endings: [],
     of: {
       check: async () => (await import('../report/fleet/github.ts')).renderFleetGithub,
-      settings: async () => (await import('../report/settings.ts')).renderSettingsGithub,
+      settings: async () => (await import('../tools/settings/report.ts')).renderSettingsGithub,
     },
   },
   sarif: {
@@ -260,7 +260,7 @@ export const formats: Readonly<Record<string, Format>> = {
             (fleet, { version }) =>
               renderFleetSarif(fleet, version),
         ),
-      settings: async () => (await import('../report/settings.ts')).renderSettingsSarif,
+      settings: async () => (await import('../tools/settings/report.ts')).renderSettingsSarif,
     },
   },
   sql: {
@@ -279,7 +279,7 @@ export const formats: Readonly<Record<string, Format>> = {
 
 function measurement(form: 'text' | 'json' | 'markdown'): () => Promise<Renderer<Documents['measure']>> {
   return async () => {
-    const { measurementFormats } = await import('../report/measure.ts');
+    const { measurementFormats } = await import('../tools/measure/report.ts');
     return ({ comparison, day }, layout) => measurementFormats[form](comparison, { ...layout, day });
   };
 }

@@ -1,5 +1,5 @@
-import { type Columns, dateOrders } from '../observe/columns.ts';
-import { parseCondition } from '../observe/row-filter.ts';
+import { type Columns, dateOrders } from '../tools/observe/columns.ts';
+import { parseCondition } from '../tools/observe/row-filter.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { readWholeNumber } from './numbers.ts';
 

@@ -23,7 +23,7 @@ export async function loadWithNativeSettings(
   const { flags = [] } = request;
   if (!flags.some(isNative)) return loadProfile(request, sources);
   rejectRepeats(flags);
-  const { convertSettings } = await import('../settings/native/convert.ts');
+  const { convertSettings } = await import('../tools/settings/native/convert.ts');
   const own = flags.filter((flag) => !isNative(flag));
   const stated = readStatedInputs({ ...request, flags: own }, sources);
   const { values, context, unset, notes } = convertSettings(flags.filter(isNative), stated);

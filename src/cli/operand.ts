@@ -3,7 +3,7 @@ import { readSavedPlan } from '../gate/index.ts';
 import { assessProtection, plan, type PlanOptions, type PlanSnapshot } from '../model/index.ts';
 import { type FlagValue, InputError, loadProfile, type ProfileSources, type ProfileText } from '../profile/index.ts';
 import { snapshotPlan, snapshotSavedPlan } from '../report/snapshot.ts';
-import type { SettingsLayer } from '../settings/index.ts';
+import type { SettingsLayer } from '../tools/settings/index.ts';
 import type { Io } from './io.ts';
 
 /** What `diff` and `--baseline` take: the text of a profile or saved plan, or a preset. */

@@ -1,4 +1,4 @@
-import { Cancelled } from '../connections/driver.ts';
+import { Cancelled } from '../tools/connections/driver.ts';
 import { InputError } from '../errors/input-error.ts';
 import { version } from '../version.ts';
 import { completionRequest } from './command.ts';

@@ -1,13 +1,13 @@
-import { isDatabaseUrl } from '../connections/database-url.ts';
-import { readSettingsSources, type SettingsSources } from '../files/settings-sources.ts';
+import { isDatabaseUrl } from '../tools/connections/database-url.ts';
+import { readSettingsSources, type SettingsSources } from '../tools/settings/files/settings-sources.ts';
 import type { Profile } from '../model/inputs.ts';
-import type { SettingsVariant } from '../settings/index.ts';
-import { selectVariant } from '../settings/select-variant.ts';
+import type { SettingsVariant } from '../tools/settings/index.ts';
+import { selectVariant } from '../tools/settings/select-variant.ts';
 import type { Io } from './io.ts';
 import { Progress } from './progress.ts';
 
-export { labelSource } from '../connections/database-url.ts';
-export { refuseConflicts } from '../settings/select-variant.ts';
+export { labelSource } from '../tools/connections/database-url.ts';
+export { refuseConflicts } from '../tools/settings/select-variant.ts';
 
 /** Reads the configuration files named on the command line, and shows progress. */
 export function readOperands(

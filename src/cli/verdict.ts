@@ -1,5 +1,5 @@
-import type { DrillDocument } from '../documents/drill.ts';
-import { hasFailed } from '../drill/failure.ts';
+import type { DrillDocument } from '../tools/drill/document.ts';
+import { hasFailed } from '../tools/drill/failure.ts';
 
 /** What the exit code of a run says; the numbers are documented and do not change. */
 export const exitCodes = {

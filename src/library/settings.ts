@@ -1,5 +1,5 @@
-import type { SettingsDocument } from '../documents/settings.ts';
-import type { SettingsReading } from '../settings/index.ts';
+import type { SettingsDocument } from '../tools/settings/document.ts';
+import type { SettingsReading } from '../tools/settings/index.ts';
 import { version } from '../version.ts';
 
 /** Configuration files that were read. Pass this to `loadProfile` to plan with them. */
@@ -19,8 +19,8 @@ export async function readSettings(
   paths: string | readonly string[],
   { cwd = process.cwd(), tables = [] }: { readonly cwd?: string; readonly tables?: readonly string[] } = {},
 ): Promise<Settings> {
-  const { readSettingsSources } = await import('../files/settings-sources.ts');
-  const { settingsDocument } = await import('../report/settings.ts');
+  const { readSettingsSources } = await import('../tools/settings/files/settings-sources.ts');
+  const { settingsDocument } = await import('../tools/settings/report.ts');
   const { reading, unread } = await readSettingsSources([paths].flat(), {
     cwd,
     tables,

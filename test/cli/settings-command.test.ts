@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { folderWith } from './folder.ts';
 import { runInMemory } from './program.ts';
 
-const casesFolder = fileURLToPath(new URL('../settings/cases', import.meta.url));
+const casesFolder = fileURLToPath(new URL('../tools/settings/cases', import.meta.url));
 const terraform = join(casesFolder, '08-terraform-sqs-lambda');
 
 const twoQueues = `resource "aws_sqs_queue" "orders" {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { extractDesign } from '../../src/drill/design.ts';
+import { extractDesign } from '../../src/tools/drill/design.ts';
 import { runInMemory } from '../cli/program.ts';
 import { logPlan, queuePlan } from './plans.ts';
 import { writeFiles } from './write-files.ts';

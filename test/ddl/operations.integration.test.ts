@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { renderDdl } from '../../src/ddl/index.ts';
-import { createSubscription } from '../connections/subscriber.ts';
+import { createSubscription } from '../tools/connections/subscriber.ts';
 import { isListedAsInvalid } from './conformance/sql.ts';
 import { day, hour, install, printTime } from './database.ts';
 import { logPlan, queuePlan, unnumberedPlan } from './plans.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Plan, renderDdl } from '../../src/index.ts';
-import { planTable } from '../settings/table/plan-table.ts';
+import { planTable } from '../tools/settings/table/plan-table.ts';
 import { planPreset } from './plans.ts';
 
 const printOutbox = (plan: Plan): string => /CREATE TABLE outbox [^;]+;/.exec(renderDdl(plan, 'postgres'))?.[0] ?? '';

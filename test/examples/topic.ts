@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import { afterAll, expect } from 'vitest';
-import { startJava } from '../drill/kafka/java.ts';
+import { startJava } from '../tools/drill/kafka/java.ts';
 import { services } from '../services.ts';
 
 export const broker = new URL(services.kafka).host;

@@ -4,8 +4,8 @@ import type { Browser, Page } from 'playwright-core';
 import * as v from 'valibot';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startBrowser } from './browser.ts';
-import { csvOf, eventsOf } from '../observe/events.ts';
-import { generateLog } from '../observe/generated-log.ts';
+import { csvOf, eventsOf } from '../tools/observe/events.ts';
+import { generateLog } from '../tools/observe/generated-log.ts';
 import { folderWith } from '../cli/folder.ts';
 import { openAnswer, openPlan } from './opened-page.ts';
 

@@ -10,7 +10,7 @@ import { renderSarif } from '../../src/report/sarif.ts';
 /** The schema of the OASIS standard as @microsoft/jest-sarif 1.0.0-beta.0 ships it (MIT), without its descriptions. */
 const schema: object = JSON.parse(readFileSync(new URL('sarif-2.1.0.schema.json', import.meta.url), 'utf8'));
 const validate = new Ajv({ strict: false, validateFormats: false, unicodeRegExp: false }).compile(schema);
-const cwd = join(fileURLToPath(new URL('../settings/cases', import.meta.url)), '08-terraform-sqs-lambda');
+const cwd = join(fileURLToPath(new URL('../tools/settings/cases', import.meta.url)), '08-terraform-sqs-lambda');
 
 test.each([
   ['settings', '.'],

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { dateOrders, splitColumnLists } from '../../observe/columns.ts';
-import { printCount } from '../../observe/notes.ts';
-import { countRepeatsSetAside, listSkipped } from '../../observe/set-aside.ts';
-import { type LogReading, usualWindows } from '../../observe/summary.ts';
-import { dialectNamed, dialectNames } from '../../observe/dialects.ts';
-import { findQueryWindow, observationOf } from '../../observe/estimate.ts';
-import { profileValues } from '../../observe/profile-values.ts';
-import { summaryQuery } from '../../observe/query.ts';
-import { hasRepeatedLines, repeatedLinesWarning } from '../../observe/repeated-lines.ts';
-import type { ObserveDocument } from '../../documents/observe.ts';
+import { dateOrders, splitColumnLists } from '../../tools/observe/columns.ts';
+import { printCount } from '../../tools/observe/notes.ts';
+import { countRepeatsSetAside, listSkipped } from '../../tools/observe/set-aside.ts';
+import { type LogReading, usualWindows } from '../../tools/observe/summary.ts';
+import { dialectNamed, dialectNames } from '../../tools/observe/dialects.ts';
+import { findQueryWindow, observationOf } from '../../tools/observe/estimate.ts';
+import { profileValues } from '../../tools/observe/profile-values.ts';
+import { summaryQuery } from '../../tools/observe/query.ts';
+import { hasRepeatedLines, repeatedLinesWarning } from '../../tools/observe/repeated-lines.ts';
+import type { ObserveDocument } from '../../tools/observe/document.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { type FailOn, refusedFindingLevels } from '../../gate/fail-on.ts';
 import { writeValue } from '../../profile/written-value.ts';
@@ -225,7 +225,7 @@ async function readingOf(
   io: Io,
 ): Promise<LogReading> {
   if (args.summary !== undefined) {
-    const { readSummary } = await import('../../observe/summary-file.ts');
+    const { readSummary } = await import('../../tools/observe/summary-file.ts');
     return { summary: readSummary(args.summary, await summaryText(args.summary, io)), notes: [] };
   }
   const [first = ''] = logs;
@@ -234,7 +234,7 @@ async function readingOf(
   const bar = new ProgressBar(io, 'events');
   try {
     if (isServer(first)) {
-      const { readTable } = await import('../../observe/postgres.ts');
+      const { readTable } = await import('../../tools/observe/postgres.ts');
       const table = needed('table', args.table, 'the table that holds the log', 'inbox_log');
       const timeout = readQuantity(args.timeout ?? '10 min', {
         name: 'timeout',
@@ -245,7 +245,7 @@ async function readingOf(
       const request = { address: first, env: io.env, table, columns, options, zone: zoneOf(args.zone) };
       return await readTable({ ...request, timeoutMilliseconds: 1000 * timeout, signal: cancel.signal });
     }
-    const { readFiles } = await import('../../observe/read-files.ts');
+    const { readFiles } = await import('../../tools/observe/read-files.ts');
     const memory = readQuantity(args.memory ?? '1 GB', {
       name: 'memory',
       unit: 'B',

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { afterAll, expect, onTestFinished } from 'vitest';
-import { startJava } from '../../drill/kafka/java.ts';
+import { startJava } from '../../tools/drill/kafka/java.ts';
 import { services } from '../../services.ts';
 
 const java = startJava(new URL('Client.java', import.meta.url).href, [new URL(services.kafka).host]);

@@ -1,0 +1,141 @@
+import { InputError } from '../../errors/input-error.ts';
+import { parseTls, type TlsSettings } from './tls.ts';
+
+/** The engines that can be measured. */
+export type StoreKind = 'pglite' | 'postgres' | 'mysql' | 'redis' | 'sqlite';
+
+/** A store as `--store` names it. */
+export interface StoreAddress {
+  readonly kind: StoreKind;
+  /** What the driver gets; may hold credentials and is never printed. */
+  readonly url: string;
+  /** How the store is called in output: scheme, host, port and database, and nothing else of the address. */
+  readonly label: string;
+  /** Texts that must not be printed, longest first. */
+  readonly secrets: readonly string[];
+  readonly tls?: TlsSettings;
+}
+
+const kinds: Readonly<Record<string, StoreKind>> = {
+  'postgres:': 'postgres',
+  'postgresql:': 'postgres',
+  'mysql:': 'mysql',
+  'mariadb:': 'mysql',
+  'redis:': 'redis',
+  'rediss:': 'redis',
+  'valkey:': 'redis',
+  'valkeys:': 'redis',
+};
+
+/** Where a store is named, and which of them is of use there. */
+const places = {
+  '--store': {
+    takes: ['pglite', 'postgres', 'mysql', 'redis', 'sqlite'],
+    expected: 'pglite, postgres://user@host/database, mysql://user@host, redis://host or sqlite:FILE',
+  },
+  // The effect and the dedup record must share a transaction.
+  '--database': {
+    takes: ['pglite', 'postgres', 'mysql'],
+    expected: 'pglite, postgres://user@host/database or mysql://user@host',
+  },
+  '--from': { takes: ['postgres', 'mysql'], expected: 'postgres://user@host/database or mysql://user@host/database' },
+  LOG: { takes: ['postgres'], expected: 'postgres://user@host/database' },
+} as const satisfies Record<string, { readonly takes: readonly StoreKind[]; readonly expected: string }>;
+
+/**
+ * Reads the address of a store.
+ * @throws InputError for an unknown scheme or an address that is no URL; the message holds no part of the address but
+ * its scheme, since anything else may be a password.
+ */
+export function parseStore(
+  text: string,
+  env: Readonly<Record<string, string | undefined>> = {},
+  place: keyof typeof places = '--store',
+): StoreAddress {
+  const { takes, expected }: { readonly takes: readonly StoreKind[]; readonly expected: string } = places[place];
+  const refused = (message: string): InputError =>
+    new InputError([{ place, message, expected: `${expected}; percent-encode special characters in the password` }]);
+  if (text === 'pglite') return { kind: 'pglite', url: text, label: 'PGlite, in this process', secrets: [] };
+  if (text.startsWith('sqlite:') && takes.includes('sqlite')) {
+    const file = text.slice('sqlite:'.length);
+    if (file !== '') return { kind: 'sqlite', url: file, label: text, secrets: [] };
+  }
+  const scheme = /^[a-z][a-z0-9+.-]*:/i.exec(text)?.[0].toLowerCase() ?? '';
+  const kind = kinds[scheme];
+  if (kind === undefined || !takes.includes(kind)) {
+    throw refused(scheme === '' ? 'the URL has no scheme' : `unsupported URL scheme "${scheme}"`);
+  }
+  let url: URL;
+  try {
+    url = new URL(text);
+  } catch {
+    throw refused(`invalid URL after "${scheme}"`);
+  }
+  // With an @ after the host, or a fragment, the host that was read is the beginning of an unescaped password.
+  if (url.hash !== '' || /@/.test(url.pathname + url.search)) {
+    throw refused(`invalid URL after "${scheme}"`);
+  }
+  const path = url.pathname === '/' ? '' : url.pathname;
+  if (/[&;][\w-]+=/.test(path)) throw refused('URL parameters must start with "?"');
+  const secrets = secretsOf(url, env);
+  const secureScheme = scheme === 'rediss:' || scheme === 'valkeys:';
+  const tls = kind === 'postgres' ? parsePostgresTls(url, env, place) : parseTls(url, { place, secureScheme });
+  return {
+    kind,
+    url: kind === 'mysql' ? `mysql:${text.slice(scheme.length)}` : text.replace(/^valkey/i, 'redis'),
+    label: `${scheme}//${url.host}${path}`,
+    secrets,
+    ...(tls !== undefined && { tls }),
+  };
+}
+
+/** As in libpq, the PGSSL variables supply what the URL leaves out. */
+function parsePostgresTls(
+  url: URL,
+  env: Readonly<Record<string, string | undefined>>,
+  place: string,
+): TlsSettings | undefined {
+  const inUrl = parseTls(new URL(url), { place }) !== undefined;
+  if (!inUrl && !env['PGSSLMODE']) return undefined;
+  const defaults = ['sslrootcert', 'sslcert', 'sslkey', ...(inUrl ? [] : ['sslmode'])].flatMap(
+    (name): [string, string][] => {
+      const value = env[`PG${name.toUpperCase()}`];
+      return value ? [[name, value]] : [];
+    },
+  );
+  const merged = new URL(url);
+  merged.search = new URLSearchParams([...defaults, ...url.searchParams]).toString();
+  return parseTls(merged, { place: inUrl ? place : 'PGSSLMODE' });
+}
+
+function secretsOf(url: URL, env: Readonly<Record<string, string | undefined>>): readonly string[] {
+  const inQuery = [...url.searchParams].flatMap(([name, value]) =>
+    /pass|secret|token|key/i.test(name) ? [value] : [],
+  );
+  // The PostgreSQL driver takes a password from the environment when the address has none.
+  const found = [url.password, ...inQuery, env['PGPASSWORD'] ?? ''].flatMap((text) => [
+    text,
+    decoded(text),
+    encodeURIComponent(decoded(text)),
+  ]);
+  return [...new Set(found)].filter((text) => text !== '').toSorted((a, b) => b.length - a.length);
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** A text of a driver without credentials and on one line. Shorter secrets than this would blank out ordinary words. */
+const SHORTEST_SECRET = 4;
+
+export function redact(text: string, { secrets }: Pick<StoreAddress, 'secrets'>): string {
+  let redacted = text.replaceAll(/:\/\/[^/\s@]*@/g, '://***@').replaceAll(/\s+/g, ' ');
+  for (const secret of secrets) {
+    if (secret.length >= SHORTEST_SECRET) redacted = redacted.replaceAll(secret, '***');
+  }
+  return redacted;
+}

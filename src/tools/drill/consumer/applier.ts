@@ -1,0 +1,154 @@
+import { randomUUID } from 'node:crypto';
+import { randomKey } from '../../connections/scratch-values.ts';
+import { createdAt } from '../../connections/scratch-name.ts';
+import type { Column } from '../../../model/inputs.ts';
+import type { Delivery } from '../brokers/message.ts';
+import { applyClaimed } from './claim.ts';
+import type { Application, ConsumerConfig } from './config.ts';
+import type { Hooks } from './hooks.ts';
+import type { Pool } from './pool.ts';
+import { applyMessage, type ApplyOutcome, execute, isTransient, type Values } from './transaction.ts';
+
+export interface ApplyResult {
+  readonly outcome: ApplyOutcome;
+  /** The offset to continue from, if it is not the next one. */
+  readonly seekTo?: number;
+}
+
+/** A consumer's offsets in one partition. */
+interface Cursor {
+  applied: number;
+  /** The last record delivered, applied or not. */
+  last: number;
+  previous: number;
+}
+
+/** Above every message number, so that the key of a resend collides with no other key. */
+const resendKeyOffset = 100_000_000;
+
+/** A retried record keeps its predecessor. */
+function advance(cursor: Cursor, offset: number): void {
+  if (offset === cursor.last) return;
+  cursor.previous = cursor.last;
+  cursor.last = offset;
+}
+
+type Offsets = NonNullable<Application['offsets']>;
+
+/** As text, the position before the first record is empty, and sequence numbers start at 1. */
+function writePosition({ isNumeric }: Offsets, partition: number, offset: number, previous: number): Values {
+  if (isNumeric) return { partition_number: partition, offset, previous };
+  const write = (value: number): string => (value < 0 ? '' : String(value + 1));
+  return { shard_id: String(partition), offset: write(offset), previous: write(previous) };
+}
+
+/** Applies the messages of one queue or topic, and tracks its stored offsets. */
+export class Applier {
+  readonly #config: ConsumerConfig;
+  readonly #pool: Pool;
+  readonly #constants: Values;
+  readonly #cursors = new Map<number, Cursor>();
+
+  constructor(config: ConsumerConfig, pool: Pool, topic: string) {
+    this.#config = config;
+    this.#pool = pool;
+    const time = createdAt(config.schema);
+    const eventTime = { event_time: time.toISOString(), event_time_epoch: time.getTime() / 1000 };
+    // A drill never recreates or truncates a topic, so its name identifies the log and every offset is in range.
+    const log = { topic, log_id: topic, first_offset: 0, end_offset: Number.MAX_SAFE_INTEGER };
+    this.#constants = { amount: 1, handler: 'drill', consumer_group: 'drill', ...eventTime, ...log };
+  }
+
+  /** After a rebalance, the stored offsets must be read again. */
+  resetOffsets(): void {
+    this.#cursors.clear();
+  }
+
+  /** Moves past a failed record without applying it, like a client that only logs errors. */
+  async #skip({ position }: Delivery): Promise<void> {
+    const { offsets } = this.#config.application;
+    if (offsets !== undefined && position !== undefined)
+      advance(await this.#loadCursor(offsets, position.partition), position.offset);
+  }
+
+  async apply(delivery: Delivery, hooks: Hooks): Promise<ApplyResult> {
+    try {
+      return await this.#apply(delivery, hooks);
+    } catch (error) {
+      if (isTransient(error)) return { outcome: 'transaction ended' };
+      throw error;
+    }
+  }
+
+  async #apply(delivery: Delivery, hooks: Hooks): Promise<ApplyResult> {
+    const { application } = this.#config;
+    const { offsets, claims } = application;
+    const { work, crashPoint } = hooks;
+    const values = { ...this.#constants, account: delivery.message, ...this.#createKey(delivery) };
+    if (claims !== undefined) {
+      const attempt = { ...values, claim_token: this.#encode('uuid', randomUUID()) };
+      return { outcome: await applyClaimed(this.#pool, claims, application.transaction, attempt, hooks) };
+    }
+    if (!(await work())) {
+      await this.#skip(delivery);
+      return { outcome: 'failed' };
+    }
+    if (offsets === undefined || delivery.position === undefined) {
+      return { outcome: await applyMessage(this.#pool, application, values, crashPoint) };
+    }
+    const { partition, offset } = delivery.position;
+    const cursor = await this.#loadCursor(offsets, partition);
+    if (offset <= cursor.applied) return { outcome: 'position passed' };
+    // The broker's committed offset may be ahead of the stored one, and the stored one counts.
+    if (offset > cursor.last + 1) return { outcome: 'another owner', seekTo: cursor.last + 1 };
+    advance(cursor, offset);
+    // Without a fence, the update overwrites whatever offset is stored.
+    const previous = application.deviations.includes('no-fence')
+      ? await this.#readOffset(offsets, partition)
+      : cursor.previous;
+    const outcome = await applyMessage(
+      this.#pool,
+      application,
+      { ...values, ...writePosition(offsets, partition, offset, previous) },
+      crashPoint,
+    );
+    if (outcome !== 'another owner') {
+      cursor.applied = offset;
+      return { outcome };
+    }
+    this.#cursors.delete(partition);
+    return { outcome, seekTo: (await this.#loadCursor(offsets, partition)).applied + 1 };
+  }
+
+  async #loadCursor(offsets: Offsets, partition: number): Promise<Cursor> {
+    const known = this.#cursors.get(partition);
+    if (known !== undefined) return known;
+    const applied = await this.#readOffset(offsets, partition);
+    const cursor = { applied, last: applied, previous: applied };
+    this.#cursors.set(partition, cursor);
+    return cursor;
+  }
+
+  #readOffset(offsets: Offsets, partition: number): Promise<number> {
+    const values = { ...this.#constants, ...writePosition(offsets, partition, -1, -1) };
+    return this.#pool.use(async (session) => {
+      for (const statement of offsets.start) await execute(session, statement, values);
+      const stored = Number((await execute(session, offsets.resume, values)).rows[0]?.['applied_offset']);
+      return offsets.isNumeric ? stored : stored - 1;
+    });
+  }
+
+  #createKey({ message, isResend }: Delivery): Values {
+    const { application } = this.#config;
+    // The printed table rejects the key 0.
+    const id = 1 + message + (isResend && application.deviations.includes('unstable-key') ? resendKeyOffset : 0);
+    return Object.fromEntries(
+      Object.entries(application.key).map(([name, column]) => [name, this.#encode(column.type, randomKey(column, id))]),
+    );
+  }
+
+  #encode(type: Column['type'], text: string): string | Buffer {
+    const isBinary = type === 'bytes' || (type === 'uuid' && this.#config.database.kind === 'mysql');
+    return isBinary ? Buffer.from(text.replaceAll('-', ''), 'hex') : text;
+  }
+}

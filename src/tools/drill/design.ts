@@ -1,0 +1,70 @@
+import { describeLog } from '../../ddl/log.ts';
+import { mysqlScript } from '../../ddl/mysql.ts';
+import { postgresScript } from '../../ddl/postgres.ts';
+import { type ApplicationStatement, numbered, positional } from '../../ddl/script.ts';
+import type { Plan } from '../../model/index.ts';
+import { claimSeconds, shortenClaims } from './claims.ts';
+import type { Application, Claims } from './consumer/config.ts';
+import type { SqlDialect } from './databases/database.ts';
+import { listDeviations } from './practices.ts';
+
+/** The SQL that `ddl` prints for a design. */
+export interface DesignSql {
+  readonly setup: readonly string[];
+  /** Its transaction is empty if the design has none. */
+  readonly application: Application;
+}
+
+/** Takes the statements of the plan's selected design, with every name qualified by the schema. */
+export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): DesignSql {
+  // The handler of a drill is quick whatever the profile says, and a paused one must lose its locks within the run.
+  const options = { schema, handlerSeconds: 0 };
+  const { parts, tables } = (dialect === 'postgres' ? postgresScript : mysqlScript)(shortenClaims(plan), options);
+  const findPart = (statement: string): readonly ApplicationStatement[] =>
+    parts.find(({ application }) => application.some(({ name }) => name === statement))?.application ?? [];
+  const find = (wanted: string): ApplicationStatement | undefined =>
+    findPart(wanted).find(({ name }) => name === wanted);
+  // Each lane is a topic of its own. No two lanes have a key in common, so they can share one scope.
+  const start = ['declare source', 'start'].flatMap((name) => find(name) ?? []);
+  const [resume, ensure] = [find('resume'), find('ensure')];
+  const offsets = tables.find(({ spec }) => spec.role === 'offsets');
+  const claims = tables.some(({ spec }) => spec.role === 'claims') ? collectClaims(find) : undefined;
+  const keyColumns = tables
+    .filter(({ context }) => context.section === 'inbox')
+    .flatMap(({ layout }) => layout.primaryKey);
+  return {
+    setup: parts.flatMap(({ setup }) => setup),
+    application: {
+      // The alternative insert is for messages that are never resent, and any message of a drill can be.
+      transaction: findPart('effect').filter(({ name }) => name !== 'remember other'),
+      ...(claims && { claims, transaction: createBaseline(dialect, schema).transaction }),
+      ...(resume && offsets && { offsets: { start, resume, isNumeric: describeLog(offsets).isNumeric } }),
+      ...(ensure !== undefined && { ensure }),
+      key: Object.fromEntries(keyColumns.filter(({ use }) => use === 'key').map((column) => [column.name, column])),
+      deviations: listDeviations(plan.profile),
+    },
+  };
+}
+
+function collectClaims(find: (name: string) => ApplicationStatement | undefined): Claims {
+  const get = (name: string): ApplicationStatement => {
+    const statement = find(name);
+    if (statement === undefined) throw new Error(`the script has no statement "${name}"`);
+    return statement;
+  };
+  return {
+    claim: get('claim'),
+    takeOver: get('take over'),
+    lookup: get('lookup'),
+    complete: get('complete'),
+    release: get('release'),
+    expiry: claimSeconds,
+  };
+}
+
+/** The effect alone, without dedup. */
+export function createBaseline(dialect: SqlDialect, schema: string): Application {
+  const sql = `UPDATE ${schema}.account SET balance = balance + :amount WHERE id = :account`;
+  const bind = dialect === 'postgres' ? numbered : positional;
+  return { transaction: bind([{ name: 'effect', sql, notes: [] }]), key: {}, deviations: [] };
+}

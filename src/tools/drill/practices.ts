@@ -1,0 +1,46 @@
+import type { DrillDocument } from './document.ts';
+import { chosen, flag, type Profile } from '../../model/inputs.ts';
+import type { Deviation } from './consumer/config.ts';
+
+/** How the consumers reproduce each practice. An empty list means that the printed SQL already follows it. */
+const reproductions: Readonly<Record<string, Readonly<Record<string, readonly Deviation[]>>>> = {
+  'practices.marker': { 'same-transaction': [], 'before-effect': ['marker-before'], 'after-effect': ['marker-after'] },
+  'practices.uniqueness': { constraint: [], 'read-before-write': ['read-before-write'] },
+  'practices.fence': { 'conditional-update': [], none: ['no-fence'] },
+  'practices.progress': { 'after-effect': [], 'with-effect': [], 'auto-commit': [], 'on-receipt': ['early-ack'] },
+  'practices.key': { business: [], 'broker-assigned': ['unstable-key'], 'random-per-attempt': ['unstable-key'] },
+  'practices.duplicates': { acknowledged: [] },
+};
+
+function reproduce(profile: Profile, path: string, value: string): readonly Deviation[] | undefined {
+  if (path !== 'practices.handsOff') return reproductions[path]?.[value];
+  if (flag(profile, path) !== true) return [];
+  // Auto-commit does not wait for work that was handed to another thread.
+  return chosen(profile, 'practices.progress') === 'auto-commit' ? ['early-ack'] : undefined;
+}
+
+const listStated = (profile: Profile): readonly { readonly path: string; readonly value: string }[] =>
+  [...profile.inputs.values()].flatMap(({ path, value, origin }) => {
+    const isStated = path.startsWith('practices.') && origin.kind !== 'default' && origin.kind !== 'system';
+    return isStated && typeof value !== 'object' ? [{ path, value: String(value) }] : [];
+  });
+
+export const listDeviations = (profile: Profile): readonly Deviation[] =>
+  listStated(profile).flatMap(({ path, value }) => reproduce(profile, path, value) ?? []);
+
+/** These rearrange a transaction, and a consumer with claims has none. */
+const needsTransaction = (path: string, value: string): boolean =>
+  path === 'practices.marker' || path === 'practices.fence' || value === 'read-before-write' || value === 'with-effect';
+
+function isDrilled(profile: Profile, design: string, path: string, value: string): boolean {
+  if (path === 'practices.reliesOn') return value === design;
+  return !(design === 'claim' && needsTransaction(path, value)) && reproduce(profile, path, value) !== undefined;
+}
+
+/** Every stated practice, so that the report also names those that a drill cannot reproduce. */
+export const describePractices = (profile: Profile, design: string): NonNullable<DrillDocument['practices']> =>
+  listStated(profile).map(({ path, value }) => ({
+    path,
+    value,
+    drilled: isDrilled(profile, design, path, value),
+  }));

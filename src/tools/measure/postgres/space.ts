@@ -1,0 +1,139 @@
+import { laidOut } from '../../../model/index.ts';
+import { completion, joinNames, type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
+import type { RowSource } from '../row-source.ts';
+import type { SpaceName } from '../../connections/scratch-name.ts';
+import { describeIndex, type PartSize, type Space } from '../store.ts';
+import type { Query, SqlConnection } from '../../connections/sql-connection.ts';
+
+/** Runs a transaction in which no name can resolve to a user's table, function, type or operator. */
+export const runIsolated = <Result>(
+  connection: SqlConnection,
+  action: (query: Query) => Promise<Result>,
+): Promise<Result> =>
+  connection.transaction(async (query) => {
+    await query('SET LOCAL search_path = pg_catalog, pg_temp');
+    return action(query);
+  });
+
+/** An unlogged table has the same pages and is never replicated. Autovacuum is off so that its timing changes no size. */
+export function createTable(schema: SpaceName, { shape }: RowSource): readonly string[] {
+  const table = `${schema}.inbox`;
+  return [
+    `CREATE UNLOGGED TABLE ${table} (${shape.columns.map(printColumn).join(', ')}) WITH (autovacuum_enabled = off)`,
+    `ALTER TABLE ${table} SET (toast.autovacuum_enabled = off)`,
+    ...shape.indexes.map((index) => createIndex(table, index, shape.locator)),
+  ];
+}
+
+function createIndex(table: string, index: MeasuredIndex, locator: MeasuredColumn): string {
+  const { kind, columns, included, rows } = index;
+  const parts = columns.map(({ name, prefix }) => (prefix === undefined ? name : `substr(${name}, 1, ${prefix})`));
+  const key = `(${parts.join(', ')})${included.length > 0 ? ` INCLUDE (${joinNames(included)})` : ''}`;
+  if (kind === 'primary' && columns.every(({ prefix }) => prefix === undefined)) {
+    return `ALTER TABLE ${table} ADD CONSTRAINT ${index.name} PRIMARY KEY ${key}`;
+  }
+  const unique = kind === 'primary' || kind === 'unique' ? 'UNIQUE ' : '';
+  const where = rows < 1 ? ` WHERE ${selectFraction(locator, rows)}` : '';
+  return `CREATE ${unique}INDEX ${index.name} ON ${table} USING ${kind === 'brin' ? 'brin' : 'btree'} ${key}${where}`;
+}
+
+/** An index predicate must be immutable, which the text of a timestamp is not. */
+function selectFraction({ name, type }: MeasuredColumn, fraction: number): string {
+  const value = type === 'timestamp' ? `extract(epoch FROM ${name} AT TIME ZONE 'UTC')` : name;
+  return `hashtext(${value}::text) & 65535 < ${Math.round(fraction * 65_536)}`;
+}
+
+/** Reads rows from one text array per column, by default a parameter. */
+function selectRows(
+  columns: readonly MeasuredColumn[],
+  printArray = (index: number): string => `$${index + 1}`,
+): string {
+  const arrays = columns.map((_, index) => `${printArray(index)}::text[]`).join(', ');
+  const values = columns.map(({ name, type, sqlType }) => {
+    // The length of a jsonb column is its stored size, which includes 8 bytes of headers.
+    if (type === 'jsonb') return `to_jsonb(left(${name}, -8))`;
+    return type === 'bytes' ? `decode(${name}, 'hex')` : `${name}::${sqlType}`;
+  });
+  return `SELECT ${values.join(', ')} FROM unnest(${arrays}) AS given (${joinNames(columns)})`;
+}
+
+/**
+ * Commits the insert and the update of each row separately, as a consumer does: only then is the old version pruned from
+ * its page. A block takes no parameters, so the generated values, which contain no quotes, are written into it.
+ */
+function printClaims(
+  table: string,
+  { shape: { columns, indexes }, values }: RowSource,
+  from: number,
+  to: number,
+): string {
+  const arrays = columns.map((column) => `'{${JSON.stringify(values(column, from, to)).slice(1, -1)}}'`);
+  const claimed = columns.map(({ name }) => (name === completion ? 'NULL' : `item.${name}`));
+  const key = indexes
+    .flatMap((index) => (index.use === 'key' ? index.columns : []))
+    .map(({ name }) => `${name} = item.${name}`);
+  const isolate = 'SET LOCAL search_path = pg_catalog, pg_temp;';
+  return `DO $$ DECLARE item ${table}; BEGIN
+  ${isolate}
+  FOR item IN ${selectRows(columns, (index) => arrays[index] ?? 'NULL')} LOOP
+    INSERT INTO ${table} VALUES (${claimed.join(', ')});
+    COMMIT; ${isolate}
+    UPDATE ${table} SET ${completion} = item.${completion} WHERE ${key.join(' AND ')};
+    COMMIT; ${isolate}
+  END LOOP;
+END $$`;
+}
+
+/** The table of a run in its schema. */
+export function postgresSpace(connection: SqlConnection, schema: SpaceName, source: RowSource): Space {
+  const run: Query = (sql, values) => runIsolated(connection, (query) => query(sql, values));
+  const { columns, indexes, locator, isClaimed } = source.shape;
+  return {
+    insert: async (from, to) => {
+      if (isClaimed) return void (await connection.query(printClaims(`${schema}.inbox`, source, from, to)));
+      await run(
+        `INSERT INTO ${schema}.inbox ${selectRows(columns)}`,
+        columns.map((column) => source.values(column, from, to)),
+      );
+    },
+    remove: async (from, to) => {
+      await run(`DELETE FROM ${schema}.inbox WHERE ${locator.name} IN (${selectRows([locator])})`, [
+        source.values(locator, from, to),
+      ]);
+    },
+    vacuum: async () => {
+      // VACUUM cannot run in a transaction, so only the client's timeout applies.
+      await connection.query(`VACUUM ${schema}.inbox`);
+    },
+    sizes: async () => {
+      const { rows: relations } = await run(
+        `SELECT c.relname AS name, pg_relation_size(c.oid) AS bytes, c.relkind AS kind,
+                current_setting('block_size')::int AS page, (SELECT count(*) FROM ${schema}.inbox) AS rows
+         FROM pg_class c
+         WHERE c.oid = '${schema}.inbox'::regclass
+            OR c.oid IN (SELECT indexrelid FROM pg_index WHERE indrelid = '${schema}.inbox'::regclass)
+            OR c.oid = (SELECT reltoastrelid FROM pg_class WHERE oid = '${schema}.inbox'::regclass)
+         ORDER BY c.relkind DESC, length(c.relname), c.relname`,
+      );
+      const parts = relations.map((relation): PartSize => {
+        const bytes = Number(relation['bytes']);
+        const index = indexes.find(({ name }) => name === relation['name']);
+        if (index === undefined)
+          return { role: 'heap', part: relation['kind'] === 't' ? 'out-of-line values' : 'heap', bytes };
+        const { role, part } = describeIndex(index);
+        if (index.use !== 'key' || bytes === 0) return { role, part, bytes };
+        const width = index.rows * entryWidth(index);
+        const page = Number(relation['page']);
+        // 24 bytes of page header and 16 that a B-tree keeps at the end of a page.
+        return { role, part, bytes, fill: (Number(relation['rows']) * width) / ((bytes / page) * (page - 40)) };
+      });
+      return { parts: parts.filter(({ bytes, part }) => bytes > 0 || part !== 'out-of-line values'), notes: [] };
+    },
+  };
+}
+
+/** Bytes of one index entry: header, key, and the line pointer to it. */
+function entryWidth({ columns, included }: MeasuredIndex): number {
+  const key = columns.map((column) => (column.prefix === undefined ? column : { ...column, length: column.prefix }));
+  return Math.ceil((8 + laidOut([...key, ...included])) / 8) * 8 + 4;
+}

@@ -1,0 +1,119 @@
+import type { MeasureDocument } from './document.ts';
+import type { Block, Table } from '../../report/content.ts';
+import { markdownBlock, markdownText } from '../../report/markdown.ts';
+import { renderBlocks } from '../../report/text/blocks.ts';
+import type { Layout } from '../../report/text/wrap.ts';
+import type { ComparedPart, Comparison } from '../measure/comparison.ts';
+import { listSecondary, shapeWords } from '../measure/row-shape.ts';
+import type { Column } from '../../model/inputs.ts';
+
+/** What a form of a measurement may ask for. */
+export interface MeasurementPage extends Layout {
+  readonly version: string;
+  /** The day of the measurement, as in 2026-06-01. */
+  readonly day: string;
+}
+
+/** A measurement for programs: plain numbers, the unit in the key; `error` is a share of what was measured. */
+function comparisonDocument(
+  { measurement, parts, total }: Comparison,
+  { version, day }: Pick<MeasurementPage, 'version' | 'day'>,
+): MeasureDocument {
+  const { store, server, allocator, rows, churn, shape, notes } = measurement;
+  const { keyColumns, order, streams, jitter } = shape;
+  return {
+    schema: 'dedup-planner/measurement/v1',
+    version,
+    measuredAt: day,
+    store,
+    server,
+    ...(allocator && { allocator }),
+    rows,
+    table: {
+      name: shape.name,
+      label: shape.label,
+      columns: shape.columns.map(({ name, sqlType }) => ({ name, type: sqlType })),
+      indexes: shape.indexes.map(({ kind, columns }) => ({ kind, columns: columns.map(({ name }) => name) })),
+    },
+    key: { columns: keyColumns.map(columnDocument), order, streams, jitter },
+    columns: shape.valueColumns.map(columnDocument),
+    indexes: listSecondary(shape).flatMap(({ columns }) => columns.slice(0, 1).map(columnDocument)),
+    ...(churn && { churn }),
+    parts: parts.map(partDocument),
+    total: partDocument(total),
+    notes,
+  };
+}
+
+const columnDocument = ({ type, length }: Column): Column => (length === undefined ? { type } : { type, length });
+
+const partDocument = ({ part, modelled, measured, error, fill }: ComparedPart): MeasureDocument['total'] => ({
+  part,
+  ...(modelled !== undefined && { modelledBytesPerRow: modelled }),
+  measuredBytesPerRow: measured,
+  ...(error !== undefined && { error }),
+  ...(fill !== undefined && { fill }),
+});
+
+/** What was measured, in one line. */
+function measurementTitle({ measurement }: Comparison): string {
+  return `${measurement.server}: ${measurement.rows.toLocaleString('en')} rows, ${shapeWords(measurement.shape)}`;
+}
+
+/** Model beside measured, and what makes the numbers less certain. */
+function measurementBlocks(comparison: Comparison): readonly Block[] {
+  const { churn, notes } = comparison.measurement;
+  const state =
+    churn === undefined
+      ? 'Measured after the initial load, with no deletes.'
+      : `Measured after ${churn.windows} ${churn.windows === 1 ? 'window' : 'windows'} of inserts and deletes, in batches of ${percent(churn.batchShare)} of the rows, ${vacuums[churn.vacuum]}.`;
+  return [
+    { kind: 'paragraph', text: state },
+    table(comparison),
+    ...(notes.length === 0 ? [] : [{ kind: 'list' as const, items: notes.map((text) => ({ mark: '·', text })) }]),
+  ];
+}
+
+const vacuums = {
+  'after-batch': 'with a vacuum after each batch',
+  autovacuum: 'with a vacuum at 20% dead rows (the autovacuum default)',
+} as const;
+
+function table({ parts, total }: Comparison): Table {
+  const rows = parts.length > 1 ? [...parts, total] : [{ ...total, part: parts[0]?.part ?? 'keys' }];
+  return {
+    kind: 'table',
+    columns: [
+      { head: 'part', align: 'left' },
+      { head: 'estimated B/row', align: 'right' },
+      { head: 'measured B/row', align: 'right' },
+      { head: 'error', align: 'right' },
+      { head: 'page fill', align: 'right' },
+    ],
+    rows: rows.map((row) => [
+      row.part,
+      row.modelled === undefined ? 'n/a' : row.modelled.toFixed(1),
+      row.measured.toFixed(1),
+      printError(row),
+      row.fill === undefined ? '' : percent(row.fill),
+    ]),
+  };
+}
+
+/** How far the model is off, with its sign. */
+function printError({ error }: Pick<ComparedPart, 'error'>): string {
+  if (error === undefined) return 'n/a';
+  const rounded = (100 * error).toFixed(1);
+  return `${error > 0 && rounded !== '0.0' ? '+' : ''}${rounded === '-0.0' ? '0.0' : rounded}%`;
+}
+
+const percent = (share: number): string => `${Number((100 * share).toFixed(1))}%`;
+
+/** The forms of a measurement beside its model; each ends with a line break. */
+export const measurementFormats = {
+  text: (comparison, page) =>
+    `${[page.color.bold(measurementTitle(comparison)), ...renderBlocks(measurementBlocks(comparison), page)].join('\n')}\n`,
+  markdown: (comparison) =>
+    `${[`## ${markdownText(measurementTitle(comparison))}`, ...measurementBlocks(comparison).map(markdownBlock)].join('\n\n')}\n`,
+  json: (comparison, page) => `${JSON.stringify(comparisonDocument(comparison, page), undefined, 2)}\n`,
+} as const satisfies Record<string, (comparison: Comparison, page: MeasurementPage) => string>;

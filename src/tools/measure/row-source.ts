@@ -1,0 +1,128 @@
+import {
+  ascendingKey,
+  filler,
+  fitting,
+  hexDigits,
+  hexFiller,
+  lengthOf,
+  noise,
+  randomKey,
+  timeOrderedKey,
+  timestamp,
+} from '../connections/scratch-values.ts';
+import { type Column, isVariable } from '../../model/inputs.ts';
+import type { MeasuredColumn, RowShape } from './row-shape.ts';
+
+/** The rows of a run by their order of arrival; the same in every run of the same shape. */
+export interface RowSource {
+  readonly shape: RowShape;
+  /** How many rows there are. */
+  readonly count: number;
+  /** The values of a row as text, in the order of the columns; bytes in hexadecimal. */
+  readonly row: (arrival: number) => readonly Value[];
+  /** The values of one column in rows `from` (inclusive) to `to` (exclusive). */
+  readonly values: (column: MeasuredColumn, from: number, to: number) => readonly Value[];
+}
+
+export type Value = string | null;
+
+/** Makes the rows of a shape, `count` at most. */
+export function rowSource(shape: RowShape, count: number): RowSource {
+  const { columns, handlers, order, jitter } = shape;
+  const positionOf = arrivalOrder(Math.ceil(count / handlers), order === 'random' ? 0 : jitter / handlers);
+  const valueOf = (column: MeasuredColumn, at: number, arrival: number): Value => {
+    const seed = arrival * columns.length + at;
+    const { nulls = 0, uniquePrefix } = column;
+    if (nulls > 0 && noise(~seed)() < nulls * 2 ** 32) return null;
+    const row = { arrival, message: positionOf(Math.floor(arrival / handlers)), seed, count };
+    if (uniquePrefix === undefined) return generateValue(shape, column, row);
+    const head = generateValue(shape, { ...column, length: uniquePrefix }, row);
+    return head.padEnd(column.type === 'bytes' ? hexDigits(column) : lengthOf(column), '0');
+  };
+  return {
+    shape,
+    count,
+    row: (arrival) => columns.map((column, at) => valueOf(column, at, arrival)),
+    values: (column, from, to) => {
+      const at = columns.findIndex(({ name }) => name === column.name);
+      return Array.from({ length: to - from }, (_, index) => valueOf(column, at, from + index));
+    },
+  };
+}
+
+interface RowPlace {
+  readonly arrival: number;
+  /** The position of its message in key order. The rows of all handlers share it. */
+  readonly message: number;
+  /** Differs for every row and column. */
+  readonly seed: number;
+  readonly count: number;
+}
+
+/** The distinct values of a column such as a status or an event type. */
+const fewValues = 4;
+
+function generateValue(shape: RowShape, declared: MeasuredColumn, { arrival, message, seed, count }: RowPlace): string {
+  // Each store wraps this text in a JSON string.
+  const column: Column = declared.type === 'jsonb' ? { ...declared, type: 'text' } : declared;
+  const nth = (position: number): string => ascendingKey(column, position, 0, 1);
+  const isDistinct = declared.isDistinct === true;
+  if (isDistinct) fitting(column, arrival, countValues(column));
+  switch (declared.values) {
+    case 'key':
+      return keyValue(shape, column, message, isDistinct);
+    case 'partition':
+      return timestamp(0).slice(0, 10);
+    case 'constant':
+      return nth(0);
+    case 'handler':
+      return nth(arrival % shape.handlers);
+    case 'stream':
+      return nth(message % shape.streams);
+    case 'few':
+      return nth(arrival % fewValues);
+    case 'random':
+      return isDistinct ? randomKey(column, arrival) : furtherValue(column, seed);
+    default:
+      // A narrow column repeats each value, so that it still ascends.
+      return nth(isDistinct ? arrival : Math.floor(arrival * Math.min(1, countValues(column) / count)));
+  }
+}
+
+function countValues(column: Column): number {
+  if (isVariable(column)) return (column.type === 'bytes' ? 256 : 36) ** lengthOf(column);
+  if (column.type === 'boolean') return 2;
+  return column.type === 'smallint' ? 2 ** 15 : Infinity;
+}
+
+/** The key names its stream itself unless another column does. */
+function keyValue({ order, streams, columns }: RowShape, column: Column, message: number, isDistinct: boolean): string {
+  if (order === 'random') return randomKey(column, message);
+  if (order === 'time-ordered' && streams === 1) return timeOrderedKey(column, message);
+  const position = Math.floor(message / streams);
+  return columns.some(({ values }) => values === 'stream')
+    ? ascendingKey(column, isDistinct ? message : position, 0, 1)
+    : ascendingKey(column, position, message % streams, streams);
+}
+
+function furtherValue(column: Column, seed: number): string {
+  switch (column.type) {
+    case 'text':
+      return filler(seed, lengthOf(column));
+    case 'bytes':
+      return hexFiller(seed, 2 * lengthOf(column));
+    default:
+      return randomKey(column, seed);
+  }
+}
+
+/** Which position of the ascending order arrives when: each may be late by up to `jitter` rows. */
+function arrivalOrder(count: number, jitter: number): (arrival: number) => number {
+  if (jitter <= 0) return (arrival) => arrival;
+  const next = noise(20_260_101);
+  const due = Float64Array.from({ length: count }, (_, position) => position + (next() / 2 ** 32) * jitter);
+  const order = Uint32Array.from({ length: count }, (_, position) => position).toSorted(
+    (a, b) => (due[a] ?? 0) - (due[b] ?? 0),
+  );
+  return (arrival) => order[arrival] ?? arrival;
+}

@@ -1,0 +1,54 @@
+import type { ObserveDocument } from './document.ts';
+import { countedComment, type WrittenValue } from '../../profile/written-value.ts';
+import { printSignificant, type Unit } from '../../units/index.ts';
+import { hasRepeatedLines } from './repeated-lines.ts';
+
+const day = 24;
+
+/** What a log says about inputs of a profile, as ranges with their origin; causes that a log cannot tell stay questions. */
+export function profileValues(document: ObserveDocument): readonly WrittenValue[] {
+  const { events, from, to, duplicates, throughput, key, longestDelay } = document;
+  const comment = `${countedComment}${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
+  const range = (values: readonly number[], unit: Unit): string => {
+    const texts = values.map((value) => printSignificant(value, unit, 3));
+    // Two numbers would be the ends of a range with its middle between them.
+    return new Set(texts).size === 1 ? (texts[0] ?? '') : texts.join('..');
+  };
+  const { share, publishedAgain } = duplicates;
+  // Where positions are known, what was delivered again is the consumer's doing and no retry.
+  const part = publishedAgain === null || share.likely === 0 ? 1 : publishedAgain / share.likely;
+  // Several copies of each message are more than one retry of every send.
+  const retries = [share.low, share.likely, share.high].map((value) => Math.min(value * part, 1));
+  const showsRetries = !hasRepeatedLines(document);
+  const order = key.order === 'interleaved' ? 'ascending' : key.order;
+  const values: Readonly<Record<string, string | undefined>> = {
+    'workload.throughput': range(daily(document), 'msg/s'),
+    'workload.peakFactor': printSignificant(throughput.peakFactor, '1', 3),
+    'producer.retryRate': showsRetries ? range(retries, 'share') : undefined,
+    // A delay of zero means that duplicates kept the original timestamp, so the real delay is unknown.
+    'horizons.producerRetry':
+      !showsRetries || longestDelay === null || longestDelay === 0 ? undefined : printSignificant(longestDelay, 's', 3),
+    'inbox.key.type': key.type,
+    'inbox.key.length': key.type === 'text' ? String(Math.round(key.bytes)) : undefined,
+    'inbox.key.order': order ?? undefined,
+    'inbox.key.streams': key.order === 'interleaved' ? String(key.streams) : undefined,
+    'inbox.key.jitter': key.order === 'time-ordered' ? String(key.jitter) : undefined,
+  };
+  return Object.entries(values).flatMap(([path, value]) =>
+    value === undefined ? [] : [{ path, value, comment, kind: countedComment }],
+  );
+}
+
+/** The mean rate, between those of the quietest and the busiest whole day where there are several. */
+function daily({ hours, throughput }: ObserveDocument): readonly number[] {
+  const starts = hours.map((hour) => Date.parse(hour.from));
+  const isHourly = starts.every((start, index) => index === 0 || start - (starts[index - 1] ?? 0) === 3_600_000);
+  const days = Math.floor((hours.length - 1) / day);
+  if (!isHourly || days < 2) return [throughput.mean];
+  // The first hour may be a part of one.
+  const rates = Array.from({ length: days }, (_, index) => {
+    const own = hours.slice(1 + index * day, 1 + (index + 1) * day);
+    return own.reduce((sum, { messages }) => sum + messages, 0) / (day * 3600);
+  });
+  return [Math.min(throughput.mean, ...rates), throughput.mean, Math.max(throughput.mean, ...rates)];
+}

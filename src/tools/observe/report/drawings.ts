@@ -1,0 +1,205 @@
+import { scaleLinear, scaleLog, scaleUtc } from 'd3-scale';
+import { area, line } from 'd3-shape';
+import type { ObserveDocument } from '../document.ts';
+import { printSignificant } from '../../../units/index.ts';
+import { type Html, html } from '../../../report/html/markup.ts';
+
+/** A drawing is made for a wide and for a narrow screen, so that its words keep their size; one of them shows. */
+class Frame {
+  readonly name: 'wide' | 'narrow';
+  readonly width: number;
+  readonly height: number;
+  /** From the left end of an axis to the right, and from its lower end upwards. */
+  readonly across: [number, number];
+  readonly upwards: [number, number];
+
+  constructor(name: Frame['name'], width: number, height: number) {
+    this.name = name;
+    this.width = width;
+    this.height = height;
+    this.across = [56, width - 14];
+    this.upwards = [height - 30, 14];
+  }
+}
+
+const frames = [new Frame('wide', 760, 250), new Frame('narrow', 350, 200)];
+
+const share = (value: number): string => printSignificant(value, 'share', 2);
+
+interface Tick {
+  readonly at: number;
+  readonly text: string;
+}
+
+interface Drawing {
+  readonly below: readonly Tick[];
+  readonly beside: readonly Tick[];
+  readonly content: Html;
+}
+
+/** A drawing with its axes and a sentence for who cannot see it. */
+const drawn = (title: string, described: string, draw: (frame: Frame) => Drawing): Html =>
+  html`<figure>
+    <figcaption>${title}</figcaption>
+    ${frames.map((frame) => {
+      const { name, width, height, across, upwards } = frame;
+      const { below, beside, content } = draw(frame);
+      return html`<svg class="${name}" viewBox="0 0 ${width} ${height}" role="img" aria-label="${described}">
+        ${beside.map(
+          ({ at, text }) =>
+            html`<line class="grid" x1="${across[0]}" x2="${across[1]}" y1="${at}" y2="${at}" />
+              <text x="${across[0] - 8}" y="${at + 4}" text-anchor="end">${text}</text>`,
+        )}
+        ${content}
+        <line class="axis" x1="${across[0]}" x2="${across[1]}" y1="${upwards[0]}" y2="${upwards[0]}" />
+        ${below.map(({ at, text }) => html`<text x="${at}" y="${height - 10}" text-anchor="middle">${text}</text>`)}
+      </svg>`;
+    })}
+  </figure>`;
+
+const lengths: readonly (readonly [seconds: number, text: string])[] = [
+  [1, '1 s'],
+  [10, '10 s'],
+  [60, '1 min'],
+  [600, '10 min'],
+  [3600, '1 h'],
+  [21_600, '6 h'],
+  [86_400, '1 d'],
+  [259_200, '3 d'],
+  [604_800, '7 d'],
+  [2_592_000, '30 d'],
+  [31_536_000, '1 y'],
+];
+
+/** Words nearer to each other would touch. */
+const leastApart = 42;
+
+function lengthTicks(scale: (seconds: number) => number, last: number): readonly Tick[] {
+  const ticks: Tick[] = [];
+  for (const [seconds, text] of lengths) {
+    const at = scale(seconds);
+    if (seconds <= last && at - (ticks.at(-1)?.at ?? -Infinity) >= leastApart) ticks.push({ at, text });
+  }
+  return ticks;
+}
+
+/** What escapes, by the length of the window, with its band and a marker at today's window. */
+export function windowChartHtml({ curve, window }: ObserveDocument): Html {
+  const last = curve.at(-1)?.seconds ?? 1;
+  const most = Math.max(...curve.map(({ escaping }) => escaping.high));
+  return drawn(
+    'Missed duplicates per message, by window length',
+    `Falls from ${share(curve[0]?.escaping.likely ?? 0)} at one second to ${share(curve.at(-1)?.escaping.likely ?? 0)}; the table has the numbers`,
+    ({ across, upwards }) => {
+      const x = scaleLog([1, Math.max(last, 2)], across);
+      const y = scaleLinear([0, most], upwards).nice(4);
+      const band = area<ObserveDocument['curve'][number]>(
+        ({ seconds }) => x(seconds),
+        ({ escaping }) => y(escaping.low),
+        ({ escaping }) => y(escaping.high),
+      )([...curve]);
+      const likely = line<ObserveDocument['curve'][number]>(
+        ({ seconds }) => x(seconds),
+        ({ escaping }) => y(escaping.likely),
+      )([...curve]);
+      return {
+        below: lengthTicks(x, last),
+        beside: y.ticks(4).map((at) => ({ at: y(at), text: share(at) })),
+        content: html`<path class="band" d="${band ?? ''}" /><path class="curve" d="${likely ?? ''}" />${
+            window === null || window < 1 || window > last ? undefined : marker(x(window), across, upwards)
+          }`,
+      };
+    },
+  );
+}
+
+/** Its words stand on the side that has room for them. */
+function marker(at: number, across: Frame['across'], upwards: Frame['upwards']): Html {
+  const isLeft = at > across[1] - 90;
+  return html`<line class="marker" x1="${at}" x2="${at}" y1="${upwards[1]}" y2="${upwards[0]}" />
+    <text
+      class="marked"
+      x="${isLeft ? at - 6 : at + 6}"
+      y="${upwards[1] + 10}"
+      text-anchor="${isLeft ? 'end' : 'start'}"
+      >your window</text
+    >`;
+}
+
+/** How late duplicates come: a column for each doubling of the delay, and at the ends for all that is shorter and longer. */
+export function delayChart({ curve, duplicates: { share: all } }: ObserveDocument): Html {
+  const first = curve[0]?.seconds ?? 1;
+  const last = curve.at(-1)?.seconds ?? first;
+  const later = [all.likely, ...curve.map(({ escaping }) => escaping.likely), 0];
+  const ends = [first / 2, ...curve.map(({ seconds }) => seconds), 2 * last];
+  const columns = ends.slice(1).map((to, index) => ({
+    from: ends[index] ?? 0,
+    to,
+    duplicates: Math.max(0, (later[index] ?? 0) - (later[index + 1] ?? 0)),
+  }));
+  const most = Math.max(...columns.map(({ duplicates }) => duplicates), 1e-9);
+  const largest = columns.find(({ duplicates }) => duplicates === most);
+  return drawn(
+    'Duplicates per message, by delay (the last bar includes all longer delays)',
+    `The most common delay is ${printSignificant(largest?.from ?? 0, 's', 2)} to ${printSignificant(largest?.to ?? 0, 's', 2)} after the original`,
+    ({ across, upwards }) => {
+      const x = scaleLog([first / 2, 2 * last], across);
+      const y = scaleLinear([0, most], upwards).nice(4);
+      return {
+        below: lengthTicks(x, last),
+        beside: y.ticks(4).map((at) => ({ at: y(at), text: share(at) })),
+        content: html`${columns.map(({ from, to, duplicates }) =>
+          column('column', x(from) + 1, Math.max(x(to) - x(from) - 2, 1), y(duplicates), upwards),
+        )}`,
+      };
+    },
+  );
+}
+
+const column = (name: string, at: number, width: number, top: number, [floor]: Frame['upwards']): Html =>
+  top >= floor
+    ? html``
+    : html`<rect
+        class="${name}"
+        x="${place(at)}"
+        width="${place(width)}"
+        y="${place(top)}"
+        height="${place(floor - top)}"
+      />`;
+
+/** A hundredth of a point is nothing that one could see. */
+const place = (value: number): number => Math.round(100 * value) / 100;
+
+/** Duplicates per hour, bursts in another colour. */
+export function hoursChart({ hours, to }: ObserveDocument): Html {
+  const most = Math.max(...hours.map(({ duplicates }) => duplicates), 1);
+  const bursts = hours.filter(({ isBurst }) => isBurst).length;
+  return drawn(
+    `Duplicates per hour (UTC)${bursts === 0 ? '' : ', hours with bursts in red'}`,
+    `${bursts} of ${hours.length} hours have bursts; the largest has ${most.toLocaleString('en')} duplicates`,
+    ({ across, upwards, width }) => {
+      const x = scaleUtc([new Date(hours[0]?.from ?? to), new Date(to)], across);
+      const y = scaleLinear([0, most], upwards).nice(4);
+      const step = (across[1] - across[0]) / Math.max(hours.length, 1);
+      return {
+        below: x
+          .ticks(width / 110)
+          .map((at) => ({ at: x(at), text: momentOf(at) }))
+          .filter(({ at }) => at < across[1] - 10),
+        beside: y
+          .ticks(4)
+          .filter((at) => Number.isInteger(at))
+          .map((at) => ({ at: y(at), text: at.toLocaleString('en') })),
+        content: html`${hours.map(({ from, duplicates, isBurst }) =>
+          column(isBurst ? 'burst' : 'column', x(new Date(from)), Math.max(step - 0.5, 0.5), y(duplicates), upwards),
+        )}`,
+      };
+    },
+  );
+}
+
+/** The day, and within it the time. */
+const momentOf = (time: Date): string =>
+  time.getUTCHours() === 0 && time.getUTCMinutes() === 0
+    ? time.toLocaleDateString('en', { month: 'short', day: 'numeric', timeZone: 'UTC' })
+    : time.toISOString().slice(11, 16);

@@ -1,0 +1,95 @@
+import { plot } from 'asciichart';
+import type { ObserveDocument } from '../document.ts';
+import { printSignificant } from '../../../units/index.ts';
+import { markdownSections } from '../../../report/markdown.ts';
+import { renderSection } from '../../../report/text/blocks.ts';
+import { type Layout, wrap } from '../../../report/text/wrap.ts';
+import { observeSections, observeTitle } from './review.ts';
+
+const height = 8;
+const indent = 2;
+const widest = 100;
+
+/** The window curve for a terminal: duplicates a message that escape, by the length of the window, with a mark at today's. */
+export function windowChart({ curve, window }: ObserveDocument, { width }: Layout): readonly string[] {
+  const most = Math.max(...curve.map(({ escaping }) => escaping.likely));
+  const [first] = curve;
+  const last = curve.at(-1);
+  if (first === undefined || last === undefined || first === last || most <= 0) return [];
+  const label = (value: number): string => printSignificant(Math.max(value, 0), 'share', 3);
+  const gutter = Math.max(...Array.from({ length: height + 1 }, (_, row) => label((most * row) / height).length));
+  const columns = Math.max(20, Math.min(width, widest) - indent - gutter - 3);
+  // Lengths double from point to point, so that the axis is logarithmic.
+  const points = Array.from({ length: columns }, (_, column) => {
+    const place = (column * (curve.length - 1)) / (columns - 1);
+    const from = curve[Math.floor(place)]?.escaping.likely ?? 0;
+    const to = curve[Math.ceil(place)]?.escaping.likely ?? from;
+    return from + (to - from) * (place % 1);
+  });
+  const drawn = plot(points, {
+    height,
+    min: 0,
+    max: most,
+    offset: 2,
+    format: (value) => label(value).padStart(gutter),
+  });
+  const margin = ' '.repeat(indent + gutter + 1);
+  const columnOf = (seconds: number): number =>
+    Math.round(((columns - 1) * Math.log(seconds / first.seconds)) / Math.log(last.seconds / first.seconds));
+  const isInside = window !== null && window >= first.seconds && window <= last.seconds;
+  return [
+    ...drawn.split('\n').map((line) => (' '.repeat(indent) + line).trimEnd()),
+    ...(isInside ? [margin + mark('your window', columnOf(window), columns)] : []),
+    margin + scale(columns, columnOf, last.seconds),
+    ...wrap('missed duplicates per message, by window length', width, margin.length),
+  ];
+}
+
+/** A pointer upwards with its words on the side that has room. */
+const mark = (words: string, column: number, columns: number): string =>
+  column + words.length + 2 > columns ? `${words} ▲`.padStart(column + 1) : `${' '.repeat(column)}▲ ${words}`;
+
+const ticks: readonly (readonly [seconds: number, text: string])[] = [
+  [1, '1 s'],
+  [10, '10 s'],
+  [60, '1 min'],
+  [600, '10 min'],
+  [3600, '1 h'],
+  [21_600, '6 h'],
+  [86_400, '1 d'],
+  [604_800, '7 d'],
+  [2_592_000, '30 d'],
+  [31_536_000, '1 y'],
+];
+
+function scale(columns: number, columnOf: (seconds: number) => number, last: number): string {
+  let line = '';
+  for (const [seconds, text] of ticks) {
+    const column = columnOf(Math.max(seconds, 1.023));
+    if (seconds > last || column + text.length > columns || (line !== '' && column <= line.length)) continue;
+    line = line.padEnd(column) + text;
+  }
+  return line;
+}
+
+/** The forms of an observation for a terminal, a program and a pull request; each ends with a line break. */
+export const observeFormats = {
+  text: (document, layout) => {
+    const { lead, setAside, window, rest } = observeSections(document);
+    const parts = [
+      [layout.color.bold(observeTitle(document))],
+      ...lead.map((section) => renderSection(section, layout)),
+      windowChart(document, layout),
+      ...[...setAside, window, ...rest].map((section) => renderSection(section, layout)),
+    ];
+    return `${parts
+      .filter((lines) => lines.length > 0)
+      .map((lines) => lines.join('\n'))
+      .join('\n\n')}\n`;
+  },
+  json: (document) => `${JSON.stringify(document, undefined, 2)}\n`,
+  markdown: (document) => {
+    const { lead, setAside, window, rest } = observeSections(document);
+    return markdownSections(observeTitle(document), [...lead, ...setAside, window, ...rest]);
+  },
+} as const satisfies Record<string, (document: ObserveDocument, layout: Layout) => string>;

@@ -1,0 +1,206 @@
+import type { ObserveDocument } from '../document.ts';
+import { printCount } from '../../observe/notes.ts';
+import { hasRepeatedLines } from '../../observe/repeated-lines.ts';
+import { countRepeatsSetAside } from '../../observe/set-aside.ts';
+import { printQuantity, printSignificant, type Unit } from '../../../units/index.ts';
+import type { Block, Cell, TableColumn, Section, Table } from '../../../report/content.ts';
+
+/** What a log was and when, in one line. */
+export const observeTitle = ({ events, from, to }: ObserveDocument): string =>
+  `${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
+
+/** What an event log says, in the order in which one asks; a form may draw the window between. */
+export interface ObserveSections {
+  /** The findings and the duplicate rate. */
+  readonly lead: readonly Section[];
+  readonly setAside: readonly Section[];
+  readonly window: Section;
+  readonly rest: readonly Section[];
+}
+
+/** The sections of an observation. */
+export function observeSections(document: ObserveDocument): ObserveSections {
+  return {
+    lead: [...findingSections(document), duplicatesSection(document)],
+    setAside: setAsideSections(document),
+    window: windowSection(document),
+    rest: [trafficSection(document), ...burstSections(document), notesSection(document)],
+  };
+}
+
+const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
+const list = (items: readonly string[]): Block => ({ kind: 'list', items: items.map((text) => ({ mark: '·', text })) });
+const left = (head: string): TableColumn => ({ head, align: 'left' });
+const right = (head: string): TableColumn => ({ head, align: 'right' });
+const table = (columns: readonly TableColumn[], rows: readonly (readonly Cell[])[]): Table => ({
+  kind: 'table',
+  columns,
+  rows,
+});
+
+/** Bands are known to few digits. */
+const few = (value: number, unit: Unit): string => printSignificant(value, unit, 3);
+
+interface Band {
+  readonly low: number;
+  readonly high: number;
+}
+
+const span = ({ low, high }: Band, unit: Unit): string => `${few(low, unit)} to ${few(high, unit)}`;
+
+function duplicatesSection({ duplicates, copies, setAside }: ObserveDocument): Section {
+  const { share, perDay, bursts, redelivered, publishedAgain } = duplicates;
+  if (share.likely === 0) {
+    const repeats = countRepeatsSetAside(setAside);
+    const what =
+      repeats === 0 ? 'part of the input was' : `${printCount(repeats, 'repeat')} ${repeats === 1 ? 'was' : 'were'}`;
+    const text = setAside.length === 0 ? 'No duplicates found.' : `No duplicates counted, but ${what} set aside.`;
+    return { title: 'Duplicates', blocks: [paragraph(text)] };
+  }
+  const repeated = copies.filter((entry) => entry.copies > 1);
+  const rows: Cell[][] = [
+    ['duplicate rate', few(share.likely, 'share'), span(share, 'share')],
+    ['duplicates per day', few(perDay.likely, '1'), span(perDay, '1')],
+    ...(redelivered === null ? [] : [['redeliveries (same offset)', few(redelivered, 'share'), '']]),
+    ...(publishedAgain === null ? [] : [['producer resends (new offset)', few(publishedAgain, 'share'), '']]),
+  ];
+  const caveat = setAside.length === 0 ? '' : ' The rate excludes what was set aside.';
+  const most = repeated.at(-1)?.copies ?? 0;
+  const several = repeated.reduce((sum, { keys }) => sum + keys, 0);
+  const times = `${most.toLocaleString('en')} times${most === 1000 ? ' or more' : ''}`;
+  const keys =
+    several === 1
+      ? `One key occurs ${times}.`
+      : `${several.toLocaleString('en')} keys occur more than once, up to ${times}.`;
+  return {
+    title: 'Duplicates',
+    blocks: [
+      ...(hasRepeatedLines({ copies, duplicates })
+        ? [paragraph('Warning: this rate probably counts log lines, not deliveries. See the notes.')]
+        : []),
+      table([left(''), right('estimate'), right('95% confidence interval')], rows),
+      paragraph(`${keys} The interval is based on ${printCount(bursts, 'independent burst')} of duplicates.${caveat}`),
+    ],
+  };
+}
+
+function setAsideSections({ setAside }: ObserveDocument): readonly Section[] {
+  if (setAside.length === 0) return [];
+  const advice =
+    countRepeatsSetAside(setAside) > 0 ? [paragraph('To count these repeats as duplicates, add --count-repeats.')] : [];
+  return [{ title: 'Set aside', blocks: [list(setAside.map(({ message }) => message)), ...advice] }];
+}
+
+const findingSections = ({ findings }: ObserveDocument): readonly Section[] =>
+  findings.length === 0
+    ? []
+    : [{ title: 'Findings', blocks: findings.map((finding) => ({ kind: 'finding', ...finding })) }];
+
+function windowSection({
+  setAside,
+  windows,
+  window,
+  smallestWindows,
+  longestDelay,
+  beyondLongestDelay,
+  largestBurst,
+}: ObserveDocument): Section {
+  const rows = windows.map(({ seconds, caught, escaping, bursts }): Cell[] => [
+    `${printQuantity(seconds, 's')}${seconds === window ? ' (yours)' : ''}`,
+    few(caught.likely, 'share'),
+    escaping.likely === 0 ? 'none seen' : few(escaping.likely, 'share'),
+    escaping.likely === 0 ? `below ${few(escaping.high, 'share')}` : span(escaping, 'share'),
+    escaping.likely === 0 ? '' : bursts.toLocaleString('en'),
+  ]);
+  const smallest = smallestWindows.map(({ caught, seconds, rows: most }): Cell[] => [
+    printQuantity(caught, 'share'),
+    few(seconds, 's'),
+    few(most, 'row'),
+  ]);
+  return {
+    title: 'Dedup window',
+    blocks: [
+      ...(rows.length === 0
+        ? []
+        : [table([left('window'), right('caught'), right('missed'), right('95% interval'), right('bursts')], rows)]),
+      ...(smallest.length === 0
+        ? []
+        : [table([left('duplicates caught'), right('smallest window'), right('rows at peak')], smallest)]),
+      paragraph(
+        `Rates are duplicates per message${setAside.length === 0 ? '' : ', and exclude what was set aside'}. ${
+          longestDelay === null
+            ? `The ${setAside.length === 0 ? 'true rate' : 'rate of other duplicates'}`
+            : `No ${setAside.length === 0 ? '' : 'counted '}duplicate was more than ${few(longestDelay, 's')} late. The rate of later duplicates`
+        } is below ${few(beyondLongestDelay, 'share')} with 95% confidence, assuming bursts of at most ${printCount(largestBurst, 'duplicate')}.`,
+      ),
+    ],
+  };
+}
+
+const orders = {
+  ascending: 'ascending',
+  random: 'random',
+  interleaved: 'ascending streams',
+  'time-ordered': 'time-ordered',
+} as const;
+
+function trafficSection({ throughput, key }: ObserveDocument): Section {
+  const order = key.order === null ? 'unknown (too few keys)' : orders[key.order];
+  const detail =
+    key.order === 'interleaved'
+      ? ` (${key.streams})`
+      : key.jitter > 0
+        ? `, up to ${printCount(key.jitter, 'row')} out of order`
+        : '';
+  return {
+    title: 'Traffic and keys',
+    blocks: [
+      table(
+        [left(''), right('')],
+        [
+          ['mean throughput', few(throughput.mean, 'msg/s')],
+          ['busiest minute', few(throughput.peakMinute, 'msg/s')],
+          ['peak factor', few(throughput.peakFactor, '1')],
+          ['key', `${key.type}, ${few(key.bytes, 'B')}`],
+          ['key order', order + detail],
+        ],
+      ),
+    ],
+  };
+}
+
+/** More bursts are found in the JSON form. */
+const mostBursts = 10;
+
+function burstSections({ hours }: ObserveDocument): readonly Section[] {
+  const bursts = hours.filter(({ isBurst }) => isBurst);
+  if (bursts.length === 0) return [];
+  const rows = bursts
+    .toSorted((one, other) => other.duplicates - one.duplicates)
+    .slice(0, mostBursts)
+    .map(({ from, duplicates, messages }): Cell[] => [
+      `${from.slice(0, 16).replace('T', ' ')} UTC`,
+      duplicates.toLocaleString('en'),
+      messages.toLocaleString('en'),
+    ]);
+  const all = `${bursts.length} hours have far more duplicates than usual${bursts.length > mostBursts ? `. The top ${mostBursts}` : ''}:`;
+  return [
+    {
+      title: 'Bursts',
+      blocks: [
+        paragraph(bursts.length === 1 ? 'One hour has far more duplicates than usual:' : all),
+        table([left('hour'), right('duplicates'), right('messages')], rows),
+      ],
+    },
+  ];
+}
+
+function notesSection({ notes, sample, setAside }: ObserveDocument): Section {
+  const sampled = `Sampled 1 in ${sample} keys, with all events of each sampled key.`;
+  const items = [
+    ...(sample > 1 ? [sampled] : []),
+    ...notes.filter((note) => !setAside.some(({ message }) => message === note)),
+    'A log cannot show future outages or manual replays. Set their maximum delays under "horizons" in the profile.',
+  ];
+  return { title: 'Notes', blocks: [list(items)] };
+}

@@ -1,0 +1,78 @@
+import { CsvError, parse } from 'csv-parse/sync';
+import { InputError } from '../../errors/input-error.ts';
+import { NoSummary, type Summary, summaryColumns, summaryOf, type SummaryRow } from './summary.ts';
+
+/** How clients write a value that is not there. */
+const absent = new Set(['', 'null', '\\n', '<null>', 'none']);
+
+/**
+ * Reads what the printed query returned: CSV with any usual separator, with or without a heading, or JSON.
+ * @throws InputError when it is something else, or not all of it.
+ */
+export function readSummary(file: string, text: string): Summary {
+  try {
+    return summaryOf(rowsOf(text));
+  } catch (error) {
+    if (!(error instanceof NoSummary) && !(error instanceof SyntaxError) && !(error instanceof CsvError)) throw error;
+    const message = error instanceof NoSummary ? error.message : 'the file is neither CSV nor JSON';
+    throw new InputError([
+      {
+        place: `--summary ${file}`,
+        message: `invalid summary: ${message}`,
+        expected: 'the complete result of the --sql query, as CSV or JSON',
+        example: 'psql --csv -f query.sql > summary.csv',
+      },
+    ]);
+  }
+}
+
+function rowsOf(text: string): readonly SummaryRow[] {
+  const start = text.trimStart().slice(0, 1);
+  if (start === '[' || start === '{') return jsonRows(text);
+  // Clients may print a banner above the header, or no header at all.
+  const lines = text.trimStart().split(/\r\n?|\n/);
+  const rows = lines.slice(
+    Math.max(
+      0,
+      lines.findIndex((line) => /\bpart\b/i.test(line) && /\bslot\b/i.test(line)),
+    ),
+  );
+  const delimiter = [',', '\t', ';', '|'].find((sign) => rows[0]?.includes(sign)) ?? ',';
+  const records: string[][] = parse(rows.join('\n'), {
+    delimiter,
+    bom: true,
+    relax_column_count: true,
+    skip_empty_lines: true,
+    trim: true,
+  });
+  const heading = records[0]?.map((word) => word.toLowerCase()) ?? [];
+  const hasHeading = heading.includes('part') && heading.includes('slot');
+  const names: readonly string[] = hasHeading ? heading : summaryColumns;
+  return records.slice(hasHeading ? 1 : 0).map((record) => rowOf((column) => record[names.indexOf(column)]));
+}
+
+/** A list of rows, one that lies beside what is said about its columns (ClickHouse), or a row on each line. */
+function jsonRows(text: string): readonly SummaryRow[] {
+  const [first = ''] = text.trimStart().split('\n', 1);
+  const whole: unknown = /^\{.*\}\s*$/.test(first)
+    ? text
+        .split('\n')
+        .filter((line) => line.trim() !== '')
+        .map((line): unknown => JSON.parse(line))
+    : JSON.parse(text);
+  const parsed = typeof whole === 'object' && whole !== null && 'data' in whole ? whole.data : whole;
+  if (!Array.isArray(parsed)) throw new NoSummary('the JSON is not an array of rows');
+  return parsed.map((row: unknown) => {
+    if (typeof row !== 'object' || row === null) throw new NoSummary('the JSON is not an array of rows');
+    const values = new Map(Object.entries(row).map(([name, value]) => [name.toLowerCase(), value as unknown]));
+    return rowOf((column) => values.get(column));
+  });
+}
+
+function rowOf(valueOf: (column: string) => unknown): SummaryRow {
+  const entries = summaryColumns.map((column): [string, unknown] => {
+    const value = valueOf(column) ?? null;
+    return [column, typeof value === 'string' && absent.has(value.toLowerCase()) ? null : value];
+  });
+  return Object.fromEntries(entries);
+}

@@ -1,0 +1,289 @@
+import { type Fault, InputError } from '../../profile/index.ts';
+import { entriesOf, type Node, type TextDocument } from './tree.ts';
+import type { SettingsSection } from './section.ts';
+import { embeddedDocuments } from './embedded.ts';
+import { azureSections, isAzure } from './shapes/azure.ts';
+import { isTerraform, terraformSections } from './shapes/terraform.ts';
+import { isTemplate, parametersOf, templateSections } from './shapes/cloudformation.ts';
+import { nameContainers } from './identity.ts';
+import { connectionSections, mentionsBroker } from './shapes/connections.ts';
+import { applyEnvironments, findEnvironment, listEnvironments } from './shapes/dotnet-environments.ts';
+import { withoutTemplates, withValues } from './shapes/helm.ts';
+import { Includes, type MissingInclude, supportsIncludes } from './shapes/includes.ts';
+import { flatSections } from './shapes/flat.ts';
+import { composeSections, isCompose, isKubernetes, kubernetesSections } from './shapes/kubernetes.ts';
+import { isOwnProfile } from './shapes/own-profile.ts';
+import { definitionSections, isDefinitions } from './shapes/rabbitmq.ts';
+import { includedFiles, isServerless, serverlessSections } from './shapes/serverless.ts';
+import { deployedProfiles } from './shapes/spring-profiles.ts';
+import { isSpring, springProfiles, springSections, springVariables, withoutSpring } from './shapes/spring.ts';
+import {
+  holdsSettings,
+  readSyntax,
+  refuseBicep,
+  refuseUnknown,
+  type SettingsFile,
+  syntaxOf,
+  textOfFile,
+} from './syntax.ts';
+import { folderOf } from './shapes/terraform-variables.ts';
+
+/** What the files hold, and what could not be read of them. */
+export interface Collection {
+  readonly files: readonly { readonly file: string; readonly syntax: string; readonly kinds: readonly string[] }[];
+  readonly sections: readonly SettingsSection[];
+  readonly faults: readonly Fault[];
+  readonly questions: readonly MissingInclude[];
+  /** The names of all files that were given, sorted. */
+  readonly scanned: readonly string[];
+  /** Spring profiles and .NET environments, of which somebody may choose one. */
+  readonly profiles: readonly string[];
+}
+
+interface Text {
+  readonly name: string;
+  readonly text: string;
+  readonly syntax: string;
+}
+
+/** Told as each file that holds settings is read, of how many. */
+export type OnRead = (done: number, total: number) => void;
+
+/**
+ * Reads the sections of all files. Files are taken in the order of their names, so that any order gives the same.
+ * @param names what somebody chose, profiles among them
+ */
+export async function collect(
+  files: readonly SettingsFile[],
+  names: readonly string[],
+  onRead?: OnRead,
+): Promise<Collection> {
+  const faults: Fault[] = [];
+  const texts = new Map<string, Text>();
+  const contents = new Map<string, string>();
+  for (const file of files.toSorted((left, right) => (left.name < right.name ? -1 : 1))) {
+    guarded(faults, () => {
+      const text = textOfFile(file);
+      refuseBicep(file.name, text);
+      if (text.includes('\0')) return;
+      contents.set(file.name, text);
+      const syntax = syntaxOf(file.name, text);
+      if (syntax !== undefined) texts.set(file.name, { name: file.name, text, syntax });
+    });
+  }
+  const parsed: TextDocument[] = [];
+  const included = new Includes(contents);
+  const relevant = wanted([...texts.values()]);
+  for (const [index, text] of relevant.entries()) {
+    onRead?.(index, relevant.length);
+    try {
+      parsed.push(...(await documentsOf(text, texts)).map((document) => included.expand(document)));
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      faults.push(...error.faults);
+    }
+  }
+  for (const [name, text] of contents) {
+    if (!texts.has(name) && !included.files.has(name)) guarded(faults, () => refuseUnknown(name, text));
+  }
+  const environments = listEnvironments(relevant.map(({ name }) => name));
+  const documents = applyEnvironments(
+    parsed.filter(({ file }) => !included.files.has(file)),
+    names.filter((name) => environments.includes(name)),
+  );
+  const applications = inOneApplication(
+    documents.filter((document) => !isTerraform(document) && isSpring(document.node)),
+    documents,
+  );
+  const profiles = springProfiles(applications);
+  const chosen = names.filter((name) => profiles.includes(name));
+  const running = chosen.length > 0 ? chosen : deployedProfiles(documents);
+  const configured = nameContainers([
+    ...springSections(applications, running),
+    ...(await sectionsOf(documents, texts, faults)),
+  ]);
+  const sections = [
+    ...configured,
+    ...connectionSections(
+      documents.filter(({ node }) => !isOwnProfile(node)),
+      configured,
+    ),
+  ];
+  const scanned = files.map(({ name }) => name).toSorted();
+  return {
+    files: listFiles(parsed, sections),
+    sections,
+    faults,
+    profiles: [...profiles, ...environments],
+    questions: [...included.missing.values()],
+    scanned,
+  };
+}
+
+function listFiles(documents: readonly TextDocument[], sections: readonly SettingsSection[]): Collection['files'] {
+  const files = new Map<string, { readonly syntax: string; readonly kinds: Set<string> }>();
+  for (const { file, syntax, node } of documents) {
+    // Entries can come from included files.
+    for (const name of [file, ...entriesOf(node).map(({ place }) => place.file)]) {
+      if (!files.has(name)) files.set(name, { syntax, kinds: new Set() });
+    }
+  }
+  for (const { place, kind, lines } of sections) {
+    files.get(place.file)?.kinds.add(kind.id);
+    for (const { setting, place: own } of lines) if (setting !== undefined) files.get(own.file)?.kinds.add(kind.id);
+  }
+  return [...files].map(([file, { syntax, kinds }]) => ({ file, syntax, kinds: [...kinds] }));
+}
+
+function guarded(faults: Fault[], work: () => void): void {
+  try {
+    work();
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    faults.push(...error.faults);
+  }
+}
+
+/** The files that hold settings, and those beside them that hold their variables. */
+function wanted(texts: readonly Text[]): readonly Text[] {
+  const relevant = new Set(
+    texts.filter(({ text, syntax }) => supportsIncludes(syntax) || holdsSettings(text) || mentionsBroker(text)),
+  );
+  const folders = new Set([...relevant].map(({ name }) => folderOf(name)));
+  const dotnetFolders = new Set(
+    [...relevant].flatMap(({ name }) => (findEnvironment(name) === undefined ? [] : folderOf(name))),
+  );
+  const usesHcl = [...relevant].some(({ syntax }) => syntax === 'hcl');
+  const isBeside = ({ name, text, syntax }: Text): boolean =>
+    (usesHcl && (syntax === 'hcl' || name.endsWith('.tfvars.json'))) ||
+    (dotnetFolders.has(folderOf(name)) && findEnvironment(name) !== undefined) ||
+    (folders.has(folderOf(name)) &&
+      (syntax === 'env' || (syntax === 'json' && /ParameterKey|"Parameters"|deploymentParameters\.json/.test(text))));
+  return texts.filter((text) => relevant.has(text) || isBeside(text));
+}
+
+async function documentsOf({ name, text, syntax }: Text, texts: ReadonlyMap<string, Text>): Promise<TextDocument[]> {
+  const { text: plain, templates } = syntax === 'yaml' ? withoutTemplates(text) : { text, templates: [] };
+  const nodes = await readSyntax(syntax, plain, name);
+  const values = templates.length === 0 ? [] : await chartValues(name, texts);
+  const documents = nodes.map((node): TextDocument => ({ file: name, syntax, node }));
+  const embedded = syntax === 'yaml' || syntax === 'hcl' ? await embeddedDocuments(documents) : [];
+  return [...documents, ...embedded].map((document) => ({
+    ...document,
+    node: withValues(document.node, templates, values),
+  }));
+}
+
+/** `values.yaml` of the chart that a template lies in: in the folder of the template or in one above it. */
+async function chartValues(name: string, texts: ReadonlyMap<string, Text>): Promise<readonly Node[]> {
+  for (let folder = folderOf(name); ; folder = folderOf(folder.slice(0, -1))) {
+    const found = texts.get(`${folder}values.yaml`) ?? texts.get(`${folder}values.yml`);
+    if (found !== undefined) return readSyntax('yaml', found.text, found.name);
+    if (folder === '' || folder === '/') return [];
+  }
+}
+
+async function sectionsOf(
+  documents: readonly TextDocument[],
+  texts: ReadonlyMap<string, Text>,
+  faults: Fault[],
+): Promise<readonly SettingsSection[]> {
+  const terraform = documents.filter(isTerraform);
+  const included = await includes(documents, texts, faults);
+  const sections = [...terraformSections(terraform)];
+  const folders = byFolder(documents);
+  for (const document of documents) {
+    if (isTerraform(document)) continue;
+    sections.push(...sectionsOfDocument(document, folders.get(folderOf(document.file)) ?? [], included));
+  }
+  return sections;
+}
+
+function byFolder(documents: readonly TextDocument[]): ReadonlyMap<string, readonly TextDocument[]> {
+  const folders = new Map<string, TextDocument[]>();
+  for (const document of documents) {
+    const folder = folderOf(document.file);
+    const own = folders.get(folder) ?? [];
+    own.push(document);
+    folders.set(folder, own);
+  }
+  return folders;
+}
+
+/** Profile documents of an application may leave the word `spring` to another one of the same file. */
+function inOneApplication(
+  spring: readonly TextDocument[],
+  documents: readonly TextDocument[],
+): readonly TextDocument[] {
+  const files = new Set(spring.map(fileOf));
+  return documents.filter((document) => files.has(fileOf(document)));
+}
+
+const fileOf = ({ file, embedded = '' }: TextDocument): string => `${file}#${embedded}`;
+
+/** @param documents those of the same folder */
+function sectionsOfDocument(
+  document: TextDocument,
+  documents: readonly TextDocument[],
+  included: ReadonlyMap<string, Node>,
+): readonly SettingsSection[] {
+  const { node } = document;
+  if (isTemplate(node)) return templateSections(document, documents);
+  if (isServerless(node)) return serverlessSections(document, (path, from) => included.get(besides(path, from)));
+  if (isCompose(node)) return composeSections(document, environmentOf(documents));
+  if (isDefinitions(node)) return definitionSections(node);
+  if (isSpring(node) || isOwnProfile(node)) return [];
+  if (isAzure(node)) return azureSections(document, documents);
+  if (isKubernetes(node)) return kubernetesSections(document, documents);
+  if (parametersOf(node).length > 0 && documents.some((other) => isTemplate(other.node))) return [];
+  const spring = document.syntax === 'env' && node.kind === 'mapping' ? springVariables(node) : [];
+  const rest = node.kind === 'mapping' && spring.length > 0 ? withoutSpring(node) : node;
+  return [...spring, ...flatSections(rest, { client: clientIn(document), environment: environmentOf(documents) })];
+}
+
+/** Files with sections are those of Python and C, whose clients of Kafka stand on librdkafka. */
+const clientIn = ({ node, syntax }: TextDocument): string | undefined =>
+  syntax === 'ini' && entriesOf(node).some(({ value }) => value.kind === 'mapping') ? 'librdkafka' : undefined;
+
+const environmentOf = (documents: readonly TextDocument[]): ReadonlyMap<string, ReturnType<typeof entriesOf>[number]> =>
+  new Map(
+    documents
+      .filter(({ syntax }) => syntax === 'env')
+      .flatMap(({ node }) => entriesOf(node).map((entry) => [entry.key, entry] as const)),
+  );
+
+/** The files that Serverless configurations include, where they are among those given. */
+async function includes(
+  documents: readonly TextDocument[],
+  texts: ReadonlyMap<string, Text>,
+  faults: Fault[],
+): Promise<ReadonlyMap<string, Node>> {
+  const found = new Map<string, Node>();
+  for (const { file, node } of documents) {
+    if (!isServerless(node)) continue;
+    for (const path of includedFiles(texts.get(file)?.text ?? '')) {
+      const name = besides(path, file);
+      const text = texts.get(name);
+      if (text === undefined || found.has(name)) continue;
+      try {
+        const [first] = await readSyntax(text.syntax, text.text, text.name);
+        if (first !== undefined) found.set(name, first);
+      } catch (error) {
+        if (!(error instanceof InputError)) throw error;
+        faults.push(...error.faults);
+      }
+    }
+  }
+  return found;
+}
+
+/** A path as a file writes it, as a name among the files given; one that leads out of them is no name. */
+function besides(path: string, from: string): string {
+  const words = `${folderOf(from)}${path}`.split('/');
+  const parts: string[] = [];
+  for (const word of words) {
+    if (word === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
+    else if (word !== '.') parts.push(word);
+  }
+  return parts.join('/');
+}

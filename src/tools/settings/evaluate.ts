@@ -1,0 +1,285 @@
+import type { SettingQuestion, Setting, SettingInput, SettingValue, SectionView } from '../../systems/setting.ts';
+import { startsWithDays, valueOf } from './measure.ts';
+import type { Line, SettingsSection } from './section.ts';
+import { type Place, plain, textOf } from './tree.ts';
+
+/** A value of a plan's input that a setting says. */
+export interface ReadValue {
+  readonly input: SettingInput;
+  readonly value: SettingValue;
+  readonly setting: string;
+  readonly place: Place;
+  readonly from?: Place;
+  /** The store that it is a setting of. */
+  readonly store?: string;
+  /** Nobody set it: the client's default counts, and the place is where the section begins. */
+  readonly isDefault?: true;
+}
+
+export interface OpenQuestion {
+  readonly setting: string;
+  readonly place: Place;
+  readonly input: SettingInput;
+  readonly why: string;
+}
+
+export interface DeadSetting {
+  readonly setting: string;
+  readonly place: Place;
+  /** Another setting that decides, or a reason in words. */
+  readonly because: string;
+  readonly isSetting: boolean;
+}
+
+/** What one section says. */
+export interface SectionEvaluation {
+  readonly section: SettingsSection;
+  readonly values: readonly ReadValue[];
+  readonly questions: readonly OpenQuestion[];
+  readonly dead: readonly DeadSetting[];
+  /** Inputs that are set to "no limit": there is no number, and no default either. */
+  readonly unlimited: readonly OpenQuestion[];
+}
+
+/** Sections by what refers to them, in both directions. */
+export interface Links {
+  readonly linked: (section: SettingsSection, relation: string) => SettingsSection | undefined;
+  readonly target: (section: SettingsSection, relation: string) => string | undefined;
+}
+
+/** What a section looks like to the entries of its table. */
+export function viewOf(section: SettingsSection, links: Links): SectionView {
+  return {
+    value: (name) => {
+      const setting = settingOf(section, name);
+      const lines = setting === undefined ? [] : linesOf(section, setting);
+      return setting === undefined ? undefined : chosenLine(setting, lines)?.value;
+    },
+    has: (name) => {
+      const setting = settingOf(section, name);
+      return setting !== undefined && linesOf(section, setting).length > 0;
+    },
+    linked: (relation) => {
+      const other = links.linked(section, relation);
+      return other && viewOf(other, links);
+    },
+    refersTo: (relation) => links.target(section, relation),
+    client: section.client,
+    prefix: section.prefix,
+    name: section.name,
+  };
+}
+
+/** Values, open questions and settings without effect of one section. */
+export function evaluate(section: SettingsSection, links: Links): SectionEvaluation {
+  const view = viewOf(section, links);
+  const values: ReadValue[] = [];
+  const questions: OpenQuestion[] = [];
+  const dead: DeadSetting[] = [];
+  const unlimited: OpenQuestion[] = [];
+  for (const setting of section.kind.settings) {
+    const lines = linesOf(section, setting);
+    const last = lines.at(-1);
+    if (last === undefined) {
+      const value = setting.absent?.(view);
+      const line = { label: spelledLike(setting.names, section), place: section.place };
+      values.push(...byDefault(setting, value, line, view));
+      const left = setting.asksWhenAbsent?.(view);
+      if (left !== undefined) questions.push(openQuestion(line, left));
+      unlimited.push(...withoutLimit(setting, value, line, view));
+      continue;
+    }
+    const decidedBy = setting.dead?.(view);
+    if (decidedBy !== undefined) {
+      const decider = settingOf(section, decidedBy);
+      const because = (decider && linesOf(section, decider).at(-1)?.label) ?? decidedBy;
+      const isSetting = decider !== undefined;
+      dead.push(...lines.map(({ label, place }) => ({ setting: label, place, because, isSetting })));
+      const asked = setting.reads === undefined ? setting.asks?.('', view) : undefined;
+      if (asked !== undefined) questions.push(openQuestion(last, asked));
+      continue;
+    }
+    dead.push(...findOverridden(section, setting, lines));
+    const chosen = chosenLine(setting, lines);
+    if (chosen === undefined) questions.push(...whyOpen(setting, last, view));
+    else {
+      const read = readsOf(setting, chosen.line, chosen.value, view);
+      values.push(...(findAliasConflict(setting, lines, view) ?? read), ...flagDays(setting, chosen.line));
+      unlimited.push(...withoutLimit(setting, chosen.value, chosen.line, view));
+      const input = isNone(setting, chosen.value) ? inputOf(setting, view) : undefined;
+      if (input !== undefined) unlimited.push(openQuestion(chosen.line, { input, why: 'no limit' }));
+      const asked = input === undefined ? setting.asks?.(chosen.value, view) : undefined;
+      if (asked !== undefined) questions.push(openQuestion(chosen.line, asked));
+      else if (read.length === 0 && isUnknownWord(setting, chosen.value))
+        questions.push(...whyOpen(setting, last, view));
+    }
+  }
+  const open = section.kind.asks?.(view);
+  if (open !== undefined) questions.push(openQuestion({ label: section.kind.name, place: section.place }, open));
+  return { section, values, questions, dead, unlimited };
+}
+
+const isUnknownWord = ({ measure, ignores }: Setting, value: SettingValue): boolean =>
+  measure === 'word' && ignores?.test(String(value)) !== true;
+
+/** Lines that a later line with the same key replaces. */
+function findOverridden({ kind }: SettingsSection, setting: Setting, lines: readonly Line[]): DeadSetting[] {
+  const last = lines.at(-1);
+  // A default that one function overrides still applies to the others.
+  if (last === undefined || setting.combine === 'least' || kind.part === 'function') return [];
+  const because = `overridden at ${last.place.file}:${last.place.line}`;
+  return lines
+    .filter((line) => line !== last && line.label === last.label)
+    .map(({ label, place }) => ({ setting: label, place, because, isSetting: false }));
+}
+
+/** Aliases have no defined precedence, except in Spring and in RabbitMQ policies. */
+function findAliasConflict(setting: Setting, lines: readonly Line[], view: SectionView): ReadValue[] | undefined {
+  if (setting.combine === 'least' || ['spring', 'definitions'].includes(view.client ?? '')) return undefined;
+  const aliases = new Map(lines.map((line) => [plain(line.name), line]));
+  if (aliases.size < 2) return undefined;
+  const values = [...aliases.values()].flatMap((line) => {
+    const value = meant(setting, line);
+    return value === undefined ? [] : readsOf(setting, line, value, view).slice(0, 1);
+  });
+  return new Set(values.map(({ value }) => String(value))).size > 1 ? values : undefined;
+}
+
+function flagDays({ isTimeSpan }: Setting, { node, label, place }: Line): ReadValue[] {
+  const text = textOf(node)?.trim() ?? '';
+  return startsWithDays(text) || (isTimeSpan === true && /^[1-9]\d*$/.test(text))
+    ? [{ input: 'practices.timeSpanInDays', value: true, setting: label, place }]
+    : [];
+}
+
+const settingOf = ({ kind }: SettingsSection, name: string): Setting | undefined =>
+  kind.settings.find(({ names }) => names.some((each) => plain(each) === plain(name)));
+
+/** A setting without a value is a place kept free, and says nothing. */
+const linesOf = (section: SettingsSection, setting: Setting): readonly Line[] =>
+  section.lines.filter(
+    ({ setting: own, node }) =>
+      own === setting && !(node.kind === 'scalar' && (node.value === null || node.value === '')),
+  );
+
+interface Chosen {
+  readonly line: Line;
+  readonly value: SettingValue;
+}
+
+/** Of several lines the smallest number or the last one. A line that is open leaves the setting open. */
+function chosenLine(setting: Setting, lines: readonly Line[]): Chosen | undefined {
+  const known = lines.map((line): Chosen | undefined => {
+    const value = meant(setting, line);
+    return value === undefined ? undefined : { line, value };
+  });
+  if (setting.combine !== 'least') return known.at(-1);
+  if (known.some((each) => each === undefined)) return undefined;
+  const numbers = known.flatMap((each) => each ?? []);
+  const limits = numbers.filter(({ value }) => Number(value) >= 0);
+  return (limits.length > 0 ? limits : numbers).toSorted((left, right) => Number(left.value) - Number(right.value))[0];
+}
+
+function meant(setting: Setting, { node }: Line): SettingValue | undefined {
+  if (node.kind === 'unresolved') return setting.fromVariables?.(node.variables);
+  return valueOf(node, setting.measure);
+}
+
+/** Whether a number means that there is no limit; a time of -1 is still that in seconds. */
+const isNone = ({ none = [] }: Setting, value: SettingValue): boolean =>
+  typeof value === 'number' && (none.includes(value) || (value < 0 && none.includes(-1)));
+
+function readsOf(setting: Setting, line: Line, value: SettingValue, view: SectionView): ReadValue[] {
+  if (isNone(setting, value)) return [];
+  return (setting.reads ?? []).flatMap(({ input, as }): ReadValue[] => {
+    const known = as === undefined ? value : as(value, view);
+    if (known === undefined) return [];
+    const from = line.node.kind === 'scalar' ? line.node.from : undefined;
+    return [{ input, value: known, setting: line.label, place: line.place, ...(from && { from }) }];
+  });
+}
+
+/** Where a setting is named, or would be. */
+type SourcePosition = Pick<Line, 'label' | 'place'>;
+
+function withoutLimit(
+  setting: Setting,
+  value: SettingValue | undefined,
+  position: SourcePosition,
+  view: SectionView,
+): readonly OpenQuestion[] {
+  const input = setting.unlimited?.(value, view);
+  return input === undefined ? [] : [openQuestion(position, { input, why: 'no limit' })];
+}
+
+function byDefault(
+  setting: Setting,
+  value: SettingValue | undefined,
+  { label, place }: SourcePosition,
+  view: SectionView,
+): ReadValue[] {
+  if (value === undefined) return [];
+  return (setting.reads ?? []).flatMap(({ input, as }): ReadValue[] => {
+    const known = as === undefined ? value : as(value, view);
+    return known === undefined ? [] : [{ input, value: known, setting: label, place, isDefault: true }];
+  });
+}
+
+/** Of the names of a setting the one that the section's other names look like. */
+function spelledLike(names: readonly string[], { lines, name: own = '' }: SettingsSection): string {
+  const isSnake = lines.some(({ label }) => label.includes('_'));
+  // A section without settings is at least named in the manner of its language.
+  const isCapital = lines.length === 0 ? /^[A-Z]/.test(own) : lines.some(({ label }) => /^[A-Z][a-z]/.test(label));
+  const isCamel = lines.some(({ label }) => /^[a-z]+[A-Z]/.test(label));
+  return (
+    names.find((name) => isSnake && name.includes('_')) ??
+    names.find((name) => isCapital && /^[A-Z][a-z]/.test(name)) ??
+    names.find((name) => isCamel && /^[a-z]+[A-Z]/.test(name)) ??
+    (isCamel ? names[0]?.replaceAll(/_([a-z])/g, (_all, letter: string) => letter.toUpperCase()) : undefined) ??
+    names[0] ??
+    ''
+  );
+}
+
+const invalid = 'not a valid';
+
+/** Whether a question is about a value that cannot be read, as opposed to one that leaves an input open. */
+export const isInvalidValue = ({ why }: OpenQuestion): boolean => why.startsWith(invalid);
+
+/** Why a line says nothing; a setting that fills no input is no question of the plan. */
+function whyOpen(setting: Setting, line: Line, view: SectionView): OpenQuestion[] {
+  const input = inputOf(setting, view);
+  if (input === undefined) return [];
+  const { node } = line;
+  if (node.kind === 'scalar' && (node.value === null || node.value === '')) return [];
+  const hint = /\s[#!;]/.test(textOf(node) ?? '') ? '; a comment on the same line is part of the value' : '';
+  const why =
+    node.kind === 'unresolved' ? node.why : `${invalid} ${wordsOfMeasure[setting.measure] ?? 'duration'}${hint}`;
+  return [{ setting: line.label, place: line.place, input, why }];
+}
+
+function inputOf(setting: Setting, view: SectionView): SettingInput | undefined {
+  const [first, second] = setting.reads ?? [];
+  // Of two readings of a number the one that holds for this section answers a number.
+  const holds = (reads: typeof first): boolean => reads?.as?.(1, view) !== undefined || reads?.as === undefined;
+  return holds(first) || second === undefined ? first?.input : holds(second) ? second.input : first?.input;
+}
+
+const wordsOfMeasure: Readonly<Partial<Record<string, string>>> = {
+  count: 'integer',
+  share: 'fraction',
+  switch: 'boolean',
+  word: 'value for this setting',
+  words: 'list',
+  B: 'size',
+  kB: 'size',
+  MB: 'size',
+  'redis bytes': 'size',
+};
+
+const openQuestion = ({ label, place }: SourcePosition, { input, why }: SettingQuestion): OpenQuestion => ({
+  setting: label,
+  place,
+  input,
+  why,
+});

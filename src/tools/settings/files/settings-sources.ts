@@ -1,0 +1,102 @@
+import { dirname } from 'node:path';
+import { isDatabaseUrl } from '../../connections/database-url.ts';
+import { parseStore } from '../../connections/store-url.ts';
+import { type Fault, InputError } from '../../../errors/input-error.ts';
+import type { TableSection } from '../../../model/inputs.ts';
+import { addTable, listNotes } from '../table/add-table.ts';
+import { reportCodeMigrations } from '../table/code-migrations.ts';
+import { qualifyName, type TableReading } from '../table/definition.ts';
+import { sanitizeName } from '../table/table-inputs.ts';
+import { type ReadContext, type ReadOperands, readSettingsFiles } from './settings-files.ts';
+
+interface SourceContext extends ReadContext {
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** The values of `--table`. */
+  readonly tables: readonly string[];
+  /** The store that flags or the profile name. It selects the SQL dialect. */
+  readonly store?: string | undefined;
+}
+
+interface FoundTables {
+  readonly readings: ReadonlyMap<TableSection, TableReading>;
+  readonly skipped: readonly Fault[];
+}
+
+export interface SettingsSources extends ReadOperands {
+  /** Which tables were read, and what was missing. */
+  readonly tableNotes: readonly string[];
+  /** Which files could not be read. */
+  readonly skipNotes: readonly string[];
+}
+
+async function findTables(
+  url: string | undefined,
+  { sqlFiles, reading, declarations, codeMigrations }: ReadOperands,
+  { env, tables, store }: SourceContext,
+): Promise<FoundTables> {
+  if (url !== undefined) {
+    const { readDatabase } = await import('../table/live/read-database.ts');
+    return { readings: await readDatabase(parseStore(url, env, '--from'), tables), skipped: [] };
+  }
+  if (sqlFiles.length === 0) {
+    if (codeMigrations.length > 0 && (tables.length > 0 || reading.filesScanned === 0))
+      throw new InputError(reportCodeMigrations(codeMigrations));
+    if (tables.length > 0)
+      throw new InputError([{ place: '--table', message: 'needs .sql files or a database URL to read from' }]);
+    return { readings: new Map(), skipped: [] };
+  }
+  // SQL that merely lies in a repository must not keep its configuration from being read.
+  const isRequired =
+    tables.length > 0 || sqlFiles.some(({ isNamed }) => isNamed) || reading.filesScanned === declarations.length;
+  const { readSqlFiles } = await import('./sql-files.ts');
+  try {
+    return await readSqlFiles(sqlFiles, { tables, isRequired, store, declarations });
+  } catch (error) {
+    const hasSettings = reading.files.some(({ kinds }) => kinds.length > 0);
+    if (isRequired || !hasSettings || !(error instanceof InputError)) throw error;
+    return { readings: new Map(), skipped: error.faults };
+  }
+}
+
+const noteSkipped = (kind: string, faults: readonly Fault[]): readonly string[] =>
+  faults.length === 0 ? [] : [`Skipped ${kind} (1 of ${faults.length}): ${new InputError(faults.slice(-1)).message}`];
+
+/** Reads configuration files, SQL migrations and at most one database, which takes precedence over migrations. */
+export async function readSettingsSources(
+  operands: readonly string[],
+  context: SourceContext,
+): Promise<SettingsSources> {
+  const [url, another] = operands.filter(isDatabaseUrl);
+  if (another !== undefined)
+    throw new InputError([{ place: '--from', message: 'only one database can be read at a time' }]);
+  const files = await readSettingsFiles(
+    operands.filter((operand) => operand !== url),
+    context,
+  );
+  const { readings, skipped } = await findTables(url, files, context);
+  // Once a table is found, only code among its own migrations can have changed it.
+  const inCode = reportCodeMigrations(
+    files.codeMigrations.filter(
+      (name) =>
+        readings.size === 0 || [...readings.values()].some(({ table }) => dirname(table.place.file) === dirname(name)),
+    ),
+  );
+  const isRequested = context.tables.length > 0;
+  return {
+    ...files,
+    reading: [...readings].reduce(
+      (reading, [role, source]) => addTable(reading, role, source, isRequested),
+      files.reading,
+    ),
+    unread: [...files.unread, ...skipped, ...inCode],
+    tableNotes: [...readings].flatMap(([role, source]) => [
+      `Found the ${role} table ${sanitizeName(qualifyName(source.table))} in ${source.table.place.file.replaceAll(/\p{C}/gu, '_')}`,
+      ...listNotes(source),
+    ]),
+    skipNotes: [
+      ...noteSkipped('configuration', files.unread),
+      ...inCode.map((fault) => new InputError([fault]).message),
+      ...noteSkipped('SQL', skipped),
+    ],
+  };
+}

@@ -1,0 +1,109 @@
+import { type Fault, InputError } from '../../../errors/input-error.ts';
+import type { TableSection } from '../../../model/inputs.ts';
+import type { SettingsFile } from '../index.ts';
+import type { TableDefinition, TableReading } from '../table/definition.ts';
+import { dialectTitles, findDatabase } from '../table/dialect.ts';
+import type { SqlFile } from '../table/migration-order.ts';
+import { type History, readMigrations } from '../table/migrations.ts';
+import { findPrintedDesign, guessRole, selectTables } from '../table/select-tables.ts';
+import { listInputs } from '../table/table-inputs.ts';
+import { mostBytes } from '../tree.ts';
+import { unicodeText } from '../../../files/unicode.ts';
+
+interface SqlRequest {
+  /** The values of `--table`. */
+  readonly tables: readonly string[];
+  /** Whether it is an error that no table looks like an inbox or an outbox. */
+  readonly isRequired: boolean;
+  /** The database that the user named. */
+  readonly store: string | undefined;
+  /** The files in which a migration tool records its database. */
+  readonly declarations: readonly SettingsFile[];
+}
+
+type Candidate = TableDefinition & { readonly path: string; readonly history: History };
+
+/** Dumps may contain binary or Latin-1 data between the definitions. */
+const decode = ({ name, bytes }: SettingsFile): SqlFile => ({
+  name: name.replaceAll('\\', '/'),
+  text: unicodeText(bytes) ?? new TextDecoder().decode(bytes),
+});
+
+/** What a plan takes from a table, without the places and the order of its indexes. */
+function describeShape(table: TableDefinition): string {
+  const records = listInputs('inbox', { table }).flatMap(([path, value]) =>
+    [value]
+      .flat()
+      .map((item) => JSON.stringify([path, item], (key, field: unknown) => (key === 'at' ? undefined : field))),
+  );
+  // A dump spells a serial column as an integer with a sequence.
+  const spelled = records.map((record) => record.replace(/"type":"(big|small)?serial"/, '"type":"$1int"'));
+  return [table.schema ?? 'public', table.name, ...spelled.toSorted()].join();
+}
+
+/** Of tables with one name, those in the stated dialect are preferred. Equal ones, as in a snapshot, count once. */
+function listCandidates(histories: readonly History[], dialect: string | undefined): Candidate[] {
+  const all = histories.flatMap((history) =>
+    history.tables
+      .filter(({ columns }) => columns.length > 0)
+      .map((table) => ({ ...table, path: history.path, history })),
+  );
+  const preferred = new Set(all.filter(({ store }) => store === dialect).map(({ name }) => name));
+  const shapes = new Map<string, Candidate>();
+  for (const table of all.filter(({ store, name }) => store === dialect || !preferred.has(name))) {
+    const shape = describeShape(table);
+    if (!shapes.has(shape)) shapes.set(shape, table);
+  }
+  return [...shapes.values()];
+}
+
+/**
+ * Reads the inbox and the outbox from SQL files, and lists the SQL that was skipped.
+ * @throws InputError if the choice is ambiguous or a statement about a selected table is invalid.
+ */
+export async function readSqlFiles(
+  files: readonly SettingsFile[],
+  { tables: requests, isRequired, store, declarations }: SqlRequest,
+): Promise<{ readings: ReadonlyMap<TableSection, TableReading>; skipped: readonly Fault[] }> {
+  const oversized = files
+    .filter(({ bytes }) => bytes.length > mostBytes)
+    .map(({ name }): Fault => ({
+      place: name,
+      message: `is larger than ${mostBytes / 2 ** 20} MiB`,
+      expected: 'a dump without data: pg_dump --schema-only or mysqldump --no-data',
+    }));
+  const dialect = findDatabase(store)?.dialect;
+  const histories = await readMigrations(
+    files.filter(({ bytes }) => bytes.length <= mostBytes).map(decode),
+    declarations.map(decode),
+    dialect,
+  );
+  const unread = histories.flatMap((history) => history.unread);
+  const unsupported = histories.flatMap((history) => history.unsupported ?? []);
+  const skipped = [...oversized, ...unsupported, ...unread.flatMap(({ faults }) => faults)];
+  const tables = listCandidates(histories, dialect);
+  let selected;
+  try {
+    selected = [...selectTables(tables, requests)];
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const listing = tables.length === 0 && (skipped.length > 0 || !isRequired) ? [] : error.faults;
+    if (isRequired || tables.some((table) => guessRole(table, tables) !== undefined))
+      throw new InputError([...skipped.slice(0, 5), ...listing]);
+    return { readings: new Map(), skipped: [...skipped, ...listing] };
+  }
+  const readings = selected.map(([role, table]): [TableSection, TableReading] => {
+    // An error in another definition of the table does not affect this one, but SQL that defines none might.
+    const relevant = histories
+      .filter((history) => history === table.history || history.tables.every(({ name }) => name !== table.name))
+      .flatMap((history) => history.unread)
+      .filter(({ words }) => words.has(table.name.toLowerCase()));
+    const invalid = relevant.filter(({ isInvalid }) => isInvalid).flatMap(({ faults }) => faults);
+    if (invalid.length > 0) throw new InputError(invalid);
+    const notes = relevant.map(({ faults }) => `The table may differ: ${new InputError(faults).message}.`);
+    if (dialect !== undefined && dialect !== table.store)
+      notes.push(`The SQL is not written for ${dialectTitles[dialect]}, so it is read in its own dialect.`);
+    return [role, { table, notes, design: findPrintedDesign(table, table.history.tables) }];
+  });
+  return { readings: new Map(readings), skipped };
+}

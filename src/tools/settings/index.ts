@@ -1,0 +1,246 @@
+import { quoteForShell } from '../../errors/shell-word.ts';
+import type { Fault } from '../../profile/index.ts';
+import type { SettingInput } from '../../systems/setting.ts';
+import {
+  type Alternative,
+  choose,
+  combinations,
+  isDeadLetter,
+  type Parts,
+  partsOf,
+  sectionsIn,
+} from './alternatives.ts';
+import { collect, type Collection, type OnRead } from './collect.ts';
+import {
+  type DeadSetting,
+  evaluate,
+  type SectionEvaluation,
+  type Links,
+  type OpenQuestion,
+  type ReadValue,
+} from './evaluate.ts';
+import { besidesBrokers, familiesOf, readersIn, serversApart, withinFamily, withOwnNames } from './families.ts';
+import {
+  emptyLayer,
+  findingsOf,
+  repeatFindings,
+  isPossible,
+  layerOf,
+  misspelledFindings,
+  type SettingsFinding,
+  type SettingsLayer,
+} from './profile-layer.ts';
+import { linksOf } from './links.ts';
+import { type Conflict, merge, type Merged } from './merge.ts';
+import { type Misspelled, misspelledIn } from './misspelled.ts';
+import type { SettingsFile } from './syntax.ts';
+import type { Place } from './tree.ts';
+
+export { mostBytes } from './tree.ts';
+export type { Place } from './tree.ts';
+export type { SettingsFile } from './syntax.ts';
+export type { SettingsFinding } from './profile-layer.ts';
+export type { SettingsLayer } from './profile-layer.ts';
+
+/** A value, with the thing it belongs to where the files hold several. */
+export interface ShownValue extends ReadValue {
+  readonly of?: string;
+}
+
+/** A question; a choice names what there is to choose from. */
+export interface ShownQuestion extends Omit<OpenQuestion, 'input'> {
+  readonly input?: SettingInput;
+  readonly among?: readonly string[];
+}
+
+/** Everything that settings files say, and everything that they leave open. */
+export interface SettingsReading {
+  readonly files: Collection['files'];
+  /** Includes files without relevant settings. */
+  readonly filesScanned?: number;
+  readonly values: readonly ShownValue[];
+  readonly questions: readonly ShownQuestion[];
+  readonly dead: readonly DeadSetting[];
+  readonly conflicts: readonly Conflict[];
+  readonly findings: readonly SettingsFinding[];
+  readonly faults: readonly Fault[];
+  /** What there is to choose from, by name. */
+  readonly names: readonly string[];
+  /** What the files give a profile, once every choice is made. */
+  readonly layer: SettingsLayer;
+  /** Each combination of what there is to choose from; one without a name where nothing is. */
+  readonly variants: readonly SettingsVariant[];
+}
+
+/** What the files say when every choice is made one way. */
+export interface SettingsVariant {
+  /** What was chosen. */
+  readonly names: readonly string[];
+  readonly layer: SettingsLayer;
+  readonly conflicts: readonly Conflict[];
+  readonly findings: readonly SettingsFinding[];
+}
+
+const mostCombinations = 50;
+
+/**
+ * Reads settings files. `names` chooses among several queues, consumers or producers of the files. The files may come
+ * in any order: the reading is the same.
+ */
+export async function readSettings(
+  files: readonly SettingsFile[],
+  names: readonly string[] = [],
+  onRead?: OnRead,
+): Promise<SettingsReading> {
+  const collection = await collect(files, names, onRead);
+  const links = linksOf(collection.sections);
+  const misspelled = misspelledIn(collection.sections);
+  const evaluations = collection.sections.map((section) => withoutImpossible(evaluate(section, links)));
+  const counting = evaluations.filter(({ section }) => !isKeptForFailures(section, links));
+  const parts = withOwnNames(partsOf(counting, links), links);
+  return describe(collection, parts, links, new Set(names), misspelled);
+}
+
+/** The subscription of a dead-letter topic says nothing; a dead-letter queue says how long it keeps. */
+const isKeptForFailures = (section: SectionEvaluation['section'], links: Links): boolean =>
+  isDeadLetter(section, links) && links.linked(section, 'dead letter of') === undefined;
+
+/** A value that no plan takes is a question: it would be refused where it is written. */
+function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluation {
+  const impossible = evaluation.values.filter(({ input, value }) => !isPossible(input, value));
+  return {
+    ...evaluation,
+    values: evaluation.values.filter((value) => !impossible.includes(value)),
+    questions: [
+      ...evaluation.questions,
+      ...impossible.map(({ input, setting, place }) => ({
+        input,
+        setting,
+        place,
+        why: 'outside the valid range for this input',
+      })),
+    ],
+  };
+}
+
+function describe(
+  collection: Collection,
+  parts: Parts,
+  links: Links,
+  names: ReadonlySet<string>,
+  misspelled: readonly Misspelled[],
+): SettingsReading {
+  const families = familiesOf(parts, names, links);
+  const isOne = families.length < 2;
+  const own = isOne ? withinFamily(parts, families[0], links) : besidesBrokers(parts);
+  const choice = choose(own, names, links);
+  const { chosen } = choice;
+  const open = isOne ? choice.open : [{ part: 'source' as const, among: readersIn(parts) }, ...choice.open];
+  const merged = merge(chosen);
+  const apart = serversApart(parts, families, links).map((server) => ({ server, said: merge([server]) }));
+  const between = open.flatMap(({ among }) => among);
+  const several = between.map((alternative) => ({ alternative, merged: merge([alternative]) }));
+  const values: ShownValue[] = [
+    ...listValues(merged),
+    ...apart.flatMap(({ said }) => listValues(said)),
+    ...several.flatMap((each) => listValues(each.merged).map((value) => ({ ...value, of: each.alternative.name }))),
+  ];
+  const servers = apart.map(({ server }) => server);
+  const evaluations = [...chosen, ...servers, ...between].flatMap((alternative) => alternative.evaluations);
+  const choices = new Map([...parts].map(([part]) => [part, choiceOf(part, parts, chosen)]));
+  const together = (isOne ? [families[0]] : families).flatMap((family) =>
+    combinations(withinFamily(choices, family, links), links, Math.ceil(mostCombinations / (families.length || 1))),
+  );
+  const [firstFile] = collection.scanned;
+  const variants = together.map((all): SettingsVariant => {
+    const mixed = merge(all);
+    const unknown = misspelled.filter(({ section }) => sectionsIn(all).includes(section));
+    const layer = layerOf(mixed, all, links, unknown);
+    return {
+      names: all.filter((alternative) => between.includes(alternative)).map(({ name }) => name),
+      layer: layer.size + mixed.conflicts.length === 0 && firstFile !== undefined ? emptyLayer(firstFile) : layer,
+      conflicts: mixed.conflicts,
+      findings: inOrder([...misspelledFindings(unknown), ...repeatFindings(findingsOf(layer), mixed)]),
+    };
+  });
+  return {
+    files: collection.files,
+    filesScanned: collection.scanned.length,
+    values: values.toSorted(byPlace),
+    questions: [
+      ...collection.questions,
+      ...merged.questions,
+      ...apart.flatMap(({ said }) => said.questions),
+      ...several.flatMap((each) => each.merged.questions),
+      ...open.map(({ among }) => choiceQuestion(among)),
+    ].toSorted(byPlace),
+    dead: [
+      ...evaluations.flatMap(({ dead }) => dead),
+      ...merged.overridden,
+      ...several.flatMap((each) => each.merged.overridden),
+    ].toSorted(byPlace),
+    conflicts: [...merged.conflicts, ...several.flatMap((each) => each.merged.conflicts)],
+    findings: inOrder([
+      ...misspelledFindings(misspelled),
+      ...variants.flatMap(({ findings }) => findings),
+      ...apart.flatMap(({ server, said }) => repeatFindings(findingsOf(layerOf(said, [server], links, [])), said)),
+    ]),
+    faults: collection.faults,
+    names: [
+      ...new Set([...parts.values()].flatMap((alternatives) => alternatives.map(({ name }) => name))),
+      ...collection.profiles,
+    ],
+    layer: layerOf(
+      merged,
+      chosen,
+      links,
+      misspelled.filter(({ section }) => sectionsIn(chosen).includes(section)),
+    ),
+    variants,
+  };
+}
+
+const listValues = ({ values, repeats }: Merged): readonly ReadValue[] => [...values.values(), ...repeats];
+
+const choiceOf = (part: Alternative['part'], parts: Parts, chosen: readonly Alternative[]): readonly Alternative[] => {
+  const one = chosen.filter((alternative) => alternative.part === part);
+  return one.length > 0 ? one : (parts.get(part) ?? []);
+};
+
+function choiceQuestion(among: readonly Alternative[]): ShownQuestion {
+  const names = among.map(({ name }) => name);
+  const place = among[0]?.evaluations[0]?.section.place ?? { file: '', line: 1 };
+  const what = { source: 'queues or topics', consumer: 'consumers', producer: 'producers', outbox: 'connectors' };
+  const part = among[0]?.part ?? 'source';
+  const isMixed = among.some((each) => each.part !== part);
+  const word = isMixed ? 'queues and consumers' : Object.entries(what).find(([key]) => key === part)?.[1];
+  return {
+    setting: '(choice)',
+    place,
+    why: `the files describe several ${word ?? 'components'}; select one, for example with --from ${quoteForShell(`${place.file}#${names[0] ?? ''}`)}`,
+    among: names,
+  };
+}
+
+/** The gravest first, then by place; what several combinations find is found once. */
+function inOrder(findings: readonly SettingsFinding[]): readonly SettingsFinding[] {
+  const found = new Map(findings.toReversed().map((each) => [`${each.rule} ${each.file}:${each.line}`, each]));
+  const order = { failure: 0, warning: 1, info: 2 };
+  return [...found.values()].toSorted(
+    (left, right) =>
+      order[left.level] - order[right.level] ||
+      compare(left.file, right.file) ||
+      left.line - right.line ||
+      compare(left.rule, right.rule),
+  );
+}
+
+const compare = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);
+
+const byPlace = (
+  left: { readonly place: Place; readonly setting: string },
+  right: { readonly place: Place; readonly setting: string },
+): number =>
+  compare(left.place.file, right.place.file) ||
+  left.place.line - right.place.line ||
+  compare(left.setting, right.setting);

@@ -1,0 +1,115 @@
+import type { SettingUnit, SettingValue } from '../../systems/setting.ts';
+import type { Node } from './tree.ts';
+
+const seconds = { ns: 1e-9, us: 1e-6, ms: 1e-3, s: 1, min: 60, h: 3600, d: 86_400 } as const;
+const bytes = { B: 1, kB: 1024, MB: 1024 ** 2, GB: 1024 ** 3, TB: 1024 ** 4 } as const;
+
+/** A node as a value in base units, or undefined when it is none of this measure. */
+export function valueOf(node: Node, measure: SettingUnit): SettingValue | undefined {
+  if (measure === 'words' || measure === 'times ns' || measure === 'times s') return listOf(node, measure);
+  if (node.kind === 'resource') return measure === 'word' ? node.id : undefined;
+  if (node.kind !== 'scalar' || node.value === null) return undefined;
+  const { value } = node;
+  const text = String(value).trim();
+  switch (measure) {
+    case 'word':
+      return text;
+    case 'switch':
+      return switchOf(text);
+    case 'count':
+      return /^[+-]?\d+(?:\.0+)?$/.test(text) ? Number(text) : undefined;
+    case 'share':
+      return /^\+?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? Number(text) : undefined;
+    case 'redis bytes':
+      return redisBytes(text);
+    case 'B':
+    case 'kB':
+    case 'MB':
+      return sizeOf(text, measure);
+    default:
+      return timeOf(text, measure);
+  }
+}
+
+function listOf(node: Node, measure: 'words' | 'times ns' | 'times s'): SettingValue | undefined {
+  const items = node.kind === 'list' ? node.items : [node];
+  if (measure === 'words') {
+    const texts = items.map((item) => (item.kind === 'scalar' && item.value !== null ? String(item.value) : undefined));
+    const known = texts.filter((text) => text !== undefined);
+    if (known.length < texts.length) return undefined;
+    return known.flatMap((text) => text.split(',').map((word) => word.trim())).filter((word) => word !== '');
+  }
+  const unit = measure === 'times ns' ? 'ns' : 's';
+  const parts = node.kind === 'scalar' ? String(node.value).split(/,\s*|\s+(?=\d)/) : undefined;
+  const times = parts?.map((part) => timeOf(part, unit)) ?? items.map((item) => valueOf(item, unit));
+  const known = times.filter((time) => typeof time === 'number');
+  return known.length === times.length && known.length > 0 ? known : undefined;
+}
+
+function switchOf(text: string): boolean | undefined {
+  if (/^(?:true|yes|on|1|enabled?)$/i.test(text)) return true;
+  return /^(?:false|no|off|0|disabled?)$/i.test(text) ? false : undefined;
+}
+
+const decimal = '[+-]?\\d+(?:\\.\\d+)?(?:e[+-]?\\d+)?';
+
+/** `3s`, `1h30m`, `15min`, `PT30S`, `P14D`, `1.00:30:00`, or a bare number in the setting's own unit. */
+function timeOf(text: string, unit: keyof typeof seconds): number | undefined {
+  if (new RegExp(`^${decimal}$`, 'i').test(text)) return exact(Number(text) * seconds[unit], Number(text), unit);
+  const iso =
+    /^P(?:(\d+(?:\.\d+)?)W)?(?:(\d+(?:\.\d+)?)D)?(?:T(?:(\d+(?:\.\d+)?)H)?(?:(\d+(?:\.\d+)?)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i.exec(
+      text,
+    );
+  if (iso !== null && text.length > 2) {
+    const [, weeks = 0, days = 0, hours = 0, minutes = 0, rest = 0] = iso;
+    return Number(weeks) * 604_800 + Number(days) * 86_400 + Number(hours) * 3600 + Number(minutes) * 60 + Number(rest);
+  }
+  const clock = /^(?:(\d+)\.)?(\d{1,2}):(\d{1,2})(?::(\d{1,2}(?:\.\d+)?))?$/.exec(
+    startsWithDays(text) || text.split(':').length === 4 ? text.replace(':', '.') : text,
+  );
+  if (clock !== null) {
+    const [, days = 0, hours = 0, minutes = 0, rest = 0] = clock;
+    if (Number(hours) > 23 || Number(minutes) > 59 || Number(rest) >= 60) return undefined;
+    return Number(days) * 86_400 + Number(hours) * 3600 + Number(minutes) * 60 + Number(rest);
+  }
+  const parts = [
+    ...text.matchAll(
+      /(\d+(?:\.\d+)?)\s*(ns|us|µs|ms|seconds?|secs?|s|minutes?|mins?|min|m|hours?|hrs?|h|days?|d|weeks?|w)\s*/gi,
+    ),
+  ];
+  if (parts.length === 0 || parts.map(([whole]) => whole).join('') !== text) return undefined;
+  return parts.reduce((sum, [, amount, name = 's']) => sum + Number(amount) * unitOf(name.toLowerCase()), 0);
+}
+
+/** 1500 ms are 1.5 s and not 1.5000000000000002 s. */
+const exact = (product: number, amount: number, unit: keyof typeof seconds): number =>
+  seconds[unit] < 1 ? amount / Math.round(1 / seconds[unit]) : product;
+
+function unitOf(name: string): number {
+  if (name === 'ns') return 1e-9;
+  if (name === 'us' || name === 'µs') return 1e-6;
+  if (name === 'ms') return 1e-3;
+  return { s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 }[name[0] ?? 's'] ?? 1;
+}
+
+/** Sizes whose prefixes count by 1024, as PostgreSQL and most brokers write them. */
+function sizeOf(text: string, unit: 'B' | 'kB' | 'MB'): number | undefined {
+  const found = new RegExp(`^(${decimal})\\s*(B|[kKmMgGtT]i?B?)?$`).exec(text);
+  if (found === null) return undefined;
+  const [, amount = '', written] = found;
+  if (written === undefined) return Number(amount) < 0 ? Number(amount) : Number(amount) * bytes[unit];
+  const power = ['b', 'k', 'm', 'g', 't'].indexOf((written[0] ?? 'b').toLowerCase());
+  return Number(amount) * 1024 ** power;
+}
+
+/** `1k` is 1000 and `1kb` is 1024, without regard to case. */
+function redisBytes(text: string): number | undefined {
+  const found = /^(\d+)(b|[kmg]b?)?$/i.exec(text);
+  if (found === null) return undefined;
+  const [, amount = '', unit = 'b'] = found;
+  const power = ['b', 'k', 'm', 'g'].indexOf((unit[0] ?? 'b').toLowerCase());
+  return Number(amount) * (unit.length === 2 ? 1024 : 1000) ** power;
+}
+
+/** .NET's TimeSpan.Parse reads `48:00:00` as 48 days, because hours end at 23. */
+export const startsWithDays = (text: string): boolean => Number(/^(\d+):\d+:\d+$/.exec(text)?.[1]) > 23;

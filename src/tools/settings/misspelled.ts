@@ -1,0 +1,66 @@
+import type { SettingsKind } from '../../systems/setting.ts';
+import { editDistance } from '../../units/expectation.ts';
+import type { Line, SettingsSection } from './section.ts';
+import { type Place, plain } from './tree.ts';
+
+export interface Misspelled {
+  readonly setting: string;
+  readonly meant: string;
+  readonly place: Place;
+  readonly section: SettingsSection;
+}
+
+/** A name of fewer letters is too often some other program's own. */
+const shortest = 8;
+const mostEdits = 2;
+
+/** Settings that no kind of their section knows, each with a name that is nearly the same. */
+export function misspelledIn(sections: readonly SettingsSection[]): readonly Misspelled[] {
+  const closed = sections.filter(({ kind }) => kind.others !== undefined);
+  const known = new Set(
+    sections.flatMap((section) =>
+      section.lines.flatMap((line) => (isKnown(section, line) ? [keyOf(line.place, line.label)] : [])),
+    ),
+  );
+  const misplaced = sections.flatMap((section) =>
+    section.lines.flatMap(({ label, place, belongs }): Misspelled[] =>
+      belongs === undefined ? [] : [{ setting: label, meant: belongs, place, section }],
+    ),
+  );
+  const found = closed.flatMap((section) =>
+    section.lines.flatMap(({ setting, name, label, place }): Misspelled[] => {
+      if (setting !== undefined || known.has(keyOf(place, label))) return [];
+      const meant = findNearestSetting(section.kind, name);
+      return meant === undefined ? [] : [{ setting: label, meant, place, section }];
+    }),
+  );
+  const all = [...misplaced, ...found];
+  const first = new Map(all.toReversed().map((each) => [keyOf(each.place, each.setting), each]));
+  return all.filter((each) => first.get(keyOf(each.place, each.setting)) === each);
+}
+
+const keyOf = ({ file, line }: Place, label: string): string => `${file}:${line}:${label}`;
+
+const othersOf = new Map<SettingsKind, ReadonlySet<string>>();
+
+/** Whether the program has such a setting, also where no plan reads it. */
+function isKnown({ kind }: SettingsSection, { setting, name }: Line): boolean {
+  if (setting !== undefined) return true;
+  const others = othersOf.get(kind) ?? new Set((kind.others ?? []).map(plain));
+  othersOf.set(kind, others);
+  return others.has(plain(name));
+}
+
+function isNear(name: string, candidate: string): boolean {
+  if (Math.abs(name.length - candidate.length) > mostEdits || name.length > 100) return false;
+  const distance = editDistance(normalize(name), normalize(candidate));
+  return distance > 0 && distance <= mostEdits;
+}
+
+const normalize = (name: string): string => name.toLowerCase().replaceAll(/[-_]/g, '.');
+
+/** The known setting that an unknown name is probably a misspelling of. */
+export const findNearestSetting = (kind: SettingsKind, name: string): string | undefined =>
+  kind.settings
+    .flatMap(({ names }) => names)
+    .find((candidate) => candidate.length >= shortest && isNear(name, candidate));

@@ -1,0 +1,147 @@
+import { printable } from '../../../errors/input-error.ts';
+import { inputAt } from '../../../model/inputs.ts';
+import { type Fault, type FlagValue, InputError } from '../../../profile/index.ts';
+import type { Layer } from '../../../profile/merge.ts';
+import { findSystem } from '../../../systems/index.ts';
+import { isInvalidValue, type SectionEvaluation } from '../evaluate.ts';
+import { valueOf } from '../measure.ts';
+import type { Candidate } from './candidates.ts';
+import { chooseMeanings, listImplied } from './choose.ts';
+import { evaluateCandidate, findImpliedInputs } from './evaluate.ts';
+import { describeInvalid } from './faults.ts';
+import { listNamedSystems, type SystemInputs } from './fit.ts';
+import { deriveFlag, readInputs } from './values.ts';
+
+/** Settings under their native names, as inputs of a profile. */
+export interface ConvertedSettings {
+  /** Includes the flags whose names are no settings, unchanged. */
+  readonly values: readonly FlagValue[];
+  /** The systems that the settings imply, and the list of inputs that they leave unknown. */
+  readonly context: readonly FlagValue[];
+  /** Inputs that have no value, because a setting removes the limit. */
+  readonly unset: readonly string[];
+  /** How each setting was read. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * Converts `--set` flags with the declarations that read configuration files.
+ * @param stated what the rest of the profile says
+ * @throws InputError if a name is misspelled, ambiguous or of another system, or a value is invalid.
+ */
+export function convertSettings(settings: readonly FlagValue[], stated: Layer): ConvertedSettings {
+  const inputs: SystemInputs = new Map([...stated].map(([path, { written }]) => [path, written]));
+  // The loader rejects an unknown system, and no setting can be judged against one.
+  if (listNamedSystems(inputs).some((id) => findSystem(id) === undefined))
+    return { values: [], context: [], unset: [], notes: [] };
+  const { chosen, unknown, faults } = chooseMeanings(settings, inputs);
+  const systems = implySystems(chosen, inputs);
+  const asTyped = settings.flatMap((typed) => chosen.filter((each) => each.typed === typed));
+  const readings = asTyped.map((candidate): Reading => ({
+    candidate,
+    evaluation: evaluateCandidate(candidate, chosen),
+    values: readInputs(candidate, chosen),
+    systems: systems.filter(({ setting }) => setting?.name === candidate.typed.path),
+  }));
+  const all = [...faults, ...readings.flatMap(findInvalid)];
+  if (all.length > 0) throw new InputError(all);
+  const values = readings.flatMap((reading) => reading.values);
+  const unset = readings
+    .flatMap(({ evaluation }) => evaluation.unlimited.map(({ input }) => input))
+    .filter((path) => stated.get(path)?.origin.kind !== 'flag');
+  const isSet = (path: string): boolean =>
+    values.some((each) => each.path === path) || (stated.has(path) && !unset.some((each) => each === path));
+  return {
+    values: [...values, ...unknown],
+    context: [...systems, ...markUnknown(readings, stated, isSet)],
+    unset: unset.filter((path) => !isSet(path)),
+    notes: readings.map((reading) => printable(writeNote(reading, isSet))),
+  };
+}
+
+interface Reading {
+  readonly candidate: Candidate;
+  readonly evaluation: SectionEvaluation;
+  readonly values: readonly FlagValue[];
+  readonly systems: readonly FlagValue[];
+}
+
+/** One flag for each system that the profile does not name, or whose mode a setting selects. */
+function implySystems(chosen: readonly Candidate[], inputs: SystemInputs): readonly FlagValue[] {
+  const source = inputs.get('source.system');
+  const modes = chosen.flatMap((candidate) => {
+    const { inputs: filled, selectsMode } = findImpliedInputs(candidate, chosen);
+    const system = filled['source.system'];
+    if (!selectsMode || system === undefined) return [];
+    // `sqs-fifo-high-throughput` is a FIFO queue already, but `pubsub-exactly-once` is not the default mode of Pub/Sub.
+    const isNamed = source === system || (system !== candidate.kind.system && source?.startsWith(system) === true);
+    return isNamed ? [] : [deriveFlag(candidate, 'source.system', system)];
+  });
+  // A client says more than its broker, and a framework more than its client.
+  const rank = ({ kind, client }: Candidate): number =>
+    kind.part === 'consumer' ? (client === undefined && kind.id === 'kafka-consumer' ? 1 : 0) : 2;
+  const implied = chosen
+    .toSorted((left, right) => rank(left) - rank(right))
+    .flatMap((candidate) =>
+      [...listImplied(candidate, inputs, chosen)].map(([path, text]) => deriveFlag(candidate, path, text)),
+    );
+  const all = [...modes, ...implied];
+  return all.filter((flag) => flag === all.find(({ path }) => path === flag.path));
+}
+
+function findInvalid({ candidate, evaluation, values }: Reading): readonly Fault[] {
+  if (values.length > 0) return [];
+  const question = evaluation.questions.find(isInvalidValue);
+  if (question !== undefined) return [describeInvalid(candidate, question)];
+  // In a file, an empty value and a bad value of a setting without inputs are passed over.
+  const { path, text } = candidate.typed;
+  const isValid = candidate.lines.every(
+    ({ setting, node }) => setting !== undefined && valueOf(node, setting.measure) !== undefined,
+  );
+  if (text !== '' && isValid) return [];
+  return [
+    {
+      place: `--set ${path}`,
+      message: text === '' ? 'has no value' : `"${text}" is not a valid value for this setting`,
+    },
+  ];
+}
+
+/** As with a file, no default stands in for an input that a setting leaves open or unlimited. */
+function markUnknown(
+  readings: readonly Reading[],
+  stated: Layer,
+  isSet: (path: string) => boolean,
+): readonly FlagValue[] {
+  const open = readings.flatMap(({ candidate, evaluation: { questions, unlimited } }) =>
+    [...questions, ...unlimited]
+      .filter(({ input }) => inputAt(input) !== undefined && !isSet(input))
+      .map(({ input }) => ({ candidate, input })),
+  );
+  const [first] = open;
+  if (first === undefined) return [];
+  const earlier = [stated.get('practices.unknown')?.value ?? []].flat().filter((path) => typeof path === 'string');
+  const paths = new Set([...earlier, ...open.map(({ input }) => input)]);
+  return [deriveFlag(first.candidate, 'practices.unknown', [...paths].join(', '))];
+}
+
+/** A binary size has many decimal digits, such as 2.147483648 GB for `2gb`. */
+const roundLongNumbers = (text: string): string =>
+  text.replaceAll(/\d+\.\d{5,}/g, (number) => String(Number(Number(number).toPrecision(3))));
+
+function writeNote({ candidate, evaluation, values, systems }: Reading, isSet: (path: string) => boolean): string {
+  const typed = `${candidate.typed.path}=${candidate.typed.text}`;
+  const read = [
+    ...values.map(({ path, text }) => `${path} = ${roundLongNumbers(text)}`),
+    ...evaluation.unlimited.filter(({ input }) => !isSet(input)).map(({ input }) => `no value for ${input}`),
+  ];
+  const [dead] = evaluation.dead;
+  const question = evaluation.questions.find(({ input }) => !isSet(input));
+  const clauses = [
+    ...(read.length > 0 ? [`read as ${read.join(', ')}`] : []),
+    ...(dead === undefined ? [] : [`has no effect because of ${dead.because}`]),
+    ...(question === undefined ? [] : [`leaves ${question.input} unknown (${question.why})`]),
+    ...(systems.length > 0 ? [`implies ${systems.map(({ path, text }) => `${path} = ${text}`).join(', ')}`] : []),
+  ];
+  return `${typed} ${clauses.length > 0 ? clauses.join('; ') : 'sets no input'}`;
+}

@@ -1,0 +1,98 @@
+import { findStore } from '../../../model/index.ts';
+import { inputAt } from '../../../model/inputs.ts';
+import type { Fault, FlagValue } from '../../../profile/index.ts';
+import { suggestPaths } from '../../../profile/suggestions.ts';
+import { inFlag } from '../../../profile/provenance.ts';
+import { exampleOf } from '../../../profile/value.ts';
+import { findSystem } from '../../../systems/index.ts';
+import { settingsKinds } from '../../../systems/settings-registry.ts';
+import { nearest } from '../../../units/index.ts';
+import type { OpenQuestion } from '../evaluate.ts';
+import { findNearestSetting } from '../misspelled.ts';
+import { plain } from '../tree.ts';
+import type { Candidate } from './candidates.ts';
+import { findImpliedInputs } from './evaluate.ts';
+import { findStorePath, judgeFit, type SystemInputs } from './fit.ts';
+import { readInputs } from './values.ts';
+
+const locate = ({ path }: FlagValue): string => `--set ${path}`;
+
+const printAssignment = (path: string, text: string): string => inFlag('--set', path).example(path, text);
+
+/** The same value under its profile key, which works with any system. */
+function printAsProfileKey(candidate: Candidate | undefined): Pick<Fault, 'example'> {
+  const [first] = candidate === undefined ? [] : readInputs(candidate, []);
+  return first === undefined ? {} : { example: printAssignment(first.path, first.text) };
+}
+
+/** The assignment that names the system of a candidate. */
+function printSystem(candidate: Candidate): string {
+  const { part, system } = candidate.kind;
+  const store = part === 'store' ? findStore(system) : undefined;
+  if (store !== undefined) return `${findStorePath(candidate)}=${store.id}`;
+  const { inputs } = findImpliedInputs(candidate);
+  const source = inputs['source.system'] ?? inputs['source.kind'];
+  if (source !== undefined) return `source.system=${source}`;
+  const role = part !== 'producer' && findSystem(system)?.roles.includes('source') === true ? 'source' : 'producer';
+  return `${role}.system=${inputs['producer.system'] ?? system}`;
+}
+
+/** A name that a client knows and no plan reads. Kafka's `batch.size` must not pass for Lambda's `BatchSize`. */
+export function describeUnused(typed: FlagValue, candidates: readonly Candidate[]): Fault | undefined {
+  const kind = settingsKinds.find(({ others }) => others?.includes(typed.path) === true);
+  const isRead = candidates.some(({ lines }) =>
+    lines.some(({ setting }) => setting?.names.includes(typed.path) === true),
+  );
+  if (kind === undefined || isRead) return undefined;
+  return { place: locate(typed), message: `this ${kind.name} setting does not affect a plan; remove it` };
+}
+
+/** A misspelled setting, if the name is closer to one than to a profile key. */
+export function describeUnknown(typed: FlagValue): Fault | undefined {
+  const near = settingsKinds.flatMap((kind) => findNearestSetting(kind, typed.path) ?? []);
+  const [key] = suggestPaths(typed.path);
+  const names = settingsKinds.flatMap(({ settings }) => settings.flatMap((setting) => setting.names));
+  const meant = nearest(typed.path, near) ?? (key === undefined ? nearest(typed.path, names) : undefined);
+  if (meant === undefined || plain(meant) === plain(typed.path) || key?.endsWith(`.${meant}`) === true)
+    return undefined;
+  return {
+    place: locate(typed),
+    message: `"${typed.path}" is not a profile key or a known setting`,
+    suggestion: meant,
+  };
+}
+
+/** @param keys profile keys that the name may mean as well */
+export function describeAmbiguous(typed: FlagValue, candidates: readonly Candidate[], keys: readonly string[]): Fault {
+  const meanings = candidates.map((candidate) => `${printSystem(candidate)} (${candidate.kind.name})`);
+  return {
+    place: locate(typed),
+    message: `"${typed.path}" is ambiguous without its system`,
+    expected: `a profile key, or --set ${meanings.join(' or ')}`,
+    ...(keys.length > 0 ? { suggestion: keys.join(' or ') } : printAsProfileKey(candidates[0])),
+  };
+}
+
+export function describeForeign(typed: FlagValue, candidates: readonly Candidate[], inputs: SystemInputs): Fault {
+  const fits = candidates.map((each) => judgeFit(each, inputs)).filter((fit) => fit.is === 'foreign');
+  const path = fits[0]?.path ?? 'source.system';
+  const owners = [...new Set(candidates.map(({ kind }) => kind.name))].join(' or ');
+  return {
+    place: locate(typed),
+    message: `belongs to another system (${owners}), but ${path} is ${inputs.get(path)}`,
+    expected: `a profile key, or --set ${candidates.map(printSystem).join(' or ')}`,
+    ...printAsProfileKey(candidates[0]),
+  };
+}
+
+export function describeInvalid({ typed, lines }: Candidate, { input, why }: OpenQuestion): Fault {
+  const setting = lines[0]?.setting;
+  const declaration = inputAt(input);
+  // Some defaults are described in words.
+  const usual = setting?.defaults?.find(({ value }) => !value.includes(' '))?.value;
+  const example =
+    usual === undefined
+      ? declaration && printAssignment(input, exampleOf(declaration))
+      : printAssignment(typed.path, usual);
+  return { place: locate(typed), message: `"${typed.text}" is ${why}`, ...(example !== undefined && { example }) };
+}

@@ -1,0 +1,240 @@
+import {
+  createRuleContext,
+  evaluateProfile,
+  findStore,
+  type Found,
+  type Level,
+  rules,
+  settingsRules,
+} from '../../model/index.ts';
+import { inputAt, type InputValue, type Origin, type Profile, type ResolvedInput } from '../../model/inputs.ts';
+import { printExact } from '../../units/index.ts';
+import type { SettingsValue } from '../../profile/index.ts';
+import type { Alternative } from './alternatives.ts';
+import type { Merged } from './merge.ts';
+import type { Misspelled } from './misspelled.ts';
+import { type Links, viewOf } from './evaluate.ts';
+
+/** What the chosen parts of a configuration say of a profile, by path. */
+export type SettingsLayer = ReadonlyMap<string, SettingsValue>;
+
+/** The inputs that files give, with the setting and line that each came from, and what follows from their kinds. */
+export function layerOf(
+  merged: Merged,
+  chosen: readonly Alternative[],
+  links: Links,
+  misspelled: readonly Misspelled[],
+): SettingsLayer {
+  const layer = new Map<string, SettingsValue>();
+  for (const { input, value, setting, place, isDefault, store } of merged.values.values()) {
+    const origin: Origin = { kind: 'setting', setting, ...place, ...(isDefault && { isDefault }) };
+    put(
+      layer,
+      input,
+      value,
+      origin,
+      store === undefined
+        ? {}
+        : { onlyWhen: { path: 'inbox.store', is: [store, ...(findStore(store)?.aliases ?? [])] } },
+    );
+  }
+  const [wrong] = misspelled;
+  if (wrong !== undefined) {
+    const origin: Origin = { kind: 'setting', setting: wrong.setting, ...wrong.place };
+    const names = misspelled.map(({ setting, meant }) => `${setting} (${meant}?)`);
+    put(layer, 'practices.misspelled', names, origin);
+  }
+  const open = [...merged.questions, ...merged.unlimited].filter(
+    ({ input }) => inputAt(input) !== undefined && !layer.has(input),
+  );
+  const [first] = open;
+  if (first !== undefined) {
+    const origin: Origin = { kind: 'setting', setting: first.setting, ...first.place };
+    put(layer, 'practices.unknown', [...new Set(open.map(({ input }) => input))].toSorted(), origin);
+  }
+  // A client says more of how messages are read than the broker or the queue beside it.
+  const clients = chosen.filter(({ part }) => part === 'consumer');
+  for (const { evaluations } of [...clients, ...chosen]) {
+    for (const { section } of evaluations) {
+      // What failed is kept by other queues: they do not say what the source is.
+      if (links.linked(section, 'dead letter of') !== undefined) continue;
+      for (const [path, word] of Object.entries(section.kind.fills?.(viewOf(section, links)) ?? {})) {
+        if (layer.has(path) || word === undefined) continue;
+        put(layer, path, word, { kind: 'setting', setting: section.kind.name, ...section.place });
+      }
+    }
+  }
+  const source = layer.get('source.system');
+  const isDeclared = chosen.some(({ evaluations }) =>
+    evaluations.some(({ section }) => section.kind.part === 'source'),
+  );
+  if (source !== undefined && !isDeclared) put(layer, 'practices.sourceRead', false, source.origin);
+  return layer;
+}
+
+function put(
+  layer: Map<string, SettingsValue>,
+  path: string,
+  value: InputValue,
+  origin: Origin,
+  condition: Pick<SettingsValue, 'onlyWhen'> = {},
+): void {
+  if (isPossible(path, value)) layer.set(path, { path, value, written: writtenAs(path, value), origin, ...condition });
+}
+
+/** Whether a plan takes the value: a batch of 0 or a share above 1 is nothing to plan with. */
+export function isPossible(path: string, value: InputValue): boolean {
+  const declaration = inputAt(path);
+  if (declaration?.kind !== 'quantity' || typeof value !== 'number') return true;
+  if (!Number.isFinite(value) || value < 0) return false;
+  if (declaration.positive === true && value === 0) return false;
+  return !(declaration.unit === 'share' && value > 1);
+}
+
+/** The value as a person writes it in a profile. */
+export function writtenAs(path: string, value: InputValue): string {
+  const declaration = inputAt(path);
+  if (typeof value === 'number')
+    return declaration?.kind === 'quantity' ? printExact(value, declaration.unit) : String(value);
+  if (Array.isArray(value)) {
+    const items = value.map((item: unknown) =>
+      typeof item === 'number' && declaration?.kind === 'quantities'
+        ? printExact(item, declaration.unit)
+        : String(item),
+    );
+    return `[${items.join(', ')}]`;
+  }
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+}
+
+/** A finding at the setting that it is about. */
+export interface SettingsFinding {
+  readonly rule: string;
+  readonly level: Level;
+  readonly setting: string;
+  readonly file: string;
+  readonly line: number;
+  readonly message: string;
+  readonly advice: string;
+}
+
+/** Rules of a plan that hold for settings alone too. */
+const alsoRules = new Set([
+  'transaction.random-id',
+  'transaction.shared-id',
+  'transaction.readers-uncommitted',
+  'progress.on-receipt',
+  'producer.too-many-in-flight',
+  'producer.acks-with-idempotence',
+  'broker.narrow-scope',
+  'lease.below-function',
+  'lease.below-time-limit',
+]);
+
+const others = rules.filter(({ id }) => alsoRules.has(id));
+const misspelledRule = 'settings.misspelled';
+
+/** A finding for each setting that its program does not know, where it stands. */
+export function misspelledFindings(misspelled: readonly Misspelled[]): readonly SettingsFinding[] {
+  const level = settingsRules.find(({ id }) => id === misspelledRule)?.level ?? 'warning';
+  return misspelled.map(({ setting, meant, place }) => ({
+    rule: misspelledRule,
+    level,
+    setting,
+    ...place,
+    message: `Setting ${setting} (${place.file}:${place.line}) is not recognized and has no effect. Did you mean ${meant}?`,
+    advice: `Correct the name, and check whether the service has been running with the default.`,
+  }));
+}
+
+/** What is wrong with the settings of one combination. Rules that need figures speak in the plan. */
+export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
+  const own = settingsRules.filter(({ id }) => id !== misspelledRule);
+  const asked: ResolvedInput[] = [];
+  const profile = watched(layer, asked);
+  return [...own.map(({ check, ...rule }) => ({ rule, check })), ...others.map(withoutFigures)].flatMap(
+    ({ rule, check }): SettingsFinding[] => {
+      asked.length = 0;
+      const found = check({ profile });
+      if (found === undefined) return [];
+      const named = (found.inputs ?? []).flatMap((path) => layer.get(path) ?? []);
+      const deciding = [...named, ...asked].find(({ origin }) => origin.kind === 'setting');
+      if (deciding?.origin.kind !== 'setting') return [];
+      const { setting, file, line, isDefault } = deciding.origin;
+      return [
+        {
+          rule: rule.id,
+          // Other rules lower their level by what a profile says about the effect, which settings do not.
+          level: alsoRules.has(rule.id) ? (found.level ?? rule.level) : rule.level,
+          setting,
+          file,
+          line,
+          message:
+            filled(found.message, layer) ??
+            `Setting ${setting} (${file}:${line})${isDefault === true ? ' is not set' : ''}: ${rule.when}`,
+          advice: filled(found.advice, layer) ?? '',
+        },
+      ];
+    },
+  );
+}
+
+/** Repeats each finding at the other places that set the same value. */
+export function repeatFindings(
+  findings: readonly SettingsFinding[],
+  { values, repeats }: Merged,
+): readonly SettingsFinding[] {
+  return findings.flatMap((finding) => [
+    finding,
+    ...repeats.flatMap(({ input, setting, place }) => {
+      const first = values.get(input);
+      if (first?.setting !== finding.setting || first.place.file !== finding.file || first.place.line !== finding.line)
+        return [];
+      const message = finding.message.replace(
+        `${finding.setting} (${finding.file}:${finding.line})`,
+        () => `${setting} (${place.file}:${place.line})`,
+      );
+      return [{ ...finding, setting, ...place, message }];
+    }),
+  ]);
+}
+
+/** The layer for files without any relevant setting. It makes the plan warn about them. */
+export function emptyLayer(file: string): SettingsLayer {
+  const layer = new Map<string, SettingsValue>();
+  put(layer, 'practices.settingsFound', false, { kind: 'setting', setting: '--from', file, line: 1 });
+  return layer;
+}
+
+function withoutFigures({ check, ...rule }: (typeof rules)[number]): {
+  rule: Omit<(typeof rules)[number], 'check'>;
+  check: (context: { readonly profile: Profile }) => Found | undefined;
+} {
+  return {
+    rule,
+    check: ({ profile }) => {
+      // The only metric that settings alone determine, and that one of these rules needs.
+      const read = (id: string): number => (id === 'lease.heldAtMost' ? evaluateProfile(profile).read(id) : Number.NaN);
+      return check(createRuleContext(profile, read));
+    },
+  };
+}
+
+/** The text with its inputs in it, or undefined where it speaks of a figure, which needs a plan. */
+function filled(template: string, layer: SettingsLayer): string | undefined {
+  const holes = [...template.matchAll(/\{([\w.]+)\}/g)].map(([, path = '']) => path);
+  if (holes.some((path) => !layer.has(path))) return undefined;
+  return template.replaceAll(/\{([\w.]+)\}/g, (_hole, path: string) => layer.get(path)?.written ?? '');
+}
+
+/** A profile of the layer that notes what a rule asked it for: the first answer is what it was about. */
+function watched(layer: SettingsLayer, asked: ResolvedInput[]): Profile {
+  const inputs = new Map(layer);
+  const get = inputs.get.bind(inputs);
+  inputs.get = (path) => {
+    const input = get(path);
+    if (input !== undefined) asked.push(input);
+    return input;
+  };
+  return { inputs };
+}

@@ -1,0 +1,235 @@
+import type { SettingsDocument } from './document.ts';
+import type { Level } from '../../model/index.ts';
+import type { SettingsReading } from '../settings/index.ts';
+import type { Block, Cell, Section, Table } from '../../report/content.ts';
+import { commandLine } from '../../report/fleet/github.ts';
+import { markdownSections } from '../../report/markdown.ts';
+import { renderSarif } from '../../report/sarif.ts';
+import { printExact } from '../../units/index.ts';
+import { inputText, present } from '../../report/template.ts';
+import { renderSections } from '../../report/text/blocks.ts';
+import type { Layout } from '../../report/text/wrap.ts';
+
+/** A file that could not be read, in the words of the one who tried. */
+interface Unread {
+  readonly place: string;
+  readonly position?: SourcePosition;
+  readonly message: string;
+}
+
+/** A reading as the document that every form is made of. */
+export function settingsDocument(
+  reading: SettingsReading,
+  unread: readonly Unread[],
+  version: string,
+): SettingsDocument {
+  return {
+    schema: 'dedup-planner/settings/v1',
+    version,
+    files: reading.files
+      .filter(({ file, kinds }) => kinds.length > 0 || reading.values.some(({ from }) => from?.file === file))
+      .map(({ file, syntax, kinds }) => ({ file, syntax, kinds: [...kinds] })),
+    ...(reading.filesScanned !== undefined && { filesScanned: reading.filesScanned }),
+    values: reading.values.map(({ input, value, setting, place, from, isDefault, of }) => ({
+      input,
+      value: plainValue(value),
+      setting,
+      ...place,
+      ...(from && { from }),
+      ...(isDefault && { default: true }),
+      ...(of !== undefined && { of }),
+    })),
+    questions: reading.questions.map(({ setting, place, why, input, among }) => ({
+      setting,
+      ...place,
+      why,
+      ...(input !== undefined && { input }),
+      ...(among && { among: [...among] }),
+    })),
+    dead: reading.dead.map(({ place, ...rest }) => ({ ...rest, ...place })),
+    conflicts: reading.conflicts.map(({ input, places }) => ({ input, places: [...places] })),
+    findings: reading.findings.map((finding) => ({ ...finding })),
+    unread: unread.map(({ place, position, message }) => ({
+      file: position?.file ?? place,
+      ...(position?.line !== undefined && { line: position.line }),
+      why: message,
+    })),
+  };
+}
+
+const plainValue = (value: SettingsReading['values'][number]['value']): SettingsDocument['values'][number]['value'] => {
+  if (typeof value !== 'object') return value;
+  const numbers = value.filter((item) => typeof item === 'number');
+  return numbers.length === value.length ? numbers : value.map(String);
+};
+
+/** How much of a reading a report shows; the JSON form has all of it. */
+const mostRows = 200;
+
+/** A reading in one line: `4 files: 12 settings read, 2 questions, 1 without effect, 3 findings`. */
+export function settingsTitle({ files, values, questions, dead, conflicts, findings }: SettingsDocument): string {
+  const telling = files.filter(({ kinds }) => kinds.length > 0);
+  if (telling.length + questions.length === 0) return 'No relevant settings found';
+  const parts = [
+    `${counted(values.length, 'setting')} read`,
+    ...(questions.length === 0 ? [] : [counted(questions.length, 'question')]),
+    ...(dead.length === 0 ? [] : [`${dead.length} without effect`]),
+    ...(conflicts.length === 0 ? [] : [counted(conflicts.length, 'conflict')]),
+    findings.length === 0 ? 'no findings' : counted(findings.length, 'finding'),
+  ];
+  return `${counted(telling.length, 'file')}: ${parts.join(', ')}`;
+}
+
+const counted = (count: number, word: string): string =>
+  `${count.toLocaleString('en')} ${word}${count === 1 ? '' : 's'}`;
+
+interface SourcePosition {
+  readonly file: string;
+  readonly line?: number | undefined;
+}
+
+const at = ({ file, line }: SourcePosition): string => (line === undefined ? file : `${file}:${line}`);
+
+/** What was read, what it means, and what is wrong with it. */
+export function settingsReview(document: SettingsDocument): Section[] {
+  const { files, values, questions, dead, conflicts, findings, unread } = document;
+  return present([
+    findings.length === 0 ? undefined : { title: 'Findings', blocks: groupByRule(findings) },
+    listSection(
+      'Open questions',
+      questions.map(({ setting, why, input, among, ...place }) => ({
+        about: among === undefined ? `${setting} (${at(place)})` : among.join(', '),
+        text: `${why}${input === undefined ? '' : ` (input: ${input})`}`,
+      })),
+    ),
+    listSection(
+      'Conflicts',
+      conflicts.map(({ input, places }) => ({
+        about: input,
+        text: `conflicting values at ${places.map(at).join(' and ')}`,
+      })),
+    ),
+    listSection(
+      'Settings without effect',
+      dead.map(({ setting, because, isSetting, ...place }) => ({
+        about: `${setting} (${at(place)})`,
+        text: isSetting ? `ignored because of ${because}` : because,
+      })),
+    ),
+    listSection(
+      'Unreadable files',
+      unread.map(({ why, ...place }) => ({ about: at(place), text: why })),
+    ),
+    ...files.map((file) => fileSection(file, values)),
+    otherFilesSection(document),
+  ]);
+}
+
+/** One block per rule, followed by the other places where the rule applies. */
+function groupByRule(findings: SettingsDocument['findings']): Block[] {
+  return [...new Set(findings.map(({ rule }) => rule))].flatMap((rule): Block[] => {
+    const [first, ...others] = findings.filter((finding) => finding.rule === rule);
+    if (first === undefined) return [];
+    const { level, advice } = first;
+    const message = first.message.includes(at(first)) ? first.message : `${at(first)}: ${first.message}`;
+    const block: Block = { kind: 'finding', level, rule, message, advice };
+    const items = others.slice(0, mostRows).map((other) => ({
+      mark: '•',
+      about: `Also at ${at(other)}`,
+      text:
+        other.message.replace(at(other), '') === first.message.replace(at(first), '') ? other.setting : other.message,
+    }));
+    return items.length === 0 ? [block] : [block, { kind: 'list', items }, ...hidden(others.length)];
+  });
+}
+
+/** Counts the files that the report does not mention elsewhere. */
+function otherFilesSection(document: SettingsDocument): Section | undefined {
+  const { files, filesScanned = files.length, values, questions, dead, conflicts, findings, unread } = document;
+  const places = [
+    values,
+    values.flatMap(({ from }) => from ?? []),
+    questions,
+    dead,
+    findings,
+    unread,
+    conflicts.flatMap((conflict) => conflict.places),
+  ];
+  const mentioned = new Set(places.flat().map(({ file }) => file));
+  const count = filesScanned - mentioned.size;
+  if (count <= 0) return undefined;
+  const detected = new Set(files.flatMap(({ file, kinds }) => (mentioned.has(file) ? [] : kinds)));
+  const note = detected.size === 0 ? '' : ` Detected: ${[...detected].join(', ')}.`;
+  return {
+    title: 'Other files',
+    blocks: [{ kind: 'paragraph', text: `${counted(count, 'file')} without relevant values.${note}` }],
+  };
+}
+
+/** One file: what its settings are in a profile, by line. */
+function fileSection(
+  { file, kinds }: SettingsDocument['files'][number],
+  values: SettingsDocument['values'],
+): Section | undefined {
+  const own = values.filter((value) => value.file === file);
+  if (own.length === 0) return undefined;
+  const rows = own.slice(0, mostRows).map(({ line, setting, value, input, from, default: isDefault, of }): Cell[] => {
+    const notes = [
+      ...(of === undefined ? [] : [`for ${of}`]),
+      ...(isDefault ? ['default'] : []),
+      ...(from === undefined ? [] : [`from ${at(from)}`]),
+    ];
+    const name = notes.length === 0 ? setting : `${setting} (${notes.join(', ')})`;
+    return [String(line), name, inputText({ path: input, value }, printExact), { code: input }];
+  });
+  const table: Table = {
+    kind: 'table',
+    columns: ['line', 'setting', 'value', 'input'].map((head) => ({ head, align: 'left' })),
+    rows,
+  };
+  return {
+    title: `${file} (${kinds.join(', ')})`,
+    blocks: [table, ...hidden(own.length)],
+  };
+}
+
+function listSection(
+  title: string,
+  items: readonly { readonly about: string; readonly text: string }[],
+): Section | undefined {
+  if (items.length === 0) return undefined;
+  const shown = items.slice(0, mostRows).map((item) => ({ mark: '•', ...item }));
+  return { title, blocks: [{ kind: 'list', items: shown }, ...hidden(items.length)] };
+}
+
+const hidden = (count: number): readonly Block[] =>
+  count <= mostRows
+    ? []
+    : [
+        {
+          kind: 'paragraph',
+          text: `${(count - mostRows).toLocaleString('en')} more not shown. Use --format json to list all.`,
+        },
+      ];
+
+/** A reading for a terminal or a log. */
+export const renderSettingsText = (document: SettingsDocument, layout: Layout): string =>
+  renderSections(settingsTitle(document), settingsReview(document), layout);
+
+export const renderSettingsJson = (document: SettingsDocument): string => `${JSON.stringify(document, undefined, 2)}\n`;
+
+export const renderSettingsMarkdown = (document: SettingsDocument): string =>
+  markdownSections(`Settings: ${settingsTitle(document)}`, settingsReview(document));
+
+export const renderSettingsSarif = (document: SettingsDocument): string =>
+  renderSarif(document.findings, document.version);
+
+const commands = { failure: 'error', warning: 'warning', info: 'notice' } as const satisfies Record<Level, string>;
+
+/** Annotations of GitHub at the lines of settings, the gravest first, and a line for the log. */
+export function renderSettingsGithub(document: SettingsDocument): string {
+  const annotations = document.findings.map(({ rule, level, message, file, line }) =>
+    commandLine({ command: commands[level], title: `dedup-planner: ${rule}`, place: { file, line }, text: message }),
+  );
+  return `${[...annotations, settingsTitle(document)].join('\n')}\n`;
+}

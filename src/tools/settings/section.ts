@@ -1,0 +1,193 @@
+import type { Setting, SettingsKind } from '../../systems/setting.ts';
+import { settingsKinds } from '../../systems/settings-registry.ts';
+import {
+  type SettingEntry,
+  entriesOf,
+  mapping,
+  type SettingMapping,
+  type Node,
+  type Place,
+  plain,
+  scalar,
+} from './tree.ts';
+
+/** One setting as a file has it. */
+export interface Line {
+  /** The setting of the kind that it is, where the kind knows it. */
+  readonly setting: Setting | undefined;
+  /** Its name within the section. */
+  readonly name: string;
+  /** Its name as the file spells it, or as its program calls it. */
+  readonly label: string;
+  readonly node: Node;
+  readonly place: Place;
+  /** Where its program would read it, when it stands where nobody does. */
+  readonly belongs?: string;
+}
+
+/** A part of the configuration that is one thing: a queue, a client, a server. */
+export interface SettingsSection {
+  readonly kind: SettingsKind;
+  readonly place: Place;
+  readonly lines: readonly Line[];
+  /** What people call it; never a value that could be a secret. */
+  readonly name?: string;
+  /** What others refer to it by, within one language of references. */
+  readonly ids: readonly string[];
+  readonly client?: string;
+  /** The prefix of its keys in the file. */
+  readonly prefix?: string | undefined;
+  /** The container whose environment it comes from. */
+  readonly container?: string | undefined;
+  /** Given to a program where it runs, and so stronger than the files that are packed in it. */
+  readonly isDeployed?: true;
+  /** Relations that do not come from a setting: a function and the event below it. */
+  readonly links?: readonly { readonly relation: string; readonly id: string }[];
+}
+
+export interface SectionParts {
+  readonly name?: string | undefined;
+  readonly ids?: readonly string[];
+  readonly client?: string | undefined;
+  readonly links?: SettingsSection['links'];
+  readonly place?: Place;
+  /** The label of a path of keys; the last key where none is given. */
+  readonly label?: (path: readonly string[]) => string;
+}
+
+const settingsByName = new Map<SettingsKind, ReadonlyMap<string, Setting>>(
+  settingsKinds.map((kind) => [
+    kind,
+    new Map(kind.settings.flatMap((setting) => setting.names.map((name): [string, Setting] => [plain(name), setting]))),
+  ]),
+);
+
+/** The setting that a name means in a kind of section. */
+export const settingNamed = (kind: SettingsKind, name: string): Setting | undefined =>
+  settingsByName.get(kind)?.get(plain(name));
+
+const kindsByResource = new Map(
+  settingsKinds.flatMap((kind) =>
+    (kind.resources ?? []).map((resource): [string, SettingsKind] => [resource.toLowerCase(), kind]),
+  ),
+);
+
+/** The kind of a resource type of some tool. Azure does not look at the case of its types. */
+export const kindOfResource = (type: string): SettingsKind | undefined => kindsByResource.get(type.toLowerCase());
+
+export const kindById = (id: string): SettingsKind | undefined => settingsKinds.find((kind) => kind.id === id);
+
+/** A section from the mapping that holds its settings. */
+export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: SectionParts = {}): SettingsSection {
+  const { name, client, links } = parts;
+  const label = parts.label ?? ((path) => bare(path.at(-1) ?? ''));
+  const lines = linesOf(body, []).map(({ path, shown, node, place }): Line => {
+    const inside = withoutGroup(path, kind.groups ?? []);
+    return { setting: settingNamed(kind, inside), name: inside, label: label(shown), node, place };
+  });
+  const readable = name === undefined ? undefined : safeName(name);
+  return {
+    kind,
+    place: parts.place ?? body.place,
+    lines,
+    ids: parts.ids ?? [],
+    ...(readable !== undefined && { name: readable }),
+    ...(client !== undefined && { client }),
+    ...(links && { links }),
+  };
+}
+
+interface Found {
+  readonly path: readonly string[];
+  readonly shown: readonly string[];
+  readonly node: Node;
+  readonly place: Place;
+}
+
+function linesOf(body: SettingMapping, above: readonly string[]): Found[] {
+  return body.entries.flatMap(({ key, place, value }): Found[] => {
+    const path = [...above, bare(key)];
+    const inner = value.kind === 'scalar' ? jsonIn(value) : value;
+    if (inner.kind === 'mapping') {
+      const inside = linesOf(inner, path);
+      // What stands in a text is shown by the name of the text.
+      return value.kind === 'scalar' ? inside.map((line) => ({ ...line, shown: path, place })) : inside;
+    }
+    return [{ path, shown: path, node: inner, place }];
+  });
+}
+
+/** JSON in a text, as environments and policies hold it, with every line that of the text. */
+function jsonIn(node: Node): Node {
+  if (node.kind !== 'scalar' || typeof node.value !== 'string' || !/^\s*\{[\s\S]*\}\s*$/.test(node.value)) return node;
+  if (node.value.length > 10_000) return node;
+  try {
+    return plainNode(JSON.parse(node.value), node.place, 0);
+  } catch {
+    return node;
+  }
+}
+
+/** A value of JSON as a node; every line is that of the place. */
+function plainNode(value: unknown, place: Place, depth: number): Node {
+  if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return scalar(value, place);
+  if (value === null || typeof value !== 'object' || depth > 8) return scalar(null, place);
+  if (Array.isArray(value)) {
+    return { kind: 'list', items: value.map((item: unknown) => plainNode(item, place, depth + 1)), place };
+  }
+  const entries = Object.entries(value).map(([key, item]): SettingEntry => ({
+    key,
+    place,
+    value: plainNode(item, place, depth + 1),
+  }));
+  return mapping(entries, place);
+}
+
+/** A key without the brackets that Spring puts around names with dots. */
+const bare = (key: string): string => key.replace(/^\[(.*)\]$/, '$1');
+
+const loose = (text: string): string => text.toLowerCase().replaceAll(/[-_]/g, '');
+
+const groupPatterns = new Map<string, RegExp>();
+
+/** The part of a path below the first group that holds it. */
+function withoutGroup(path: readonly string[], groups: readonly string[]): string {
+  const whole = path.join('.');
+  for (const group of groups) {
+    const pattern =
+      groupPatterns.get(group) ??
+      new RegExp(
+        `^${group
+          .split('.')
+          .map((word) => (word === '*' ? '[^.]+' : loose(word)))
+          .join('\\.')}\\.`,
+      );
+    groupPatterns.set(group, pattern);
+    const found = pattern.exec(loose(whole));
+    if (found !== null) return whole.split('.').slice(group.split('.').length).join('.');
+  }
+  return whole;
+}
+
+/** Names of things are shown; whatever could be an address or a credential is not. */
+const safeName = (name: string): string | undefined =>
+  /^[\w.$/ -]{1,120}$/.test(name) && !/pass|secret|token|credential/i.test(name) ? name : undefined;
+
+/** The mapping with only the entries below a prefix, which they lose. */
+export function below(body: Node, prefix: string): SettingMapping | undefined {
+  const entries = entriesOf(body).filter(({ key }) => key.startsWith(prefix) && key.length > prefix.length);
+  if (entries.length === 0 || body.kind !== 'mapping') return undefined;
+  return mapping(
+    entries.map((entry) => ({ ...entry, key: entry.key.slice(prefix.length) })),
+    body.place,
+  );
+}
+
+/** Marks keys that only another tool accepts. `corrections` maps each to the key that this tool reads. */
+export const rejectKeys = (section: SettingsSection, corrections: ReadonlyMap<string, string>): SettingsSection => ({
+  ...section,
+  lines: section.lines.map((line) => {
+    const belongs = corrections.get(line.name);
+    return belongs === undefined ? line : { ...line, setting: undefined, belongs };
+  }),
+});

@@ -1,0 +1,47 @@
+import { quoteForShell } from '../../errors/shell-word.ts';
+import { type Fault, InputError } from '../../errors/input-error.ts';
+import type { Profile } from '../../model/inputs.ts';
+import type { Place, SettingsReading, SettingsVariant } from './index.ts';
+
+/**
+ * Returns the settings for a single plan.
+ * @param paths What was read. Names depend on all of the files, so a suggestion must read the same ones.
+ * @throws InputError if the files describe several queues or consumers and none is selected.
+ */
+export function selectVariant(
+  { questions, variants: [variant] }: SettingsReading,
+  paths: readonly string[] = [],
+): SettingsVariant {
+  const choices = questions.flatMap(({ place, among }) => (among === undefined ? [] : [{ place, among }]));
+  if (choices.length > 0 || variant === undefined)
+    throw new InputError(choices.map((choice) => unchosen(choice, paths)));
+  return variant;
+}
+
+/**
+ * Refuses settings that contradict each other in something that nothing above them decides.
+ * @throws InputError with both places of each.
+ */
+export function refuseConflicts({ conflicts }: SettingsVariant, { inputs }: Profile): void {
+  const isDecided = (input: string): boolean =>
+    ['flag', 'file', 'program'].includes(inputs.get(input)?.origin.kind ?? '');
+  const open = conflicts.filter(({ input }) => !isDecided(input));
+  if (open.length > 0) throw new InputError(open.map(contradiction));
+}
+
+const unchosen = (
+  { place, among }: { readonly place: Place; readonly among: readonly string[] },
+  [first = place.file, ...others]: readonly string[],
+): Fault => ({
+  place: `--from ${place.file}`,
+  message: `describes several queues or clients: ${among.join(', ')}`,
+  expected: 'one of these names, appended to the path as #NAME',
+  example: [`${first}#${among[0] ?? ''}`, ...others].map((path) => `--from ${quoteForShell(path)}`).join(' '),
+});
+
+const contradiction = ({ input, places }: SettingsVariant['conflicts'][number]): Fault => ({
+  place: input,
+  message: `has conflicting values at ${places.map(({ file, line }) => `${file}:${line}`).join(' and ')}`,
+  expected: 'an explicit value, or only one of the files',
+  example: `--set ${input}=…`,
+});

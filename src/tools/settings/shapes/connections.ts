@@ -1,0 +1,59 @@
+import type { SettingsKind } from '../../../systems/setting.ts';
+import type { SettingsSection } from '../section.ts';
+import { mappings, type TextDocument, textOf } from '../tree.ts';
+
+const connection = (system: string, name: string, source: 'queue' | 'log'): SettingsKind => ({
+  id: `${system}-connection`,
+  name: `${name} connection`,
+  system,
+  part: 'source',
+  settings: [],
+  fills: () => ({ 'source.system': system, 'source.kind': source }),
+});
+
+/** Patterns for `key.path=value`. The first match decides. */
+const connections: readonly (readonly [RegExp, SettingsKind])[] = [
+  [
+    /^spring.cloud.azure.servicebus|service.?bus[^=]{0,40}=Endpoint=sb:/i,
+    connection('service-bus', 'Service Bus', 'queue'),
+  ],
+  [
+    /^spring.rabbitmq|rabbit.?mq.{1,2}(?:host|ur[il])|=smallrye-rabbitmq|=amqps?:\/\//i,
+    connection('rabbitmq', 'RabbitMQ', 'queue'),
+  ],
+  [/=https:\/\/sqs\.\S{1,200}\.fifo$/i, connection('sqs-fifo', 'SQS FIFO', 'queue')],
+  [/^(?:spring.)?cloud.aws.sqs|=https:\/\/sqs\.|=sqs:\/\//i, connection('sqs-standard', 'SQS', 'queue')],
+  [/^spring.cloud.gcp.pubsub/i, connection('pubsub', 'Pub/Sub', 'queue')],
+  [/^spring.pulsar|=pulsar(?:\+ssl)?:\/\//i, connection('pulsar', 'Pulsar', 'queue')],
+  [/bootstrap.?servers=|=smallrye-kafka/i, connection('kafka', 'Kafka', 'log')],
+  [/celery.broker.url=/i, { ...connection('celery', 'Celery', 'queue'), fills: () => ({ 'source.kind': 'queue' }) }],
+];
+
+/** A quick test of whether a file is worth parsing for connection settings. */
+export const mentionsBroker = (text: string): boolean =>
+  /rabbit.?mq|amqps?:|=sb:|pulsar[:+]|bootstrap.?servers|smallrye-/i.test(text);
+
+/** Identifies brokers from connection settings, unless a queue, consumer or broker was found. Addresses are not kept. */
+export function connectionSections(
+  documents: readonly TextDocument[],
+  known: readonly SettingsSection[],
+): readonly SettingsSection[] {
+  if (
+    known.some(({ kind }) => ['source', 'consumer', 'broker', 'link'].includes(kind.part) && kind.fills !== undefined)
+  )
+    return [];
+  // A producer's connection does not show where the service consumes from.
+  const publishers = new Set(
+    known.filter(({ kind }) => ['producer', 'outbox', 'worker'].includes(kind.part)).map(({ place }) => place.file),
+  );
+  const found = new Map<SettingsKind, SettingsSection>();
+  for (const [{ entries }, path] of documents.flatMap(({ node }) => [...mappings(node)])) {
+    for (const { key, value, place } of entries) {
+      const assignment = `${[...path, key].join('.')}=${textOf(value) ?? ''}`;
+      const kind = connections.find(([pattern]) => pattern.test(assignment))?.[1];
+      if (kind === undefined || found.has(kind) || (kind.system === 'kafka' && publishers.has(place.file))) continue;
+      found.set(kind, { kind, place, name: kind.system, lines: [], ids: [] });
+    }
+  }
+  return [...found.values()];
+}

@@ -1,0 +1,220 @@
+import type { SettingsKind } from '../../../systems/setting.ts';
+import { librdkafkaNames } from '../../../systems/kafka-consumers-settings.ts';
+import { below, type SettingsSection, sectionOf, settingNamed } from '../section.ts';
+import {
+  type SettingEntry,
+  deepest,
+  entriesOf,
+  loosely,
+  type SettingMapping,
+  mappings,
+  type Node,
+  plain,
+  scalar,
+  textOf,
+  unresolved,
+} from '../tree.ts';
+import { filled } from './placeholders.ts';
+import { type Known, nameAbove, ownName, spreadSections, identifiableKinds } from './spread.ts';
+
+/** What is known of a document beside its text. */
+interface About {
+  readonly name?: string | undefined;
+  /** The client that reads such a file, where its names do not tell. */
+  readonly client?: string | undefined;
+  /** The variables of `.env` files beside it. */
+  readonly environment?: ReadonlyMap<string, SettingEntry>;
+}
+
+/**
+ * Sections that are told by the names in them, at any depth of a document: the configuration of a client as properties,
+ * as JSON, as a part of somebody's own YAML, or as the variables of an environment.
+ */
+export function flatSections(
+  document: Node,
+  { name, client: usual, environment }: About = {},
+): readonly SettingsSection[] {
+  const client = clientOf(document) ?? usual;
+  const resolved = withVariables(document, environment ?? new Map());
+  const together = withoutInner(
+    [...mappings(resolved)].flatMap(([body, path, place]) =>
+      sectionsIn({ ...body, place }, client, name ?? nameAbove(path)),
+    ),
+  );
+  return [...together, ...spreadSections(resolved, together, client, name)];
+}
+
+/** Finds clients below custom prefixes of flattened keys, such as `kafka-producer-config.linger-ms`. */
+export function prefixedSections(body: SettingMapping, { client, name }: About): readonly SettingsSection[] {
+  const prefixes = body.entries.flatMap(({ key }) => {
+    const words = key.split('.', deepest);
+    const start = words.findIndex((_word, index) => allIdentifyingKeys.has(plain(words.slice(index).join(''))));
+    return start > 0 ? [words.slice(0, start).join('.')] : [];
+  });
+  return [...new Set(prefixes)].flatMap((prefix) => {
+    const part = below(body, `${prefix}.`);
+    if (part === undefined) return [];
+    const sections = sectionsIn(
+      { ...part, place: part.entries[0]?.place ?? part.place },
+      client,
+      nameAbove(prefix.split('.')) ?? name,
+    );
+    return sections.filter(({ kind }) => kind.part === 'producer' || kind.part === 'consumer');
+  });
+}
+
+/** What a section says with a group of its own below it is not said once more by the group. */
+function withoutInner(sections: readonly SettingsSection[]): readonly SettingsSection[] {
+  const taken = new Map<SettingsKind, Set<Node>>();
+  return sections.filter(({ kind, lines }) => {
+    const before = taken.get(kind) ?? new Set();
+    const isInner = lines.length > 0 && lines.every(({ node }) => before.has(node));
+    for (const { node } of lines) before.add(node);
+    taken.set(kind, before);
+    return !isInner;
+  });
+}
+
+const allIdentifyingKeys = new Set(identifiableKinds.flatMap(({ identifyingKeys }) => [...identifyingKeys]));
+const everyPrefix = [...new Set(identifiableKinds.flatMap(({ kind }) => kind.prefixes ?? []))];
+
+function sectionsIn(
+  body: SettingMapping,
+  client: string | undefined,
+  name: string | undefined,
+): readonly SettingsSection[] {
+  // Most mappings of a document are of no kind at all.
+  const isAny = body.entries.some(
+    ({ key }) => allIdentifyingKeys.has(plain(key)) || everyPrefix.some((prefix) => key.startsWith(prefix)),
+  );
+  if (!isAny) return [];
+  const called = ownName(body) ?? name;
+  return onlyMeant(sectionsOfKinds(body, client, called));
+}
+
+/** Names that several programs share mean the one that knows more of the names beside them. */
+const onlyMeant = (sections: readonly SettingsSection[]): readonly SettingsSection[] =>
+  sections.filter((section) => {
+    const own = knownIn(section);
+    return !sections.some(({ kind, ...other }) => {
+      const known = knownIn(other);
+      return kind.part === section.kind.part && known.size > own.size && [...own].every((node) => known.has(node));
+    });
+  });
+
+const knownIn = ({ lines }: Pick<SettingsSection, 'lines'>): ReadonlySet<Node> =>
+  new Set(lines.flatMap(({ setting, node }) => (setting === undefined ? [] : [node])));
+
+function sectionsOfKinds(
+  body: SettingMapping,
+  client: string | undefined,
+  called: string | undefined,
+): readonly SettingsSection[] {
+  return identifiableKinds.flatMap((known): SettingsSection[] => {
+    const { kind } = known;
+    const about = { client: client ?? kind.id, name: called };
+    const own = isIdentified(body, known) ? ownEntries(body, kind) : undefined;
+    const prefix = (kind.prefixes ?? []).find((each) => isPrefix(each, body, kind));
+    // Images take variables with and without their prefix; files do not.
+    const part = prefix === undefined || (own !== undefined && !prefix.endsWith('_')) ? undefined : below(body, prefix);
+    if (part === undefined) return own === undefined ? [] : [sectionOf(kind, own, { ...about, ids: idsOf(body) })];
+    const labels = new Map(part.entries.map(({ key }) => [key, `${prefix ?? ''}${key}`]));
+    const entries = [...(own?.entries ?? []).filter(({ key }) => !key.startsWith(prefix ?? '')), ...part.entries];
+    const label = ([key = '']: readonly string[]): string => labels.get(key) ?? key;
+    return [{ ...sectionOf(kind, { ...part, entries }, { ...about, label }), prefix }];
+  });
+}
+
+/** Another program may use the same key, so a setting that is read or a second known key is also required. */
+function isIdentified({ entries }: SettingMapping, { kind, identifyingKeys, others }: Known): boolean {
+  const said = entries.filter(({ key, value }) => value.kind !== 'mapping' || settingBelow(kind, key));
+  const names = said.map(({ key }) => plain(key));
+  if (!names.some((name) => identifyingKeys.has(name))) return false;
+  const known = names.filter((name) => identifyingKeys.has(name) || others.has(name));
+  const own = said.filter(({ key }) => kind.commonKeys?.map(plain).includes(plain(key)) !== true);
+  return known.length > 1 || own.some(({ key }) => settingNamed(kind, key) !== undefined || settingBelow(kind, key));
+}
+
+const isPrefix = (prefix: string, { entries }: SettingMapping, kind: SettingsKind): boolean =>
+  entries.some(({ key }) => key.startsWith(prefix) && settingNamed(kind, key.slice(prefix.length)) !== undefined);
+
+/** Values with their placeholders filled, from the document, from the environment, or by the default in them. */
+function withVariables(document: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
+  const own = new Map(entriesOf(document).map((entry) => [entry.key, entry]));
+  const fill = (node: Node): Node => {
+    if (node.kind === 'list') return { ...node, items: node.items.map(fill) };
+    if (node.kind === 'mapping') {
+      return { ...node, entries: node.entries.map((entry) => ({ ...entry, value: fill(entry.value) })) };
+    }
+    const text = textOf(node) ?? '';
+    if (!text.includes('${') || text.length > 10_000) return node;
+    return filled(
+      text,
+      node.place,
+      (name, fallback) => {
+        const entry = own.get(name) ?? environment.get(name);
+        if (entry?.value.kind === 'scalar' && textOf(entry.value) !== text)
+          return { ...entry.value, from: entry.place };
+        // `${file:/etc/secret:key}`: what stands behind the colon is an address.
+        if (providers.test(name))
+          return unresolved(
+            `comes from ${name === 'env' ? 'the environment' : 'an external config provider'}`,
+            node.place,
+            [name],
+          );
+        return fallback === undefined ? undefined : scalar(fallback, node.place);
+      },
+      /:-?/,
+    );
+  };
+  return fill(document);
+}
+
+const providers = /^(?:file|dir|env|secrets?|config[mM]aps?|vault|aws|azure|ssm|sm|keyvault)$/;
+
+/** Without the sections of other prefixes: what `producer.override.acks` says is said once. */
+function ownEntries(body: SettingMapping, kind: SettingsKind): SettingMapping {
+  return {
+    ...body,
+    entries: body.entries.filter(({ key, value }) => value.kind !== 'mapping' || settingBelow(kind, key)),
+  };
+}
+
+const settingBelow = (kind: SettingsKind, key: string): boolean =>
+  kind.groups?.includes(key) === true ||
+  kind.settings.some(({ names }) =>
+    names.some((name) => plain(name).startsWith(plain(key)) && plain(name) !== plain(key)),
+  );
+
+const idsOf = (body: SettingMapping): readonly string[] => {
+  const name = textOf(loosely(body, 'name'));
+  return name === undefined ? [] : [name];
+};
+
+const wordsOfClients = new Set(librdkafkaNames);
+const javaWords = new Set([
+  'key.deserializer',
+  'value.deserializer',
+  'key.serializer',
+  'value.serializer',
+  'sasl.jaas.config',
+  'max.poll.records',
+  'interceptor.classes',
+]);
+
+/** Which Kafka client a document is for, as far as its names tell. */
+function clientOf(document: Node): string | undefined {
+  for (const [body] of mappings(document)) {
+    for (const { key } of body.entries) {
+      const word = key.replace(/^(?:spring\.kafka\.|kafka\.)?(?:consumer|producer|common)\./, '');
+      if (javaWords.has(word)) return 'java';
+      if (
+        wordsOfClients.has(word) ||
+        /^(?:EnableIdempotence|EnableAutoCommit|BootstrapServers|SaslMechanism)$/.test(key)
+      ) {
+        return 'librdkafka';
+      }
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,103 @@
+import {
+  inputAt,
+  type InputValue,
+  listRecords,
+  type Profile,
+  quantity,
+  type TableSection,
+} from '../../../model/inputs.ts';
+import { schemaRules } from '../../../model/index.ts';
+import type { SettingsValue } from '../../../profile/index.ts';
+import { printExact } from '../../../units/index.ts';
+import type { SettingsFinding, SettingsReading, SettingsVariant } from '../index.ts';
+import { qualifyName, type TableReading } from './definition.ts';
+import { interpretTable, listInputs, sanitizeName } from './table-inputs.ts';
+
+function writeValue(path: string, value: InputValue): string {
+  const input = inputAt(path);
+  if (typeof value === 'number' && input?.kind === 'quantity') return printExact(value, input.unit);
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}
+
+const summarize = (value: InputValue): string[] =>
+  listRecords(value).map(({ name, type, length, kind = '', columns = '' }) =>
+    name === undefined ? `${kind} (${columns})` : [name, type, length].join(' ').trim(),
+  );
+
+/** What could not be read or had to be assumed, apart from column widths. */
+export const listNotes = ({ table, notes = [] }: TableReading): string[] => [
+  ...notes,
+  ...table.indexes.flatMap(({ name, assumption }) =>
+    assumption === undefined ? [] : `Index ${sanitizeName(name)} ${assumption}.`,
+  ),
+];
+
+const findModule = (file: string): string | undefined => /^(.+)\/src\//.exec(file)?.[1];
+
+/** In a repository of several services, a table does not belong to one that is configured in another module. */
+function isOtherModule({ layer }: SettingsVariant, file: string): boolean {
+  const own = findModule(file);
+  const modules = [...layer.values()].flatMap(({ origin }) =>
+    origin.kind === 'setting' ? (findModule(origin.file) ?? []) : [],
+  );
+  return own !== undefined && modules.length > 0 && !modules.includes(own);
+}
+
+/** Adds the inputs and findings of a table to what configuration files say. */
+export function addTable(
+  reading: SettingsReading,
+  role: TableSection,
+  source: TableReading,
+  isRequested: boolean,
+): SettingsReading {
+  const { place } = source.table;
+  const setting = `table ${sanitizeName(qualifyName(source.table))}`;
+  const inputs = listInputs(role, source);
+  const layer = new Map<string, SettingsValue>(
+    inputs.map(([path, value]) => [
+      path,
+      { path, value, written: writeValue(path, value), origin: { kind: 'setting', setting, ...place } },
+    ]),
+  );
+  const profile: Profile = { inputs: layer };
+  const subject = {
+    profile,
+    role,
+    table: interpretTable(source.table),
+    insertsPerSecond: quantity(profile, 'inbox.measured.insertRate'),
+    rows: source.statistics?.rows,
+  };
+  const findings = schemaRules.flatMap(({ id, level, inspect }): SettingsFinding[] => {
+    const found = inspect(subject);
+    if (found === undefined) return [];
+    const { at = '', ...problem } = found;
+    const [, file = place.file, line = place.line] = /^(.*):(\d+)$/.exec(at) ?? [];
+    return [{ rule: id, level, setting, file, line: Number(line), ...problem }];
+  });
+  const extend = <Part extends Pick<SettingsVariant, 'layer' | 'findings'>>(part: Part): Part => ({
+    ...part,
+    layer: new Map([...part.layer, ...layer].filter(([path]) => path !== 'practices.settingsFound')),
+    findings: [...part.findings, ...findings],
+  });
+  const kinds = [...(reading.files.find(({ file }) => file === place.file)?.kinds ?? []), `${role} table`];
+  return {
+    ...extend(reading),
+    variants: reading.variants.map((variant) =>
+      !isRequested && reading.names.length > 1 && isOtherModule(variant, place.file) ? variant : extend(variant),
+    ),
+    files: [
+      ...reading.files.filter(({ file }) => file !== place.file),
+      { file: place.file, syntax: source.statistics ? 'database' : 'sql', kinds },
+    ],
+    values: [
+      ...reading.values,
+      ...inputs.map(([input, value]) => ({
+        input,
+        value: typeof value === 'object' ? summarize(value) : value,
+        setting,
+        place,
+      })),
+    ],
+    questions: [...reading.questions, ...listNotes(source).map((why) => ({ setting, place, why }))],
+  };
+}

@@ -1,0 +1,106 @@
+import { quoteForShell } from '../../../errors/shell-word.ts';
+import { InputError } from '../../../errors/input-error.ts';
+import { type TableSection, toSnakeCase } from '../../../model/inputs.ts';
+import { nearest } from '../../../units/index.ts';
+import type { Place } from '../tree.ts';
+import { qualifyName, type TableName, type TableReading } from './definition.ts';
+
+type Candidate = TableName & {
+  readonly place?: Place;
+  /** A path that reads this table and no other of its name. */
+  readonly path?: string;
+};
+
+/** The role that a table's name suggests. */
+export function guessRole(table: TableName, all: readonly TableName[]): TableSection | undefined {
+  if (findPrintedDesign(table, all) !== undefined) return 'inbox';
+  const words = toSnakeCase(table.name);
+  if (/_(?:archive|history|old|backup|locks?|seq|watermark|partitions?)$|outbox_state/.test(words)) return undefined;
+  if (/outbox|outgoing_(?:env|mes|ev)|event_publication|(?:^|[._])published$/.test(words)) return 'outbox';
+  const inbox =
+    /inbox|idempoten|dedup|(?:processed|consumed|received|handled|seen|incoming)_?(?:\w+_)?(?:ev|mes|msg|env|com|req|web|key|id)|message_?processed|webhook_?events?(?:$|_)|(?:^|[._])received$/;
+  return inbox.test(words) ? 'inbox' : undefined;
+}
+
+const listSpellings = ({ schema = 'public', name }: TableName): string[] => [name, `${schema}.${name}`];
+
+/** Arguments that select the first candidate. */
+function suggestArguments([first, ...others]: readonly Candidate[]): string | undefined {
+  if (first === undefined) return undefined;
+  const name = [qualifyName(first), ...listSpellings(first)].find((each) =>
+    others.every((other) => !listSpellings(other).includes(each)),
+  );
+  const path = name === undefined && first.path !== undefined ? `--from ${quoteForShell(first.path)} ` : '';
+  return `${path}--table ${quoteForShell(name ?? qualifyName(first))}`;
+}
+
+function reject(message: string, candidates: readonly Candidate[], suggestion?: string): InputError {
+  const example = suggestArguments(candidates);
+  const names = candidates.map((table) => `${qualifyName(table)}${table.place ? ` (${table.place.file})` : ''}`);
+  const list = `${names.slice(0, 8).join(', ')}${names.length > 8 ? ` and ${names.length - 8} more` : ''}`;
+  return new InputError([
+    {
+      place: '--table',
+      message: `${message}: ${list || 'none'}`,
+      ...(example !== undefined && { example }),
+      ...(suggestion !== undefined && { suggestion }),
+    },
+  ]);
+}
+
+function findRequested<Table extends Candidate>(tables: readonly Table[], request: string): [TableSection, Table] {
+  const name = request.replace(/^(?:in|out)box=/, '').replaceAll(/["`]/g, '');
+  const match = (fold: (text: string) => string): Table[] =>
+    tables.filter((table) => listSpellings(table).map(fold).includes(fold(name)));
+  const exact = match(String);
+  const [table, ...others] = exact.length > 0 ? exact : match((text) => text.toLowerCase());
+  if (table === undefined)
+    throw reject(
+      `there is no table "${name}". Tables found`,
+      tables,
+      nearest(
+        name,
+        tables.map((each) => each.name),
+      ),
+    );
+  if (others.length > 0)
+    throw reject(`"${name}" is ambiguous. Add the schema or read only one directory`, [table, ...others]);
+  const stated = (['inbox', 'outbox'] as const).find((role) => request.startsWith(`${role}=`));
+  return [stated ?? guessRole(table, tables) ?? 'inbox', table];
+}
+
+/**
+ * Selects the inbox and the outbox: the requested tables, or else the only ones with such a name.
+ * @throws InputError that lists the candidates.
+ */
+export function selectTables<Table extends Candidate>(
+  tables: readonly Table[],
+  requests: readonly string[],
+): ReadonlyMap<TableSection, Table> {
+  const requested = requests.map((request) => findRequested(tables, request));
+  const selected = new Map(requested);
+  if (selected.size < requested.length) {
+    throw reject(
+      'a plan has one inbox and one outbox. Mark the outbox as outbox=NAME',
+      requested.map(([, table]) => table),
+    );
+  }
+  for (const role of ['inbox', 'outbox'] as const) {
+    const candidates = tables.filter(
+      (table) => guessRole(table, tables) === role && ![...selected.values()].includes(table),
+    );
+    if (selected.has(role) || candidates[0] === undefined) continue;
+    if (candidates.length === 1) selected.set(role, candidates[0]);
+    else if (requests.length === 0)
+      throw reject(`several tables could be the ${role}. Select one with --table, or read only its files`, candidates);
+  }
+  if (selected.size === 0) throw reject('no table is named like an inbox or an outbox. Tables found', tables);
+  return selected;
+}
+
+/** Recognizes the short-window dedup table and the claim table that `ddl` prints, by the tables next to them. */
+export function findPrintedDesign(table: TableName, all: readonly TableName[]): TableReading['design'] {
+  const has = (other: string): boolean => all.some(({ schema, name }) => schema === table.schema && name === other);
+  if (table.name === 'claim' && has('consumer_source')) return 'claim';
+  return /^(?:retried_)?inbox$/.test(table.name) && has('consumer_position') ? 'stored-position' : undefined;
+}

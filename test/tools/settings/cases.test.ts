@@ -1,0 +1,57 @@
+import { describe, expect, test } from 'vitest';
+import { readSettings } from '../../../src/tools/settings/index.ts';
+import { caseNames, expectedOfCase, filesOfCase, printable } from './read-files.ts';
+
+const isAt = (one: { file: string; line: number }, other: { file: string; line: number } | undefined): boolean =>
+  one.file === other?.file && one.line === other.line;
+
+describe.each(caseNames)('%s', (name) => {
+  const expected = expectedOfCase(name);
+  const read = () => readSettings(filesOfCase(name));
+
+  test('gives every value with its setting and line, and where it stands', async () => {
+    const values = (await read()).values.map(({ input, value, setting, place, from, isDefault }) => ({
+      input,
+      value,
+      setting,
+      ...place,
+      ...(from && { from }),
+      ...(isDefault && { default: true }),
+    }));
+    expect(values).toEqual(expect.arrayContaining([...expected.values]));
+    const expectedInputs = new Set(expected.values.map(({ input }) => input));
+    const ofThose = values.filter(({ input }) => expectedInputs.has(input));
+    expect(ofThose).toHaveLength(expected.values.length);
+  });
+
+  test('asks what no file says, and nothing else', async () => {
+    const questions = (await read()).questions.map(({ setting, place, input }) => ({ setting, ...place, input }));
+    expect(questions).toEqual(
+      expected.questions.map(({ setting, file, line, input }) => ({ setting, file, line, input })),
+    );
+  });
+
+  test('names the settings without effect, and what decides', async () => {
+    const dead = (await read()).dead.map(({ setting, place, because }) => ({ setting, ...place, because }));
+    expect(dead).toEqual(expected.dead.map(({ setting, file, line, because }) => ({ setting, file, line, because })));
+    expect((await read()).conflicts).toEqual(expected.conflicts);
+  });
+
+  test('finds what is wrong where it stands, and nothing else', async () => {
+    const { findings } = await read();
+    for (const each of expected.findings) {
+      const found = findings.filter((finding) => isAt(finding, each) || isAt(finding, each.with));
+      expect(
+        found.map(({ rule }) => rule),
+        each.rule,
+      ).toHaveLength(1);
+    }
+    expect(findings).toHaveLength(expected.findings.length);
+  });
+
+  if (expected.secrets.length > 0)
+    test('never repeats a secret', async () => {
+      const text = printable(await read());
+      for (const secret of expected.secrets) expect(text).not.toContain(secret);
+    });
+});

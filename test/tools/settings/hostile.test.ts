@@ -1,0 +1,213 @@
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readSettings } from '../../../src/tools/settings/index.ts';
+import { folderWith } from '../../cli/folder.ts';
+import { runInMemory } from '../../cli/program.ts';
+import { printable } from './read-files.ts';
+import { sampleCases } from '../../sample-cases.ts';
+
+const read = (name: string, text: string | Uint8Array) =>
+  readSettings([{ name, bytes: typeof text === 'string' ? new TextEncoder().encode(text) : text }]);
+
+/** What a hostile file may cost at most; a fair one takes milliseconds. The machine of the tests may be busy. */
+const mostSeconds = 40;
+
+async function faultOf(name: string, text: string | Uint8Array): Promise<string> {
+  const start = performance.now();
+  const { faults } = await read(name, text);
+  expect((performance.now() - start) / 1000).toBeLessThan(mostSeconds);
+  return faults.map(({ place, message }) => `${place} ${message}`).join('\n');
+}
+
+const manyKeys = (count: number, line: (index: number) => string): string =>
+  Array.from({ length: count }, (_, index) => line(index)).join('\n');
+
+const longFiles = [
+  ['a.properties', (index: number) => `key.${index}=1`],
+  ['a.yaml', (index: number) => `key${index}: 1`],
+  ['a.env', (index: number) => `KEY_${index}=1`],
+] as const;
+
+test.each(sampleCases(longFiles, 2))(
+  '%s with more than 100,000 keys ends at the line where it gets too long',
+  async (name, line) => {
+    expect(
+      await faultOf(
+        name,
+        `${name === 'a.yaml' ? 'max.poll.records: 5' : 'max.poll.records=5'}\n${manyKeys(100_100, line)}`,
+      ),
+    ).toMatch(new RegExp(`^${name}:\\d{5,} has more than 100000 values`));
+  },
+);
+
+test('a file of Bicep is refused with the command that makes JSON of it', async () => {
+  const text = "param name string\nresource q 'Microsoft.ServiceBus/namespaces/queues@2022-10-01-preview' = {\n}\n";
+  const folder = folderWith({ 'main.bicep': text });
+  const { code, stderr } = await runInMemory(['plan', '--from', 'main.bicep', '--throughput', '5/s'], { cwd: folder });
+  expect(code).toBe(2);
+  expect(stderr).toContain('main.bicep:2');
+  expect(stderr).toContain('bicep build main.bicep');
+});
+
+test.each([
+  ['service.json', '{"shapes": {"ApplicationId": {"type": "string"}, "MaxPollRecords": {"type": "integer"}}}'],
+  ['cluster.yml', 'node.id: 3\npath.data: /var/lib/search\n'],
+  ['settings.json', '{"applicationId": "shop", "theme": "dark"}'],
+  ['service.yaml', 'name: shop\nconsumer:\n  fetch: 5 msg\npractices:\n  transactionalId: random-per-start\n'],
+])('%s of another program is left alone', async (name, text) => {
+  const { files, variants } = await read(name, text);
+  expect(files.flatMap(({ kinds }) => kinds)).toEqual([]);
+  expect(variants.flatMap(({ layer }) => [...layer.keys()])).toEqual(['practices.settingsFound']);
+});
+
+test('100,000 keys are read', async () => {
+  const { faults, values } = await read('a.properties', `max.poll.records=5\n${manyKeys(99_000, (i) => `k.${i}=1`)}`);
+  expect(faults).toEqual([]);
+  expect(values.map(({ input }) => input)).toEqual(['consumer.fetch']);
+});
+
+test('a file of 50 MB is refused before it is read', async () => {
+  const folder = folderWith({});
+  writeFileSync(join(folder, 'big.yaml'), Buffer.alloc(50 * 1024 * 1024, 'max.poll.records: 5\n'));
+  const { code, stderr } = await runInMemory(['settings', 'big.yaml'], { cwd: folder });
+  expect(code).toBe(2);
+  expect(stderr).toContain('big.yaml:1');
+  expect(stderr).toContain('4 MiB');
+});
+
+test('aliases that multiply are followed up to a limit', async () => {
+  const levels = Array.from({ length: 12 }, (_, index) => {
+    const items = Array.from({ length: 10 }, () => `*a${index}`).join(', ');
+    return `a${index + 1}: &a${index + 1} [${items}]`;
+  });
+  const bomb = `max.poll.records: 5\na0: &a0 [1, 1]\n${levels.join('\n')}\n`;
+  expect(await faultOf('bomb.yaml', bomb)).toMatch(/^bomb\.yaml:\d+ has more than/);
+});
+
+test.each([
+  ['deep.json', `{"max.poll.records": ${'['.repeat(50_000)}${']'.repeat(50_000)}}`],
+  ['deep.yaml', `max.poll.records: ${'['.repeat(50_000)}`],
+  ['deep.tf', `resource "aws_sqs_queue" "a" {\n  x = ${'['.repeat(20_000)}${']'.repeat(20_000)}\n}`],
+  ['deep.tf', `resource "aws_sqs_queue" "a" {\n  x = ${'('.repeat(20_000)}1${')'.repeat(20_000)}\n}`],
+])('%s that nests without end is refused with its line', async (name, text) => {
+  expect(await faultOf(name, text)).toMatch(new RegExp(`^${name}:\\d+ `));
+});
+
+test.each([
+  ['a.tf', 'variable "a" { default = var.b }\nvariable "b" { default = var.a }\n'.concat(queueOf('var.a'))],
+  ['b.tf', `locals {\n  a = local.b\n  b = local.a\n}\n${queueOf('local.a')}`],
+])('%s with variables in a circle is a question', async (name, text) => {
+  const { questions, values } = await read(name, text);
+  expect(questions.map(({ setting }) => setting)).toEqual(['visibility_timeout_seconds']);
+  expect(values.map(({ input }) => input)).not.toContain('source.lease');
+});
+
+function queueOf(value: string): string {
+  return `resource "aws_sqs_queue" "a" {\n  visibility_timeout_seconds = ${value}\n}\n`;
+}
+
+test('placeholders of Spring in a circle are a question', async () => {
+  const text = 'spring.kafka.consumer.max-poll-records=${a}\na=${b}\nb=${a}\n';
+  const { questions } = await read('application.properties', text);
+  expect(questions.map(({ place }) => place.line)).toEqual([1]);
+});
+
+test('encodings are known by their marks, and what is none is refused', async () => {
+  const utf16 = new Uint8Array(Buffer.from('\uFEFFmax.poll.records=7\n', 'utf16le'));
+  expect((await read('a.properties', utf16)).values[0]?.value).toBe(7);
+  const latin = new Uint8Array(Buffer.from('# größe\nmax.poll.records=8\n', 'latin1'));
+  expect((await read('a.properties', latin)).values[0]?.value).toBe(8);
+  expect(await faultOf('a.yaml', latin)).toContain('a.yaml:1 is not valid UTF-8');
+});
+
+test('links out of a folder and includes outside of it are not followed', async () => {
+  const outside = folderWith({ 'secret.properties': 'max.poll.records=66\n', 'x.yml': 'timeout: 99\n' });
+  const folder = folderWith({
+    'inside.properties': 'group.id=a\nmax.poll.records=5\n',
+    'serverless.yml': `service: a\nprovider: {name: aws}\nfunctions:\n  f:\n    timeout: \${file(${outside}/x.yml):timeout}\n    events:\n      - sqs: arn:aws:sqs:eu-west-1:1:jobs\n`,
+  });
+  symlinkSync(join(outside, 'secret.properties'), join(folder, 'link.properties'));
+  mkdirSync(join(folder, 'sub'));
+  symlinkSync(outside, join(folder, 'sub/linked'));
+  const { stdout } = await runInMemory(['settings', '.', '--format', 'json'], { cwd: folder });
+  expect(stdout).not.toContain('66');
+  expect(stdout).not.toContain('99');
+  expect(JSON.parse(stdout)).toMatchObject({ values: expect.arrayContaining([expect.objectContaining({ value: 5 })]) });
+});
+
+const secret = 'Tr0ub4dor-and-3';
+
+test.each([
+  ['a.properties', `max.poll.records=${secret}\nsasl.jaas.config=x password="${secret}";\n`],
+  ['a.properties', `group.id=${secret}@host\nauto.offset.reset=${secret}\nisolation.level=${secret}\n`],
+  ['a.properties', `acks=${secret}\nenable.idempotence=${secret}\ntransactional.id=${secret}\n`],
+  [
+    'a.yaml',
+    `spring:\n  kafka:\n    consumer:\n      max-poll-records: ${secret}\n      group-id: https://u:${secret}@h/x\n`,
+  ],
+  ['a.yaml', `spring.kafka.consumer.max-poll-records: \${X:${secret}}\n`],
+  ['a.yaml', `max.poll.records: 5\n"${secret}: [\n`],
+  ['a.json', `{"max.poll.records": 5, "x": "${secret}`],
+  ['a.tf', `variable "p" { default = "${secret}" }\n${queueOf('var.p')}`],
+  ['a.tf', queueOf(`"\${var.${secret.replaceAll('-', '_')}"`)],
+  ['.env', `CELERY_BROKER_URL=redis://:${secret}@h\nCELERY_WORKER_CONCURRENCY=${secret}\n`],
+  ['client.ini', `[consumer]\nsasl.password=${secret}\nauto.offset.reset=${secret}\nmax.poll.interval.ms=${secret}\n`],
+  [
+    'each.tf',
+    `resource "aws_sqs_queue" "a" {\n  for_each = { x = { v = "${secret}" } }\n  visibility_timeout_seconds = each.value.v\n  name = each.value["${secret}"]\n}\n`,
+  ],
+  [
+    'azuredeploy.json',
+    `{"resources": [{"type": "Microsoft.ServiceBus/namespaces/queues", "name": "q", "properties": {"lockDuration": "[concat('${secret}')]", "maxDeliveryCount": "${secret}"}}]}`,
+  ],
+  ['redis.conf', `requirepass ${secret}\nmaxmemory ${secret}\nmaxmemory-policy ${secret}\n`],
+  ['appsettings.json', `{"Kafka": {"EnableAutoCommit": "${secret}", "GroupId": "Password=${secret};Host=x"}}`],
+  ['c.json', `{"name": "x", "config": {"connector.class": "io.debezium.X", "snapshot.mode": "${secret}"}}`],
+])('%s never gives a secret away, whatever key it stands in', async (name, text) => {
+  const folder = folderWith({ [name]: text });
+  const runs = [
+    ['settings', name],
+    ['settings', '.', '--format', 'json'],
+    ['settings', '.', '--format', 'markdown'],
+    ['settings', name, '--write', 'out.yml', '--force'],
+    ['plan', '--from', name, '--throughput', '5/s'],
+    ['check', '--from', '.', '--format', 'sarif'],
+  ];
+  for (const argv of runs) {
+    const { stdout, stderr } = await runInMemory(argv, { cwd: folder });
+    expect(`${stdout}${stderr}`).not.toContain(secret);
+    expect(`${stdout}${stderr}`).not.toContain(secret.replaceAll('-', '_'));
+  }
+  expect(printable(await read(name, text))).not.toContain(secret);
+});
+
+test('a file in a syntax that nobody reads here says so, and does not pass for one without settings', async () => {
+  const text = '# Akka\nakka.kafka.consumer {\n  kafka-clients {\n    max.poll.records = 5\n  }\n}\n';
+  expect(await faultOf('reference.conf', text)).toBe('reference.conf:4 has an unsupported syntax');
+  expect(await faultOf('notes.conf', 'shopping {\n  milk\n}\n')).toBe('');
+});
+
+test('an accent in another encoding is refused at its line, or read where the program itself looks at bytes only', async () => {
+  const latin = (text: string): Uint8Array => Buffer.from(text, 'latin1');
+  expect(await faultOf('a.yaml', latin('a: 1\nb: 2 # café\nmax.poll.records: 5\n'))).toBe(
+    'a.yaml:2 is not valid UTF-8',
+  );
+  const { faults, values } = await read(
+    'worker.env',
+    latin('# café\nCELERY_WORKER_CONCURRENCY=3\nCELERY_TASK_ACKS_LATE=1\n'),
+  );
+  expect(faults).toEqual([]);
+  expect(values.map(({ input, value }) => [input, value])).toContainEqual(['consumer.concurrency', 3]);
+});
+
+test('an export of 5,000 queues takes seconds and not minutes', async () => {
+  const queues = Array.from({ length: 5000 }, (_, index) => ({
+    name: `orders-${index}`,
+    arguments: { 'x-queue-type': 'quorum', 'x-delivery-limit': 5 },
+  }));
+  const start = performance.now();
+  const { names } = await read('definitions.json', JSON.stringify({ rabbit_version: '4.0.0', queues, policies: [] }));
+  expect(names).toHaveLength(5000);
+  expect((performance.now() - start) / 1000).toBeLessThan(mostSeconds);
+});
