@@ -1,8 +1,8 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { documentSchemas } from '../src/cli/documents.ts';
+import { documentSchemas } from '../src/cli/output/documents.ts';
 import { jsonSchemaOf } from '../src/documents/json-schema.ts';
-import { formats } from '../src/cli/formats.ts';
+import { formats } from '../src/cli/output/formats.ts';
 import { runInMemory } from './cli/program.ts';
 
 const preset = ['--preset', 'payments-ledger'];

@@ -71,9 +71,9 @@ export const paperLedger: Design = {
 export const renderTelegram = ({ recommendation }: Plan) => \`\${recommendation.name} STOP\\n\`;`,
     lines: [
       [
-        'src/cli/formats.ts',
+        'src/cli/output/formats.ts',
         '  chart: {',
-        "  telegram: { purpose: 'for a wire', endings: ['wire'], of: { plan: async () => { const { renderTelegram } = await import('../report/telegram.ts'); return ({ plan }) => renderTelegram(plan); } } },",
+        "  telegram: { purpose: 'for a wire', endings: ['wire'], of: { plan: async () => { const { renderTelegram } = await import('../../report/telegram.ts'); return ({ plan }) => renderTelegram(plan); } } },",
       ],
     ],
   },

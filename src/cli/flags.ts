@@ -1,6 +1,6 @@
 import { flaggedInputs, inputAt, type InputPath } from '../model/inputs.ts';
 import type { Flag, FlagGroup, Positional } from './command.ts';
-import { formatNames, type DocumentKind, formats } from './formats.ts';
+import { formatNames, type DocumentKind, formats } from './output/formats.ts';
 import { failOnLevels } from '../gate/fail-on.ts';
 import { type FlagValue, readSetting } from '../profile/index.ts';
 

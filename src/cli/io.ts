@@ -1,7 +1,7 @@
 import { fstatSync, writeSync } from 'node:fs';
 import { hasCode, systemReason } from '../files/system-error.ts';
 import { exitCodes } from './verdict.ts';
-import { DeprecationLog } from './deprecations.ts';
+import { DeprecationLog } from './profile/deprecations.ts';
 
 /**
  * Text for the log of a build, in which no word of a profile or a file name is a command to the build: GitHub obeys lines

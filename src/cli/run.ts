@@ -3,7 +3,7 @@ import { InputError } from '../errors/input-error.ts';
 import { version } from '../version.ts';
 import { completionRequest } from './command.ts';
 import type { Io } from './io.ts';
-import { namedCommand, printGeneral, runCommand } from './parser.ts';
+import { namedCommand, printGeneral, runCommand } from './parsing/parser.ts';
 import { type ExitCode, exitCodes } from './verdict.ts';
 import { EnvironmentError } from '../errors/environment-error.ts';
 
@@ -36,12 +36,12 @@ export async function run(argv: readonly string[], io: Io): Promise<ExitCode> {
 
 async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
   if (argv.length === 0) {
-    const { renderOverview } = await import('./help.ts');
+    const { renderOverview } = await import('./help/help.ts');
     io.stderr.write(renderOverview(io.stderr));
     return exitCodes.inputWrong;
   }
   if (argv[0] === completionRequest) {
-    const { complete } = await import('./completion.ts');
+    const { complete } = await import('./help/completion.ts');
     io.stdout.write((await complete(argv.slice(1))).map((word) => `${word}\n`).join(''));
     return exitCodes.fine;
   }

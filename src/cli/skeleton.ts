@@ -2,10 +2,10 @@ import { resolve } from 'node:path';
 import { InputError } from '../errors/input-error.ts';
 import { onOneLine } from '../report/text/wrap.ts';
 import { version } from '../version.ts';
-import { notOneOf } from './faults.ts';
-import { type DocumentKind, type Documents, formatNames, formatOfFile, formats, rendererOf } from './formats.ts';
+import { notOneOf } from './parsing/faults.ts';
+import { type DocumentKind, type Documents, formatNames, formatOfFile, formats, rendererOf } from './output/formats.ts';
 import { inert, type Io } from './io.ts';
-import { openOutput, type Output, type LayoutArguments, layoutOf } from './output.ts';
+import { openOutput, type Output, type LayoutArguments, layoutOf } from './output/output.ts';
 import { type ExitCode, exitCodes, type Verdict } from './verdict.ts';
 
 /** The arguments of every command that prints a document. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { rules } from '../../src/model/rules/index.ts';
 import { systemIds } from '../../src/systems/index.ts';
-import { complete } from '../../src/cli/completion.ts';
+import { complete } from '../../src/cli/help/completion.ts';
 import { runInMemory } from './program.ts';
 
 describe('systems', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wantsColor } from '../../src/cli/output.ts';
+import { wantsColor } from '../../src/cli/output/output.ts';
 
 test.each([
   ['a terminal gets colours', 'auto', {}, true, true],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { inputPaths } from '../../src/model/inputs/index.ts';
 import { commands } from '../../src/cli/commands/index.ts';
-import { complete } from '../../src/cli/completion.ts';
-import { documentSchemas } from '../../src/cli/documents.ts';
+import { complete } from '../../src/cli/help/completion.ts';
+import { documentSchemas } from '../../src/cli/output/documents.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { runInMemory } from './program.ts';
 

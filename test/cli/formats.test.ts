@@ -1,6 +1,6 @@
 import { Chalk } from 'chalk';
 import { expect, it } from 'vitest';
-import { formatNames, rendererOf } from '../../src/cli/formats.ts';
+import { formatNames, rendererOf } from '../../src/cli/output/formats.ts';
 import { planFixture } from '../report/plan-fixture.ts';
 
 const layout = { width: 80, color: new Chalk({ level: 0 }), version: '1.2.3' };

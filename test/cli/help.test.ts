@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { commands } from '../../src/cli/commands/index.ts';
-import { commonFlags } from '../../src/cli/short-help.ts';
+import { commonFlags } from '../../src/cli/help/short-help.ts';
 import { version } from '../../src/version.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { runInMemory } from './program.ts';

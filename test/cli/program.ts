@@ -1,6 +1,6 @@
 import { run } from '../../src/cli/run.ts';
 import type { Conversation, Io } from '../../src/cli/io.ts';
-import { DeprecationLog } from '../../src/cli/deprecations.ts';
+import { DeprecationLog } from '../../src/cli/profile/deprecations.ts';
 
 /** What a run left behind. */
 export interface Outcome {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Io } from '../../src/cli/io.ts';
-import { ProgressBar } from '../../src/cli/progress.ts';
-import { DeprecationLog } from '../../src/cli/deprecations.ts';
+import { ProgressBar } from '../../src/cli/output/progress.ts';
+import { DeprecationLog } from '../../src/cli/profile/deprecations.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));
 afterEach(() => void vi.useRealTimers());

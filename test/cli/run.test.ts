@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Io } from '../../src/cli/io.ts';
 import { run } from '../../src/cli/run.ts';
-import { DeprecationLog } from '../../src/cli/deprecations.ts';
+import { DeprecationLog } from '../../src/cli/profile/deprecations.ts';
 
 /** A world in which printing a result fails in a way that nobody expects. */
 function brokenIo(env: Io['env']): { io: Io; errors: string[] } {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { complete } from '../../src/cli/completion.ts';
+import { complete } from '../../src/cli/help/completion.ts';
 import { folderWith } from './folder.ts';
 import { runInMemory } from './program.ts';
 

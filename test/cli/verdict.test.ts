@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { failOnLevels } from '../../src/gate/fail-on.ts';
-import { planVerdict, refusedFindings } from '../../src/cli/plan-verdict.ts';
+import { planVerdict, refusedFindings } from '../../src/cli/gate/plan-verdict.ts';
 import { drillVerdict, exitCodes } from '../../src/cli/verdict.ts';
 import type { Finding, Level } from '../../src/model/results/finding.ts';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { commands } from '../../src/cli/commands/index.ts';
-import { complete } from '../../src/cli/completion.ts';
+import { complete } from '../../src/cli/help/completion.ts';
 import { runInMemory } from './program.ts';
 
 const planSchema = v.object({ profile: v.object({ inputs: v.record(v.string(), v.object({ value: v.unknown() })) }) });

@@ -8,7 +8,7 @@ import { suggestId } from '../../profile/suggestions.ts';
 import type { SearchResult } from '../../report/search.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../flags.ts';
-import { profileOf } from '../profile-arguments.ts';
+import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
 
 /** `dedup-planner explain`: traces one value of a plan, or searches inputs and metrics by keyword. */

@@ -45,7 +45,7 @@ export const commands = {
     group: 'Plan',
     summary: 'Answer a few questions to get a profile and its plan',
     exitCodes: { 130: 'Cancelled; no profile was written' },
-    load: async () => (await import('./init.ts')).init,
+    load: async () => (await import('./init/init.ts')).init,
   },
   settings: {
     line: 'settings [PATH..]',
@@ -63,20 +63,20 @@ export const commands = {
       3: 'A driver is missing, the query failed, or the output could not be written',
       130: 'Cancelled by a signal',
     },
-    load: async () => (await import('./observe.ts')).observe,
+    load: async () => (await import('./observe/observe.ts')).observe,
   },
   check: {
     line: 'check [PROFILE..]',
     group: 'Check in CI',
     summary: 'Check many profiles against budgets and rules',
     exitCodes: { 1: 'A budget failed, or a finding reached the --fail-on level' },
-    load: async () => (await import('./check.ts')).check,
+    load: async () => (await import('./check/check.ts')).check,
   },
   diff: {
     line: 'diff [BASE] [HEAD]',
     group: 'Check in CI',
     summary: 'Compare two profiles, saved plans or directories',
-    load: async () => (await import('./diff.ts')).diff,
+    load: async () => (await import('./diff/diff.ts')).diff,
   },
   explain: {
     line: 'explain [FIGURE] [PROFILE]',
@@ -95,7 +95,7 @@ export const commands = {
     line: 'sweep [PROFILE]',
     group: 'Explore',
     summary: 'Tabulate or chart metrics while one or two inputs vary',
-    load: async () => (await import('./sweep.ts')).sweep,
+    load: async () => (await import('./sweep/sweep.ts')).sweep,
   },
   sensitivity: {
     line: 'sensitivity [PROFILE]',
@@ -107,7 +107,7 @@ export const commands = {
     line: 'ddl [PROFILE]',
     group: 'Implement and test',
     summary: 'Print the schema and statements of a design',
-    load: async () => (await import('./ddl.ts')).ddl,
+    load: async () => (await import('./ddl/ddl.ts')).ddl,
   },
   measure: {
     line: 'measure [PROFILE]',
@@ -128,7 +128,7 @@ export const commands = {
       3: 'A driver is missing, the broker or database is unusable, or the output could not be written',
       130: 'Cancelled by a signal',
     },
-    load: async () => (await import('./drill.ts')).drill,
+    load: async () => (await import('./drill/drill.ts')).drill,
   },
   verify: {
     line: 'verify',

@@ -13,10 +13,10 @@ import { command } from '../command.ts';
 import { readProfile } from '../../files/profile-files.ts';
 import { keyFlags, profileFlags, profilePositional, reportFlags } from '../flags.ts';
 import type { Io } from '../io.ts';
-import { readQuantity } from '../numbers.ts';
-import { openOutput } from '../output.ts';
-import { profileOf } from '../profile-arguments.ts';
-import { cancelSignal, Progress } from '../progress.ts';
+import { readQuantity } from '../parsing/numbers.ts';
+import { openOutput } from '../output/output.ts';
+import { profileOf } from '../profile/profile-arguments.ts';
+import { cancelSignal, Progress } from '../output/progress.ts';
 import { report } from '../skeleton.ts';
 import { type ExitCode, exitCodes, type Verdict } from '../verdict.ts';
 

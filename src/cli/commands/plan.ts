@@ -1,7 +1,7 @@
 import type { Profile } from '../../model/inputs.ts';
 import { plan as planOf } from '../../model/index.ts';
 import { withUncertainty } from '../../model/explore.ts';
-import type { BudgetArguments } from '../budgets.ts';
+import type { BudgetArguments } from '../gate/budgets.ts';
 import { command } from '../command.ts';
 import {
   budgetFlags,
@@ -14,10 +14,10 @@ import {
   systemFlags,
   workloadFlags,
 } from '../flags.ts';
-import { samplingOf } from '../numbers.ts';
-import { profileOf } from '../profile-arguments.ts';
+import { samplingOf } from '../parsing/numbers.ts';
+import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
-import { planVerdict } from '../plan-verdict.ts';
+import { planVerdict } from '../gate/plan-verdict.ts';
 
 /** `dedup-planner plan`: a profile in, a plan out. */
 export const plan = command({
@@ -54,7 +54,7 @@ export const plan = command({
           const sampling = samplingOf(args);
           const profile = await profileOf(args, io);
           const judge = hasBudgets(args, profile)
-            ? await (await import('../budgets.ts')).planGate(args, io, profile)
+            ? await (await import('../gate/budgets.ts')).planGate(args, io, profile)
             : undefined;
           return { profile, sampling, judge, forms };
         },

@@ -2,11 +2,11 @@ import { parse } from 'yaml';
 import { InputError } from '../../errors/input-error.ts';
 import { renderPresets } from '../../report/catalogue.ts';
 import { command } from '../command.ts';
-import { notOneOf } from '../faults.ts';
+import { notOneOf } from '../parsing/faults.ts';
 import { presetNames } from '../../files/profile-files.ts';
 import { presetTexts } from '../../generated/presets.ts';
 import type { Io } from '../io.ts';
-import { openOutput, layoutOf } from '../output.ts';
+import { openOutput, layoutOf } from '../output/output.ts';
 import { exitCodes } from '../verdict.ts';
 
 /** `dedup-planner presets`: the profiles that come with the tool. */

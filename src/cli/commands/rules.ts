@@ -1,7 +1,7 @@
 import { ruleCatalogue as catalogue, type RuleDescription } from '../../model/index.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { command } from '../command.ts';
-import { notOneOf } from '../faults.ts';
+import { notOneOf } from '../parsing/faults.ts';
 import { reportFlags } from '../flags.ts';
 import { report } from '../skeleton.ts';
 

@@ -1,5 +1,5 @@
 import { command } from '../command.ts';
-import { documentSchemas } from '../documents.ts';
+import { documentSchemas } from '../output/documents.ts';
 import { exitCodes } from '../verdict.ts';
 import { createPriceSchema } from '../../profile/prices/schema.ts';
 

@@ -3,9 +3,9 @@ import type { Profile } from '../../model/inputs.ts';
 import { drawsOf, sensitivityOf } from '../../model/explore.ts';
 import { InputError } from '../../profile/index.ts';
 import { command } from '../command.ts';
-import { figureList, samplingOf } from '../numbers.ts';
+import { figureList, samplingOf } from '../parsing/numbers.ts';
 import { profileFlags, profilePositional, reportFlags, samplingFlags, systemFlags, workloadFlags } from '../flags.ts';
-import { profileOf } from '../profile-arguments.ts';
+import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
 
 /** `dedup-planner sensitivity`: which of the inputs that nobody knows exactly is worth measuring. */

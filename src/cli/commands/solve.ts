@@ -5,7 +5,7 @@ import { type Fault, InputError } from '../../errors/input-error.ts';
 import { suggestId } from '../../profile/suggestions.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../flags.ts';
-import { profileOf } from '../profile-arguments.ts';
+import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
 import { exitCodes } from '../verdict.ts';
 import { piecesOf } from '../../gate/tokens.ts';

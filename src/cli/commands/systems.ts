@@ -2,7 +2,7 @@ import { InputError } from '../../errors/input-error.ts';
 import { listSystemsNamed } from '../../profile/system-names.ts';
 import { findSystem, type System, systemIds } from '../../systems/index.ts';
 import { command } from '../command.ts';
-import { notOneOf } from '../faults.ts';
+import { notOneOf } from '../parsing/faults.ts';
 import { reportFlags } from '../flags.ts';
 import { report } from '../skeleton.ts';
 

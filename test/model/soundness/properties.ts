@@ -1,4 +1,4 @@
-import { planVerdict } from '../../../src/cli/plan-verdict.ts';
+import { planVerdict } from '../../../src/cli/gate/plan-verdict.ts';
 import { renderDdl as printScript } from '../../../src/ddl/index.ts';
 import { InputError } from '../../../src/errors/input-error.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';

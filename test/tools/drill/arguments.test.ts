@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { writeRepeatCommand } from '../../../src/cli/drill-repeat.ts';
+import { writeRepeatCommand } from '../../../src/cli/commands/drill/drill-repeat.ts';
 import { parseBroker } from '../../../src/tools/drill/brokers/address.ts';
 import { runInMemory } from '../../cli/program.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadWithNativeSettings } from '../../../src/cli/native-settings.ts';
+import { loadWithNativeSettings } from '../../../src/cli/profile/native-settings.ts';
 import { inputAt, type Profile } from '../../../src/model/inputs.ts';
 import { readSetting } from '../../../src/profile/index.ts';
 import { findSystem, systemIds } from '../../../src/systems/index.ts';

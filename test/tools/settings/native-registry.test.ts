@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadWithNativeSettings } from '../../../src/cli/native-settings.ts';
+import { loadWithNativeSettings } from '../../../src/cli/profile/native-settings.ts';
 import { plan } from '../../../src/model/index.ts';
 import { readSetting } from '../../../src/profile/index.ts';
 import type { Setting, SettingsKind, SettingUnit } from '../../../src/systems/setting.ts';

@@ -1,0 +1,102 @@
+import { existsSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { displayName, readProfile } from '../../../files/profile-files.ts';
+import { type Baseline, noBaseline } from '../../../gate/index.ts';
+import type { PlanOptions, PlanSnapshot } from '../../../model/index.ts';
+import { type FlagValue, InputError, type ProfileSources } from '../../../profile/index.ts';
+import type { SettingsLayer } from '../../../tools/settings/index.ts';
+import type { DirectoryPair } from './baseline-directory.ts';
+import type { Io } from '../../io.ts';
+import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
+
+/** The plan that a profile is compared with, or why there is none. */
+export type Counterpart = ({ readonly kind: 'plan' } & PlanSnapshot) | Extract<Baseline, { kind: 'missing' }>;
+
+export interface BaselineSource {
+  /** Present if `--baseline` names a directory. */
+  readonly directories?: DirectoryPair;
+  /** @param settings what `--from` says in the baseline directory */
+  readonly find: (profile: string | undefined, settings?: SettingsLayer) => Counterpart;
+}
+
+export interface BaselineRequest {
+  readonly operand: string | undefined;
+  /** The files that will be compared. */
+  readonly profiles: readonly string[];
+  /** The flags of the run. Only those that select prices apply to the baseline; the others are changes to judge. */
+  readonly flags: readonly FlagValue[];
+  readonly planning?: PlanOptions;
+}
+
+/**
+ * Reads `--baseline`: one plan or profile for everything that is planned, or a directory with a counterpart of each
+ * profile, such as a checkout of the main branch.
+ * @throws InputError if it does not exist, matches no profile, or is a single plan that cannot be read.
+ */
+export async function openBaseline(
+  { operand, profiles, flags, planning }: BaselineRequest,
+  io: Io,
+  sources: ProfileSources,
+): Promise<BaselineSource> {
+  if (operand === undefined) return { find: () => noBaseline };
+  const prices = flags.filter(({ path }) => path === 'cost.service' || path === 'cost.prices');
+  const options: OperandOptions = { io, sources, prices, ...(planning && { planning }) };
+  const path = resolve(io.cwd, operand);
+  const isPath = operand !== '-' && !operand.includes(':');
+  if (isPath && !existsSync(path)) throw reportMissing(operand);
+  if (operand !== '-' && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) {
+    // Globbing would otherwise slow down every `plan` that has a budget.
+    const { matchDirectory, movePath } = await import('./baseline-directory.ts');
+    const directories = matchDirectory(operand, profiles, io);
+    return {
+      directories,
+      find: (profile, settings) => {
+        const file = profile === undefined ? undefined : movePath(resolve(io.cwd, profile), directories.head, path);
+        return readCounterpart(path, file, { ...options, ...(settings && { settings }) });
+      },
+    };
+  }
+  const single = planBaseline(await readOperandText(operand, io), options);
+  return { find: () => single };
+}
+
+const reportMissing = (operand: string): InputError =>
+  new InputError([
+    {
+      place: '--baseline',
+      given: operand,
+      message: `${operand} does not exist`,
+      expected: 'a checkout of the base branch, a profile, preset:NAME or a saved JSON plan',
+      example: 'git worktree add --detach .base main',
+    },
+  ]);
+
+export const markNew = (reason: string): Counterpart => ({ kind: 'missing', outcome: 'new', reason });
+
+function readCounterpart(base: string, path: string | undefined, options: OperandOptions): Counterpart {
+  const { cwd, filesRead } = options.io;
+  if (path === undefined) {
+    return markNew(`${displayName(base, cwd)} can only be matched with profiles under the current directory`);
+  }
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
+    return markNew(`there is no ${displayName(path, cwd)} to compare with yet`);
+  }
+  try {
+    return planBaseline(readProfile(path, cwd, filesRead), options);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    // A profile that was wrong before must not keep its own repair from passing.
+    const problem = error.faults[0]?.message ?? 'unknown error';
+    return markNew(`the baseline profile in ${displayName(base, cwd)} is invalid: ${problem}`);
+  }
+}
+
+/** The service of `--cost` may not run the store that the baseline used. Its other metrics must still be compared. */
+function planBaseline(text: OperandText, options: OperandOptions): Counterpart {
+  try {
+    return { kind: 'plan', ...parseOperand(text, options) };
+  } catch (error) {
+    if (!(error instanceof InputError) || !options.prices.some(({ path }) => path === 'cost.service')) throw error;
+    return planBaseline(text, { ...options, prices: options.prices.filter(({ path }) => path !== 'cost.service') });
+  }
+}

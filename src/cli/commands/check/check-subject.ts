@@ -1,0 +1,125 @@
+import { readProfile, readStandardInput } from '../../../files/profile-files.ts';
+import {
+  type Budget,
+  type BudgetBook,
+  compareVersions,
+  faultyRow,
+  findingsRow,
+  fleetRow,
+  type FleetRowOptions,
+  judgePlan,
+  type ProfileVersion,
+  withRegressions,
+} from '../../../gate/index.ts';
+import {
+  type FleetFinding,
+  type FleetRow,
+  type Gate,
+  type Plan,
+  plan,
+  type ProfileChange,
+} from '../../../model/index.ts';
+import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../../../profile/index.ts';
+import { snapshotPlan } from '../../../report/snapshot.ts';
+import type { SettingsFinding } from '../../../tools/settings/index.ts';
+import { type BaselineSource, type Counterpart, markNew } from './baseline.ts';
+import type { FleetMember } from '../../gate/fleet-files.ts';
+import type { Io } from '../../io.ts';
+import { loadWithNativeSettings } from '../../profile/native-settings.ts';
+import { refuseConflicts } from '../../profile/settings-files.ts';
+import type { Subject } from './subjects.ts';
+
+/** What all subjects of one run share. */
+export interface Checker {
+  readonly io: Io;
+  readonly sources: ProfileSources;
+  readonly book: BudgetBook;
+  readonly budgets: readonly Budget[];
+  readonly flags: readonly FlagValue[];
+  /** How native settings were read; most profiles repeat the same lines. */
+  readonly notes: Set<string>;
+  readonly baseline: BaselineSource;
+  /** What `--from` finds in a baseline directory, by name. */
+  readonly earlier: ReadonlyMap<string, Subject>;
+  readonly row: FleetRowOptions;
+}
+
+export interface SubjectResult {
+  readonly row: FleetRow;
+  readonly change?: ProfileChange | undefined;
+}
+
+/** Neither plan outlives the call. */
+export async function checkSubject(subject: Subject, checker: Checker): Promise<SubjectResult> {
+  const { name, member, variant, faults = [] } = subject;
+  if (faults.length > 0) return { row: faultyRow(name, faults) };
+  if (member === undefined && !checker.flags.some(({ path }) => path === 'workload.throughput')) {
+    const findings = (variant?.findings ?? []).map((finding) => judgeFinding(finding, checker.row));
+    const before = checker.earlier.get(name)?.variant;
+    return { row: findingsRow(name, findings), change: compareVersions(name, before, { findings }) };
+  }
+  try {
+    const text = await readMember(member, checker.io);
+    const planned = await planSubject(subject, text, checker);
+    const baseline = await findCounterpart(subject, checker);
+    const judge = (own: readonly Budget[]): Gate => judgePlan([...checker.budgets, ...own], planned, baseline);
+    const gate = judge(checker.book.ofProfile(planned.profile, text));
+    // Only a broken budget is worth the search for its line.
+    const located = gate.worst === undefined ? gate : judge(checker.book.ofProfileByLine(planned.profile, text));
+    const compared = baseline.kind === 'plan' ? withRegressions(planned, baseline) : planned;
+    const row = fleetRow(text?.name ?? name, compared, located, checker.row);
+    if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
+    return { row, change: compareVersions(row.profile, toVersion(baseline), snapshotPlan(name, planned)) };
+  } catch (error) {
+    if (error instanceof InputError) return { row: faultyRow(name, error.faults) };
+    throw error;
+  }
+}
+
+export const toVersion = (counterpart: Counterpart): ProfileVersion | undefined =>
+  counterpart.kind === 'plan' ? counterpart : undefined;
+
+async function planSubject(
+  { member, variant }: Subject,
+  text: ProfileText | undefined,
+  checker: Checker,
+): Promise<Plan> {
+  const profile = await loadWithNativeSettings(
+    {
+      flags: checker.flags,
+      onDeprecation: checker.io.deprecations.record,
+      ...(text && { profile: text }),
+      ...(variant && { settings: variant.layer }),
+      ...(member?.kind === 'preset' && { preset: member.name.slice('preset:'.length) }),
+    },
+    checker.sources,
+    (note) => checker.notes.add(note),
+  );
+  if (variant !== undefined) refuseConflicts(variant, profile);
+  return plan(profile, { comparison: false });
+}
+
+async function findCounterpart({ name, member }: Subject, checker: Checker): Promise<Counterpart> {
+  const earlier = checker.earlier.get(name);
+  if (member !== undefined || earlier?.variant === undefined) {
+    return checker.baseline.find(member?.name ?? name, earlier?.variant?.layer);
+  }
+  // Without a profile the flags take its place, so both sides need all of them.
+  try {
+    return { kind: 'plan', ...snapshotPlan(name, await planSubject(earlier, undefined, checker)) };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return markNew(`the baseline settings are invalid: ${error.faults[0]?.message ?? 'unknown error'}`);
+  }
+}
+
+const judgeFinding = (
+  { rule, level, message, advice, file, line }: SettingsFinding,
+  { refusedFindings }: FleetRowOptions,
+): FleetFinding => ({ rule, level, message, advice, place: { file, line }, refused: refusedFindings.includes(level) });
+
+async function readMember(member: FleetMember | undefined, io: Io): Promise<ProfileText | undefined> {
+  if (member === undefined || member.kind === 'preset') return undefined;
+  const { name, kind } = member;
+  return kind === 'file' ? readProfile(name, io.cwd, io.filesRead) : readStandardInput(io.stdin);
+}

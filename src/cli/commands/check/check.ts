@@ -1,0 +1,182 @@
+import { relative, resolve } from 'node:path';
+import { remembering } from '../../../files/profile-files.ts';
+import { refusedBudgetLevels, refusedFindingLevels } from '../../../gate/fail-on.ts';
+import { BudgetBook, compareVersions, faultyRow, fleetOf } from '../../../gate/index.ts';
+import type { Fleet, FleetRow, ProfileChange } from '../../../model/index.ts';
+import { InputError } from '../../../profile/index.ts';
+import { fillRounded, present } from '../../../report/template.ts';
+import { listRemovedFiles } from './baseline-directory.ts';
+import { type BaselineSource, openBaseline } from './baseline.ts';
+import { readBudgetArguments } from '../../gate/budgets.ts';
+import { type Checker, checkSubject, type SubjectResult, toVersion } from './check-subject.ts';
+import { command } from '../../command.ts';
+import { budgetFlags, costFlags, failOnFlag, fromFlag, readInputFlags, reportsFlags, setFlag } from '../../flags.ts';
+import type { Io } from '../../io.ts';
+import { listPriceFiles } from './price-files.ts';
+import type { ProfileArguments } from '../../profile/profile-arguments.ts';
+import { Progress } from '../../output/progress.ts';
+import { report } from '../../skeleton.ts';
+import { findSubjects, type Subject } from './subjects.ts';
+import { exitCodes, type Verdict } from '../../verdict.ts';
+
+/** `dedup-planner check`: many profiles in, a table of the fleet and a verdict out. A bad one does not hide the others. */
+export const check = command({
+  positionals: {
+    PROFILE: {
+      type: 'string',
+      array: true,
+      describe: 'Files, directories, globs, preset:NAME, or - for standard input; !GLOB excludes files',
+    },
+  },
+  flags: { ...setFlag, ...fromFlag, ...costFlags, ...budgetFlags, ...reportsFlags('check'), ...failOnFlag },
+  examples: [
+    ['check services/', 'Check every profile in a directory'],
+    ["check services/ --budget 'provision.dataBytes <= 50 GB'", 'Fail if any service needs more than 50 GB'],
+    [
+      'check services/ --budgets budgets.yaml --baseline ../main --fail-on failure',
+      'Show what changed since the main branch, and fail on unsafe plans',
+    ],
+    ['check services/*/config --from infra/', 'Check configuration files, one service per directory'],
+    [
+      'check services/ --format github --output junit=report.xml --output comment.md',
+      'Annotate a pull request and write two reports',
+    ],
+  ],
+  epilogue:
+    'A failed budget exits with 1; one of level warning does so only with --fail-on warning. So does a change that is less safe ' +
+    'than --baseline. Other findings affect the exit code only ' +
+    'with --fail-on. An invalid profile always exits with 2.\n\nWith --from, a file or directory that has no profile is read as ' +
+    'service configuration, and --fail-on defaults to failure. To plan each queue as well, add ' +
+    '--set workload.throughput=RATE.',
+  run: (args, io) =>
+    report(
+      {
+        document: 'check',
+        read: async () => {
+          const sources = remembering(io.cwd, io.filesRead);
+          const flags = readInputFlags(args);
+          const others = present([
+            ...(args.output ?? []).map((target) => target.slice(target.indexOf('=') + 1)),
+            args.budgets,
+            flags.findLast(({ path }) => path === 'cost.prices')?.text,
+          ]);
+          const { subjects, faults } = await findSubjects(args.PROFILE ?? [], args, others, io);
+          const book = new BudgetBook();
+          const budgets = readBudgetArguments(book, args, io);
+          const baseline = await openBaseline(
+            { operand: args.baseline, profiles: listFiles(subjects), flags, planning: { comparison: false } },
+            io,
+            sources,
+          );
+          const checker: Checker = {
+            io,
+            sources,
+            book,
+            notes: new Set(),
+            budgets,
+            flags,
+            baseline,
+            earlier: await findEarlierSubjects(args.PROFILE ?? [], args, baseline, io),
+            row: {
+              // Whoever checks settings wants to hear of failures.
+              refusedFindings: refusedFindingLevels(
+                args['fail-on'] ?? (args.from === undefined ? undefined : 'failure'),
+              ),
+              refusedBudgets: refusedBudgetLevels(args['fail-on']),
+              fill: fillRounded,
+            },
+          };
+          return { subjects, faults, checker };
+        },
+        compute: async ({ subjects, faults, checker }) => {
+          const results: SubjectResult[] = [];
+          const progress = new Progress(subjects.length, io);
+          for (const [index, subject] of subjects.entries()) {
+            results.push(await checkSubject(subject, checker));
+            progress.at(index + 1);
+          }
+          progress.end();
+          for (const note of checker.notes) io.stderr.write(`${note}\n`);
+          const rows = dropPriceFiles(
+            results.map(({ row }) => row),
+            subjects,
+            checker,
+          );
+          const fleet = fleetOf([...faults.map((fault) => faultyRow(fault.place, [fault])), ...rows]);
+          if (args.baseline === undefined) return fleet;
+          const changes = present(results.map(({ change }) => change));
+          return { ...fleet, changes: [...changes, ...listRemovals(args.PROFILE ?? [], checker)] };
+        },
+        verdict: (fleet) => fleetVerdict(fleet, args.format),
+      },
+      args,
+      io,
+    ),
+});
+
+const listFiles = (subjects: readonly Subject[]): readonly string[] =>
+  subjects.flatMap(({ member }) => (member?.kind === 'file' ? member.name : []));
+
+/** Reads `--from` in the baseline directory too; otherwise every setting would count as a change. */
+async function findEarlierSubjects(
+  operands: readonly string[],
+  args: Pick<ProfileArguments, 'from' | 'table'>,
+  { directories }: BaselineSource,
+  io: Io,
+): Promise<ReadonlyMap<string, Subject>> {
+  if (args.from === undefined || directories === undefined) return new Map();
+  const cwd = resolve(directories.base, relative(directories.head, io.cwd));
+  try {
+    const { subjects } = await findSubjects(operands, args, [], { ...io, cwd });
+    return new Map(subjects.map((subject) => [subject.name, subject]));
+  } catch (error) {
+    // The change may add or repair these settings.
+    if (error instanceof InputError) return new Map();
+    throw error;
+  }
+}
+
+/** A price file is never a valid profile, so the profiles are read again only if some row is invalid. */
+function dropPriceFiles(
+  rows: readonly FleetRow[],
+  subjects: readonly Subject[],
+  { sources, io }: Checker,
+): readonly FleetRow[] {
+  if (rows.every(({ status }) => status !== 'error')) return rows;
+  const priceFiles = new Set(listPriceFiles(listFiles(subjects), sources, io.cwd));
+  return rows.filter(({ profile }) => !priceFiles.has(profile));
+}
+
+function listRemovals(operands: readonly string[], { baseline, io }: Checker): readonly ProfileChange[] {
+  if (baseline.directories === undefined) return [];
+  const files = listRemovedFiles(baseline.directories, operands, io);
+  return present(files.map((name) => compareVersions(name, toVersion(baseline.find(name)), undefined)));
+}
+
+const mostSpoken = 20;
+
+/**
+ * Wrong input before broken limits: a limit that holds means little while a part of the fleet is unknown. The text says
+ * why already; other forms are often redirected, and a log shows only what is said here.
+ */
+function fleetVerdict({ rows, totals }: Fleet, format: string | undefined): Verdict {
+  const code =
+    totals.statuses.error > 0
+      ? exitCodes.inputWrong
+      : rows.every(({ passes }) => passes)
+        ? exitCodes.fine
+        : exitCodes.limitBroken;
+  if (format === undefined || format === 'text') return { code };
+  const faults = rows.flatMap((row) => row.faults);
+  const lines = faults.slice(0, mostSpoken).map(({ at, message }) => `${at}: ${message}`);
+  const hidden = faults.length - lines.length;
+  const broken = rows.filter(({ passes, status }) => !passes && status !== 'error').map(({ profile }) => profile);
+  const list = broken.slice(0, mostSpoken).join(', ');
+  const others = broken.length > mostSpoken ? ` and ${broken.length - mostSpoken} more` : '';
+  const says = [
+    ...lines,
+    ...(hidden > 0 ? [`and ${hidden} more errors`] : []),
+    ...(broken.length > 0 ? [`Checks failed in: ${list}${others}`] : []),
+  ];
+  return { code, says };
+}

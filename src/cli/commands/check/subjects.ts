@@ -1,0 +1,35 @@
+import { noteRead } from '../../../files/profile-files.ts';
+import type { Fault } from '../../../profile/index.ts';
+import { findMembers, findServices, type FleetMember, type Service, type Services } from '../../gate/fleet-files.ts';
+import type { Io } from '../../io.ts';
+import type { ProfileArguments } from '../../profile/profile-arguments.ts';
+
+/** Something to check: a profile, what configuration files say, or both. */
+export interface Subject extends Partial<Service> {
+  readonly name: string;
+  readonly member?: FleetMember;
+}
+
+/** @param outputs files that are no profiles, even if a directory or glob selects them */
+export async function findSubjects(
+  operands: readonly string[],
+  { from, table }: Pick<ProfileArguments, 'from' | 'table'>,
+  outputs: readonly string[],
+  io: Io,
+): Promise<{ readonly subjects: readonly Subject[]; readonly faults: readonly Fault[] }> {
+  const { profiles, services, shared }: Services =
+    from === undefined
+      ? { profiles: operands, services: [], shared: [] }
+      : await findServices(operands, from, io, table);
+  if (profiles.length === 0 && services.length > 0) return { subjects: services, faults: [] };
+  const { members, faults } = findMembers(profiles, outputs, io);
+  for (const { kind, name } of members) if (kind === 'file') noteRead(name, io.cwd, io.filesRead);
+  const variants = shared.length === 0 ? [undefined] : shared;
+  const planned = members.flatMap((member): Subject[] =>
+    variants.map((variant) => {
+      const chosen = variant?.names.join('+') ?? '';
+      return { name: `${member.name}${chosen && `#${chosen}`}`, member, ...(variant && { variant }) };
+    }),
+  );
+  return { subjects: [...planned, ...services], faults };
+}

@@ -1,0 +1,104 @@
+import { plan, type Plan } from '../../../model/index.ts';
+import { InputError } from '../../../errors/input-error.ts';
+import { adaptPlan } from '../../../ddl/adapt.ts';
+import { ddlTargets, explainSteps, requireStore } from '../../../ddl/targets.ts';
+import { listDesignProblems } from '../../../report/design-problems.ts';
+import { fillRounded } from '../../../report/template.ts';
+import { command } from '../../command.ts';
+import { outputFlags, profileFlags, profilePositional, systemFlags, workloadFlags } from '../../flags.ts';
+import { profileOf } from '../../profile/profile-arguments.ts';
+import { pronounced, report } from '../../skeleton.ts';
+import { exitCodes, type Verdict } from '../../verdict.ts';
+
+/** `dedup-planner ddl`: the schema and statements of a design. */
+export const ddl = command({
+  positionals: profilePositional,
+  flags: {
+    for: {
+      type: 'string',
+      group: 'Output',
+      describe:
+        'The store (default: the one in the profile). Use mysql for MariaDB, redis for Valkey, and steps for the handler steps in words.',
+      example: 'postgres',
+      choices: ddlTargets,
+    },
+    directory: {
+      type: 'string',
+      group: 'Output',
+      describe: 'Write a schema and named queries for each database to this directory.',
+      example: 'dedup',
+    },
+    schema: {
+      type: 'string',
+      group: 'Output',
+      describe: 'Qualify every name with this existing schema (MySQL: database).',
+      example: 'billing',
+    },
+    upgrade: {
+      type: 'boolean',
+      group: 'Output',
+      describe: 'Upgrade the tables of an earlier release. For Redis, also find keys under their old names.',
+    },
+    short: {
+      type: 'boolean',
+      group: 'Output',
+      describe: 'Print an inbox or claim design for one consumer in at most 40 lines of SQL and comments.',
+    },
+    ...workloadFlags,
+    ...systemFlags,
+    ...profileFlags,
+    ...outputFlags,
+  },
+  examples: [
+    ['ddl --for postgres --preset payments-ledger', 'print the SQL for stored offsets'],
+    ['ddl --preset small-webhooks --short', 'print one table and its statements'],
+    ['ddl service.yaml --directory dedup', 'write schemas and named queries'],
+    ['ddl service.yaml --for mysql --output inbox.sql', 'write a MySQL script to a file'],
+    ['ddl service.yaml --for postgres --design inbox-table', 'choose the design yourself'],
+  ],
+  epilogue:
+    'Prints the recommended design, or the one named by --design. Run a SQL script with psql or mysql; ' +
+    'its comments contain the statements for your consumer and scheduler. Redis gets Lua scripts, ' +
+    'MongoDB and DynamoDB get a JavaScript module, and other stores get the handler steps in words.',
+  run: async (args, io) => {
+    const { directory, for: target, schema, upgrade, short } = args;
+    const options = { schema, upgrade, short };
+    const read = async (): Promise<Plan> => requirePossible(plan(await profileOf(args, io)));
+    // Nobody sees the comments of a script that is piped into a client.
+    const judge = (planned: Plan): Verdict => ({
+      code: exitCodes.fine,
+      says: [...listDesignProblems(adaptPlan(planned, target, options).judged), ...explainSteps(planned, target)],
+    });
+    if (directory === undefined) {
+      return report(
+        {
+          document: 'ddl',
+          read,
+          compute: (planned) => {
+            requireStore(planned, target, options);
+            return { plan: planned, target, ...options };
+          },
+          verdict: (_document, planned) => judge(planned),
+        },
+        args,
+        io,
+      );
+    }
+    if (args.output !== undefined) {
+      throw new InputError([{ place: '--directory', message: 'cannot be combined with --output. Use one of them' }]);
+    }
+    const [planned, { renderDdlFiles }, { writeDirectory }] = await Promise.all([
+      read(),
+      import('../../../library/ddl.ts'),
+      import('./directory.ts'),
+    ]);
+    writeDirectory(directory, renderDdlFiles(planned, target, options), io, args.force);
+    return pronounced(judge(planned), io);
+  },
+});
+
+function requirePossible(planned: Plan): Plan {
+  const { possible, headline } = planned.selected;
+  if (possible) return planned;
+  throw new InputError([{ place: '--design', message: fillRounded(headline, planned) }]);
+}

@@ -1,0 +1,78 @@
+import { relative, resolve } from 'node:path';
+import { displayName, readProfile } from '../../../files/profile-files.ts';
+import { compareVersions, faultyRow } from '../../../gate/index.ts';
+import type { DirectoryDiff, FleetFault, PlanSnapshot, ProfileChange } from '../../../model/index.ts';
+import { FaultList } from '../../../profile/fault-list.ts';
+import { InputError, isProfile, type ProfileText } from '../../../profile/index.ts';
+import { inFile } from '../../../profile/provenance.ts';
+import { readYaml } from '../../../profile/yaml-tree.ts';
+import { findMembers } from '../../gate/fleet-files.ts';
+import type { Io } from '../../io.ts';
+
+interface Side {
+  readonly text?: ProfileText;
+  readonly snapshot?: PlanSnapshot;
+  readonly error?: InputError;
+}
+
+/**
+ * Compares the profiles that have the same path in two directories. An invalid one does not hide the others.
+ * @throws InputError if neither directory has a profile.
+ */
+export function diffDirectories(
+  base: string,
+  head: string,
+  parse: (text: ProfileText) => PlanSnapshot,
+  io: Io,
+): DirectoryDiff {
+  const [before, after] = [listFiles(base, io), listFiles(head, io)];
+  const changes: ProfileChange[] = [];
+  const faults: FleetFault[] = [];
+  let unchanged = 0;
+  for (const path of [...new Set([...before.keys(), ...after.keys()])].toSorted()) {
+    const name = displayName(resolve(io.cwd, head, path), io.cwd);
+    const [old, now] = [readSide(before.get(path), parse, io), readSide(after.get(path), parse, io)];
+    if (now.error !== undefined) {
+      if (isBrokenByChange(old, now)) faults.push(...faultyRow(name, now.error.faults).faults);
+      continue;
+    }
+    const change = compareVersions(name, old.snapshot, now.snapshot);
+    if (change !== undefined) changes.push(change);
+    else if (now.snapshot !== undefined) unchanged += 1;
+  }
+  if (changes.length + faults.length + unchanged > 0) return { base, head, changes, unchanged, faults };
+  throw new InputError([
+    {
+      place: 'dedup-planner diff',
+      message: `no valid profiles found in ${base} or ${head}`,
+      expected: 'directories with profiles in YAML or JSON',
+      example: 'dedup-planner diff .base/services services',
+    },
+  ]);
+}
+
+/** The names of the files in a directory, by their paths in it. */
+function listFiles(directory: string, io: Io): ReadonlyMap<string, string> {
+  const root = resolve(io.cwd, directory);
+  return new Map(findMembers([root], [], io).members.map(({ name }) => [relative(root, resolve(io.cwd, name)), name]));
+}
+
+function readSide(file: string | undefined, parse: (text: ProfileText) => PlanSnapshot, io: Io): Side {
+  if (file === undefined) return {};
+  let text: ProfileText | undefined;
+  try {
+    text = readProfile(file, io.cwd, io.filesRead);
+    return { text, snapshot: parse(text) };
+  } catch (error) {
+    if (error instanceof InputError) return { error, ...(text && { text }) };
+    throw error;
+  }
+}
+
+/** Price files, other configuration and unchanged fragments that profiles extend are not profiles to report. */
+function isBrokenByChange(old: Side, { text }: Side): boolean {
+  if (old.snapshot !== undefined) return true;
+  if (text === undefined) return old.error === undefined;
+  if (text.text === old.text?.text) return false;
+  return isProfile(text) || readYaml(text.text, inFile(text.name), new FaultList()) === undefined;
+}

@@ -1,0 +1,152 @@
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { remembering } from '../../../files/profile-files.ts';
+import { designKey, diffPlans } from '../../../gate/index.ts';
+import { type DirectoryDiff, plan, type PlanOptions, type PlanSnapshot } from '../../../model/index.ts';
+import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
+import { snapshotPlan } from '../../../report/snapshot.ts';
+import { command } from '../../command.ts';
+import { diffDirectories } from './diff-directories.ts';
+import { costFlags, fromFlag, type InputArguments, readCostFlags, reportFlags } from '../../flags.ts';
+import type { Io } from '../../io.ts';
+import { type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
+import type { ProfileArguments } from '../../profile/profile-arguments.ts';
+import { labelSource, readLayer, refuseConflicts } from '../../profile/settings-files.ts';
+import { report } from '../../skeleton.ts';
+import { exitCodes, type Verdict } from '../../verdict.ts';
+
+const example = 'dedup-planner diff main.json service.yaml';
+
+/** `dedup-planner diff`: what changed from one plan to another. */
+export const diff = command({
+  positionals: {
+    BASE: {
+      type: 'string',
+      describe: 'A profile, a directory of profiles, preset:NAME, a plan saved as JSON, or - for standard input',
+    },
+    HEAD: {
+      type: 'string',
+      describe:
+        'The plan or directory to compare with BASE. With --from, defaults to BASE with those settings applied.',
+    },
+  },
+  flags: { ...fromFlag, ...costFlags, ...reportFlags('diff') },
+  examples: [
+    ['diff preset:payments-ledger service.yaml', 'Compare your profile with a preset'],
+    ['diff main.json service.yaml --format markdown', 'Compare a saved plan with the current profile'],
+    ['diff .base/services services', 'List the profiles that changed in a directory'],
+    ['diff service.yaml --from infra/', 'Find differences between a profile and the configuration files'],
+  ],
+  run: ({ BASE: base, HEAD: head, ...args }, io) => {
+    if (base !== undefined && head !== undefined && isDirectory(base, io) && isDirectory(head, io)) {
+      const read = async (): Promise<DirectoryDiff> =>
+        diffDirectories(base, head, await createParser(args, io, { comparison: false }), io);
+      return report({ document: 'changes', read, compute: (changes) => changes, verdict: judgeDirectories }, args, io);
+    }
+    return report(
+      {
+        document: 'diff',
+        read: () => readSides(base, head, args, io),
+        compute: (sides) => diffPlans(sides.base, sides.head, (profile) => designKey(plan(profile).recommendation)),
+      },
+      args,
+      io,
+    );
+  },
+});
+
+type DiffArguments = InputArguments & Pick<ProfileArguments, 'from' | 'table'>;
+
+interface Sides {
+  readonly base: PlanSnapshot;
+  readonly head: PlanSnapshot;
+}
+
+const isDirectory = (operand: string, { cwd }: Io): boolean =>
+  operand !== '-' && statSync(resolve(cwd, operand), { throwIfNoEntry: false })?.isDirectory() === true;
+
+/** Settings and prices apply to both sides. */
+async function createParser(
+  args: DiffArguments,
+  io: Io,
+  planning: PlanOptions = {},
+): Promise<(text: OperandText) => PlanSnapshot> {
+  const variant = args.from === undefined ? undefined : await readLayer(args.from, io, args.table);
+  const options = { io, sources: remembering(io.cwd, io.filesRead), prices: readCostFlags(args), planning };
+  return (text) => {
+    const snapshot = parseOperand(text, { ...options, ...(variant && { settings: variant.layer }) });
+    if (variant !== undefined && snapshot.savedBy === undefined) refuseConflicts(variant, snapshot.profile);
+    return snapshot;
+  };
+}
+
+async function readSides(
+  base: string | undefined,
+  head: string | undefined,
+  args: DiffArguments,
+  io: Io,
+): Promise<Sides> {
+  if (base === undefined) throw new InputError([oneIsMissing(true)]);
+  const directory = [base, head].find((operand) => operand !== undefined && isDirectory(operand, io));
+  if (directory !== undefined) throw new InputError([onlyOneDirectory(directory)]);
+  if (base === '-' && head === '-') throw new InputError([bothFromInput]);
+  if (head !== undefined) {
+    const parse = await createParser(args, io);
+    return bothSides([base, head], async (operand) => parse(await readOperandText(operand, io)));
+  }
+  if (args.from === undefined) throw new InputError([oneIsMissing(false)]);
+  const variant = await readLayer(args.from, io, args.table);
+  const sources = remembering(io.cwd, io.filesRead);
+  const written = parseOperand(await readOperandText(base, io), { io, sources, prices: readCostFlags(args) });
+  const profile = loadProfile({ settings: variant.layer, base: written.profile }, sources);
+  refuseConflicts(variant, profile);
+  const name = `${written.name} with ${args.from.map(labelSource).join(', ')}`;
+  return { base: written, head: snapshotPlan(name, plan(profile)) };
+}
+
+function judgeDirectories({ faults }: DirectoryDiff): Verdict {
+  const [first] = faults;
+  if (first === undefined) return { code: exitCodes.fine };
+  const others = faults.length > 1 ? [`and ${faults.length - 1} more in the report`] : [];
+  return { code: exitCodes.inputWrong, says: [`${first.at}: ${first.message}`, ...others] };
+}
+
+/** Reads both sides, so that the faults of both are told at once. */
+async function bothSides(
+  [base, head]: readonly [base: string, head: string],
+  read: (operand: string) => Promise<PlanSnapshot>,
+): Promise<Sides> {
+  const results = await Promise.allSettled([read(base), read(head)]);
+  const [first, second] = results;
+  if (first.status === 'fulfilled' && second.status === 'fulfilled') return { base: first.value, head: second.value };
+  const faults = results.flatMap((result) => {
+    if (result.status === 'fulfilled') return [];
+    if (result.reason instanceof InputError) return result.reason.faults;
+    throw result.reason;
+  });
+  throw new InputError(faults);
+}
+
+const onlyOneDirectory = (directory: string): Fault => ({
+  place: directory,
+  message: 'is a directory, but the other side is not',
+  expected: 'two directories, or two profiles or plans',
+  example: 'dedup-planner diff .base/services services',
+});
+
+function oneIsMissing(both: boolean): Fault {
+  const message = both ? 'missing BASE and HEAD arguments' : 'missing HEAD argument';
+  return {
+    place: 'dedup-planner diff',
+    message,
+    expected: 'BASE and HEAD, each a profile, preset:NAME, a saved JSON plan or -',
+    example,
+  };
+}
+
+const bothFromInput: Fault = {
+  place: 'dedup-planner diff',
+  message: 'BASE and HEAD cannot both be standard input',
+  expected: 'a file or preset:NAME for the other',
+  example,
+};

@@ -1,0 +1,63 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { quoteForShell } from '../../../errors/shell-word.ts';
+import { type Fault, InputError } from '../../../profile/index.ts';
+import { command } from '../../command.ts';
+import { profileSources } from '../../../files/profile-files.ts';
+import { writeFirstProfile } from './first-profile.ts';
+import { forceFlag, profileFlags } from '../../flags.ts';
+import { openOutput } from '../../output/output.ts';
+import { usualProfile } from '../../profile/profile-arguments.ts';
+import { exitCodes } from '../../verdict.ts';
+import { plan } from '../plan.ts';
+
+/** `dedup-planner init`: questions in, a commented profile and its plan out. */
+export const init = command({
+  positionals: { FILE: { type: 'string', describe: `The profile to write (default: ${usualProfile})` } },
+  flags: { preset: profileFlags.preset, ...forceFlag },
+  examples: [
+    ['init', 'Answer about seven questions and get a plan'],
+    ['init orders.yaml --preset kafka-to-postgres', 'Use the values of a preset as default answers'],
+  ],
+  epilogue:
+    'Leave an answer empty if you do not know it; the plan says what it assumes. `plan` reads dedup-planner.yaml by default.',
+  run: async ({ FILE: file = usualProfile, preset, force = false }, io) => {
+    const { conversation } = io;
+    if (conversation === undefined) throw new InputError([withoutTerminal]);
+    if (!force && existsSync(resolve(io.cwd, file))) throw new InputError([existing(file)]);
+    const output = openOutput(file, io, { force });
+    // The library that asks takes longer to load than a plan takes to make.
+    const { interview } = await import('./interview.ts');
+    const answers = await interview(conversation, preset, profileSources(io.cwd, io.filesRead));
+    if (answers === 'cancelled') {
+      io.stderr.write('\nCancelled; no profile was written.\n');
+      return exitCodes.cancelled;
+    }
+    const name = file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
+    const text = writeFirstProfile(name === 'dedup-planner' || name === '-' ? 'service' : name, preset, answers);
+    output.write(text);
+    io.stderr.write(
+      output.isStandardOutput
+        ? '\n'
+        : `\nWrote ${file}. To print its plan again: dedup-planner plan ${quoteForShell(file)}\n\n`,
+    );
+    if (!output.isStandardOutput) return plan.run({ PROFILE: file }, io);
+    // Standard output has the profile, and must stay valid YAML.
+    return plan.run({ PROFILE: '-' }, { ...io, stdin: Readable.from([text]), stdout: io.stderr });
+  },
+});
+
+const withoutTerminal: Fault = {
+  place: 'init',
+  message: 'requires an interactive terminal',
+  expected: 'a terminal; in a script, pass flags to plan or copy a preset',
+  example: `dedup-planner presets show payments-ledger > ${usualProfile}`,
+};
+
+const existing = (file: string): Fault => ({
+  place: file,
+  message: 'already exists',
+  expected: 'the name of a new file, or --force to replace it',
+  example: 'dedup-planner init orders.yaml',
+});

@@ -1,0 +1,125 @@
+import { input, search, select } from '@inquirer/prompts';
+import { InputError, loadProfile, type ProfileSources } from '../../../profile/index.ts';
+import type { Profile } from '../../../model/inputs.ts';
+import type { Conversation } from '../../io.ts';
+import { PacedInput } from './paced-input.ts';
+import { type Choices, type Question, questions, unanswered } from './questions.ts';
+import { searchSystems } from './system-search.ts';
+
+/** The values that the user gave, by path, and the profile that they make. */
+export interface Answers {
+  readonly given: ReadonlyMap<string, string>;
+  readonly profile: Profile;
+}
+
+/** Asks what decides a plan. The values of the preset are the default answers. */
+export async function interview(
+  { input: terminal, output }: Conversation,
+  preset: string | undefined,
+  sources: ProfileSources,
+): Promise<Answers | 'cancelled'> {
+  const keys = new PacedInput(terminal);
+  try {
+    return await askAll({ input: keys, output }, preset, sources);
+  } catch (error) {
+    // Ctrl-C, or the end of the input.
+    if (error instanceof Error && error.name === 'ExitPromptError') return 'cancelled';
+    throw error;
+  } finally {
+    keys.release();
+  }
+}
+
+async function askAll(
+  conversation: Conversation,
+  preset: string | undefined,
+  sources: ProfileSources,
+): Promise<Answers> {
+  const given = new Map<string, string>();
+  const load = (more: Readonly<Record<string, string>> = {}): Profile => {
+    const flags = [...given, ...Object.entries(more)].map(([path, text]) => ({ flag: path, path, text }));
+    return loadProfile({ flags, ...(preset !== undefined && { preset }) }, sources);
+  };
+  let profile = preset === undefined ? undefined : load();
+  for (const question of questions) {
+    const { path, when, toInputs = (text: string) => ({ [path]: text }) } = question;
+    if (when?.(profile) === false) continue;
+    const before = profile;
+    const current = before?.inputs.get(path);
+    const inherited = current?.origin.kind === 'preset' ? current.written : undefined;
+    const isNew = (text: string): boolean => text !== unanswered && text !== inherited;
+    const validate = (text: string): true | string => !isNew(text) || findRejection(() => load(toInputs(text, before)));
+    const choices = question.choices?.(before);
+    // Pressing Enter adds no system to a preset that names none.
+    const start = inherited ?? (preset !== undefined && question.searches !== undefined ? unanswered : undefined);
+    const answer = await (choices === undefined
+      ? askQuantity(question, inherited, validate, conversation)
+      : askChoice(question, listValid(choices, inherited, validate), start, conversation));
+    if (!isNew(answer)) continue;
+    for (const [key, text] of Object.entries(toInputs(answer, before))) given.set(key, text);
+    profile = load();
+  }
+  return { given, profile: profile ?? load() };
+}
+
+type Validate = (text: string) => true | string;
+
+/** An empty answer is valid, because the plan says what it assumes instead. */
+async function askQuantity(
+  { asks, addUnit = (text) => text }: Question,
+  inherited: string | undefined,
+  validate: Validate,
+  conversation: Conversation,
+): Promise<string> {
+  const complete = (text: string): string =>
+    text === inherited || text.trim() === '' ? text.trim() : addUnit(text.trim());
+  const answer = await input(
+    {
+      message: asks,
+      validate: (text) => validate(complete(text)),
+      transformer: (text, { isFinal }) => (isFinal ? complete(text) : text),
+      ...(inherited !== undefined && { default: inherited }),
+    },
+    conversation,
+  );
+  return complete(answer);
+}
+
+/** A list cannot reject an answer, so it omits those that contradict the preset or an earlier answer. */
+function listValid(choices: Choices, inherited: string | undefined, validate: Validate): Choices {
+  const valid = Object.entries(choices).filter(([value]) => validate(value) === true);
+  if (inherited === undefined) return Object.fromEntries(valid);
+  // A profile cannot remove a value of its preset.
+  const { [unanswered]: _unanswered, ...others } = Object.fromEntries(valid);
+  return { ...others, [inherited]: choices[inherited] ?? inherited };
+}
+
+function askChoice(
+  { asks, searches }: Question,
+  choices: Choices,
+  start: string | undefined,
+  conversation: Conversation,
+): Promise<string> {
+  const describe = (value: string): { value: string; name: string } => ({ value, name: choices[value] ?? value });
+  const options = { pageSize: 8, ...(start !== undefined && { default: start }) };
+  if (searches === undefined)
+    return select({ ...options, message: asks, choices: Object.keys(choices).map(describe) }, conversation);
+  const source = (term: string | undefined) => searchSystems(term ?? '', choices, searches).map(describe);
+  return search({ ...options, message: `${asks} (type to search)`, source }, conversation);
+}
+
+/** Why an answer is rejected, in the words of a profile's error. */
+function findRejection(load: () => unknown): true | string {
+  try {
+    load();
+    return true;
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const [fault] = error.faults;
+    const hint =
+      fault?.suggestion === undefined
+        ? fault?.expected && `expected ${fault.expected}`
+        : `did you mean ${fault.suggestion}?`;
+    return [fault?.message, hint].filter(Boolean).join('; ');
+  }
+}

@@ -1,0 +1,186 @@
+import { modelledStores } from '../../../model/index.ts';
+import { choice, type InputPath, inputs, type Profile, quantity, type Role } from '../../../model/inputs.ts';
+import { findSystem, systems } from '../../../systems/index.ts';
+import { parseQuantity } from '../../../units/index.ts';
+import { convertPeak, isLikelyRate } from '../../profile/peak-rate.ts';
+
+/** Values to choose from, each with what it means. */
+export type Choices = Readonly<Record<string, string>>;
+
+/** A question that decides a plan. Its functions get the profile so far, which is undefined before the first answer. */
+export interface Question {
+  /** The input that it gives. */
+  readonly path: InputPath;
+  readonly asks: string;
+  /** A question without choices takes a quantity. */
+  readonly choices?: (profile: Profile | undefined) => Choices;
+  /** The choices are systems of this role, and too many to scroll through. */
+  readonly searches?: Role;
+  /** Adds the unit that a bare number has here. */
+  readonly addUnit?: (text: string) => string;
+  /** The inputs that an answer sets, if it is not simply the value of `path`. */
+  readonly toInputs?: (answer: string, profile: Profile | undefined) => Readonly<Record<string, string>>;
+  /** Whether the answers so far leave it open. */
+  readonly when?: (profile: Profile | undefined) => boolean;
+}
+
+/** Stands for an answer that is not on the list, or not known. */
+export const unanswered = '';
+
+/** These lead their lists, so that each kind of system is on the first screen. */
+const common: readonly string[] = [
+  'kafka',
+  'sqs-standard',
+  'rabbitmq',
+  'pubsub',
+  'service-bus',
+  'webhook',
+  'celery',
+  'postgres',
+  'mysql',
+  'dynamodb',
+  'redis',
+  'mongodb',
+  'sqlserver',
+  'sqlite',
+  'idempotency-key-api',
+];
+
+const rank = (id: string): number => (common.includes(id) ? common.indexOf(id) : common.length);
+
+function listSystems(role: Role, fits: (id: string) => boolean = () => true): Choices {
+  const listed = Object.entries(systems)
+    .filter(([id, { roles }]) => roles.some((other) => other === role) && fits(id))
+    .toSorted(([one], [other]) => rank(one) - rank(other));
+  return Object.fromEntries(listed.map(([id, { name }]) => [id, name]));
+}
+
+type Target = 'service' | 'broker' | 'store';
+
+function classifyTarget(kind: string | undefined): Target {
+  if (kind === 'external-call') return 'service';
+  return kind === 'broker-write' ? 'broker' : 'store';
+}
+
+const findTarget = (profile: Profile | undefined): Target => classifyTarget(profile && choice(profile, 'effect.kind'));
+
+const findEffectKind = (id: string): string | undefined =>
+  findSystem(id)?.defaults.effect?.find(({ path }) => path === 'effect.kind')?.value;
+
+function listTargets(profile: Profile | undefined): Choices {
+  return listSystems(
+    'effect',
+    (id) => id === profile?.systems?.effect?.id || classifyTarget(findEffectKind(id)) === findTarget(profile),
+  );
+}
+
+const isLog = (profile: Profile | undefined): boolean =>
+  profile !== undefined && choice(profile, 'source.kind') === 'log';
+
+/** Not a design of its own: an inbox in another store than the data. */
+const redisKeys = 'redis-keys';
+
+function listDesigns(profile: Profile | undefined): Choices {
+  const byTarget: Readonly<Record<Target, Choices>> = {
+    store: {
+      'inbox-table': 'an inbox table of processed message keys',
+      'time-partitioned-inbox': 'a time-partitioned inbox table',
+      [redisKeys]: 'dedup keys in Redis',
+      ...(isLog(profile) && { 'stored-offsets': 'offsets stored in the database' }),
+      'natural-idempotence': 'idempotent writes',
+    },
+    service: { 'provider-key': 'an idempotency key sent to the provider', claim: 'a key claimed before the call' },
+    broker: { 'broker-transactions': 'broker transactions' },
+  };
+  return {
+    [unanswered]: 'not built yet: recommend a design',
+    ...byTarget[findTarget(profile)],
+    'broker-dedup': "the broker's deduplication",
+    'at-least-once': 'no deduplication',
+  };
+}
+
+const parses = (text: string, unit: 'msg/s' | '1'): boolean => parseQuantity(text, unit).ok;
+
+/** In the order in which one answer leads to the next. The plan derives the window and the row size. */
+export const questions: readonly Question[] = [
+  {
+    path: 'source.system',
+    asks: 'Where do the messages come from?',
+    choices: () => ({ ...listSystems('source'), [unanswered]: 'something else' }),
+    searches: 'source',
+  },
+  {
+    path: 'source.kind',
+    asks: 'Is it a log or a queue?',
+    // A broker that is not listed is more often a queue.
+    choices: () => ({ queue: inputs['source.kind'].meanings.queue, log: inputs['source.kind'].meanings.log }),
+    when: (profile) => profile?.inputs.has('source.system') !== true,
+  },
+  { path: 'source.partitions', asks: 'How many partitions? (empty if unknown)', when: isLog },
+  {
+    path: 'effect.kind',
+    asks: 'What does the handler do with a message?',
+    // The other questions are about a consumer.
+    choices: () =>
+      Object.fromEntries(Object.entries(inputs['effect.kind'].meanings).filter(([kind]) => kind !== 'none')),
+  },
+  {
+    path: 'effect.system',
+    asks: 'Which database does it write to?',
+    choices: (profile) => ({ ...listTargets(profile), [unanswered]: 'something else' }),
+    searches: 'effect',
+    when: (profile) => findTarget(profile) === 'store',
+  },
+  {
+    path: 'effect.system',
+    asks: 'Which service does it call?',
+    choices: (profile) => ({ [unanswered]: 'one without idempotency keys, or not sure', ...listTargets(profile) }),
+    searches: 'effect',
+    when: (profile) => findTarget(profile) === 'service',
+  },
+  {
+    path: 'effect.idempotencyKeyWindow',
+    asks: 'How long does it retain an idempotency key? (such as 24 h)',
+    when: (profile) =>
+      findTarget(profile) === 'service' &&
+      profile?.inputs.has('effect.system') === true &&
+      !profile.inputs.has('effect.idempotencyKeyWindow'),
+  },
+  {
+    path: 'inbox.store',
+    asks: 'Which database can store the keys of calls?',
+    choices: () => ({
+      ...Object.fromEntries(modelledStores.map(({ id, name }) => [id, name])),
+      [unanswered]: 'something else',
+    }),
+    searches: 'effect',
+    when: (profile) => findTarget(profile) === 'service',
+  },
+  {
+    path: 'effect.harm',
+    asks: 'What is the impact of processing a message twice?',
+    choices: () => inputs['effect.harm'].meanings,
+  },
+  {
+    path: 'workload.throughput',
+    asks: 'What is the mean message rate? (such as 2000/s or 3M/day)',
+    addUnit: (text) => (!parses(text, 'msg/s') && parses(`${text}/s`, 'msg/s') ? `${text}/s` : text),
+  },
+  {
+    path: 'workload.peakFactor',
+    asks: 'And at peak? (such as 3x or 6000/s; empty if steady)',
+    addUnit: (text) => (isLikelyRate(text) ? `${text}/s` : text.replace(/^[\d.]+$/, '$&x')),
+    toInputs: (text, profile) => {
+      const mean = profile?.inputs.get('workload.throughput');
+      return { 'workload.peakFactor': convertPeak(text, mean) };
+    },
+    when: (profile) => profile !== undefined && quantity(profile, 'workload.throughput') !== undefined,
+  },
+  {
+    path: 'design',
+    asks: 'How do you handle duplicates today?',
+    choices: listDesigns,
+    toInputs: (design) => (design === redisKeys ? { design: 'inbox-table', 'inbox.store': 'redis' } : { design }),
+  },
+];

@@ -1,0 +1,145 @@
+import { type Columns, dateOrders } from '../../../tools/observe/columns.ts';
+import { parseCondition } from '../../../tools/observe/row-filter.ts';
+import { type Fault, InputError } from '../../../errors/input-error.ts';
+import { readWholeNumber } from '../../parsing/numbers.ts';
+
+/** Arguments that say which log `observe` reads, and how. */
+export interface LogArguments {
+  readonly LOG?: readonly string[] | undefined;
+  readonly key?: readonly string[] | undefined;
+  readonly time?: readonly string[] | undefined;
+  readonly partition?: string | undefined;
+  readonly offset?: string | undefined;
+  readonly where?: readonly string[] | undefined;
+  readonly table?: string | undefined;
+  readonly zone?: string | undefined;
+  readonly 'date-order'?: string | undefined;
+  readonly memory?: string | undefined;
+  readonly timeout?: string | undefined;
+  readonly sql?: string | undefined;
+  readonly summary?: string | undefined;
+  readonly 'count-repeats'?: boolean | undefined;
+  readonly 'fail-on'?: string | undefined;
+}
+
+/** Whether an argument names a server and not a file. */
+export const isServer = (operand: string): boolean => /^postgres(?:ql)?:/i.test(operand);
+
+/**
+ * The arguments that name logs; none where another flag names one.
+ * @throws InputError where there is none, or where one of several would be left unread: a run reads files, one table or a
+ * result.
+ */
+export function logsOf({
+  LOG = [],
+  table,
+  sql,
+  summary,
+  where,
+  'date-order': dateOrder,
+}: LogArguments): readonly string[] {
+  const servers = LOG.filter(isServer);
+  const other = sql === undefined ? (summary === undefined ? undefined : '--summary') : '--sql';
+  if (other === undefined && LOG.length === 0) throw noLog('no event log given');
+  if (other !== undefined && LOG.length > 0) throw noLog(`${other} cannot be combined with a log argument`);
+  if (servers.length > 0 && LOG.length > 1) throw noLog('a PostgreSQL URL cannot be combined with another log');
+  if (table !== undefined && servers.length === 0 && sql === undefined) {
+    throw noLog('--table requires a postgres://… URL or --sql');
+  }
+  if (dateOrder !== undefined && (other !== undefined || servers.length > 0)) {
+    throw noLog('--date-order applies only to files');
+  }
+  if (where !== undefined && summary !== undefined) {
+    throw new InputError([
+      {
+        place: '--where',
+        message: 'cannot filter a summary',
+        expected: '--where with --sql, when the query is printed',
+      },
+    ]);
+  }
+  return LOG;
+}
+
+/** @throws InputError for flags that act on a report. With --sql, a CI job would pass without checking anything. */
+export function rejectReportFlags(args: LogArguments): void {
+  const faults = (['count-repeats', 'fail-on'] as const)
+    .filter((flag) => args[flag] !== undefined)
+    .map((flag) => ({
+      place: `--${flag}`,
+      message: 'does not apply to --sql',
+      expected: `--${flag} with --summary, when the result is read`,
+    }));
+  if (faults.length > 0) throw new InputError(faults);
+}
+
+const noLog = (message: string): InputError =>
+  new InputError([
+    {
+      place: 'dedup-planner observe',
+      message,
+      expected: 'one source: files (- for standard input), postgres://… with --table, --summary or --sql',
+      example: "dedup-planner observe 'events/*.parquet' --key event_id --time received_at",
+    },
+  ]);
+
+/** The value of a flag that this way of reading cannot do without. */
+export function needed(flag: string, value: string | undefined, expected: string, example: string): string {
+  if (value !== undefined) return value;
+  throw new InputError([notGiven(flag, expected, example)]);
+}
+
+const notGiven = (flag: string, expected: string, example: string): Fault => ({
+  place: `--${flag}`,
+  message: 'is required',
+  expected,
+  example: `--${flag} ${example}`,
+});
+
+/** @param canListColumns leaves a missing --key or --time to the reader, whose error lists the available columns */
+export function columnsOf(
+  { key, time, partition, offset, where, 'date-order': dateOrder }: LogArguments,
+  canListColumns: boolean,
+): Columns {
+  const position = partition === undefined && offset === undefined ? undefined : { partition, offset };
+  const faults = [
+    ...(key === undefined ? [notGiven('key', 'the column that identifies a message', 'event_id')] : []),
+    ...(time === undefined ? [notGiven('time', 'the column with the arrival time', 'received_at')] : []),
+  ];
+  if (faults.length > 0 && !canListColumns) throw new InputError(faults);
+  return {
+    key: key ?? [],
+    time: time ?? [],
+    dateOrder: dateOrders.find((order) => order === dateOrder),
+    ...(where && { where: where.map(parseCondition) }),
+    ...(position && {
+      position: {
+        partition: needed('partition', partition, 'the partition column, because --offset is set', 'partition'),
+        offset: needed('offset', offset, 'the offset column, because --partition is set', 'offset'),
+      },
+    }),
+  };
+}
+
+/** One key in so many. */
+export function sampleOf(text: string | undefined): number {
+  if (text === undefined) return 1;
+  const [, count = text] = /^1\s*(?:\/|in)\s*(.+)$/.exec(text.trim()) ?? [];
+  return readWholeNumber(count, { name: 'sample', least: 1, most: 100_000, example: '1/64' });
+}
+
+/** A zone that this machine knows, in the spelling that it gives it. */
+export function zoneOf(zone: string | undefined): string | undefined {
+  if (zone === undefined) return undefined;
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions().timeZone;
+  } catch {
+    const fault = {
+      place: '--zone',
+      given: zone,
+      message: `unknown time zone "${zone}"`,
+      expected: 'an IANA time zone name',
+    };
+    throw new InputError([{ ...fault, example: '--zone Europe/Berlin' }]);
+  }
+}

@@ -1,0 +1,316 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { dateOrders, splitColumnLists } from '../../../tools/observe/columns.ts';
+import { printCount } from '../../../tools/observe/notes.ts';
+import { countRepeatsSetAside, listSkipped } from '../../../tools/observe/set-aside.ts';
+import { type LogReading, usualWindows } from '../../../tools/observe/summary.ts';
+import { dialectNamed, dialectNames } from '../../../tools/observe/dialects.ts';
+import { findQueryWindow, observationOf } from '../../../tools/observe/estimate.ts';
+import { profileValues } from '../../../tools/observe/profile-values.ts';
+import { summaryQuery } from '../../../tools/observe/query.ts';
+import { hasRepeatedLines, repeatedLinesWarning } from '../../../tools/observe/repeated-lines.ts';
+import type { ObserveDocument } from '../../../tools/observe/document.ts';
+import { type Fault, InputError } from '../../../errors/input-error.ts';
+import { type FailOn, refusedFindingLevels } from '../../../gate/fail-on.ts';
+import { writeValue } from '../../../profile/written-value.ts';
+import { unicodeText } from '../../../files/unicode.ts';
+import { version } from '../../../version.ts';
+import { command, type Flag } from '../../command.ts';
+import { boundedBytes } from '../../../files/bounded-bytes.ts';
+import { boundedText, noteRead, readProfile, reasonOf } from '../../../files/profile-files.ts';
+import { failOnFlag, reportFlags } from '../../flags.ts';
+import type { Io } from '../../io.ts';
+import {
+  columnsOf,
+  isServer,
+  type LogArguments,
+  logsOf,
+  needed,
+  rejectReportFlags,
+  sampleOf,
+  zoneOf,
+} from './log-arguments.ts';
+import { readQuantity } from '../../parsing/numbers.ts';
+import { openOutput } from '../../output/output.ts';
+import { cancelSignal, ProgressBar } from '../../output/progress.ts';
+import { report } from '../../skeleton.ts';
+import { planVerdict } from '../../gate/plan-verdict.ts';
+import { exitCodes, type Verdict } from '../../verdict.ts';
+
+const column = (describe: string, example: string) =>
+  ({ type: 'string', group: 'Log', describe, example }) as const satisfies Flag;
+
+const longestWindow = 10 * 365 * 86_400;
+const leastMemory = 256e6;
+const mostMemory = 1e12;
+
+/** `dedup-planner observe`: duplicates and their delays, counted in an event log. */
+export const observe = command({
+  positionals: {
+    LOG: {
+      type: 'string',
+      array: true,
+      describe:
+        'Files, directories or globs (Parquet, CSV, JSON, logfmt or Kafka console output; plain, gzip or zstd), - for standard input, or postgres://… with --table',
+    },
+  },
+  flags: {
+    key: {
+      ...column(
+        'Column or dotted path that identifies a message. For a composite key, repeat the flag or use commas.',
+        'event_id',
+      ),
+      array: true,
+    },
+    time: {
+      ...column('Column or dotted path with the arrival time. For separate columns, use date,time.', 'received_at'),
+      array: true,
+    },
+    partition: column(
+      'Partition or shard column. With --offset, separates redeliveries from producer resends.',
+      'partition',
+    ),
+    offset: column('Offset or sequence number column.', 'offset'),
+    where: {
+      ...column(
+        'Count only records with FIELD=TEXT, FIELD!=TEXT, FIELD~TEXT (contains) or FIELD!~TEXT. Repeat the flag for several conditions.',
+        'msg=received',
+      ),
+      array: true,
+    },
+    window: column('Dedup window to evaluate in addition to the standard ones.', '24h'),
+    'count-repeats': {
+      type: 'boolean',
+      group: 'Log',
+      describe:
+        'Count every repeat of a key as a duplicate. By default, repeats that look like scheduled jobs or lie far from the rest of the log are set aside.',
+    },
+    table: column('Table name for postgres://… and --sql, optionally schema-qualified.', 'events'),
+    zone: column('Time zone for timestamps without a UTC offset (default: UTC).', 'Europe/Berlin'),
+    'date-order': {
+      ...column('Whether dates such as 03/05/2026 have the day or the month first.', 'mdy'),
+      choices: dateOrders,
+    },
+    sample: column('Sample this fraction of keys, with all their events.', '1/64'),
+    memory: {
+      ...column('Memory target. Larger logs spill to disk.', '4GB'),
+      defaultDescription: '1GB',
+    },
+    timeout: { ...column('Statement timeout for PostgreSQL.', '1h'), defaultDescription: '10min' },
+    sql: {
+      ...column('Print the summary query for this engine instead of reading a log.', 'trino'),
+      choices: dialectNames,
+    },
+    summary: column('Read the result of the --sql query as CSV or JSON; - reads standard input.', 'summary.csv'),
+    write: {
+      type: 'string',
+      group: 'Output',
+      describe: 'Save the measured values to this profile.',
+      example: 'service.yaml',
+    },
+    ...reportFlags('observe'),
+    'fail-on': {
+      ...failOnFlag['fail-on'],
+      describe:
+        'Exit with 1 on a finding of this level or above. Requires --window. A duplicate or set-aside repeat later than the window is a failure.',
+    },
+  },
+  examples: [
+    ["observe 'events/*.parquet' --key event_id --time received_at", 'read Parquet files'],
+    ['observe topic.json --key headers.ce_id --time ts', 'read kcat -J output, keyed by a header'],
+    ['observe events.ndjson.gz --key id --time ts --window 24h --write service.yaml', 'save the result to a profile'],
+    ['observe events/ --key id --time ts --window 7d --fail-on failure', 'exit with 1 if the window misses duplicates'],
+    ['observe postgres://app@localhost/shop --table inbox_log --key key --time at', 'query a table, read-only'],
+    ['observe --sql trino --table events --key id --time ts > query.sql', 'print the query for a data warehouse'],
+    ['observe --summary summary.csv', 'read the result of that query'],
+  ],
+  epilogue:
+    'Reading files requires the @duckdb/node-api package. Keys are compared as text and never printed. ' +
+    'Temporary files go to TMPDIR and are removed on exit.\n' +
+    '--summary needs every row of the result (about 15,000 per week of events): psql --csv, duckdb -csv, clickhouse-client --format CSVWithNames, ' +
+    'trino --output-format CSV_HEADER, bq query --format=csv --max_rows=1000000.',
+  run: (args, io) => {
+    const logs = logsOf(args);
+    const window =
+      args.window === undefined
+        ? undefined
+        : readQuantity(args.window, { name: 'window', unit: 's', least: 0.001, most: longestWindow });
+    const sample = sampleOf(args.sample);
+    const windows = [...new Set([...usualWindows, ...(window === undefined ? [] : [window])])].toSorted(
+      (one, other) => one - other,
+    );
+    const options = { windows, sample };
+    if (args.sql !== undefined) {
+      rejectReportFlags(args);
+      const dialect = dialectNamed(args.sql);
+      if (dialect === undefined) throw new Error(`unknown SQL engine ${args.sql}`);
+      const table = needed('table', args.table, 'the table that holds the log', 'events');
+      if (args.zone !== undefined)
+        io.stderr.write('--zone has no effect with --sql. Convert local timestamps in a view.\n');
+      const output = openOutput(args.output, io, args);
+      output.write(`${summaryQuery(table, splitColumnLists(columnsOf(args, false)), options, dialect)}\n`);
+      return exitCodes.fine;
+    }
+    const { 'count-repeats': countsRepeats, 'fail-on': failOn } = args;
+    if (args.summary === undefined) requireWindow(window, failOn);
+    return report(
+      {
+        document: 'observe',
+        read: async () => {
+          const write = args.write === undefined ? undefined : writerOf(args.write, io);
+          const reading = checkReading(await readingOf(logs, args, options, io));
+          requireWindow(window ?? findQueryWindow(reading.summary), failOn);
+          if (countsRepeats === true && !reading.summary.hasScheduleDetail) throw new InputError([outdatedSummary]);
+          return { write, ...reading };
+        },
+        compute: ({ summary, notes, unreadFiles }) =>
+          observationOf(summary, { version, window, notes, unreadFiles, countsRepeats }),
+        verdict: (document, { write }) => judge(document, failOn, write?.(document) ?? []),
+      },
+      args,
+      io,
+    );
+  },
+});
+
+/** @throws InputError if --fail-on has no window to check, and would therefore always pass. */
+function requireWindow(window: number | undefined, failOn: FailOn | undefined): void {
+  if (window !== undefined || refusedFindingLevels(failOn).length === 0) return;
+  throw new InputError([
+    { place: '--fail-on', message: 'requires --window', expected: 'the dedup window to check', example: '--window 7d' },
+  ]);
+}
+
+const outdatedSummary: Fault = {
+  place: '--count-repeats',
+  message: 'this summary is from an earlier release, and lacks the delays of keys that recur on a schedule',
+  expected: 'a new summary: print the query again with --sql, and run it',
+};
+
+function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, written: readonly string[]): Verdict {
+  const { code, says = [] } = planVerdict(findings, undefined, failOn);
+  return { code, says: [...written, ...says] };
+}
+
+/** @throws InputError if no event was usable, with the reasons. */
+function checkReading(reading: LogReading): LogReading {
+  const { summary, notes } = reading;
+  if (summary.events === 0) {
+    const isUnsampled = summary.traffic.length > 0;
+    const reasons = listSkipped(summary.skipped, 0).map(({ message }) => message);
+    throw new InputError([
+      isUnsampled
+        ? { place: '--sample', message: 'the sample contains no events', expected: 'a larger sample, or no --sample' }
+        : {
+            place: 'dedup-planner observe',
+            message: reasons.length === 0 ? 'the log is empty' : `the log has no usable events. ${reasons.join(' ')}`,
+            expected: summary.skipped.some(({ reason }) => reason === 'filtered')
+              ? 'a --where that matches records with a key and a timestamp; the comparison is case-sensitive'
+              : 'events with a key and a timestamp, such as 2026-11-01T10:00:00Z or epoch seconds or milliseconds',
+          },
+    ]);
+  }
+  const end = summary.start + summary.length;
+  // A wrong time zone explains at most a day.
+  if (end < Date.now() + 86_400_000) return reading;
+  const note = `The latest timestamp is in the future (${new Date(end).toISOString().slice(0, 10)}). Check that --time is the arrival time.`;
+  return { ...reading, notes: [...notes, note] };
+}
+
+/** Each reader is imported lazily to keep start-up fast. */
+async function readingOf(
+  logs: readonly string[],
+  args: LogArguments,
+  options: { readonly windows: readonly number[]; readonly sample: number },
+  io: Io,
+): Promise<LogReading> {
+  if (args.summary !== undefined) {
+    const { readSummary } = await import('../../../tools/observe/summary-file.ts');
+    return { summary: readSummary(args.summary, await summaryText(args.summary, io)), notes: [] };
+  }
+  const [first = ''] = logs;
+  const columns = columnsOf(args, true);
+  const cancel = cancelSignal(io, 'Stopped immediately. The next run removes any temporary files.\n');
+  const bar = new ProgressBar(io, 'events');
+  try {
+    if (isServer(first)) {
+      const { readTable } = await import('../../../tools/observe/postgres.ts');
+      const table = needed('table', args.table, 'the table that holds the log', 'inbox_log');
+      const timeout = readQuantity(args.timeout ?? '10 min', {
+        name: 'timeout',
+        unit: 's',
+        least: 0.1,
+        most: 7 * 86_400,
+      });
+      const request = { address: first, env: io.env, table, columns, options, zone: zoneOf(args.zone) };
+      return await readTable({ ...request, timeoutMilliseconds: 1000 * timeout, signal: cancel.signal });
+    }
+    const { readFiles } = await import('../../../tools/observe/read-files.ts');
+    const memory = readQuantity(args.memory ?? '1 GB', {
+      name: 'memory',
+      unit: 'B',
+      least: leastMemory,
+      most: mostMemory,
+    });
+    return await readFiles({
+      operands: logs,
+      cwd: io.cwd,
+      openStdin: () => io.stdinBytes ?? io.stdin,
+      filesRead: io.filesRead,
+      columns,
+      options,
+      zone: zoneOf(args.zone),
+      memory,
+      signal: cancel.signal,
+      onProgress: (fraction, events) => bar.at(fraction, events),
+    });
+  } finally {
+    bar.end();
+    cancel.release();
+  }
+}
+
+/** Many times the rows that the query returns. */
+const longestSummary = 64 * 1024 * 1024;
+
+async function summaryText(file: string, io: Io): Promise<string> {
+  const refused = (reason: string): InputError =>
+    new InputError([
+      {
+        place: `--summary ${file}`,
+        message: `cannot be read: ${reason}`,
+        expected: 'the result of the --sql query',
+      },
+    ]);
+  let text: string | undefined;
+  try {
+    text =
+      file === '-'
+        ? await boundedText(io.stdin, longestSummary)
+        : unicodeText(boundedBytes(resolve(io.cwd, file), longestSummary));
+  } catch (error) {
+    throw refused(reasonOf(error));
+  }
+  if (text === undefined) throw refused('it is not text in UTF-8, or in UTF-16 with a byte order mark');
+  if (text.length > longestSummary) throw refused('it is larger than 64 MiB');
+  if (file !== '-') noteRead(file, io.cwd, io.filesRead);
+  return text;
+}
+
+/** Opens the profile first, so that a write error is reported before a long read. */
+function writerOf(file: string, io: Io): (document: ObserveDocument) => readonly string[] {
+  const target = openOutput(file, io, { force: true, flag: '--write' });
+  const profile = existsSync(resolve(io.cwd, file)) ? readProfile(file, io.cwd) : { name: file, text: '' };
+  return (document) => {
+    const values = profileValues(document);
+    // A new key goes to the top of its section, so the last is written first.
+    target.write(values.toReversed().reduce((text, value) => writeValue(profile.name, text, value), profile.text));
+    const repeats = countRepeatsSetAside(document.setAside);
+    return [
+      `Updated ${profile.name}: ${values.map(({ path }) => path).join(', ')}.`,
+      hasRepeatedLines(document) && `The retry rate and delay were not saved. ${repeatedLinesWarning}`,
+      repeats > 0 &&
+        `The saved values exclude ${printCount(repeats, 'set-aside repeat')}. To count repeats as duplicates, add --count-repeats.`,
+    ].filter((line) => line !== false);
+  };
+}

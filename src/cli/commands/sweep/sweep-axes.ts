@@ -1,0 +1,115 @@
+import { applies, inputAt, type Profile } from '../../../model/inputs.ts';
+import { mostCells, type SweepAxis, type SweepScale, sweepSteps, usualScale } from '../../../model/explore.ts';
+import { type Fault, type FlagValue, InputError, readAssignment } from '../../../profile/index.ts';
+import { isRangeText } from '../../../units/index.ts';
+import { readWholeNumber } from '../../parsing/numbers.ts';
+import type { DeprecationLog } from '../../profile/deprecations.ts';
+
+const flag = '--vary';
+const example = 'inbox.window=1h..30d';
+const expected = 'an input and a range, KEY=LOW..HIGH';
+
+/** What of the arguments says how an axis is cut. */
+interface AxisArguments {
+  readonly scale?: SweepScale | undefined;
+  readonly steps?: string | undefined;
+}
+
+/**
+ * The inputs that `--vary` names, as values of flags: a sweep is read like any range, with the same words for faults.
+ * @throws InputError when there is none or are more than two, or one cannot vary.
+ */
+export function variedInputs(given: readonly string[], deprecations: DeprecationLog): readonly FlagValue[] {
+  if (given.length === 0) throw refuse({ place: 'sweep', message: '--vary is required' });
+  if (given.length > 2)
+    throw refuse({ place: flag, message: `given ${given.length} times; at most two inputs can vary` });
+  const inputs = given
+    .map((argument) => readAssignment(flag, argument, example))
+    .map((input) => ({ ...input, path: deprecations.resolvePath(input.path) }));
+  const faults = inputs.flatMap((input) => cannotVary(input) ?? []);
+  const [first, second] = inputs;
+  if (first !== undefined && first.path === second?.path) {
+    faults.push({ place: `${flag} ${first.path}`, message: 'the same input is varied twice' });
+  }
+  if (faults.length > 0)
+    throw new InputError(faults.map((fault) => ({ expected, example: `${flag} ${example}`, ...fault })));
+  return inputs;
+}
+
+/** What the loader cannot know: that the value is about to vary. Unknown paths and bad values are the loader's. */
+function cannotVary({ path, text }: FlagValue): Fault | undefined {
+  const declaration = inputAt(path);
+  const place = `${flag} ${path}`;
+  if (declaration === undefined) return undefined;
+  if (declaration.kind !== 'quantity') {
+    return { place, given: text, message: `is not numeric; run a plan for each value instead` };
+  }
+  if (!isRangeText(text)) {
+    // Another sign between two ends is the loader's to explain.
+    return /\d.*(?:[-–—…~]|\bto\b).*\d/.test(text)
+      ? undefined
+      : { place, given: text, message: `"${text}" is a single value, but a sweep needs a range` };
+  }
+  return text.split('..').length > 2
+    ? { place, given: text, message: `"${text}" has three values, but a sweep takes only two bounds` }
+    : undefined;
+}
+
+/**
+ * The axes of the inputs that vary in a loaded profile.
+ * @throws InputError when one does not count there, or there are too many steps.
+ */
+export function axesOf(
+  { scale, steps: asked }: AxisArguments,
+  inputs: readonly FlagValue[],
+  profile: Profile,
+  usualSteps: readonly number[],
+) {
+  const steps = stepsOf(asked, inputs.length) ?? usualSteps;
+  const axes = inputs.map(({ path, text }, index) => axisOf(profile, path, text, steps[index] ?? 2, scale));
+  const cells = axes.reduce((product, { values }) => product * values.length, 1);
+  if (cells <= mostCells) return axes;
+  const message = `${cells.toLocaleString('en')} combinations exceed the limit of ${mostCells.toLocaleString('en')}`;
+  throw new InputError([{ place: '--steps', message, expected: 'fewer steps', example: '--steps 50,20' }]);
+}
+
+function stepsOf(text: string | undefined, count: number): readonly number[] | undefined {
+  if (text === undefined) return undefined;
+  const parts = text
+    .split(',')
+    .map((part) =>
+      readWholeNumber(part, { name: 'steps', least: 2, most: mostCells, example: count === 1 ? '20' : '20,5' }),
+    );
+  const [all = 2] = parts;
+  if (parts.length === 1) return Array.from({ length: count }, () => all);
+  if (parts.length === count) return parts;
+  const message = `has ${parts.length} numbers for ${count === 1 ? 'one input' : `${count} inputs`}`;
+  throw new InputError([
+    { place: '--steps', given: text, message, expected: 'one number, or one for each --vary', example: '--steps 20' },
+  ]);
+}
+
+function axisOf(profile: Profile, path: string, text: string, steps: number, asked: SweepScale | undefined): SweepAxis {
+  const declaration = inputAt(path);
+  const range = profile.inputs.get(path)?.range;
+  const place = `${flag} ${path}`;
+  if (declaration?.kind !== 'quantity') throw new Error(`${path} was loaded and is no quantity`);
+  if (range === undefined) throw refuse({ place, given: text, message: 'the lower and upper bounds are equal' });
+  if (!applies(profile, path)) {
+    const { onlyWhen } = declaration;
+    const condition = onlyWhen === undefined ? '' : `: only with ${onlyWhen.path} ${onlyWhen.is.join(' or ')}`;
+    throw refuse({ place, message: `does not apply to this profile${condition}` });
+  }
+  const { low, high } = range;
+  if (asked === 'log' && low === 0) {
+    throw refuse({
+      place: '--scale log',
+      message: `${path} starts at zero, but a logarithmic scale needs a positive lower bound`,
+    });
+  }
+  const { label, unit, whole } = declaration;
+  const scale = asked ?? usualScale(low, high);
+  return { path, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
+}
+
+const refuse = (fault: Fault): InputError => new InputError([{ expected, example: `${flag} ${example}`, ...fault }]);

@@ -1,0 +1,63 @@
+import { type Budget, BudgetBook, fileStatements, judgePlan, withRegressions } from '../../gate/index.ts';
+import type { Gate, Plan } from '../../model/index.ts';
+import type { Profile } from '../../model/inputs.ts';
+import { profileSources, readProfile } from '../../files/profile-files.ts';
+import { type InputArguments, readInputFlags } from '../flags.ts';
+import { InputError, type ProfileText } from '../../profile/index.ts';
+import type { Io } from '../io.ts';
+import { openBaseline } from '../commands/check/baseline.ts';
+
+/** What of the arguments sets limits. */
+export interface BudgetArguments {
+  readonly budget?: readonly string[] | undefined;
+  readonly budgets?: string | undefined;
+  readonly baseline?: string | undefined;
+}
+
+/**
+ * Reads `--budget` and `--budgets`.
+ * @throws InputError listing every invalid budget.
+ */
+export function readBudgetArguments(
+  book: BudgetBook,
+  { budget = [], budgets: file }: BudgetArguments,
+  io: Io,
+): readonly Budget[] {
+  const origin = { kind: 'flag', flag: '--budget' } as const;
+  return book.ofStatements([
+    ...budget.map((expression) => ({ expression, origin, place: '--budget' })),
+    ...(file === undefined ? [] : fileStatements(readBudgetFile(file, io))),
+  ]);
+}
+
+function readBudgetFile(file: string, io: Io): ProfileText {
+  try {
+    return readProfile(file, io.cwd, io.filesRead);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const hint = { expected: 'a budget file in YAML or JSON', example: '--budgets budgets.yaml' };
+    throw new InputError(error.faults.map(({ suggestion: _preset, ...fault }) => ({ ...fault, ...hint })));
+  }
+}
+
+/**
+ * Reads the budgets of the arguments and of the profile, and returns a function that checks a plan against them and the baseline.
+ * @throws InputError when a budget or the baseline cannot be read.
+ */
+export async function planGate(
+  args: BudgetArguments & InputArguments & { readonly PROFILE?: string | undefined },
+  io: Io,
+  profile: Profile,
+): Promise<(plan: Plan) => { readonly plan: Plan; readonly gate: Gate }> {
+  const { PROFILE: file, baseline: operand } = args;
+  const text = file === undefined || file === '-' ? undefined : readProfile(file, io.cwd, io.filesRead);
+  const book = new BudgetBook();
+  const budgets = [...readBudgetArguments(book, args, io), ...book.ofProfileByLine(profile, text)];
+  const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
+  const { find } = await openBaseline(request, io, profileSources(io.cwd, io.filesRead));
+  const baseline = find(text?.name);
+  return (plan) => ({
+    plan: baseline.kind === 'plan' ? withRegressions(plan, baseline) : plan,
+    gate: judgePlan(budgets, plan, baseline),
+  });
+}

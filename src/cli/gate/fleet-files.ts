@@ -1,0 +1,185 @@
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { globSync, isDynamicPattern } from 'tinyglobby';
+import { type Fault, InputError, isProfile } from '../../profile/index.ts';
+import type { SettingsVariant } from '../../tools/settings/index.ts';
+import { displayName, readProfile } from '../../files/profile-files.ts';
+import type { Io } from '../io.ts';
+import { labelSource, readOperands } from '../profile/settings-files.ts';
+
+/** Something to plan: a profile in a file or on standard input, or a preset. */
+export interface FleetMember {
+  /** As reports name it. */
+  readonly name: string;
+  readonly kind: 'file' | 'preset' | 'standard input';
+}
+
+/** What the arguments named, and those of them that name nothing. */
+export interface FleetMembers {
+  readonly members: readonly FleetMember[];
+  readonly faults: readonly Fault[];
+}
+
+const presetPrefix = 'preset:';
+const profilesBelow = '**/*.{yaml,yml,json}';
+const neverBelow = ['**/node_modules/**', '**/.git/**'];
+
+/** No fleet has more services: somebody named a disk. */
+const mostProfiles = 50_000;
+
+/**
+ * The profiles that the arguments name, each once: files, folders (every YAML and JSON file below), globs, `preset:NAME`
+ * and `-`; `!GLOB` leaves files out again. In the order of the arguments, the files of a folder or glob by name.
+ * @param outputs Files that the run writes, which are no profiles even when they lie among them.
+ * @throws InputError when no argument is given.
+ */
+export function findMembers(operands: readonly string[], outputs: readonly string[], io: Io): FleetMembers {
+  const excluded = operands.filter(isExclusion).map((operand) => operand.slice(1));
+  const included = operands.filter((operand) => !isExclusion(operand));
+  if (included.length === 0) throw new InputError([noProfile]);
+  const written = new Set(outputs.map((file) => resolve(io.cwd, file)));
+  const members = new Map<string, FleetMember>();
+  const faults: Fault[] = [];
+  for (const operand of included) {
+    const found = membersOf(operand, excluded, written, io.cwd);
+    if (found.length === 0) faults.push(nothingNamed(operand));
+    for (const member of found) if (!members.has(member.name)) members.set(member.name, member);
+  }
+  return { members: [...members.values()], faults };
+}
+
+const isExclusion = (operand: string): boolean => operand.startsWith('!');
+
+function membersOf(
+  operand: string,
+  excluded: readonly string[],
+  written: ReadonlySet<string>,
+  cwd: string,
+): FleetMember[] {
+  const unwritten = ({ name }: FleetMember): boolean => !written.has(resolve(cwd, name));
+  if (operand === '-') return [{ name: 'standard input', kind: 'standard input' }];
+  if (operand.startsWith(presetPrefix)) return [{ name: operand, kind: 'preset' }];
+  const path = resolve(cwd, operand);
+  const status = statSync(path, { throwIfNoEntry: false });
+  if (status?.isDirectory() === true) return filesBelow(path, profilesBelow, excluded, cwd).filter(unwritten);
+  // A file that exists is meant even when its name looks like a glob; one that does not is reported when it is read.
+  if (status !== undefined || !isDynamicPattern(operand)) return [{ name: displayName(path, cwd), kind: 'file' }];
+  return filesBelow(cwd, operand, excluded, cwd).filter(unwritten);
+}
+
+function filesBelow(folder: string, pattern: string, excluded: readonly string[], cwd: string): FleetMember[] {
+  const left = new Set(excluded.length === 0 ? [] : globSync(excluded, { cwd, absolute: true, dot: true }));
+  const found = globSync(pattern, {
+    cwd: folder,
+    absolute: true,
+    ignore: neverBelow,
+    expandDirectories: false,
+    followSymbolicLinks: false,
+  });
+  if (found.length > mostProfiles) {
+    throw new InputError([
+      {
+        place: folder,
+        message: `contains ${found.length.toLocaleString('en')} possible profiles`,
+        expected: `at most ${mostProfiles.toLocaleString('en')}`,
+        example: "dedup-planner check 'services/**/dedup-planner.yaml'",
+      },
+    ]);
+  }
+  return found
+    .filter((path) => !left.has(path))
+    .toSorted()
+    .map((path) => ({ name: displayName(path, cwd), kind: 'file' }));
+}
+
+const noProfile: Fault = {
+  place: 'dedup-planner check',
+  message: 'missing PROFILE argument',
+  expected: 'files, directories, globs or preset:NAME',
+  example: 'dedup-planner check services/',
+};
+
+function nothingNamed(operand: string): Fault {
+  return {
+    place: operand,
+    message: 'no YAML or JSON files found',
+    expected: 'a file, or a directory or glob with YAML or JSON files',
+    example: "dedup-planner check services/ '!services/base.yaml'",
+  };
+}
+
+/** A service that has no profile: what its configuration says, or what is wrong with that. */
+export interface Service {
+  readonly name: string;
+  readonly variant?: SettingsVariant;
+  readonly faults: readonly Fault[];
+}
+
+/** The operands of a check that name profiles, and the services that the others configure. */
+export interface Services {
+  readonly profiles: readonly string[];
+  readonly services: readonly Service[];
+  /** What `--from` says for every profile. */
+  readonly shared: readonly SettingsVariant[];
+}
+
+/**
+ * Sorts operands into profiles and configuration. Each operand without a profile is a service of its own, read together
+ * with the files of `--from`; without operands these are the service.
+ */
+export async function findServices(
+  operands: readonly string[],
+  from: readonly string[],
+  io: Io,
+  tables?: readonly string[],
+): Promise<Services> {
+  const profiles = operands.filter((operand) => namesProfiles(operand, io));
+  const configured = operands.filter((operand) => !profiles.includes(operand));
+  const services: Service[] = [];
+  for (const operand of configured)
+    services.push(...(await servicesOf([operand, ...from], labelSource(operand), io, tables)));
+  if (operands.length === 0) services.push(...(await servicesOf(from, from.map(labelSource).join(' '), io, tables)));
+  const shared = profiles.length === 0 ? [] : await readVariants(from, io, tables);
+  return { profiles, services, shared };
+}
+
+async function readVariants(
+  operands: readonly string[],
+  io: Io,
+  tables?: readonly string[],
+): Promise<readonly SettingsVariant[]> {
+  const { reading, skipNotes } = await readOperands(operands, io, tables);
+  for (const note of skipNotes) io.stderr.write(`${note}\n`);
+  return reading.variants;
+}
+
+async function servicesOf(
+  operands: readonly string[],
+  name: string,
+  io: Io,
+  tables?: readonly string[],
+): Promise<readonly Service[]> {
+  try {
+    return (await readVariants(operands, io, tables)).map((variant) => ({
+      name: variant.names.length === 0 ? name : `${name.replace(/#.*$/, '')}#${variant.names.join('+')}`,
+      variant,
+      faults: [],
+    }));
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return [{ name, faults: error.faults }];
+  }
+}
+
+/** Whether there is a profile among the files that an operand names. */
+function namesProfiles(operand: string, io: Io): boolean {
+  if (operand === '-' || operand.startsWith('preset:') || operand.startsWith('!')) return true;
+  return findMembers([operand], [], io).members.some(({ name }) => {
+    try {
+      return isProfile(readProfile(resolve(io.cwd, name), io.cwd));
+    } catch (error) {
+      if (error instanceof InputError) return false;
+      throw error;
+    }
+  });
+}

@@ -1,0 +1,70 @@
+import { readProfile, readStandardInput } from '../../files/profile-files.ts';
+import { readSavedPlan } from '../../gate/index.ts';
+import { assessProtection, plan, type PlanOptions, type PlanSnapshot } from '../../model/index.ts';
+import { type FlagValue, InputError, loadProfile, type ProfileSources, type ProfileText } from '../../profile/index.ts';
+import { snapshotPlan, snapshotSavedPlan } from '../../report/snapshot.ts';
+import type { SettingsLayer } from '../../tools/settings/index.ts';
+import type { Io } from '../io.ts';
+
+/** What `diff` and `--baseline` take: the text of a profile or saved plan, or a preset. */
+export type OperandText = ProfileText | { readonly name: string; readonly preset: string };
+
+export interface OperandOptions {
+  readonly io: Io;
+  readonly sources: ProfileSources;
+  /** `--cost` and `--prices`. */
+  readonly prices: readonly FlagValue[];
+  /** What configuration files say below a profile and above a preset; a saved plan has its own. */
+  readonly settings?: SettingsLayer;
+  readonly planning?: PlanOptions;
+}
+
+const presetPrefix = 'preset:';
+
+/**
+ * Reads `preset:NAME`, a file, or standard input (`-`).
+ * @throws InputError if it cannot be read.
+ */
+export async function readOperandText(operand: string, io: Io): Promise<OperandText> {
+  if (operand.startsWith(presetPrefix)) return { name: operand, preset: operand.slice(presetPrefix.length) };
+  return operand === '-' ? readStandardInput(io.stdin) : readProfile(operand, io.cwd, io.filesRead, presetPrefix);
+}
+
+/**
+ * Plans a profile or preset, or opens a saved plan.
+ * @throws InputError if it is invalid, or is a plan in a format that this version does not know.
+ */
+export function parseOperand(text: OperandText, options: OperandOptions): PlanSnapshot {
+  const { io, sources, prices, settings, planning } = options;
+  const { name } = text;
+  const reading = 'preset' in text ? undefined : readSavedPlan(text.text);
+  if (reading === undefined) {
+    const written = 'preset' in text ? { preset: text.preset } : { profile: text };
+    const request = { ...written, flags: prices, onDeprecation: io.deprecations.record, ...(settings && { settings }) };
+    return snapshotPlan(name, plan(loadProfile(request, sources), planning));
+  }
+  if (reading.ok) return reprice(snapshotSavedPlan(name, reading.document), options);
+  const { message, expected } = reading;
+  throw new InputError([
+    { place: name, message, expected, example: 'dedup-planner plan service.yaml --format json --output plan.json' },
+  ]);
+}
+
+const isCost = ([id]: readonly [string, unknown]): boolean => id.startsWith('cost.');
+
+/** A saved plan keeps its numbers, except for the costs: those must come from the same prices as on the other side. */
+function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): PlanSnapshot {
+  if (prices.length === 0) return saved;
+  const { profile, figures, assessment } = plan(loadProfile({ flags: prices, base: saved.profile }, sources));
+  const replaceCosts = <Value>(
+    kept: Iterable<[string, Value]>,
+    priced: Iterable<[string, Value]>,
+  ): Map<string, Value> => new Map([...[...kept].filter((entry) => !isCost(entry)), ...[...priced].filter(isCost)]);
+  return {
+    ...saved,
+    profile: { ...profile, inputs: replaceCosts(saved.profile.inputs, profile.inputs) },
+    figures: replaceCosts(saved.figures, figures),
+    // A service can move the keys to its own store.
+    protection: assessProtection(profile, assessment.key),
+  };
+}

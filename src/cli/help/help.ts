@@ -1,0 +1,142 @@
+import { wrap, wrapBeside } from '../../report/text/wrap.ts';
+import type { Command, Flag, Flags, Positional } from '../command.ts';
+import { commandGroups, commands, type Listed } from '../commands/index.ts';
+import type { Sink } from '../io.ts';
+import { listShorthands } from '../parsing/shorthands.ts';
+
+type Row = readonly [term: string, description: string];
+
+const commonExitCodes = {
+  0: 'Success',
+  2: 'Invalid argument or input file',
+  3: 'The output could not be written',
+  70: 'Internal error',
+};
+
+const helpFlags: readonly Row[] = [
+  ['-h', 'Show a short help'],
+  ['--help', 'Show help in full'],
+];
+
+const environment: readonly Row[] = [
+  ['NO_COLOR', 'Disable colors, unless FORCE_COLOR or --color enables them'],
+  ['FORCE_COLOR', 'Enable colors even in a pipe; 0 disables them'],
+  ['DEBUG', 'Print the stack trace of an internal error'],
+];
+
+export const firstExamples: Command['examples'] = [
+  ['init', 'Answer a few questions and get a plan'],
+  ['plan --source sqs --database postgres --throughput 50/s', 'Plan from flags'],
+  ['plan --preset payments-ledger', 'Plan the worked example'],
+  ['plan --preset rabbitmq-to-postgres --throughput 300/s', 'Start from a preset and set your own rate'],
+  ['explain backlog', 'Find a profile key or metric by keyword'],
+];
+
+/** Renders the help of the whole tool: commands grouped by task. */
+export function renderOverview(sink: Sink): string {
+  const width = measureWidth(sink);
+  const nameWidth = Math.max(...Object.keys(commands).map((name) => name.length));
+  return joinSections([
+    wrap('Usage: dedup-planner COMMAND [OPTIONS]', width, 0),
+    wrap('Choose and size a message deduplication design.', width, 0),
+    ...commandGroups.map((heading) => {
+      const members = Object.entries(commands).filter(([, { group }]) => group === heading);
+      return renderList(
+        heading,
+        members.map(([name, { summary }]) => [name.padEnd(nameWidth), summary]),
+        width,
+      );
+    }),
+    renderExamples(firstExamples, width),
+    renderList('Options', [...helpFlags, ['-v, -V, --version', 'Show the version']], width),
+    renderList('Environment', environment, width),
+    wrap('Run dedup-planner COMMAND --help for its options and exit codes.', width, 0),
+  ]);
+}
+
+/** Renders the help of one command, with only the exit codes that it can return. */
+export function renderCommandHelp({ line, summary, exitCodes }: Listed, command: Command, sink: Sink): string {
+  const width = measureWidth(sink);
+  const flags = Object.entries(command.flags);
+  const positionals = Object.entries(command.positionals);
+  return joinSections([
+    wrap(`Usage: dedup-planner ${line} [OPTIONS]`, width, 0),
+    wrap(`${summary}.`, width, 0),
+    renderList(
+      'Arguments',
+      positionals.map(([name, positional]) => [name, describePositional(positional)]),
+      width,
+    ),
+    ...[...new Set(flags.map(([, { group }]) => group))].map((heading) => {
+      const members = flags.filter(([, { group }]) => group === heading);
+      return renderList(
+        heading,
+        members.map(([name, flag]) => [spellFlag(name, command.flags), describeFlag(flag)]),
+        width,
+      );
+    }),
+    renderList(
+      'Options',
+      [...listValueShorthands(command.flags), ...helpFlags, ['-V, --version', 'Show the version']],
+      width,
+    ),
+    renderExamples(command.examples, width),
+    command.epilogue?.split('\n').flatMap((paragraph) => (paragraph === '' ? [''] : wrap(paragraph, width, 0))) ?? [],
+    renderList('Exit codes', Object.entries({ ...commonExitCodes, ...exitCodes }), width),
+  ]);
+}
+
+/** A flag with its short form: `-o, --output`. */
+export function spellFlag(name: string, flags: Flags): string {
+  const short = listShorthands(flags).filter(({ flag, value }) => flag === name && value === undefined);
+  return [...short.map(({ spelling }) => spelling), `--${name}`].join(', ');
+}
+
+function listValueShorthands(flags: Flags): Row[] {
+  return listShorthands(flags).flatMap(({ spelling, flag, value }): Row[] =>
+    value === undefined ? [] : [[spelling, `The same as --${flag} ${value}`]],
+  );
+}
+
+/** Prose is hard to read beyond 120 columns. Some terminals report 0. */
+export const measureWidth = ({ columns }: Sink): number => Math.max(40, Math.min(columns || 80, 120));
+
+function describePositional({ describe, choices = [] }: Positional): string {
+  return choices.length > 1 ? `${describe}. One of: ${choices.join(', ')}.` : describe;
+}
+
+function describeFlag({ describe, choices, synonyms = {}, defaultDescription, example }: Flag): string {
+  const withSynonyms = choices?.map((choice) => {
+    const words = Object.keys(synonyms).filter((word) => synonyms[word] === choice);
+    return words.length === 0 ? choice : `${choice} (or ${words.join(', ')})`;
+  });
+  return [
+    describe,
+    withSynonyms && `One of: ${withSynonyms.join(', ')}.`,
+    defaultDescription && `Default: ${defaultDescription}.`,
+    !choices && example && `Example: ${example}`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+export function renderList(heading: string, rows: readonly Row[], width: number): string[] {
+  if (rows.length === 0) return [];
+  const termWidth = Math.max(...rows.map(([term]) => term.length));
+  return [`${heading}:`, ...rows.flatMap(([term, text]) => wrapBeside(`${term.padEnd(termWidth)} `, text, width, 2))];
+}
+
+/** Command lines are never wrapped, so that they can be copied. */
+export function renderExamples(examples: Command['examples'], width: number): string[] {
+  return [
+    'Examples:',
+    ...examples.flatMap(([line, purpose]) => [`  dedup-planner ${line}`, ...wrap(purpose, width, 6)]),
+  ];
+}
+
+export function joinSections(sections: readonly (readonly string[])[]): string {
+  return `${sections
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n')}\n`;
+}

@@ -1,0 +1,65 @@
+import { wrap } from '../../report/text/wrap.ts';
+import type { Command, Flag } from '../command.ts';
+import { commandGroups, type CommandName, commands } from '../commands/index.ts';
+import { firstExamples, joinSections, measureWidth, renderExamples, renderList, spellFlag } from './help.ts';
+import type { Sink } from '../io.ts';
+
+/** The flags that a first run needs. A command that is not listed shows all of its flags. */
+export const commonFlags: Readonly<Partial<Record<CommandName, readonly string[]>>> = {
+  plan: 'throughput peak source database effect impact design window cost preset from set output full'.split(' '),
+  settings: ['table', 'write', 'format', 'fail-on'],
+  observe: ['key', 'time', 'window', 'where', 'write', 'format'],
+  check: ['budget', 'baseline', 'fail-on', 'from', 'format', 'output'],
+  diff: ['from', 'cost', 'format', 'output'],
+  explain: ['preset', 'set', 'format'],
+  solve: ['such-that', 'preset', 'set', 'format'],
+  sweep: ['vary', 'steps', 'show', 'preset', 'set', 'format'],
+  sensitivity: ['of', 'samples', 'preset', 'set', 'format'],
+  ddl: ['for', 'directory', 'short', 'design', 'database', 'preset', 'output'],
+  measure: ['store', 'rows', 'key-type', 'key-length', 'preset', 'write'],
+  drill: ['broker', 'database', 'crashes', 'cause', 'clean', 'preset'],
+};
+
+/** Renders `-h` for the whole tool. */
+export function renderShortOverview(sink: Sink): string {
+  const width = measureWidth(sink);
+  const listNames = (heading: string): string[] =>
+    Object.entries(commands).flatMap(([name, { group }]) => (group === heading ? name : []));
+  return joinSections([
+    wrap('Usage: dedup-planner COMMAND [OPTIONS]', width, 0),
+    wrap('Choose and size a message deduplication design.', width, 0),
+    renderList(
+      'Commands',
+      commandGroups.map((heading) => [heading, listNames(heading).join(', ')]),
+      width,
+    ),
+    renderExamples(firstExamples.slice(0, 3), width),
+    wrap('More: dedup-planner COMMAND -h, or dedup-planner --help.', width, 0),
+  ]);
+}
+
+/** Renders `-h` for one command: about one screen. */
+export function renderShortHelp(name: CommandName, { flags, examples }: Command, sink: Sink): string {
+  const width = measureWidth(sink);
+  const { line, summary } = commands[name];
+  const rows = (commonFlags[name] ?? Object.keys(flags)).flatMap((key) => {
+    const flag = flags[key];
+    return flag === undefined ? [] : [[withExample(spellFlag(key, flags), flag), describeBriefly(flag)] as const];
+  });
+  return joinSections([
+    [...wrap(`Usage: dedup-planner ${line} [OPTIONS]`, width, 0), ...wrap(`${summary}.`, width, 0)],
+    renderList('Common options', rows, width),
+    ['Examples:', ...examples.slice(0, 2).map(([example]) => `  dedup-planner ${example}`)],
+    wrap(`All options and exit codes: dedup-planner ${name} --help`, width, 0),
+  ]);
+}
+
+/** A longer term would leave too little room for the descriptions. */
+const longestTerm = 24;
+
+function withExample(spelling: string, { example }: Flag): string {
+  const term = `${spelling} ${example ?? ''}`.trim();
+  return term.length > longestTerm ? `${spelling} …` : term;
+}
+
+const describeBriefly = ({ brief, describe }: Flag): string => brief ?? describe.replace(/\.(?: [A-Z`].*)?$/, '');

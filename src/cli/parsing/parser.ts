@@ -1,0 +1,169 @@
+import yargs, { type Argv } from 'yargs';
+import { InputError } from '../../errors/input-error.ts';
+import { version } from '../../version.ts';
+import { describeBareNumbers } from './bare-numbers.ts';
+import type { Command, Flag } from '../command.ts';
+import { commands, type CommandName, type Listed } from '../commands/index.ts';
+import { givenTwice, withoutValue } from './faults.ts';
+import type { Io } from '../io.ts';
+import { expandShorthand } from './shorthands.ts';
+import type { ExitCode } from '../verdict.ts';
+
+/** The command that the arguments name; undefined when they ask for help or the version of the whole tool. */
+export async function namedCommand(argv: readonly string[]): Promise<CommandName | undefined> {
+  const [first = ''] = argv;
+  const word = general.has(first) ? argv.find((text) => !text.startsWith('-') && text !== 'help') : first;
+  if (word === undefined || isCommand(word)) return word;
+  throw new InputError([(await import('./unknown-command.ts')).describeUnknownCommand(word)]);
+}
+
+const versionFlags: readonly string[] = ['--version', '-V', '-v'];
+const general = new Set(['help', '--help', '-h', ...versionFlags]);
+
+const isCommand = (word: string): word is CommandName => Object.hasOwn(commands, word);
+
+/** Prints the help or the version of the whole tool. */
+export async function printGeneral([first = '']: readonly string[], { stdout }: Io): Promise<void> {
+  if (versionFlags.includes(first)) stdout.write(`${version}\n`);
+  else if (first === '-h') stdout.write((await import('../help/short-help.ts')).renderShortOverview(stdout));
+  else stdout.write((await import('../help/help.ts')).renderOverview(stdout));
+}
+
+/** Runs one command, or prints its help. */
+export async function runCommand(name: CommandName, argv: readonly string[], io: Io): Promise<ExitCode | undefined> {
+  const { line, summary, load }: Listed = commands[name];
+  const command = await load();
+  const words = shielded(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv).map((word) =>
+    expandShorthand(word, command.flags),
+  );
+  if (words.includes('--help')) {
+    io.stdout.write((await import('../help/help.ts')).renderCommandHelp(commands[name], command, io.stdout));
+    return undefined;
+  }
+  if (words.includes('-h')) {
+    io.stdout.write((await import('../help/short-help.ts')).renderShortHelp(name, command, io.stdout));
+    return undefined;
+  }
+  let code: ExitCode | undefined;
+  // Run as the default command: after a named one, yargs spends time on a help page that is never shown.
+  const parser: Argv = base()
+    .command(
+      line.replace(name, () => '$0'),
+      summary,
+      (inner) => declareArguments(inner, command),
+      async (args) => {
+        // JSON on standard output goes to a program, and has each input both as written and as read.
+        const isForProgram = args['format'] === 'json' && typeof args['output'] !== 'string';
+        if (!isForProgram) for (const note of describeBareNumbers(args, command.flags)) io.stderr.write(`${note}\n`);
+        code = await command.run(args, io);
+      },
+    )
+    .middleware((args) => {
+      unshield(args);
+      singleValues(args, command);
+    }, true)
+    .fail((message: string | undefined, error: Error | undefined) => {
+      if (error !== undefined && error.name !== 'YError') throw error;
+      throw new Rejection(message ?? error?.message ?? '', parser.parsed === false ? {} : parser.parsed.argv);
+    });
+  try {
+    await parsed(parser, words.toSpliced(words.indexOf(name), 1), io);
+    return code;
+  } catch (error) {
+    if (!(error instanceof Rejection || error instanceof InputError)) throw error;
+    const { describeRejection, reviseError } = await import('./usage-errors.ts');
+    const invocation = { name, line, command, words };
+    const rejected =
+      error instanceof InputError ? error : new InputError([describeRejection(error.message, error.args, invocation)]);
+    throw reviseError(rejected, invocation);
+  }
+}
+
+/** Yargs rejected the arguments. It cannot wait for the code that words the error, which is loaded on demand. */
+class Rejection extends Error {
+  readonly args: Readonly<Record<string, unknown>>;
+
+  constructor(message: string, args: Readonly<Record<string, unknown>>) {
+    super(message);
+    this.args = args;
+  }
+}
+
+function base(): Argv {
+  return (
+    yargs()
+      .scriptName('dedup-planner')
+      // Without a fixed language the headings would follow the system's, and the rest would not.
+      .locale('en')
+      .version(version)
+      .help(false)
+      .alias('version', 'V')
+      .strict()
+      .exitProcess(false)
+      .showHelpOnFail(false)
+      .parserConfiguration({
+        'parse-numbers': false,
+        'parse-positional-numbers': false,
+        'dot-notation': false,
+        'camel-case-expansion': false,
+        'boolean-negation': false,
+        'short-option-groups': false,
+        'greedy-arrays': false,
+      })
+  );
+}
+
+function declareArguments(parser: Argv, { positionals, flags }: Command): Argv {
+  for (const [name, positional] of Object.entries(positionals)) parser.positional(name, positional);
+  for (const [name, flag] of Object.entries(flags)) {
+    // A repeatable flag also takes exactly one value each time.
+    parser.option(name, flag.type === 'boolean' ? flag : { ...flag, nargs: 1, requiresArg: true });
+  }
+  return parser;
+}
+
+/** Yargs loses positionals that begin with a dash or follow a `--`; behind a sign that no argument can hold they stay. */
+const shield = '\0';
+
+function shielded(argv: readonly string[]): readonly string[] {
+  const end = argv.indexOf('--');
+  return argv.flatMap((word, index) => {
+    if (index === end) return [];
+    return word === '-' || (end >= 0 && index > end && word.startsWith('-')) ? [`${shield}${word}`] : [word];
+  });
+}
+
+function unshield(args: Record<string, unknown>): void {
+  const bare = (value: unknown): unknown =>
+    typeof value === 'string' && value.startsWith(shield) ? value.slice(shield.length) : value;
+  for (const [name, value] of Object.entries(args)) args[name] = Array.isArray(value) ? value.map(bare) : bare(value);
+}
+
+/** Refuses empty values and different values of one flag, and makes the same value given twice one. */
+function singleValues(args: Record<string, unknown>, { flags, positionals }: Command): void {
+  for (const [name, { describe }] of Object.entries(positionals)) {
+    if ([args[name]].flat().some((value) => typeof value === 'string' && value.trim() === ''))
+      throw new InputError([{ place: name, message: 'is empty', expected: describe }]);
+  }
+  for (const [name, flag] of Object.entries(flags)) {
+    if (flag.type === 'boolean' || args[name] === undefined) continue;
+    const values = [args[name]].flat().map(String);
+    if (values.some((value) => value.trim() === '')) throw new InputError([withoutValue(name, flag)]);
+    if (flag.array === true) continue;
+    const different = [...new Set(values.map((value) => resolveSynonym(value, flag)))];
+    if (different.length > 1) throw new InputError([givenTwice(name, different)]);
+    args[name] = different[0];
+  }
+}
+
+function resolveSynonym(value: string, { synonyms = {} }: Flag): string {
+  return Object.entries(synonyms).find(([word]) => word === value)?.[1] ?? value;
+}
+
+async function parsed(parser: Argv, argv: readonly string[], io: Io): Promise<void> {
+  let printed = '';
+  await parser.parseAsync(argv, {}, (_error, _args, output) => {
+    printed = output;
+  });
+  if (printed !== '') io.stdout.write(`${printed}\n`);
+}

@@ -1,0 +1,69 @@
+import type { Fault } from '../../errors/input-error.ts';
+import { quoteForShell } from '../../errors/shell-word.ts';
+import { inputAt, inputPaths } from '../../model/inputs.ts';
+import { migratePath } from '../../profile/migration.ts';
+import { findInputsNamed } from '../../profile/search.ts';
+import { scalar } from '../../profile/tree.ts';
+import { acceptsValue, knownWords } from '../../profile/value.ts';
+import { nearest } from '../../units/index.ts';
+import type { Command, Flag, Flags } from '../command.ts';
+import { listShorthands } from './shorthands.ts';
+
+/** What other tools call a flag that sets no input. The names of inputs are in `profile/keywords.ts`. */
+const otherNames: Readonly<Record<string, readonly string[]>> = {
+  output: ['out', 'out-file', 'save'],
+  full: ['verbose', 'details', 'detailed', 'all', 'long'],
+  from: ['config', 'terraform'],
+  preset: ['template', 'example'],
+  force: ['overwrite', 'yes'],
+  'fail-on': ['strict'],
+  cost: ['price', 'pricing'],
+  for: ['dialect', 'engine'],
+};
+
+/** The error for a flag that the command does not have. `value` is the argument after it. */
+export function describeUnknownFlag(name: string, flag: string, value: string | undefined, command: Command): Fault {
+  const fault = { place: flag, message: `unknown option for ${name}` };
+  const typed = flag.replace(/^-+/, '');
+  if (['profile', 'file'].includes(typed) && 'PROFILE' in command.positionals)
+    return { ...fault, expected: 'the name of the profile as an argument, without a flag' };
+  if (listShorthands(command.flags).some(({ spelling }) => spelling === flag))
+    return { place: flag, message: 'takes no value', example: flag };
+  const suggestions = suggestFlags(typed, value, command.flags);
+  if (suggestions.length > 0) return { ...fault, suggestion: suggestions.join(' or ') };
+  const hasFlags = Object.keys(command.flags).length > 0;
+  return { ...fault, expected: hasFlags ? `an option from \`dedup-planner ${name} --help\`` : 'no options' };
+}
+
+const spell = (name: string): string => `--${name}`;
+
+/** An exact name counts before a similar spelling, and a flag before `--set`. */
+function suggestFlags(typed: string, value: string | undefined, flags: Flags): readonly string[] {
+  const names = Object.keys(flags);
+  if (typed.length === 1) return [...names, 'version'].filter((name) => name.startsWith(typed)).map(spell);
+  const path = migratePath(typed);
+  const { exact, partial } = inputAt(path) === undefined ? findInputsNamed(typed) : { exact: [path], partial: [] };
+  const fitsValue = (each: string): boolean => value === undefined || acceptsValue(each, scalar(value));
+  const findFlag = (paths: readonly string[]): string[] =>
+    paths.flatMap((each) => names.filter((name) => flags[name]?.path === each).map(spell)).slice(0, 1);
+  const writeSetting = (each: string | undefined): string[] =>
+    each !== undefined && 'set' in flags ? [`--set ${each}=${value === undefined ? '…' : quoteForShell(value)}`] : [];
+  const shorthands = listShorthands(flags).map(({ spelling }) => spelling.replace(/^-+/, ''));
+  const similar = nearest(typed, [...names, ...shorthands, 'help', 'version']);
+  const relatedFlag = findFlag(partial.filter(fitsValue));
+  const candidates: readonly (readonly string[])[] = [
+    names.filter((name) => otherNames[name]?.includes(typed)).map(spell),
+    findFlag(exact),
+    exact.length > 0 ? [...relatedFlag, ...writeSetting(exact.find(fitsValue) ?? exact[0])] : [],
+    similar === undefined ? [] : [spell(similar)],
+    // `--html` and `--kafka` are values that lack their flag.
+    names.filter((name) => listValues(flags[name]).includes(typed)).map((name) => `--${name} ${typed}`),
+    relatedFlag,
+    writeSetting(nearest(path, inputPaths)),
+  ];
+  return candidates.find((suggestions) => suggestions.length > 0) ?? [];
+}
+
+function listValues({ choices = [], synonyms = {}, path }: Partial<Flag> = {}): readonly unknown[] {
+  return [...choices, ...Object.keys(synonyms), ...knownWords(path ?? '')];
+}

@@ -1,0 +1,109 @@
+import { type Fault, InputError } from '../../errors/input-error.ts';
+import { quoteForShell } from '../../errors/shell-word.ts';
+import { inputAt } from '../../model/inputs.ts';
+import { nearest, parseQuantity } from '../../units/index.ts';
+import type { Command, Flag, Flags } from '../command.ts';
+import { notOneOf, withoutValue } from './faults.ts';
+import { describeUnknownFlag } from './unknown-flag.ts';
+
+/** A command as it was typed. */
+export interface Invocation {
+  readonly name: string;
+  /** The usage line. */
+  readonly line: string;
+  readonly command: Command;
+  readonly words: readonly string[];
+}
+
+/** What yargs adds of its own, and the flags that every command has. */
+const builtIn: ReadonlySet<string> = new Set(['_', '--', '$0', 'help', 'h', 'version', 'V']);
+
+/** Words the reason for which yargs rejected the arguments. `args` is what it had parsed by then. */
+export function describeRejection(
+  message: string,
+  args: Readonly<Record<string, unknown>>,
+  invocation: Invocation,
+): Fault {
+  const { name, line, command, words } = invocation;
+  const { flags, positionals } = command;
+  const missing = /^Not enough arguments following: (.+)$/.exec(message)?.[1] ?? '';
+  if (flags[missing] !== undefined) return withoutValue(missing, flags[missing]);
+  const unknown = Object.keys(args).find((key) => !builtIn.has(key) && !(key in flags) && !(key in positionals));
+  if (unknown !== undefined) {
+    const value = args[unknown];
+    // A URL may contain a password.
+    const shown = typeof value === 'string' && !value.includes('://') ? value : undefined;
+    return describeUnknownFlag(name, findAsTyped(unknown, words), shown, command);
+  }
+  for (const [key, { choices = [] }] of Object.entries({ ...flags, ...positionals })) {
+    const value = args[key];
+    if (choices.length === 0 || typeof value !== 'string' || choices.includes(value)) continue;
+    if (flags[key] !== undefined) return describeUnknownChoice(key, value, flags[key]);
+    return choices.length === 1
+      ? describeMissingVerb(key, value, invocation)
+      : notOneOf(name, value, choices.map(String));
+  }
+  const [surplus] = Array.isArray(args['_']) ? args['_'].map(String) : [];
+  if (surplus === undefined) return { place: `dedup-planner ${name}`, message };
+  const isAssignment = /^\w[\w.-]*=/.test(surplus) && 'set' in flags;
+  return {
+    place: `dedup-planner ${name}`,
+    message: `unexpected argument "${surplus}"`,
+    expected: line,
+    ...(isAssignment && { suggestion: `--set ${quoteForShell(surplus)}` }),
+  };
+}
+
+function findAsTyped(name: string, words: readonly string[]): string {
+  const flag = words.find((word) => word.startsWith('-') && word.replace(/^-+/, '').split('=')[0] === name);
+  return flag?.split('=')[0] ?? `--${name}`;
+}
+
+function describeUnknownChoice(name: string, value: string, { choices = [], synonyms = {}, path }: Flag): Fault {
+  const input = inputAt(path ?? '');
+  const meanings = Object.entries((input?.kind === 'choice' ? input.meanings : undefined) ?? {});
+  const suggestion = nearest(value, [...choices.map(String), ...Object.keys(synonyms)]);
+  return {
+    ...notOneOf(`--${name}`, value, choices.map(String)),
+    ...(meanings.length > 0 && { expected: meanings.map(([word, meaning]) => `${word}: ${meaning}`).join('; ') }),
+    ...(suggestion !== undefined && { suggestion }),
+  };
+}
+
+/** `systems kafka` lacks its `show`. */
+function describeMissingVerb(verb: string, value: string, { name, line, command }: Invocation): Fault {
+  const [example = ''] = command.examples.at(1) ?? [];
+  const meant = value === 'list' ? name : `${name} ${verb} ${quoteForShell(value)}`;
+  return {
+    suggestion: `dedup-planner ${meant}`,
+    ...notOneOf(name, value, [verb]),
+    expected: line,
+    example: `dedup-planner ${example}`,
+  };
+}
+
+/** Improves an error with what only the command line knows: how its words were split, and which inputs have a flag. */
+export function reviseError(error: InputError, { command: { flags }, words }: Invocation): InputError {
+  const split = findSplitQuantities(words, flags);
+  if (split.length > 0) return new InputError(split);
+  return new InputError(error.faults.map((fault) => preferFlag(fault, flags)));
+}
+
+/** The shell passes `--window 7 days` as a window of 7 and a file named days. */
+function findSplitQuantities(words: readonly string[], flags: Flags): Fault[] {
+  return words.flatMap((word, index): Fault[] => {
+    const [amount = '', unit = '-'] = words.slice(index + 1);
+    const input = word.startsWith('--') ? inputAt(flags[word.slice(2)]?.path ?? '') : undefined;
+    const text = `${amount} ${unit}`;
+    if (input?.kind !== 'quantity' || unit.startsWith('-') || !parseQuantity(text, input.unit).ok) return [];
+    return [{ place: word, message: `"${text}" needs quotes`, suggestion: `${word} ${quoteForShell(text)}` }];
+  });
+}
+
+function preferFlag(fault: Fault, flags: Flags): Fault {
+  const { suggestion = '', example = '' } = fault;
+  const [, path, value] = /^--set ([\w.]+)=(.+)/.exec(example) ?? [];
+  const name = Object.keys(flags).find((each) => path !== undefined && flags[each]?.path === path);
+  const isSuggested = suggestion.split(' or ').some((each) => each === path);
+  return name !== undefined && isSuggested ? { ...fault, example: `--${name} ${value}` } : fault;
+}

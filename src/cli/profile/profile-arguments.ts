@@ -1,0 +1,106 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import {
+  type FlagValue,
+  type ProfileRequest,
+  type ProfileSources,
+  type ProfileText,
+  type ProfileValues,
+  readSetting,
+  readStatedInputs,
+} from '../../profile/index.ts';
+import type { Profile } from '../../model/inputs.ts';
+import type { Flags } from '../command.ts';
+import { profileSources, readProfile, readStandardInput } from '../../files/profile-files.ts';
+import { keyFlags, systemFlags, workloadFlags } from '../flags.ts';
+import type { Io } from '../io.ts';
+import { loadWithNativeSettings } from './native-settings.ts';
+import { withPeakFactor } from './peak-rate.ts';
+import { rejectRepeats } from '../parsing/repeated-flags.ts';
+import { rejectSystemUrl } from './system-flags.ts';
+
+/** What of the arguments makes a profile. */
+export interface ProfileArguments {
+  readonly PROFILE?: string | undefined;
+  readonly preset?: string | undefined;
+  readonly from?: readonly string[] | undefined;
+  readonly table?: readonly string[] | undefined;
+  readonly set?: readonly string[] | undefined;
+}
+
+/** What a command adds to the arguments. */
+interface Additions {
+  /** What flags of a command of its own give, such as `--vary`. */
+  readonly flags?: readonly FlagValue[];
+  /** What counts where neither a file nor a preset is named. */
+  readonly values?: ProfileValues;
+}
+
+/** The database that flags or the profile name. A preset describes someone else's, so it does not count. */
+function findStatedStore({ preset: _preset, ...request }: ProfileRequest, sources: ProfileSources): string | undefined {
+  const stated = readStatedInputs(request, sources);
+  const store = (stated.get('inbox.store') ?? stated.get('effect.system'))?.value;
+  return typeof store === 'string' ? store : undefined;
+}
+
+/** The profile that the arguments describe: flags over the file over settings over the preset over the defaults. */
+export async function profileOf(
+  args: ProfileArguments,
+  io: Io,
+  { flags = [], values }: Additions = {},
+): Promise<Profile> {
+  const { preset, from } = args;
+  const file = args.PROFILE ?? (preset === undefined ? profileHere(io) : undefined);
+  const text = file === undefined ? undefined : await profileText(file, io);
+  const files = (from ?? args.table) === undefined ? undefined : await import('./settings-files.ts');
+  const request: ProfileRequest = {
+    flags: flagsOf(args, flags),
+    ...(text === undefined ? {} : { profile: text }),
+    ...(preset === undefined ? {} : { preset }),
+    ...(values === undefined || [file, preset, from].some((each) => each !== undefined) ? {} : { values }),
+  };
+  const sources = profileSources(io.cwd, io.filesRead);
+  const settings = await files?.readLayer(from ?? [], io, args.table, findStatedStore(request, sources));
+  const profile = await loadWithNativeSettings(
+    {
+      ...withPeakFactor({ ...request, ...(settings === undefined ? {} : { settings: settings.layer }) }, sources),
+      onDeprecation: io.deprecations.record,
+    },
+    sources,
+    (note) => io.stderr.write(`${note}\n`),
+  );
+  if (settings !== undefined) {
+    files?.refuseConflicts(settings, profile);
+    files?.noteUnused(settings, profile, io);
+  }
+  return profile;
+}
+
+/** The profile that counts where none is named. */
+export const usualProfile = 'dedup-planner.yaml';
+
+/** Finds it in the current folder, and says so: a number must not come from a file that nobody thought of. */
+function profileHere({ cwd, stderr }: Io): string | undefined {
+  if (!existsSync(resolve(cwd, usualProfile))) return undefined;
+  stderr.write(`Using ${usualProfile} from the current directory\n`);
+  return usualProfile;
+}
+
+/** The text of a profile in a file, or on standard input as `-`. */
+async function profileText(file: string, io: Io): Promise<ProfileText> {
+  return file === '-' ? readStandardInput(io.stdin) : readProfile(file, io.cwd, io.filesRead);
+}
+
+const inputFlags: Flags = { ...workloadFlags, ...systemFlags, ...keyFlags };
+
+/** The values that flags give, each path by one of them. */
+function flagsOf(args: ProfileArguments, others: readonly FlagValue[]): readonly FlagValue[] {
+  const inputs = Object.entries(args).flatMap(([name, value]): FlagValue[] => {
+    const path = inputFlags[name]?.path;
+    return path === undefined || typeof value !== 'string' ? [] : [{ flag: `--${name}`, path, text: value }];
+  });
+  for (const input of inputs) rejectSystemUrl(input);
+  const flags = [...inputs, ...(args.set ?? []).map(readSetting), ...others];
+  rejectRepeats(flags);
+  return flags;
+}
