@@ -4,7 +4,7 @@ import type { DdlOptions } from '../ddl/schema.ts';
 import { type DdlTarget, ddlTargets } from '../ddl/targets.ts';
 import { InputError } from '../errors/input-error.ts';
 import type { Plan } from '../model/index.ts';
-import { listDesignProblems } from '../report/design-problems.ts';
+import { listDesignProblems } from '../report/plan/design-problems.ts';
 import { fillRounded } from '../report/template.ts';
 import { requireOneOf } from './arguments.ts';
 

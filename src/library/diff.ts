@@ -1,7 +1,7 @@
 import type { DiffDocument } from '../documents/diff.ts';
 import { designKey, diffPlans } from '../gate/diff.ts';
 import { plan } from '../model/index.ts';
-import { diffDocument } from '../report/diff-json.ts';
+import { diffDocument } from '../report/diff/json.ts';
 import { version } from '../version.ts';
 import { type PlanSource, readPlanSource } from './plan-source.ts';
 

@@ -1,7 +1,7 @@
 import { InputError } from '../errors/input-error.ts';
 import { readSavedPlan } from '../gate/saved-plan.ts';
 import type { Plan, PlanSnapshot } from '../model/index.ts';
-import { snapshotPlan, snapshotSavedPlan } from '../report/snapshot.ts';
+import { snapshotPlan, snapshotSavedPlan } from '../report/plan/snapshot.ts';
 
 /** A plan, or the JSON text of a plan saved by `renderJson` or `plan --format json`. */
 export type PlanSource = Plan | string;

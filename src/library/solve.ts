@@ -3,7 +3,7 @@ import { InputError } from '../errors/input-error.ts';
 import type { Profile, QuantityPath } from '../model/inputs.ts';
 import { solve as solveConstraint } from '../model/explore.ts';
 import { migratePath } from '../profile/migration.ts';
-import { solutionDocument } from '../report/solution.ts';
+import { solutionDocument } from '../report/explore/solution.ts';
 import { version } from '../version.ts';
 import { requireQuantityInput } from './arguments.ts';
 

@@ -15,7 +15,7 @@ import {
 } from '../model/explore.ts';
 import { loadProfile } from '../profile/index.ts';
 import { migratePath } from '../profile/migration.ts';
-import { sweepDocument } from '../report/sweep/index.ts';
+import { sweepDocument } from '../report/explore/sweep/index.ts';
 import { version } from '../version.ts';
 import { requireOneOf, requireQuantityInput } from './arguments.ts';
 

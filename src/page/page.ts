@@ -1,6 +1,6 @@
 import type { Plan } from '../model/index.ts';
 import { answerOf } from '../report/answer/index.ts';
-import { renderMarkdown } from '../report/design-note.ts';
+import { renderMarkdown } from '../report/plan/design-note.ts';
 import { titlePage } from '../report/html/heading.ts';
 import { isStated } from '../report/html/input-value.ts';
 import { regions } from '../report/html/regions.ts';

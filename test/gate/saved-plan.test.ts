@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readSavedPlan, type SavedPlan } from '../../src/gate/index.ts';
 import { plan } from '../../src/model/plan/plan.ts';
-import { renderJson } from '../../src/report/json.ts';
+import { renderJson } from '../../src/report/plan/json.ts';
 import { profileWith } from './profiles.ts';
 
 const saved = (): string => renderJson(plan(profileWith()), '0.1.0');

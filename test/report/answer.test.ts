@@ -6,10 +6,10 @@ import { profileSources } from '../../src/files/profile-files.ts';
 import type { Plan } from '../../src/model/results/plan.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
-import { renderMarkdown } from '../../src/report/design-note.ts';
-import { renderFullText } from '../../src/report/full-text.ts';
+import { renderMarkdown } from '../../src/report/plan/design-note.ts';
+import { renderFullText } from '../../src/report/plan/full-text.ts';
 import { fillRounded } from '../../src/report/template.ts';
-import { renderText } from '../../src/report/text.ts';
+import { renderText } from '../../src/report/plan/text.ts';
 import { displayWidth } from '../../src/report/text/wrap.ts';
 import { emptyPlan, planFixture } from './plan-fixture.ts';
 

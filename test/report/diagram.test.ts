@@ -8,7 +8,7 @@ import { loadProfile } from '../../src/profile/index.ts';
 import { renderMermaid } from '../../src/report/diagram/mermaid.ts';
 import { listSubjects } from '../../src/report/diagram/subjects.ts';
 import { regions } from '../../src/report/html/regions.ts';
-import { renderMarkdown } from '../../src/report/design-note.ts';
+import { renderMarkdown } from '../../src/report/plan/design-note.ts';
 
 function planWith(values: Record<string, string>, preset?: string): Plan {
   const flags = Object.entries(values).map(([path, text]) => ({ flag: '--set', path, text }));

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
-import { renderExplanation } from '../../src/report/explain.ts';
+import { renderExplanation } from '../../src/report/explain/explain.ts';
 import { displayWidth } from '../../src/report/text/wrap.ts';
 import { figure, figuresById, input, planFixture } from './plan-fixture.ts';
 

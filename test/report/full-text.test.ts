@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
-import { renderFullText } from '../../src/report/full-text.ts';
+import { renderFullText } from '../../src/report/plan/full-text.ts';
 import { displayWidth } from '../../src/report/text/wrap.ts';
 import { emptyPlan, figure, figuresById, input, planFixture } from './plan-fixture.ts';
 

@@ -1,6 +1,6 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
-import { planDocument, renderJson } from '../../src/report/json.ts';
+import { planDocument, renderJson } from '../../src/report/plan/json.ts';
 import { planSchema } from '../../src/documents/plan.ts';
 import { type JsonSchema, jsonSchemaOf } from '../../src/documents/json-schema.ts';
 import { emptyPlan, figure, figuresById, planFixture } from './plan-fixture.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { renderMarkdown } from '../../src/report/design-note.ts';
-import { codeSpan, markdownText } from '../../src/report/markdown.ts';
+import { renderMarkdown } from '../../src/report/plan/design-note.ts';
+import { codeSpan, markdownText } from '../../src/report/markdown/blocks.ts';
 import { emptyPlan, figure, figuresById, input, planFixture } from './plan-fixture.ts';
 
 describe('markdownText', () => {

@@ -3,12 +3,12 @@ import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
 import { plan } from '../../src/model/plan/plan.ts';
 import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
-import { planDocument } from '../../src/report/json.ts';
-import { renderMarkdown } from '../../src/report/design-note.ts';
+import { planDocument } from '../../src/report/plan/json.ts';
+import { renderMarkdown } from '../../src/report/plan/design-note.ts';
 import { planSchema } from '../../src/documents/plan.ts';
 import { jsonSchemaOf } from '../../src/documents/json-schema.ts';
 import { printRounded, printRoundedTogether } from '../../src/report/content.ts';
-import { renderFullText } from '../../src/report/full-text.ts';
+import { renderFullText } from '../../src/report/plan/full-text.ts';
 import { ranged } from '../model/uncertainty/ranged-profile.ts';
 
 const page = { width: 100, color: new Chalk({ level: 0 }) };

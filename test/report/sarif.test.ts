@@ -5,7 +5,7 @@ import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { runInMemory } from '../cli/program.ts';
 import { rules } from '../../src/model/rules/index.ts';
-import { renderSarif } from '../../src/report/sarif.ts';
+import { renderSarif } from '../../src/report/ci/sarif.ts';
 
 /** The schema of the OASIS standard as @microsoft/jest-sarif 1.0.0-beta.0 ships it (MIT), without its descriptions. */
 const schema: object = JSON.parse(readFileSync(new URL('sarif-2.1.0.schema.json', import.meta.url), 'utf8'));

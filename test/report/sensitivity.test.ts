@@ -1,7 +1,7 @@
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
 import { sensitivityOf } from '../../src/model/explore/sensitivity.ts';
-import { sensitivityFormats } from '../../src/report/sensitivity.ts';
+import { sensitivityFormats } from '../../src/report/explore/sensitivity.ts';
 import { ranged } from '../model/uncertainty/ranged-profile.ts';
 
 const options = { width: 100, color: new Chalk({ level: 0 }), version: '1.2.3' };

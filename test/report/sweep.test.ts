@@ -2,8 +2,8 @@ import { Chalk } from 'chalk';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { type SweepAxis, sweepProfile, sweepSteps } from '../../src/model/explore/sweep.ts';
-import { verdictMark } from '../../src/report/sweep/review.ts';
-import { sweepFormats } from '../../src/report/sweep/index.ts';
+import { verdictMark } from '../../src/report/explore/sweep/review.ts';
+import { sweepFormats } from '../../src/report/explore/sweep/index.ts';
 import { ranged } from '../model/uncertainty/ranged-profile.ts';
 
 const options = { width: 100, color: new Chalk({ level: 0 }), version: '1.2.3' };

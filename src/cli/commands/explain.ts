@@ -5,7 +5,7 @@ import { selectedSheetFor } from '../../model/explore.ts';
 import { sections } from '../../profile/keys.ts';
 import { searchNames } from '../../profile/search.ts';
 import { suggestId } from '../../profile/suggestions.ts';
-import type { SearchResult } from '../../report/search.ts';
+import type { SearchResult } from '../../report/explain/search.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../flags.ts';
 import { profileOf } from '../profile/profile-arguments.ts';

@@ -1,4 +1,4 @@
-import { renderFormulaPage } from '../../report/formula-page.ts';
+import { renderFormulaPage } from '../../report/reference/formula-page.ts';
 import { command } from '../command.ts';
 import { exitCodes } from '../verdict.ts';
 

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { InputError } from '../../errors/input-error.ts';
-import { renderPresets } from '../../report/catalogue.ts';
+import { renderPresets } from '../../report/reference/catalogue.ts';
 import { command } from '../command.ts';
 import { notOneOf } from '../parsing/faults.ts';
 import { presetNames } from '../../files/profile-files.ts';

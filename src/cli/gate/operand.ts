@@ -2,7 +2,7 @@ import { readProfile, readStandardInput } from '../../files/profile-files.ts';
 import { readSavedPlan } from '../../gate/index.ts';
 import { assessProtection, plan, type PlanOptions, type PlanSnapshot } from '../../model/index.ts';
 import { type FlagValue, InputError, loadProfile, type ProfileSources, type ProfileText } from '../../profile/index.ts';
-import { snapshotPlan, snapshotSavedPlan } from '../../report/snapshot.ts';
+import { snapshotPlan, snapshotSavedPlan } from '../../report/plan/snapshot.ts';
 import type { SettingsLayer } from '../../tools/settings/index.ts';
 import type { Io } from '../io.ts';
 

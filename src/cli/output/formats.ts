@@ -8,11 +8,11 @@ import type { Comparison } from '../../tools/measure/comparison.ts';
 import type { Measurement } from '../../tools/measure/measure.ts';
 import type { DdlOptions } from '../../ddl/schema.ts';
 import type { DdlTarget } from '../../ddl/targets.ts';
-import { renderText } from '../../report/text.ts';
+import { renderText } from '../../report/plan/text.ts';
 import type { ReportLayout } from '../../report/text/wrap.ts';
 import type { System } from '../../systems/index.ts';
 import type { Unit } from '../../units/index.ts';
-import type { SearchResult } from '../../report/search.ts';
+import type { SearchResult } from '../../report/explain/search.ts';
 
 /** What commands print, by the command. */
 export interface Documents {
@@ -70,41 +70,44 @@ export const formats: Readonly<Record<string, Format>> = {
       plan:
         async () =>
         async ({ plan, gate, full }, layout) => {
-          const render = full ? (await import('../../report/full-text.ts')).renderFullText : renderText;
+          const render = full ? (await import('../../report/plan/full-text.ts')).renderFullText : renderText;
           return render(plan, layout, gate);
         },
       check: async () => (await import('../../report/fleet/review.ts')).renderFleetText,
-      diff: async () => (await import('../../report/diff.ts')).renderDiffText,
+      diff: async () => (await import('../../report/diff/review.ts')).renderDiffText,
       changes: async () => (await import('../../report/fleet/directory-diff.ts')).renderChangesText,
       explain: () =>
-        import('../../report/explain.ts').then(({ renderExplanation, renderFigureList }) => ({ plan, id }, layout) => {
-          if (id === undefined) return renderFigureList(plan, layout);
-          const explanation = renderExplanation(plan, id, layout);
-          if (explanation === undefined) throw new Error(`${id} is known, but has no explanation`);
-          return explanation;
-        }),
-      search: async () => (await import('../../report/search.ts')).renderSearchText,
+        import('../../report/explain/explain.ts').then(
+          ({ renderExplanation, renderFigureList }) =>
+            ({ plan, id }, layout) => {
+              if (id === undefined) return renderFigureList(plan, layout);
+              const explanation = renderExplanation(plan, id, layout);
+              if (explanation === undefined) throw new Error(`${id} is known, but has no explanation`);
+              return explanation;
+            },
+        ),
+      search: async () => (await import('../../report/explain/search.ts')).renderSearchText,
       solve: () =>
-        import('../../report/solution.ts').then(
+        import('../../report/explore/solution.ts').then(
           ({ renderSolution }) =>
             ({ solution, figureUnit }, layout) =>
               renderSolution(solution, figureUnit, layout),
         ),
-      sweep: async () => (await import('../../report/sweep/index.ts')).sweepFormats.text,
-      sensitivity: async () => (await import('../../report/sensitivity.ts')).sensitivityFormats.text,
+      sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.text,
+      sensitivity: async () => (await import('../../report/explore/sensitivity.ts')).sensitivityFormats.text,
       measure: measurement('text'),
       drill: async () => (await import('../../tools/drill/report.ts')).drillFormats.text,
-      verify: async () => (await import('../../report/verification.ts')).verificationFormats.text,
+      verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.text,
       observe: async () => (await import('../../tools/observe/report/index.ts')).observeFormats.text,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsText,
       systems: () =>
-        import('../../report/catalogue.ts').then(
+        import('../../report/reference/catalogue.ts').then(
           ({ renderSystem, renderSystems }) =>
             (shown, layout) =>
               'id' in shown ? renderSystem(shown, layout) : renderSystems(shown, layout),
         ),
       rules: () =>
-        import('../../report/catalogue.ts').then(
+        import('../../report/reference/catalogue.ts').then(
           ({ renderRule, renderRules }) =>
             (shown, layout) =>
               'id' in shown ? renderRule(shown, layout) : renderRules(shown, layout),
@@ -116,7 +119,7 @@ export const formats: Readonly<Record<string, Format>> = {
     endings: ['json'],
     of: {
       plan: () =>
-        import('../../report/json.ts').then(
+        import('../../report/plan/json.ts').then(
           ({ renderJson }) =>
             ({ plan, gate }, { version }) =>
               renderJson(plan, version, gate),
@@ -128,50 +131,50 @@ export const formats: Readonly<Record<string, Format>> = {
               renderFleetJson(fleet, version),
         ),
       diff: () =>
-        import('../../report/diff-json.ts').then(
+        import('../../report/diff/json.ts').then(
           ({ renderDiffJson }) =>
             (diff, { version }) =>
               renderDiffJson(diff, version),
         ),
       changes: () =>
-        import('../../report/diff-json.ts').then(
+        import('../../report/diff/json.ts').then(
           ({ renderChangesJson }) =>
             (diff, { version }) =>
               renderChangesJson(diff, version),
         ),
       explain: () =>
-        import('../../report/explain.ts').then(
+        import('../../report/explain/explain.ts').then(
           ({ renderExplanationJson }) =>
             ({ plan, id }, { version }) =>
               renderExplanationJson(plan, id, version),
         ),
       search: () =>
-        import('../../report/search.ts').then(
+        import('../../report/explain/search.ts').then(
           ({ renderSearchJson }) =>
             (result, { version }) =>
               renderSearchJson(result, version),
         ),
       solve: () =>
-        import('../../report/solution.ts').then(
+        import('../../report/explore/solution.ts').then(
           ({ renderSolutionJson }) =>
             ({ solution, figureUnit }, { version }) =>
               renderSolutionJson(solution, figureUnit, version),
         ),
-      sweep: async () => (await import('../../report/sweep/index.ts')).sweepFormats.json,
-      sensitivity: async () => (await import('../../report/sensitivity.ts')).sensitivityFormats.json,
+      sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.json,
+      sensitivity: async () => (await import('../../report/explore/sensitivity.ts')).sensitivityFormats.json,
       measure: measurement('json'),
       drill: async () => (await import('../../tools/drill/report.ts')).drillFormats.json,
-      verify: async () => (await import('../../report/verification.ts')).verificationFormats.json,
+      verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.json,
       observe: async () => (await import('../../tools/observe/report/index.ts')).observeFormats.json,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsJson,
       systems: () =>
-        import('../../report/catalogue.ts').then(
+        import('../../report/reference/catalogue.ts').then(
           ({ renderSystemsJson }) =>
             (shown, { version }) =>
               renderSystemsJson(shown, version),
         ),
       rules: () =>
-        import('../../report/catalogue.ts').then(
+        import('../../report/reference/catalogue.ts').then(
           ({ renderRulesJson }) =>
             (shown, { version }) =>
               renderRulesJson(shown, version),
@@ -184,19 +187,19 @@ export const formats: Readonly<Record<string, Format>> = {
     signature: (version) => `\n<!-- dedup-planner ${version} -->\n`,
     of: {
       plan: () =>
-        import('../../report/design-note.ts').then(
+        import('../../report/plan/design-note.ts').then(
           ({ renderMarkdown }) =>
             ({ plan, gate, full }) =>
               renderMarkdown(plan, gate, { full }),
         ),
       check: async () => (await import('../../report/fleet/review.ts')).renderFleetMarkdown,
-      diff: async () => (await import('../../report/diff.ts')).renderDiffMarkdown,
+      diff: async () => (await import('../../report/diff/review.ts')).renderDiffMarkdown,
       changes: async () => (await import('../../report/fleet/directory-diff.ts')).renderChangesMarkdown,
-      sweep: async () => (await import('../../report/sweep/index.ts')).sweepFormats.markdown,
-      sensitivity: async () => (await import('../../report/sensitivity.ts')).sensitivityFormats.markdown,
+      sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.markdown,
+      sensitivity: async () => (await import('../../report/explore/sensitivity.ts')).sensitivityFormats.markdown,
       measure: measurement('markdown'),
       drill: async () => (await import('../../tools/drill/report.ts')).drillFormats.markdown,
-      verify: async () => (await import('../../report/verification.ts')).verificationFormats.markdown,
+      verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.markdown,
       observe: async () => (await import('../../tools/observe/report/index.ts')).observeFormats.markdown,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsMarkdown,
     },
@@ -224,22 +227,22 @@ export const formats: Readonly<Record<string, Format>> = {
     endings: ['csv'],
     of: {
       check: async () => (await import('../../report/fleet/csv.ts')).renderFleetCsv,
-      sweep: async () => (await import('../../report/sweep/index.ts')).sweepFormats.csv,
+      sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.csv,
     },
   },
   chart: {
     purpose: 'for a plot in the terminal',
     endings: [],
     signature: (version) => `\ndedup-planner ${version}\n`,
-    of: { sweep: async () => (await import('../../report/sweep/index.ts')).sweepFormats.chart },
+    of: { sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.chart },
   },
   junit: {
     purpose: 'for CI test reports',
     endings: ['xml'],
     of: {
-      check: async () => (await import('../../report/junit.ts')).renderFleetJunit,
+      check: async () => (await import('../../report/ci/junit.ts')).renderFleetJunit,
       drill: async () => (await import('../../tools/drill/report.ts')).drillFormats.junit,
-      verify: async () => (await import('../../report/verification.ts')).verificationFormats.junit,
+      verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.junit,
     },
   },
   github: {
@@ -255,7 +258,7 @@ export const formats: Readonly<Record<string, Format>> = {
     endings: ['sarif'],
     of: {
       check: () =>
-        import('../../report/sarif.ts').then(
+        import('../../report/ci/sarif.ts').then(
           ({ renderFleetSarif }) =>
             (fleet, { version }) =>
               renderFleetSarif(fleet, version),

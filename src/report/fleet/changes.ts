@@ -9,7 +9,7 @@ import {
 import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
 import type { Block, Cell, Section, TableColumn } from '../content.ts';
-import { describeInput, isNoticeable, printChange, printSides } from '../diff-cells.ts';
+import { describeInput, isNoticeable, printChange, printSides } from '../diff/cells.ts';
 import { budgetSentence } from '../sections/budgets.ts';
 import { paragraph, present } from '../template.ts';
 import { describeAtRisk, describeGuarantee, describeUnpinned } from './guarantees.ts';

@@ -2,8 +2,8 @@ import { stringify } from 'csv-stringify/sync';
 import type { CheckDocument } from '../../documents/check.ts';
 import type { Fleet, FleetBudget, FleetFigure, FleetRow } from '../../model/index.ts';
 import { fleetFigures } from '../../model/inputs.ts';
-import { changeDocument } from '../diff-json.ts';
-import { budgetDocument, jsonWithLines } from '../json.ts';
+import { changeDocument } from '../diff/json.ts';
+import { budgetDocument, jsonWithLines } from '../plan/json.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';
 

@@ -1,6 +1,6 @@
 import type { FleetFault, SnapshotAcceptance, SnapshotFinding } from '../../model/index.ts';
 import { type Block, plainText, type Section } from '../content.ts';
-import { markdownSections } from '../markdown.ts';
+import { markdownSections } from '../markdown/blocks.ts';
 import { describeAcceptance } from '../sections/accepted.ts';
 
 export interface Remark {

@@ -1,6 +1,6 @@
 import type { Plan } from '../../model/index.ts';
 import { figuresIn, type Section } from '../content.ts';
-import { review } from '../review.ts';
+import { review } from '../plan/review.ts';
 import { formulasSection } from '../sections/figures.ts';
 import { utilizationTitle } from '../sections/load.ts';
 import { labelledFigures } from '../template.ts';

@@ -5,7 +5,7 @@ import { acceptedSection } from '../sections/accepted.ts';
 import { budgetsSection } from '../sections/budgets.ts';
 import { findingBlock } from '../sections/findings.ts';
 import { present } from '../template.ts';
-import { renderMarkdown } from '../design-note.ts';
+import { renderMarkdown } from '../plan/design-note.ts';
 import { sectionHtml } from './blocks.ts';
 import { titlePage } from './heading.ts';
 import { Html, html, pageFile, scriptData } from './markup.ts';

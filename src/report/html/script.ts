@@ -3,7 +3,7 @@ import { renderDdl } from '../../ddl/index.ts';
 import { chooseTarget, isDialect } from '../../ddl/targets.ts';
 import { InputError } from '../../errors/input-error.ts';
 import type { Plan } from '../../model/index.ts';
-import { listDesignProblems } from '../design-problems.ts';
+import { listDesignProblems } from '../plan/design-problems.ts';
 import { fillRounded } from '../template.ts';
 
 export function titleScript(plan: Plan): string {

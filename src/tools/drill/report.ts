@@ -2,8 +2,8 @@ import type { DrillClaims, DrillControl, DrillCrash, DrillDocument, DrillServers
 import { hasFailed } from '../drill/failure.ts';
 import type { SkipReason } from '../drill/ledger.ts';
 import type { Block, Table } from '../../report/content.ts';
-import { type JunitCase, renderJunit } from '../../report/junit.ts';
-import { markdownSections } from '../../report/markdown.ts';
+import { type JunitCase, renderJunit } from '../../report/ci/junit.ts';
+import { markdownSections } from '../../report/markdown/blocks.ts';
 import { renderBlocks } from '../../report/text/blocks.ts';
 import type { Layout } from '../../report/text/wrap.ts';
 

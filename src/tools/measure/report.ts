@@ -1,6 +1,6 @@
 import type { MeasureDocument } from './document.ts';
 import type { Block, Table } from '../../report/content.ts';
-import { markdownBlock, markdownText } from '../../report/markdown.ts';
+import { markdownBlock, markdownText } from '../../report/markdown/blocks.ts';
 import { renderBlocks } from '../../report/text/blocks.ts';
 import type { Layout } from '../../report/text/wrap.ts';
 import type { ComparedPart, Comparison } from '../measure/comparison.ts';

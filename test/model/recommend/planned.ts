@@ -2,7 +2,7 @@ import type { PlanDocument } from '../../../src/documents/plan.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
-import { planDocument } from '../../../src/report/json.ts';
+import { planDocument } from '../../../src/report/plan/json.ts';
 import type { Given } from '../given.ts';
 
 /** The JSON plan for these `--set` values, on top of a preset if one is named. */

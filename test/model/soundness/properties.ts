@@ -12,7 +12,7 @@ import { countShards } from '../../../src/model/tables/load-settings.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { plainText } from '../../../src/report/content.ts';
 import { describeWindow } from '../../../src/report/html/window-verdict.ts';
-import { planDocument } from '../../../src/report/json.ts';
+import { planDocument } from '../../../src/report/plan/json.ts';
 import { printExact } from '../../../src/units/index.ts';
 import type { Given } from '../given.ts';
 import { type Dice, listServices, type Service } from './services.ts';

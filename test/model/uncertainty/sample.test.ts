@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { Sampling } from '../../../src/model/explore/ranges.ts';
 import { withUncertainty } from '../../../src/model/explore/uncertainty.ts';
-import { renderJson } from '../../../src/report/json.ts';
+import { renderJson } from '../../../src/report/plan/json.ts';
 import { ranged } from './ranged-profile.ts';
 import { byEffort } from '../../effort.ts';
 

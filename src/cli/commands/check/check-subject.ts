@@ -20,7 +20,7 @@ import {
   type ProfileChange,
 } from '../../../model/index.ts';
 import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../../../profile/index.ts';
-import { snapshotPlan } from '../../../report/snapshot.ts';
+import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import type { SettingsFinding } from '../../../tools/settings/index.ts';
 import { type BaselineSource, type Counterpart, markNew } from './baseline.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';

@@ -2,7 +2,7 @@ import { plan, type Plan } from '../../../model/index.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { adaptPlan } from '../../../ddl/adapt.ts';
 import { ddlTargets, explainSteps, requireStore } from '../../../ddl/targets.ts';
-import { listDesignProblems } from '../../../report/design-problems.ts';
+import { listDesignProblems } from '../../../report/plan/design-problems.ts';
 import { fillRounded } from '../../../report/template.ts';
 import { command } from '../../command.ts';
 import { outputFlags, profileFlags, profilePositional, systemFlags, workloadFlags } from '../../flags.ts';

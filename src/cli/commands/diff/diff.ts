@@ -4,7 +4,7 @@ import { remembering } from '../../../files/profile-files.ts';
 import { designKey, diffPlans } from '../../../gate/index.ts';
 import { type DirectoryDiff, plan, type PlanOptions, type PlanSnapshot } from '../../../model/index.ts';
 import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
-import { snapshotPlan } from '../../../report/snapshot.ts';
+import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import { command } from '../../command.ts';
 import { diffDirectories } from './diff-directories.ts';
 import { costFlags, fromFlag, type InputArguments, readCostFlags, reportFlags } from '../../flags.ts';

@@ -1,7 +1,7 @@
 import { plot } from 'asciichart';
 import type { ObserveDocument } from '../document.ts';
 import { printSignificant } from '../../../units/index.ts';
-import { markdownSections } from '../../../report/markdown.ts';
+import { markdownSections } from '../../../report/markdown/blocks.ts';
 import { renderSection } from '../../../report/text/blocks.ts';
 import { type Layout, wrap } from '../../../report/text/wrap.ts';
 import { observeSections, observeTitle } from './review.ts';

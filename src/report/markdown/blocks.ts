@@ -8,7 +8,7 @@ import {
   type Section,
   type Table,
   type Text,
-} from './content.ts';
+} from '../content.ts';
 
 /**
  * A text as Markdown: names as code, emphasis in bold, and everything else as it is, on one line, with nothing in it that

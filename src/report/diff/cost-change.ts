@@ -1,7 +1,7 @@
-import { chooseComparedMetric, type InputChange, type PlanDiff } from '../model/index.ts';
-import { printMoney } from '../units/money.ts';
-import { printCost } from './sections/cost.ts';
-import { inputText } from './template.ts';
+import { chooseComparedMetric, type InputChange, type PlanDiff } from '../../model/index.ts';
+import { printMoney } from '../../units/money.ts';
+import { printCost } from '../sections/cost.ts';
+import { inputText } from '../template.ts';
 
 const mostCauses = 3;
 

@@ -1,6 +1,6 @@
-import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../model/index.ts';
-import { describeEntry } from './fleet/remarks.ts';
-import { budgetSentence, isBroken } from './sections/budgets.ts';
+import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../../model/index.ts';
+import { describeEntry } from '../fleet/remarks.ts';
+import { budgetSentence, isBroken } from '../sections/budgets.ts';
 
 /** A test case as build servers count it. */
 export interface JunitCase {

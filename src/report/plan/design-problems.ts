@@ -1,5 +1,5 @@
-import type { Plan } from '../model/index.ts';
-import { fillRounded } from './template.ts';
+import type { Plan } from '../../model/index.ts';
+import { fillRounded } from '../template.ts';
 
 /** The failures and warnings that apply to the design to build, one paragraph each. */
 export function listDesignProblems(plan: Plan): readonly string[] {

@@ -1,8 +1,8 @@
-import type { ExplainDocument } from '../documents/explain.ts';
-import { inputAt } from '../model/inputs.ts';
-import { commonFigures, inputNumber, type Plan, type SheetFigure } from '../model/index.ts';
-import { amountOf, type Block, type Cell, type TableColumn, withExactAmounts } from './content.ts';
-import { inputLines, readerBlocks, readersOf } from './explain/input.ts';
+import type { ExplainDocument } from '../../documents/explain.ts';
+import { inputAt } from '../../model/inputs.ts';
+import { commonFigures, inputNumber, type Plan, type SheetFigure } from '../../model/index.ts';
+import { amountOf, type Block, type Cell, type TableColumn, withExactAmounts } from '../content.ts';
+import { inputLines, readerBlocks, readersOf } from './input.ts';
 import {
   absenceBlocks,
   behind,
@@ -15,13 +15,13 @@ import {
   type Origins,
   valueText,
   withNumbers,
-} from './explain/origins.ts';
-import { figureDocuments, inputDocument } from './json.ts';
-import { sentenceCase } from './template.ts';
-import { renderBlocks } from './text/blocks.ts';
-import { renderTable } from './text/table.ts';
-import { onOneLine, type Layout, wrap, wrapBeside } from './text/wrap.ts';
-import { migratePath } from '../profile/migration.ts';
+} from './origins.ts';
+import { figureDocuments, inputDocument } from '../plan/json.ts';
+import { sentenceCase } from '../template.ts';
+import { renderBlocks } from '../text/blocks.ts';
+import { renderTable } from '../text/table.ts';
+import { onOneLine, type Layout, wrap, wrapBeside } from '../text/wrap.ts';
+import { migratePath } from '../../profile/migration.ts';
 
 /** What an explanation has come past: each figure is explained once, inputs and constants are listed at its end. */
 export interface Trail {

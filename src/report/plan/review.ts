@@ -1,30 +1,30 @@
-import type { Gate, Plan } from '../model/index.ts';
-import { acceptedSection } from './sections/accepted.ts';
-import { budgetsSection } from './sections/budgets.ts';
-import { decisionsSection } from './sections/decisions.ts';
-import { findingsSection } from './sections/findings.ts';
-import type { Review, Section } from './content.ts';
-import { designsSection } from './sections/designs.ts';
-import { problemSection } from './sections/problem.ts';
-import { recommendationSection } from './sections/recommendation.ts';
-import { duplicatesSection } from './sections/duplicates.ts';
+import type { Gate, Plan } from '../../model/index.ts';
+import { acceptedSection } from '../sections/accepted.ts';
+import { budgetsSection } from '../sections/budgets.ts';
+import { decisionsSection } from '../sections/decisions.ts';
+import { findingsSection } from '../sections/findings.ts';
+import type { Review, Section } from '../content.ts';
+import { designsSection } from '../sections/designs.ts';
+import { problemSection } from '../sections/problem.ts';
+import { recommendationSection } from '../sections/recommendation.ts';
+import { duplicatesSection } from '../sections/duplicates.ts';
 import {
   cleanupSection,
   inboxSection,
   observedSection,
   otherFiguresSection,
   trafficSection,
-} from './sections/figures.ts';
-import { rangesSection } from './sections/ranges.ts';
-import { shortWindowSection } from './sections/short-window.ts';
-import { storesSection } from './sections/storage.ts';
-import { inputsSection } from './sections/inputs.ts';
-import { systemsSection } from './sections/systems.ts';
-import { windowSection } from './sections/window.ts';
-import { present } from './template.ts';
-import { costSection, servicesSection } from './sections/cost.ts';
-import { loadSection, utilizationSection } from './sections/load.ts';
-import { growthSection, provisioningSection } from './sections/provisioning.ts';
+} from '../sections/figures.ts';
+import { rangesSection } from '../sections/ranges.ts';
+import { shortWindowSection } from '../sections/short-window.ts';
+import { storesSection } from '../sections/storage.ts';
+import { inputsSection } from '../sections/inputs.ts';
+import { systemsSection } from '../sections/systems.ts';
+import { windowSection } from '../sections/window.ts';
+import { present } from '../template.ts';
+import { costSection, servicesSection } from '../sections/cost.ts';
+import { loadSection, utilizationSection } from '../sections/load.ts';
+import { growthSection, provisioningSection } from '../sections/provisioning.ts';
 
 type Builder = (plan: Plan) => Section | undefined;
 

@@ -1,6 +1,13 @@
-import type { Sweep, SweepAxis, SweepChange, SweepFigure, SweepVerdict } from '../../model/explore.ts';
-import { type Block, type Cell, type TableColumn, printRoundedTogether, type Section, type Table } from '../content.ts';
-import { listOf } from '../template.ts';
+import type { Sweep, SweepAxis, SweepChange, SweepFigure, SweepVerdict } from '../../../model/explore.ts';
+import {
+  type Block,
+  type Cell,
+  type TableColumn,
+  printRoundedTogether,
+  type Section,
+  type Table,
+} from '../../content.ts';
+import { listOf } from '../../template.ts';
 
 /** A change in few words: `→ inbox table`, `+ window.not-covered`, `− window.not-covered`. */
 export function changeText(change: SweepChange): string {

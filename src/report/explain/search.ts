@@ -1,8 +1,8 @@
-import type { ExplainDocument } from '../documents/explain.ts';
-import type { SearchMatch } from '../profile/search.ts';
-import { findSystem } from '../systems/index.ts';
-import { sentenceCase } from './template.ts';
-import { type Layout, onOneLine, wrap } from './text/wrap.ts';
+import type { ExplainDocument } from '../../documents/explain.ts';
+import type { SearchMatch } from '../../profile/search.ts';
+import { findSystem } from '../../systems/index.ts';
+import { sentenceCase } from '../template.ts';
+import { type Layout, onOneLine, wrap } from '../text/wrap.ts';
 
 export interface SearchResult {
   readonly query: string;

@@ -1,9 +1,9 @@
-import type { SolveDocument } from '../documents/solve.ts';
-import { inputAt } from '../model/inputs.ts';
-import type { Solution, SolvedPoint } from '../model/explore.ts';
-import { printEstimate, printQuantity, type Unit } from '../units/index.ts';
-import { inputText, inputUnit } from './template.ts';
-import { type Layout, wrap } from './text/wrap.ts';
+import type { SolveDocument } from '../../documents/solve.ts';
+import { inputAt } from '../../model/inputs.ts';
+import type { Solution, SolvedPoint } from '../../model/explore.ts';
+import { printEstimate, printQuantity, type Unit } from '../../units/index.ts';
+import { inputText, inputUnit } from '../template.ts';
+import { type Layout, wrap } from '../text/wrap.ts';
 
 /** A solution in words: what the input may be, what the figure comes to there, and what both are now. */
 export function renderSolution(solution: Solution, figureUnit: Unit, { width, color }: Layout): string {

@@ -1,6 +1,12 @@
-import type { SavedPlan } from '../gate/saved-plan.ts';
-import { assessProtection, type Finding, type Plan, type PlanSnapshot, type SnapshotFinding } from '../model/index.ts';
-import { fillRounded } from './template.ts';
+import type { SavedPlan } from '../../gate/saved-plan.ts';
+import {
+  assessProtection,
+  type Finding,
+  type Plan,
+  type PlanSnapshot,
+  type SnapshotFinding,
+} from '../../model/index.ts';
+import { fillRounded } from '../template.ts';
 
 /** One side of a diff, with the numbers filled into its findings. */
 export function snapshotPlan(name: string, plan: Plan): PlanSnapshot {

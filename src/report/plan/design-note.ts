@@ -1,16 +1,16 @@
-import type { Condition, Gate, Plan } from '../model/index.ts';
-import { listAlternatives } from './answer/alternatives.ts';
-import { answerOf, type FullAnswer } from './answer/index.ts';
-import { describeRest, type Part, selectParts } from './answer/parts.ts';
-import type { Text, Tone } from './content.ts';
-import { listDifferences } from './diagram/differences.ts';
-import { traceFlow } from './diagram/flow.ts';
-import { renderMermaid } from './diagram/mermaid.ts';
-import { listSubjects } from './diagram/subjects.ts';
-import { markdownBlock, markdownSection, markdownText } from './markdown.ts';
+import type { Condition, Gate, Plan } from '../../model/index.ts';
+import { listAlternatives } from '../answer/alternatives.ts';
+import { answerOf, type FullAnswer } from '../answer/index.ts';
+import { describeRest, type Part, selectParts } from '../answer/parts.ts';
+import type { Text, Tone } from '../content.ts';
+import { listDifferences } from '../diagram/differences.ts';
+import { traceFlow } from '../diagram/flow.ts';
+import { renderMermaid } from '../diagram/mermaid.ts';
+import { listSubjects } from '../diagram/subjects.ts';
+import { markdownBlock, markdownSection, markdownText } from '../markdown/blocks.ts';
 import { review } from './review.ts';
-import { formulasSection } from './sections/figures.ts';
-import { present, templateText } from './template.ts';
+import { formulasSection } from '../sections/figures.ts';
+import { present, templateText } from '../template.ts';
 
 export interface MarkdownOptions {
   /** Adds the whole report in folded sections. */

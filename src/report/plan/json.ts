@@ -1,12 +1,12 @@
-import { hasConstantThroughput } from './sections/figures.ts';
+import { hasConstantThroughput } from '../sections/figures.ts';
 import type {
   ConditionDocument,
   DesignDocument,
   FigureDocument,
   InputDocument,
   RecommendationDocument,
-} from '../documents/plan-parts.ts';
-import type { PlanDocument } from '../documents/plan.ts';
+} from '../../documents/plan-parts.ts';
+import type { PlanDocument } from '../../documents/plan.ts';
 import {
   type Acceptance,
   type BudgetVerdict,
@@ -24,10 +24,10 @@ import {
   type Rejection,
   type SnapshotAcceptance,
   withUsedDefaults,
-} from '../model/index.ts';
-import type { ResolvedInput } from '../model/inputs.ts';
-import { budgetSentence } from './sections/budgets.ts';
-import { fillTemplate, inputUnit } from './template.ts';
+} from '../../model/index.ts';
+import type { ResolvedInput } from '../../model/inputs.ts';
+import { budgetSentence } from '../sections/budgets.ts';
+import { fillTemplate, inputUnit } from '../template.ts';
 
 type BudgetDocument = NonNullable<PlanDocument['budgets']>[number];
 type SpreadDocument = NonNullable<FigureDocument['range']>;

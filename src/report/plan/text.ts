@@ -1,6 +1,6 @@
-import type { Gate, Plan } from '../model/index.ts';
-import { answerOf } from './answer/index.ts';
-import { describeNextStep } from './answer/next.ts';
+import type { Gate, Plan } from '../../model/index.ts';
+import { answerOf } from '../answer/index.ts';
+import { describeNextStep } from '../answer/next.ts';
 import {
   type Answer,
   describeRest,
@@ -8,10 +8,10 @@ import {
   type Part,
   selectParts,
   type Statement,
-} from './answer/parts.ts';
-import { piecesOf, type Table, type Text } from './content.ts';
-import { renderTable } from './text/table.ts';
-import { type Layout, onOneLine, wordsOf, wrapHanging } from './text/wrap.ts';
+} from '../answer/parts.ts';
+import { piecesOf, type Table, type Text } from '../content.ts';
+import { renderTable } from '../text/table.ts';
+import { type Layout, onOneLine, wordsOf, wrapHanging } from '../text/wrap.ts';
 
 /** The most lines of a summary at the usual width, not counting its failures. */
 const mostLines = { plain: 28, priced: 34 };

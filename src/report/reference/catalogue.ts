@@ -1,12 +1,12 @@
-import type { RulesDocument, SystemsDocument } from '../documents/catalogue.ts';
-import type { RuleDescription } from '../model/index.ts';
-import { describeEvidence, type HopCoverage } from '../model/inputs.ts';
-import type { SettingDefault } from '../systems/setting.ts';
-import type { Fact, System } from '../systems/index.ts';
-import { settingsOf } from '../systems/settings-registry.ts';
-import type { Block, Cell, Section, Table } from './content.ts';
-import { renderSection } from './text/blocks.ts';
-import { onOneLine, type Layout } from './text/wrap.ts';
+import type { RulesDocument, SystemsDocument } from '../../documents/catalogue.ts';
+import type { RuleDescription } from '../../model/index.ts';
+import { describeEvidence, type HopCoverage } from '../../model/inputs.ts';
+import type { SettingDefault } from '../../systems/setting.ts';
+import type { Fact, System } from '../../systems/index.ts';
+import { settingsOf } from '../../systems/settings-registry.ts';
+import type { Block, Cell, Section, Table } from '../content.ts';
+import { renderSection } from '../text/blocks.ts';
+import { onOneLine, type Layout } from '../text/wrap.ts';
 
 /** Every preset with what it is, as a table. */
 export function renderPresets(

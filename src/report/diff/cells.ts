@@ -1,8 +1,8 @@
-import type { ResolvedInput } from '../model/inputs.ts';
-import { isNegligible, printEstimate, type Unit } from '../units/index.ts';
-import { printMoney } from '../units/money.ts';
-import { type Amount, amountText, printAmounts } from './content.ts';
-import { inputText, present } from './template.ts';
+import type { ResolvedInput } from '../../model/inputs.ts';
+import { isNegligible, printEstimate, type Unit } from '../../units/index.ts';
+import { printMoney } from '../../units/money.ts';
+import { type Amount, amountText, printAmounts } from '../content.ts';
+import { inputText, present } from '../template.ts';
 
 /** What one side does not have. */
 export const absent = '–';

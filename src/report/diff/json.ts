@@ -1,5 +1,5 @@
-import type { ChangesDocument } from '../documents/changes.ts';
-import type { DiffDocument } from '../documents/diff.ts';
+import type { ChangesDocument } from '../../documents/changes.ts';
+import type { DiffDocument } from '../../documents/diff.ts';
 import {
   type DirectoryDiff,
   type InputChange,
@@ -9,10 +9,10 @@ import {
   type SnapshotAcceptance,
   type SnapshotFinding,
   summarizeProtection,
-} from '../model/index.ts';
-import type { ResolvedInput } from '../model/inputs.ts';
-import { recommendationText } from './diff.ts';
-import { inputUnit } from './template.ts';
+} from '../../model/index.ts';
+import type { ResolvedInput } from '../../model/inputs.ts';
+import { recommendationText } from './review.ts';
+import { inputUnit } from '../template.ts';
 
 type SideDocument = DiffDocument['base'];
 type InputDocument = DiffDocument['inputs'][number]['base'] & object;

@@ -1,10 +1,10 @@
-import type { Verification } from '../documents/verify.ts';
-import { listKnownFigures } from '../model/index.ts';
-import type { Block, Cell, TableColumn, Section } from './content.ts';
-import { renderJunit } from './junit.ts';
-import { markdownSections } from './markdown.ts';
-import type { Layout } from './text/wrap.ts';
-import { renderSections } from './text/blocks.ts';
+import type { Verification } from '../../documents/verify.ts';
+import { listKnownFigures } from '../../model/index.ts';
+import type { Block, Cell, TableColumn, Section } from '../content.ts';
+import { renderJunit } from '../ci/junit.ts';
+import { markdownSections } from '../markdown/blocks.ts';
+import type { Layout } from '../text/wrap.ts';
+import { renderSections } from '../text/blocks.ts';
 
 type Check = Verification['cases'][number]['checks'][number];
 

@@ -22,10 +22,10 @@ import {
   tableFigures,
   type TableSpec,
   unnamedStore,
-} from '../model/index.ts';
-import { billingModels, constants } from '../model/inputs.ts';
-import { printQuantity } from '../units/index.ts';
-import { codeSpan, markdownText } from './markdown.ts';
+} from '../../model/index.ts';
+import { billingModels, constants } from '../../model/inputs.ts';
+import { printQuantity } from '../../units/index.ts';
+import { codeSpan, markdownText } from '../markdown/blocks.ts';
 
 const introduction = `# Formulas
 

@@ -1,7 +1,7 @@
 import { plot } from 'asciichart';
-import type { Sweep, SweepAxis, SweepCell, SweepFigure } from '../../model/explore.ts';
-import { printRounded } from '../content.ts';
-import { displayWidth, type Layout, wrap, wrapBeside } from '../text/wrap.ts';
+import type { Sweep, SweepAxis, SweepCell, SweepFigure } from '../../../model/explore.ts';
+import { printRounded } from '../../content.ts';
+import { displayWidth, type Layout, wrap, wrapBeside } from '../../text/wrap.ts';
 import { changesLegend, changeText, sweepTitle, verdictText } from './review.ts';
 
 const height = 10;

@@ -1,7 +1,7 @@
-import type { Gate, Plan } from '../model/index.ts';
+import type { Gate, Plan } from '../../model/index.ts';
 import { review } from './review.ts';
-import { onOneLine, type Layout, wrap } from './text/wrap.ts';
-import { renderSection } from './text/blocks.ts';
+import { onOneLine, type Layout, wrap } from '../text/wrap.ts';
+import { renderSection } from '../text/blocks.ts';
 
 /** A plan for a terminal or a log with all that there is, in the order of a design review; ends with a line break. */
 export function renderFullText(plan: Plan, layout: Layout, gate?: Gate): string {

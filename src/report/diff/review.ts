@@ -8,26 +8,18 @@ import {
   type SnapshotFinding,
   type SnapshotRecommendation,
   summarizeProtection,
-} from '../model/index.ts';
-import { levels } from '../model/inputs.ts';
-import { type Block, type Cell, type TableColumn, type ListItem, type Section } from './content.ts';
-import {
-  absent,
-  describeInput,
-  isNoticeable,
-  leastChange,
-  printRelative,
-  printSides,
-  printSigned,
-} from './diff-cells.ts';
-import { describeAtRisk, describeGuarantee } from './fleet/guarantees.ts';
-import { describeFinding } from './fleet/remarks.ts';
-import { markdownSections } from './markdown.ts';
-import { listAccepted } from './sections/accepted.ts';
-import { inputText, originText, present } from './template.ts';
-import { renderSections } from './text/blocks.ts';
-import type { Layout } from './text/wrap.ts';
-import { isNegligible } from '../units/index.ts';
+} from '../../model/index.ts';
+import { levels } from '../../model/inputs.ts';
+import { type Block, type Cell, type TableColumn, type ListItem, type Section } from '../content.ts';
+import { absent, describeInput, isNoticeable, leastChange, printRelative, printSides, printSigned } from './cells.ts';
+import { describeAtRisk, describeGuarantee } from '../fleet/guarantees.ts';
+import { describeFinding } from '../fleet/remarks.ts';
+import { markdownSections } from '../markdown/blocks.ts';
+import { listAccepted } from '../sections/accepted.ts';
+import { inputText, originText, present } from '../template.ts';
+import { renderSections } from '../text/blocks.ts';
+import type { Layout } from '../text/wrap.ts';
+import { isNegligible } from '../../units/index.ts';
 import { describeCostChange } from './cost-change.ts';
 
 /** Whether the answer changed, and because of what, in sentences. */

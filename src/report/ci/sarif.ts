@@ -1,6 +1,6 @@
-import { type Fleet, type Level, ruleCatalogue, type RuleDescription } from '../model/index.ts';
-import { gradeResult } from './fleet/verdict.ts';
-import { budgetSentence, isBroken } from './sections/budgets.ts';
+import { type Fleet, type Level, ruleCatalogue, type RuleDescription } from '../../model/index.ts';
+import { gradeResult } from '../fleet/verdict.ts';
+import { budgetSentence, isBroken } from '../sections/budgets.ts';
 
 /** Something that was found, and where it stands. */
 export interface Located {

@@ -1,11 +1,11 @@
-import type { SensitivityDocument } from '../documents/sweep.ts';
-import type { FigureSensitivity, Influence, Sensitivity } from '../model/explore.ts';
-import { printQuantity } from '../units/index.ts';
-import { type Block, type Cell, type TableColumn, fewDigits, type Section } from './content.ts';
-import { spreadDocument } from './json.ts';
-import { markdownSections } from './markdown.ts';
-import { renderSections } from './text/blocks.ts';
-import type { ReportLayout } from './text/wrap.ts';
+import type { SensitivityDocument } from '../../documents/sweep.ts';
+import type { FigureSensitivity, Influence, Sensitivity } from '../../model/explore.ts';
+import { printQuantity } from '../../units/index.ts';
+import { type Block, type Cell, type TableColumn, fewDigits, type Section } from '../content.ts';
+import { spreadDocument } from '../plan/json.ts';
+import { markdownSections } from '../markdown/blocks.ts';
+import { renderSections } from '../text/blocks.ts';
+import type { ReportLayout } from '../text/wrap.ts';
 
 /** A sensitivity as the JSON document that other programs read, two spaces deep; ends with a line break. */
 export function renderSensitivityJson(sensitivity: Sensitivity, version: string): string {
