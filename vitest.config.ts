@@ -21,7 +21,7 @@ const independent = [
   'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
   'page/*',
   'tools/settings/table/replay',
-  '{extending,install,workflows}',
+  'project/*',
 ].map((name) => `test/${name}.integration.test.ts`);
 
 const isLong = ({ moduleId }: TestSpecification): number => Number(moduleId.includes('/test/model/soundness/'));

@@ -11,10 +11,10 @@ import {
   shortestOf,
   sumOf,
 } from './absence.ts';
-import { retriesOf } from './consumers/retries-derivation.ts';
-import { busyOf, commitsOf, crashesOf, holdsOf, leasesOf } from './consumers/second-derivation.ts';
-import { givesUpAfter, lossesOf } from './loss-derivation.ts';
-import { memoriesOf, retentionOf } from './memories/derivation.ts';
+import { retriesOf } from './delivery/retries-derivation.ts';
+import { busyOf, commitsOf, crashesOf, holdsOf, leasesOf } from './delivery/second-derivation.ts';
+import { givesUpAfter, lossesOf } from './delivery/loss-derivation.ts';
+import { memoriesOf, retentionOf } from './tables/retention-derivation.ts';
 import { addTables, idIn, type SizingOf } from './tables/derived-tables.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { type Given, log, unscaled } from '../given.ts';
-import { memoryCases } from './memory-cases.ts';
+import { memoryCases } from './retention-cases.ts';
 
 /** One rule with a profile in which it speaks and one in which it is silent, told apart by what it is about. */
 export interface RuleCase {

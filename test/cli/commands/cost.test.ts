@@ -1,0 +1,92 @@
+import * as v from 'valibot';
+import { expect, test } from 'vitest';
+import { planSchema } from '../../../src/documents/plan.ts';
+import { folderWith } from '../folder.ts';
+import { runInMemory } from '../program.ts';
+
+// One day of keys is 19.31 GiB. With headroom on two nodes at $1 per GiB, it costs $46.35 per month.
+const files = {
+  'team/prices.yaml': 'services: {aws-rds: {prices: {storage: 1}}}',
+  'team/day.yaml': `workload: {throughput: 2000/s}
+source: {kind: queue}
+design: inbox-table
+inbox: {window: 1 d, rowSize: 120 B, key: {order: ascending}}
+cost: {service: aws-rds, prices: prices.yaml}`,
+  'week.yaml': 'extends: team/day.yaml\ninbox: {window: 7 d}',
+  'busy.yaml': 'extends: week.yaml\nworkload: {throughput: 2100/s}',
+};
+
+const run = (line: string, ...rest: string[]) => runInMemory([...line.split(' '), ...rest], { cwd: folderWith(files) });
+
+test.each([
+  ['plan week.yaml --full', /Monthly cost[^]*Storage +324 GiB-months +\$1 +\$324/],
+  ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb', /list\s+prices/],
+  ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb --full', /list prices as of 2024-11/],
+  ['plan week.yaml --set inbox.window=1d..7d --samples 100', /cost\s+per\s+month\s+[\d.]+\sUSD\s+to/],
+  ['explain cost.monthly week.yaml', /price\.storage = 1 USD/],
+  ['explain cost.monthly week.yaml --window 90d --set inbox.key.order=random', /price\.instance/],
+  ['sweep week.yaml --vary inbox.window=1d..7d --format csv', /cost\.monthly[^]*46\.34[^]*324\.4/],
+  ['check team/day.yaml week.yaml --set cost.existing.instance=db.r6g.large', /total \(2\) .*\$371/],
+  ['check team/day.yaml week.yaml --budget cost.monthly<=$400', /total \(2\) .*\$371/],
+  ['check week.yaml preset:payments-ledger --set cost.existing.instance=db.r6g.large', /≥ \$324/],
+  ['diff team/day.yaml week.yaml --format markdown', /^## \\?\+\\?\$278 per month \(window 1 d → 7 d\)/],
+  ['diff team/day.yaml week.yaml --cost gcp-cloud-sql', /^\+\$47\.28 per month/],
+  ['schema prices', /"hoursPerMonth"/],
+])('%s', async (line, expected) => {
+  const { code, stdout, stderr } = await run(line);
+  expect([code, stderr]).toEqual([0, '']);
+  expect(stdout).toMatch(expected);
+});
+
+test.each([
+  ['check week.yaml', '325 USD', 0],
+  ['check week.yaml', '$324', 1],
+  ['check week.yaml', '500 EUR', 2],
+  ['check preset:payments-ledger', '500 USD', 1],
+  ['check preset:payments-ledger --cost aws-rds', '500 USD', 0],
+  ['plan --throughput 2000/s --partitions 24 --cost aws-rds', '500 USD', 0],
+  ['plan --partitions 24 --cost aws-rds', '500 USD', 1],
+])('%s with a budget of %s exits with %i', async (line, limit, code) => {
+  expect((await run(line, '--budget', `cost.monthly <= ${limit}`)).code).toBe(code);
+});
+
+test('solve finds the longest affordable window', async () => {
+  expect((await run('solve inbox.window week.yaml --such-that', 'cost.monthly <= 100 USD')).stdout).toMatch(
+    /2\.15\d* d/,
+  );
+});
+
+test('the JSON plan has the bill and the resources', async () => {
+  const { cost, provisioning } = v.parse(planSchema, JSON.parse((await run('plan week.yaml --format json')).stdout));
+  expect(cost?.monthly).toBeCloseTo(324.44, 2);
+  expect(provisioning?.designs[0]?.diskBytes).toBe(145.152e9 * 1.2);
+});
+
+test('without a stated instance, the share leads in a plan, in check and in diff', async () => {
+  const [day, week, busy] = await Promise.all(
+    ['team/day.yaml', 'week.yaml', 'busy.yaml'].map(async (file) => {
+      const { cost } = v.parse(planSchema, JSON.parse((await run(`plan ${file} --format json`)).stdout));
+      expect(cost?.usageMonthly).toBeGreaterThan((cost?.monthly ?? 0) + 1);
+      return cost?.usageMonthly ?? Number.NaN;
+    }),
+  );
+  const dollars = (amount = 0) => `$${Math.round(amount)}`;
+  expect((await run('plan week.yaml --full')).stdout).toContain(`Monthly cost\n  ${dollars(week)} for`);
+  expect((await run('check team/day.yaml week.yaml')).stdout).toContain(dollars((day ?? 0) + (week ?? 0)));
+  expect((await run('diff week.yaml busy.yaml')).stdout).toContain(`+$${((busy ?? 0) - (week ?? 0)).toFixed(2)} per`);
+});
+
+test('a plan without a service has a hint and no money', async () => {
+  const { stdout } = await run('plan --preset payments-ledger --full');
+  expect(stdout).toContain('--cost');
+  expect(stdout).not.toMatch(/\$|USD/);
+});
+
+test('JSON has the vCPUs and IOPS of the chosen size', async () => {
+  const { stdout } = await run('plan --preset sqs-to-postgres --cost aws-rds --format json');
+  // The baseline of a large instance on RDS
+  expect(JSON.parse(stdout)).toMatchObject({
+    cost: { instance: { name: expect.stringMatching(/\.large$/) } },
+    figures: { 'billing.instanceVcpus': { value: 2 }, 'billing.instanceIops': { value: 3600 } },
+  });
+});

@@ -1,0 +1,221 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { stripVTControlCharacters } from 'node:util';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { questions } from '../../../src/cli/commands/init/questions.ts';
+import { searchSystems } from '../../../src/cli/commands/init/system-search.ts';
+import { plan } from '../../../src/model/index.ts';
+import type { InputPath } from '../../../src/model/inputs.ts';
+import { loadProfile } from '../../../src/profile/index.ts';
+import { presetNames, profileSources } from '../../../src/files/profile-files.ts';
+import { sampleCases } from '../../sample-cases.ts';
+import { folderWith } from '../folder.ts';
+import { runInMemory } from '../program.ts';
+
+const down = '\u001B[B';
+const eraseLine = '\u0015';
+
+type Keys = Readonly<Partial<Record<InputPath, string>>>;
+
+/** A person who answers each question once it is asked: with the keys for its path and Enter, all in one write. */
+function person(answers: Keys) {
+  const input = new PassThrough();
+  const output = new PassThrough();
+  // A terminal stays open after a question, as standard error does.
+  output.end = () => output;
+  const asked: string[] = [];
+  const open = new Set(questions);
+  let said = '';
+  output.on('data', (piece: Buffer) => {
+    said += stripVTControlCharacters(piece.toString());
+    const question = [...open].find(({ asks }) => said.includes(asks));
+    if (question === undefined) return;
+    open.delete(question);
+    asked.push(question.path);
+    setTimeout(() => input.write(`${answers[question.path] ?? ''}\r`), 20);
+  });
+  return { conversation: { input, output }, asked, said: () => said };
+}
+
+async function runInit(answers: Keys, args: readonly string[] = []) {
+  const cwd = folderWith({});
+  const { conversation, asked, said } = person(answers);
+  const outcome = await runInMemory(['init', ...args], { cwd, conversation });
+  const [file] = readdirSync(cwd);
+  const text = file === undefined ? undefined : readFileSync(join(cwd, file), 'utf8');
+  const written: unknown = text === undefined ? undefined : parse(text);
+  return { ...outcome, cwd, asked, said: said(), text, written };
+}
+
+test('seven questions give a profile and end with its plan', async () => {
+  const { code, stdout, cwd, asked, written } = await runInit({
+    'source.system': 'sqs',
+    'effect.system': 'dynamo',
+    'workload.throughput': '20000',
+    'workload.peakFactor': '50000',
+    design: down,
+  });
+  expect(code).toBe(0);
+  expect(asked).toHaveLength(7);
+  expect(written).toEqual({
+    name: 'service',
+    design: 'inbox-table',
+    source: { system: 'sqs-standard' },
+    effect: { kind: 'relative', system: 'dynamodb', harm: 'financial' },
+    workload: { throughput: '20000/s', peakFactor: 2.5 },
+  });
+  expect(await runInMemory(['plan', 'dedup-planner.yaml'], { cwd })).toMatchObject({ code: 0, stdout });
+  expect(await runInMemory(['plan'], { cwd })).toMatchObject({
+    stderr: 'Using dedup-planner.yaml from the current directory\n',
+  });
+});
+
+test('the inputs in comments are valid once the comment signs are removed', async () => {
+  const { text = '' } = await runInit({ 'source.partitions': '12', 'workload.throughput': '800/s' });
+  const { code, stdout } = await runInMemory(['plan', '-', '--json'], { stdin: text.replaceAll(/^( *)# /gm, '$1') });
+  expect(code).toBe(0);
+  for (const path of ['source.partitions', 'inbox.window', 'inbox.rowSize', 'horizons.replay'])
+    expect(JSON.parse(stdout)).toMatchObject({ profile: { inputs: { [path]: { origin: { kind: 'file' } } } } });
+});
+
+test('an invalid answer is asked again', async () => {
+  const { said, written } = await runInit({
+    'workload.throughput': '100',
+    'workload.peakFactor': `50/s\r${eraseLine}3`,
+  });
+  expect(said).toContain('"50/s" is below the mean rate of 100/s');
+  expect(written).toHaveProperty('workload.peakFactor', '3x');
+});
+
+test('a source that is not on the list is asked for its kind, and a queue for no partitions', async () => {
+  const { asked, written } = await runInit({ 'source.system': 'sidekiq' });
+  expect(asked).not.toContain('source.partitions');
+  expect(written).toHaveProperty('source', { kind: 'queue' });
+});
+
+test('keys in Redis are an inbox in another store', async () => {
+  const { written } = await runInit({ 'workload.throughput': '5/s', design: down.repeat(3) });
+  expect(written).toMatchObject({ design: 'inbox-table', effect: { system: 'postgres' }, inbox: { store: 'redis' } });
+});
+
+test.each([
+  ['', { kind: 'external-call', harm: 'financial' }],
+  ['stripe', { kind: 'external-call', harm: 'financial', system: 'stripe' }],
+  ['http', { kind: 'external-call', harm: 'financial', system: 'idempotency-key-api', idempotencyKeyWindow: '2 h' }],
+])(
+  'a call to the provider "%s" is asked for a store, and for a key retention that is not known',
+  async (provider, effect) => {
+    const { written } = await runInit({
+      'source.system': 'webhook',
+      'effect.kind': down.repeat(2),
+      'effect.system': provider,
+      'effect.idempotencyKeyWindow': '2 h',
+      'inbox.store': 'pg',
+    });
+    expect(written).toHaveProperty('effect', effect);
+    expect(written).toHaveProperty('inbox.store', 'postgres');
+  },
+);
+
+test.each(sampleCases(presetNames(), 7))('pressing Enter throughout keeps the preset %s', async (preset) => {
+  const { code, written } = await runInit({}, ['orders.yaml', '--preset', preset]);
+  expect(code).toBe(0);
+  expect(written).toEqual({ name: 'orders', extends: preset });
+});
+
+test('with - the profile alone goes to standard output', async () => {
+  const { stdout, stderr, written } = await runInit({ 'workload.throughput': '5/s' }, ['-']);
+  expect(written).toBeUndefined();
+  expect(parse(stdout)).toHaveProperty('workload.throughput', '5/s');
+  expect(stderr).toBe(`\n${(await runInMemory(['plan', '-'], { stdin: stdout })).stdout}`);
+});
+
+test('init says in a pipe what to do instead', async () => {
+  const { code, stdout, stderr } = await runInMemory(['init'], { cwd: folderWith({}) });
+  expect([code, stdout]).toEqual([2, '']);
+  expect(stderr).toContain('presets show payments-ledger > dedup-planner.yaml');
+});
+
+test.each([
+  ['Ctrl-C', '\u0003'],
+  ['Ctrl-D', '\u0004'],
+])('%s ends init without a file', async (_name, key) => {
+  const { code, stderr, written } = await runInit({ 'effect.system': key });
+  expect([code, stderr.trim(), written]).toEqual([130, 'Cancelled; no profile was written.', undefined]);
+});
+
+test('init replaces no file unless it is told to', async () => {
+  const cwd = folderWith({ 'dedup-planner.yaml': 'name: mine\n' });
+  const { code, stderr } = await runInMemory(['init'], { cwd, conversation: person({}).conversation });
+  expect(code).toBe(2);
+  expect(stderr).toContain('--force');
+  expect(readFileSync(join(cwd, 'dedup-planner.yaml'), 'utf8')).toBe('name: mine\n');
+});
+
+test('a profile that is named wins over the one in the folder', async () => {
+  const cwd = folderWith({ 'dedup-planner.yaml': 'name: mine\nworkload: {throughput: 1/s}\n' });
+  const { stdout, stderr } = await runInMemory(['plan', '--preset', 'payments-ledger', '--json'], { cwd });
+  expect(stderr).toBe('');
+  expect(JSON.parse(stdout)).toHaveProperty('profile.name', 'payments-ledger');
+});
+
+test.each([
+  ['source', 'sqs', 'sqs-standard'],
+  ['source', 'SQS FIFO', 'sqs-fifo'],
+  ['source', 'lambda', 'sqs-standard'],
+  ['source', 'kaf', 'kafka'],
+  ['source', 'kafak', 'kafka'],
+  ['source', 'nats', 'jetstream'],
+  ['source', 'redis', 'redis-streams'],
+  ['source', 'google', 'pubsub'],
+  ['source', 'Azure Service Bus', 'service-bus'],
+  ['source', 'stripe', 'stripe'],
+  ['source', 'zebra', ''],
+  ['effect', 'aurora', 'postgres'],
+  ['effect', 'mariadb', 'mysql'],
+  ['effect', 'sql server', 'sqlserver'],
+  ['effect', 'redis', 'redis'],
+] as const)('the search for the %s "%s" finds "%s" first', (role, term, id) => {
+  const choices = questions.find(({ searches }) => searches === role)?.choices?.(undefined) ?? {};
+  expect(searchSystems(term, choices, role)[0]).toBe(id);
+});
+
+const planOf = (answers: Readonly<Record<string, string>>) =>
+  plan(
+    loadProfile(
+      { flags: Object.entries(answers).map(([path, text]) => ({ flag: path, path, text })) },
+      profileSources('.'),
+    ),
+    { comparison: false },
+  );
+
+function listOffered(path: InputPath, answers: Readonly<Record<string, string>>): readonly string[] {
+  const { profile } = planOf(answers);
+  const question = questions.find((each) => each.path === path && each.when?.(profile) !== false);
+  return Object.keys(question?.choices?.(profile) ?? {}).filter(Boolean);
+}
+
+const pipelines: readonly Readonly<Record<string, string>>[] = [
+  { 'source.kind': 'log' },
+  { 'source.kind': 'queue' },
+  { 'source.system': 'kafka', 'effect.kind': 'broker-write' },
+  ...listOffered('source.system', { 'effect.system': 'postgres' }).map((source) => ({
+    'source.system': source,
+    'effect.system': 'postgres',
+  })),
+  ...['relative', 'external-call'].flatMap((kind) =>
+    listOffered('effect.system', { 'effect.kind': kind }).map((system) => ({
+      'source.system': 'kafka',
+      'effect.kind': kind,
+      'effect.system': system,
+    })),
+  ),
+];
+
+test.each(pipelines)('%j has a size from the answers of init alone', (pipeline) => {
+  const { figures } = planOf({ ...pipeline, 'workload.throughput': '800/s' });
+  expect(figures.get('provision.dataBytes')?.value).toBeGreaterThanOrEqual(0);
+  expect([...figures.values()].filter(({ id, bound }) => id.startsWith('provision.') && bound)).toEqual([]);
+});

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { runInMemory } from '../program.ts';
+
+const plan = ['plan', '--throughput', '2000/s', '--format', 'json'];
+
+test.each([
+  ['kafka', 'postgres', 'stored offsets + idempotent producer + short-window dedup table'],
+  ['sqs', 'postgresql', 'time-partitioned inbox'],
+  ['queue', 'mongodb', 'inbox table with TTL'],
+])('--source %s --database %s recommends: %s', async (source, database, name) => {
+  const { stdout } = await runInMemory([...plan, '--source', source, '--database', database]);
+  expect(JSON.parse(stdout)).toMatchObject({ recommendation: { name } });
+});
+
+test.each([
+  [['--database', 'postgress'], /--database.*"postgres"/s],
+  [['--database', 'postgres://app:hunter2@localhost/app'], /--database.*not a URL/s],
+  [['--source', 'kafka', '--set', 'source.system=pubsub'], /--source kafka.*--set source.system=pubsub/s],
+])('%j is rejected with its place', async (flags, message) => {
+  const { code, stderr } = await runInMemory([...plan, ...flags]);
+  expect(code).toBe(2);
+  expect(stderr).toMatch(message);
+  expect(stderr).not.toContain('hunter2');
+});

@@ -1,0 +1,86 @@
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { folderWith } from '../folder.ts';
+import { runInMemory } from '../program.ts';
+
+test.each([
+  ['a list of users', 'root:x:0:0:hunter2:/root:/bin/bash\ndaemon:x:1:1::/\n'],
+  ['a file of environment variables', 'API_TOKEN=hunter2\nDB_PASSWORD=hunter2\n'],
+  ['secrets in YAML', 'apiToken: hunter2\ndatabase:\n  user: root\n  pass: hunter2\n'],
+  ['a list in YAML', '- hunter2\n- hunter2\n'],
+  ['broken YAML', 'token: "hunter2\nother: [hunter2\n'],
+  ['a private key', '-----BEGIN KEY-----\nhunter2\n-----END KEY-----\n'],
+])('what is no profile is named and not shown: %s', async (_what, text) => {
+  const cwd = folderWith({ '.hidden': text, 'service.yaml': 'extends: ./.hidden\n', 'direct.yaml': text });
+  for (const argv of [
+    ['plan', 'direct.yaml'],
+    ['check', 'direct.yaml', '--format', 'json'],
+  ]) {
+    const { code, stdout, stderr } = await runInMemory(argv, { cwd });
+    expect(code).toBe(2);
+    expect(stdout + stderr).toContain('direct.yaml');
+    expect(stdout + stderr).not.toContain('hunter2');
+  }
+  for (const argv of [
+    ['plan', 'service.yaml'],
+    ['plan', '--preset', 'payments-ledger', '--budgets', 'direct.yaml'],
+    ['plan', '--preset', 'payments-ledger', '--baseline', 'direct.yaml'],
+    ['diff', 'direct.yaml', 'preset:payments-ledger'],
+    ['observe', '--summary', 'direct.yaml'],
+  ]) {
+    const { code, stdout, stderr } = await runInMemory(argv, { cwd });
+    expect([argv, code]).toEqual([argv, 2]);
+    expect(stdout + stderr).not.toContain('hunter2');
+  }
+});
+
+test.each([
+  ['Latin-1', Buffer.from('name: orders\ndescription: caf\xe9\n', 'latin1'), 'service.yaml:2'],
+  ['UTF-16', Buffer.from('\ufeffname: orders\n', 'utf16le'), 'service.yaml:1'],
+])('a profile in %s is refused with its line', async (_encoding, bytes, place) => {
+  const cwd = folderWith({});
+  writeFileSync(join(cwd, 'service.yaml'), bytes);
+  const { code, stderr } = await runInMemory(['plan', 'service.yaml'], { cwd });
+  expect(code).toBe(2);
+  expect(stderr).toContain(`${place}: cannot be read: it is not valid UTF-8`);
+});
+
+test('a byte order mark before a profile is no fault', async () => {
+  const cwd = folderWith({ 'service.yaml': '\ufeffextends: payments-ledger\n' });
+  expect((await runInMemory(['plan', 'service.yaml'], { cwd })).code).toBe(0);
+});
+
+test.each([
+  ['a pipe that nobody writes to', 'silent', ['settings', 'silent']],
+  ['a pipe that nobody writes to', 'silent', ['plan', '--throughput', '5/s', '--from', 'silent']],
+  ['a pipe that nobody writes to', 'silent', ['observe', '--summary', 'silent']],
+  ['a pipe of events', 'silent.csv', ['observe', 'silent.csv', '--key', 'id', '--time', 'at']],
+])('%s is refused in seconds: %s %j', async (_what, pipe, argv) => {
+  const cwd = folderWith({});
+  execFileSync('mkfifo', [join(cwd, pipe)]);
+  // Adds up the pauses instead of sleeping. broken-output.built.test.ts waits in real time.
+  const wait = vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
+  onTestFinished(() => wait.mockRestore());
+  const { code, stderr } = await runInMemory(argv, { cwd });
+  expect(wait.mock.calls.reduce((sum, call) => sum + (call[3] ?? Infinity), 0)).toBeLessThan(10_000);
+  expect(code).toBe(2);
+  expect(stderr).toMatch(/silent.* pipe/);
+});
+
+test.each([['/dev/zero'], ['/dev/urandom']])(
+  '%s, which never ends, is refused wherever a file is read',
+  async (device) => {
+    for (const argv of [
+      ['plan', device],
+      ['settings', device],
+      ['observe', '--summary', device],
+      ['plan', '--preset', 'payments-ledger', '--budgets', device],
+    ]) {
+      const { code, stderr } = await runInMemory(argv);
+      expect([argv, code]).toEqual([argv, 2]);
+      expect(stderr).toContain('cannot be read: it is a device');
+    }
+  },
+);

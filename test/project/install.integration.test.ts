@@ -1,0 +1,159 @@
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { version } from '../../src/version.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'dedup-planner-install-')));
+const repository = join(scratch, 'repository');
+const tarball = join(scratch, `dedup-planner-${version}.tgz`);
+const timeout = 600_000;
+
+// npm and git export variables that point to this checkout. An installation must work without them.
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^(?:npm_config_local_prefix|NODE_PATH|GIT_(?:DIR|INDEX_FILE|WORK_TREE))$/.test(name),
+    ),
+  ),
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+  npm_config_fund: 'false',
+};
+
+function spawn(cwd: string, [program = '', ...args]: readonly string[]): SpawnSyncReturns<string> {
+  return spawnSync(program, args, { cwd, env, encoding: 'utf8', timeout });
+}
+
+function run(cwd: string, ...command: string[]): string {
+  const { status, stdout, stderr } = spawn(cwd, command);
+  expect(status, `${command.join(' ')}\n${stdout}${stderr}`).toBe(0);
+  return stdout;
+}
+
+function createProject(name: string): string {
+  const project = join(scratch, name);
+  mkdirSync(project);
+  writeFileSync(join(project, 'package.json'), '{ "private": true, "type": "module" }');
+  return project;
+}
+
+function expectWorkedExample(cwd: string, ...cli: string[]): void {
+  expect(JSON.parse(run(cwd, ...cli, 'plan', '--preset', 'payments-ledger', '--format', 'json'))).toMatchObject({
+    figures: {
+      'duplicates.total': { value: 186_400 },
+      'inbox.bytes': { value: 145_152_000_000 },
+      'position.rows': { value: 24 },
+    },
+  });
+}
+
+/** Runs the install command that the error prints, then repeats the command that failed. */
+function expectWorkingDriverAdvice(cwd: string, ...cli: string[]): void {
+  const measure = [...cli, 'measure', '--store', 'sqlite:measure.db', '--rows', '1000'];
+  const { status, stderr } = spawn(cwd, measure);
+  expect(status, stderr).toBe(3);
+  const advice = /npm install .+/.exec(stderr)?.[0] ?? '';
+  expect(advice).toContain('node-sqlite3-wasm');
+  run(cwd, 'sh', '-c', advice);
+  expect(run(cwd, ...measure)).toContain('SQLite');
+}
+
+// A copy includes uncommitted changes, and packing it does not rebuild the dist/ that other tests run.
+beforeAll(() => {
+  const files = run(root, 'git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0');
+  for (const file of files) {
+    if (file !== '' && existsSync(join(root, file))) cpSync(join(root, file), join(repository, file));
+  }
+  run(repository, 'git', 'init', '--quiet');
+  run(repository, 'git', 'add', '--all');
+  const identity = ['-c', 'user.name=test', '-c', 'user.email=test@example.com'];
+  run(repository, 'git', ...identity, 'commit', '--quiet', '--no-gpg-sign', '--message', 'Snapshot');
+  symlinkSync(join(root, 'node_modules'), join(repository, 'node_modules'));
+  run(repository, 'npm', 'pack', '--pack-destination', scratch);
+}, timeout);
+
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+describe('the tarball, installed in a project', { timeout }, () => {
+  const project = createProject('local');
+  const cli = join(project, 'node_modules/.bin/dedup-planner');
+
+  beforeAll(() => {
+    run(project, 'npm', 'install', tarball);
+  }, timeout);
+
+  it('plans the worked example', () => expectWorkedExample(project, cli));
+
+  it('includes the page, the HCL grammar and the reference cases', () => {
+    run(project, cli, 'plan', '--preset', 'payments-ledger', '--output', 'plan.html');
+    expect(readFileSync(join(project, 'plan.html'), 'utf8')).toContain('<script');
+    writeFileSync(join(project, 'main.tf'), 'resource "aws_sqs_queue" "q" {\n  visibility_timeout_seconds = 90\n}\n');
+    expect(run(project, cli, 'settings', 'main.tf', '--format', 'json')).toContain('"value": 90');
+    expect(run(project, cli, 'verify', '--format', 'json')).toContain('"schema": "dedup-planner/');
+  });
+
+  it('includes every file of the example consumer', () => {
+    const folder = 'examples/payments-ledger';
+    const shipped = readdirSync(join(project, 'node_modules/dedup-planner', folder));
+    expect(shipped).toEqual(expect.arrayContaining(['README.md', 'package.json', 'main.ts']));
+    expect(shipped.toSorted()).toEqual(run(join(repository, folder), 'git', 'ls-files').trim().split('\n').toSorted());
+  });
+
+  it('works as a typed library', () => {
+    const program = `import { check, type FigureId, loadProfile, plan } from 'dedup-planner';
+// @ts-expect-error
+const typo: FigureId = 'inbox.byte';
+const result = await check(plan(loadProfile({ preset: 'payments-ledger' })), { budgets: ['inbox.bytes < 50 GB'] });
+console.log(result.budgets[0]?.outcome);`;
+    writeFileSync(join(project, 'main.ts'), program);
+    run(project, join(root, 'node_modules/.bin/tsc'), '--strict', '--module', 'nodenext', 'main.ts');
+    expect(run(project, process.execPath, 'main.js')).toBe('broken\n');
+  });
+
+  it('compiles and runs the lookups of earlier releases', () => {
+    const program = `import { loadProfile, plan } from 'dedup-planner';
+const { figures, profile } = plan(loadProfile({ preset: 'payments-ledger' }));
+const read = <Id extends string>(id: Id) => figures.get(id)?.value;
+console.log(profile.inputs.get('source.commitInterval')?.value, read('position.rows'));
+for (const name of ['atLeastOnce', 'keyedInbox'] as const) console.log(figures.get(\`design.\${name}.bytes\`)?.value);`;
+    writeFileSync(join(project, 'released.ts'), program);
+    run(project, join(root, 'node_modules/.bin/tsc'), '--strict', '--module', 'nodenext', 'released.ts');
+    expect(run(project, process.execPath, 'released.js')).toBe('5 24\nundefined\n145152000000\n');
+  });
+
+  it('explains how to install a missing driver', () => expectWorkingDriverAdvice(project, cli));
+});
+
+it('works when installed globally', { timeout }, () => {
+  const prefix = join(scratch, 'global');
+  run(scratch, 'npm', 'install', '--global', '--prefix', prefix, tarball);
+  expectWorkedExample(scratch, join(prefix, 'bin/dedup-planner'));
+  expectWorkingDriverAdvice(scratch, join(prefix, 'bin/dedup-planner'));
+});
+
+it('works through npx', { timeout }, () => {
+  const cli = ['npx', '--yes', '--cache', join(scratch, 'cache'), '--package', tarball, 'dedup-planner'];
+  expectWorkedExample(scratch, ...cli);
+  expectWorkingDriverAdvice(scratch, ...cli);
+});
+
+it('works when installed from a git URL', { timeout }, () => {
+  const project = createProject('git');
+  run(project, 'npm', 'install', `git+${pathToFileURL(repository).href}`);
+  expectWorkedExample(project, join(project, 'node_modules/.bin/dedup-planner'));
+});

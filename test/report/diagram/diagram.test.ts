@@ -1,0 +1,99 @@
+import { describe, expect, it } from 'vitest';
+import { presetNames, profileSources } from '../../../src/files/profile-files.ts';
+import { designs } from '../../../src/model/designs/index.ts';
+import { design } from '../../../src/model/inputs/design.ts';
+import type { Plan } from '../../../src/model/results/plan.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
+import { loadProfile } from '../../../src/profile/index.ts';
+import { renderMermaid } from '../../../src/report/diagram/mermaid.ts';
+import { listSubjects } from '../../../src/report/diagram/subjects.ts';
+import { regions } from '../../../src/report/html/regions.ts';
+import { renderMarkdown } from '../../../src/report/plan/design-note.ts';
+
+function planWith(values: Record<string, string>, preset?: string): Plan {
+  const flags = Object.entries(values).map(([path, text]) => ({ flag: '--set', path, text }));
+  return plan(loadProfile({ flags, ...(preset !== undefined && { preset }) }, profileSources(process.cwd())));
+}
+
+const ledger = (values: Record<string, string> = {}): Plan => planWith(values, 'payments-ledger');
+const hopsOf = (planned: Plan): string[] => renderMarkdown(planned).match(/^ {2}\w+Hop.*/gm) ?? [];
+
+describe('the message flow', () => {
+  it('gives the duplicates of each hop and the part that removes them', () => {
+    const [publish, deliver, apply] = hopsOf(ledger());
+    expect(publish).toMatch(/86,400 msg\/day<br><i>Removed by idempotent producer.* broker$/);
+    expect(deliver).toMatch(/100,000 msg\/day<br><i>Removed by stored offsets.* consumer$/);
+    expect(apply).toContain('<b>0 msg/day');
+  });
+
+  it("shows what the user's design lets through", () => {
+    const [publish, , apply] = hopsOf(ledger({ design: 'stored-offsets-only' }));
+    expect(publish).toContain('86,400 msg/day<br><i>Not removed');
+    expect(apply).toContain('86,400 msg/day');
+  });
+
+  it('does not show an unknown rate as zero', () => {
+    const hops = hopsOf(planWith({ 'workload.throughput': '2000/s', design: 'at-least-once' }));
+    expect(hops.slice(0, 3).filter((hop) => hop.includes('<b>unknown</b>'))).toHaveLength(3);
+  });
+
+  it('credits the claims, and not a provider without idempotency keys', () => {
+    const [, deliver, outcome] = hopsOf(ledger({ 'effect.kind': 'external-call' }));
+    expect(deliver).toContain('Removed by claimed keys');
+    expect(outcome).toContain('An effect that a crash interrupts is repeated');
+  });
+
+  it.each(design.design.choices)('includes --design %s unless it is impossible', (choice) => {
+    for (const preset of ['payments-ledger', 'outbox-relay', 'sqs-fifo-to-dynamodb']) {
+      const planned = planWith({ design: choice }, preset);
+      const isDrawn = listSubjects(planned).some(({ verdict }) => verdict.name === planned.review?.name);
+      expect(isDrawn, preset).toBe(planned.review?.verdict !== 'impossible');
+    }
+  });
+
+  it('can identify every design by its name', () => {
+    const names = Object.values(designs).map(({ name }) => name);
+    expect([...new Set(names)]).toEqual(names);
+  });
+
+  it('escapes Mermaid syntax in labels', () => {
+    const chart = renderMermaid([{ id: 'broker', title: 'Broker', details: ['a"]\n`<i>|#'] }]);
+    expect(chart).toContain('broker["<b>Broker</b><br>a#34;#93; #96;#60;i#62;#124;#35;"]');
+  });
+});
+
+it('does not advertise zero missed duplicates for a design whose conditions fail', () => {
+  const [bars] = regions(ledger({ 'inbox.window': '1 d' }))['side-by-side'].text.split('<details');
+  expect(bars).not.toContain('naturally idempotent');
+  expect(bars).toMatch(/inbox table.*condition not met/);
+});
+
+it('lists each condition of the reviewed and the recommended design as one task', () => {
+  const planned = ledger({ design: 'inbox-table', 'inbox.window': '1 d' });
+  const tasks = renderMarkdown(planned).match(/^- \[.\] .*/gm) ?? [];
+  const all = [...(planned.review?.conditions ?? []), ...planned.recommendation.conditions];
+  const conditions = [...new Map(all.map(({ text, holds }) => [text, holds])).values()];
+  expect(conditions.length).toBeLessThan(all.length);
+  expect(new Set(tasks).size).toBe(conditions.length);
+  expect(tasks).toHaveLength(conditions.length);
+  expect(tasks.filter((task) => task.startsWith('- [x]'))).toHaveLength(conditions.filter(Boolean).length);
+  expect(tasks).toContainEqual(expect.stringMatching(/^- \[ \] \*\*Not met:\*\* .*1 d/));
+});
+
+it('draws the reviewed design, and lists what the recommended one does differently', () => {
+  const report = renderMarkdown(ledger({ design: 'inbox-table' }));
+  expect(report.match(/```mermaid/g)).toHaveLength(1);
+  const differences = report.split('\n```\n\n')[1]?.split('\n\n').slice(0, 2).join('\n');
+  expect(differences).toMatch(/^\*\*Recommended: stored offsets/);
+  expect(differences).toMatch(/^- \*\*Rebalance.*Removed by stored offsets\.$/m);
+  expect(differences).not.toContain('86,400');
+});
+
+it.each(presetNames())('%s has complete diagrams', (preset) => {
+  const planned = planWith({}, preset);
+  const parts = regions(planned);
+  for (const { text } of [parts.answer, parts.flow, parts['side-by-side'], parts.timeline]) {
+    expect(text).not.toMatch(/NaN|Infinity|undefined|n\/a|[{}]|throughputLow/);
+  }
+  expect(renderMarkdown(planned)).toContain('```mermaid');
+});

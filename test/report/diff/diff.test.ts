@@ -1,0 +1,80 @@
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { Chalk } from 'chalk';
+import { describe, expect, it } from 'vitest';
+import { designKey, diffPlans } from '../../../src/gate/index.ts';
+import { plan } from '../../../src/model/plan/plan.ts';
+import { renderDiffMarkdown, renderDiffText } from '../../../src/report/diff/review.ts';
+import { renderDiffJson } from '../../../src/report/diff/json.ts';
+import { diffSchema } from '../../../src/documents/diff.ts';
+import { jsonSchemaOf } from '../../../src/documents/json-schema.ts';
+import { profileWith, snapshotOf } from '../../gate/profiles.ts';
+
+const diff = (values: Readonly<Record<string, string>> = {}) =>
+  diffPlans(snapshotOf(profileWith(), 'main.yaml'), snapshotOf(profileWith(values), 'service.yaml'), (profile) =>
+    designKey(plan(profile).recommendation),
+  );
+
+const text = (values: Readonly<Record<string, string>>, width = 80): string =>
+  renderDiffText(diff(values), { width, color: new Chalk({ level: 0 }) });
+
+describe('the text of a diff', () => {
+  it('gives both sides, the change and its share', () => {
+    const printed = text({ 'inbox.window': '14 d' });
+    expect(printed).toContain('main.yaml → service.yaml');
+    expect(printed).toMatch(/inbox\.window +7 d +14 d +--set inbox\.window/);
+    expect(printed).toMatch(/inbox size +145 GB +290 GB +\+145 GB +\+100%/);
+    expect(printed).toContain('Unchanged: stored offsets');
+  });
+
+  it('says why the answer changed', () => {
+    const printed = text({ 'source.kind': 'queue' }).replaceAll(/\s+/g, ' ');
+    expect(printed).toContain('The cause is source.kind (log → queue).');
+  });
+
+  it('never prints two values that differ alike', () => {
+    const printed = text({ 'workload.throughput': '2002.5 msg/s' }, 200);
+    const [, before, after] = /mean throughput +(\S+ msg\/s) +(\S+ msg\/s)/.exec(printed) ?? [];
+    expect(before).toBeDefined();
+    expect(before).not.toBe(after);
+  });
+
+  it('leaves out a change that would take many digits to show', () => {
+    expect(text({ 'workload.throughput': '2000.000001 msg/s' }, 200)).not.toContain('mean throughput');
+  });
+
+  it('of nothing says so', () => {
+    expect(text({}).match(/No changes\./g)).toHaveLength(2);
+  });
+});
+
+describe('the Markdown of a diff', () => {
+  it('folds the figures of designs away', () => {
+    const printed = renderDiffMarkdown(diff({ 'inbox.window': '14 d' }));
+    expect(printed).toContain('| inbox size | 145 GB | 290 GB | +145 GB | +100% |');
+    expect(printed).toContain('<summary>Metrics by design</summary>');
+  });
+});
+
+describe('the JSON of a diff', () => {
+  it.each([{}, { 'inbox.window': '14 d' }, { 'source.kind': 'queue' }, { 'horizons.retryDelays': '[1 s, 2 s]' }])(
+    'of %j fits its schema',
+    (values) => {
+      const validate = new Ajv2020({ strict: true, allErrors: true, strictTypes: false }).compile(
+        jsonSchemaOf(diffSchema),
+      );
+      expect(validate(JSON.parse(renderDiffJson(diff(values), '1.2.3'))), JSON.stringify(validate.errors)).toBe(true);
+    },
+  );
+
+  it('gives the cause in a word and in a sentence', () => {
+    expect(JSON.parse(renderDiffJson(diff({ 'source.kind': 'queue' }), '1.2.3'))).toMatchObject({
+      schema: 'dedup-planner/diff/v1',
+      base: { name: 'main.yaml' },
+      recommendation: {
+        changed: true,
+        cause: { kind: 'alone', inputs: ['source.kind'] },
+        text: expect.stringContaining('The cause is source.kind'),
+      },
+    });
+  });
+});

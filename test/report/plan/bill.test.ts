@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { plainText } from '../../../src/report/content.ts';
+import { describeBill } from '../../../src/report/sections/cost.ts';
+import { flatInbox, type Given, planOn } from '../../model/cost/priced.ts';
+
+// Two db.r6g.large cost 2 × 730 × $0.225 = $328.50, and two volumes of 163 GiB cost $37.49.
+test.each<[string, Given, string]>([
+  [
+    'aws-rds',
+    flatInbox,
+    "The dedup's share of a db.r6g.large and its replica on Amazon RDS. The whole bill is $366 per month (list prices).",
+  ],
+  [
+    'aws-rds',
+    { ...flatInbox, 'cost.existing.instance': 'db.r6g.large' },
+    'What the dedup adds to your db.r6g.large on Amazon RDS. The whole bill is $366 per month',
+  ],
+  ['aws-rds', { ...flatInbox, 'cost.existing.instance': 'db.t4g.micro' }, 'where the load needs db.m6g.large.'],
+  ['aws-rds', { ...flatInbox, 'provision.shards': '4' }, 'share of 4 shards of db.r6g.large with replicas on'],
+  ['aws-rds', { 'effect.kind': 'versioned' }, 'This design stores nothing in Amazon RDS for PostgreSQL.'],
+  [
+    'aws-rds',
+    { ...flatInbox, 'workload.throughput': '900000/s', 'provision.shards': '1' },
+    'No size of aws-rds is large enough. Shorten the window',
+  ],
+  // 2,000 writes/s for 730 h at $0.625 per million.
+  ['aws-dynamodb', { ...flatInbox, 'inbox.store': 'dynamodb' }, "Transactions add $3,285 per month to the effect's"],
+  ['aws-elasticache', {}, "The dedup's share of "],
+  ['aws-elasticache-serverless', {}, 'Data stored and commands on Amazon ElastiCache Serverless (list prices, '],
+  ['gcp-memorystore', {}, 'The whole bill for capacity tier '],
+])('the bill on %s with %j fits the summary', (service, given, expected) => {
+  const text = plainText(describeBill(planOn(service, given)) ?? '');
+  expect(text).toContain(expected);
+  expect(text.length).toBeLessThanOrEqual(130);
+});
