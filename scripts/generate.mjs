@@ -19,6 +19,8 @@ if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== checksum()) {
   // The model imports the two modules that are generated from it. A copy from an older checkout may no longer load.
   writeFileSync('src/generated/formulas.ts', 'export const formulas = {};\n');
   writeFileSync('src/generated/design-choices.ts', 'export const designChoices = [];\n');
+  // The defaults of the systems are checked by the reader of profiles, which imports the systems.
+  writeFileSync('src/generated/systems.ts', 'export const systemRecords = [];\n');
   await runTypeScript('scripts/generate/model.ts');
   await runTypeScript('scripts/generate/main.ts');
   writeFileSync(stamp, checksum());

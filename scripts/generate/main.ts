@@ -3,16 +3,20 @@ import { generateHclGrammar, generatePageAsset } from './assets.ts';
 import { generateIds } from './ids.ts';
 import { generatePresets } from './presets.ts';
 import { generatePrices } from './prices.ts';
+import { generateSystems } from './systems.ts';
 import { writeModule } from './write-module.ts';
 
 writeModule('ids', generateIds());
+const systems = generateSystems();
+writeModule('systems', systems.records);
+writeModule('sources', systems.sources);
 const presets = generatePresets();
 writeModule('presets', presets.texts);
 writeModule('preset-trees', presets.trees);
 writeModule('prices', generatePrices());
 const grammar = generateHclGrammar();
 writeModule('hcl-grammar', grammar.text);
-// Last, because the page imports the presets and prices.
+// Last, because the page imports the systems, presets and prices.
 const page = await generatePageAsset();
 writeModule('page-asset', page.text);
 // The build sees these assets only as strings, but needs their sources for the license notices.

@@ -45,6 +45,7 @@ export {
   type DedupWindow,
   describeEvidence,
   type DesignId,
+  designIds,
   type Fact,
   type Grade,
   type HopCoverage,
@@ -54,6 +55,8 @@ export {
   type NativeSetting,
   type Role,
   roles,
+  systemTraits,
+  type Trait,
 } from './inputs/system.ts';
 export { fleetFigures, fleetStatuses, summedFigures } from './results/check.ts';
 export { levels } from './results/finding.ts';

@@ -1,7 +1,7 @@
 import { inputAt, type NamedSystem, type NamedSystems } from '../model/inputs.ts';
-import { findSystem, type Role } from '../systems/index.ts';
-import { findSettingNames } from '../systems/setting-names.ts';
+import { findSettingNames, findSystem, type Role } from '../systems/index.ts';
 import type { Fault } from '../errors/input-error.ts';
+import type { ValueReading } from './single-value.ts';
 import type { Statement } from './statements.ts';
 import { scalar, type Tree } from './tree.ts';
 import { inSystem } from './provenance.ts';
@@ -67,6 +67,12 @@ const treeOf = (value: string): Tree =>
       }
     : scalar(value);
 
+/** Reads a default as a record writes it. Undefined if the path is not an input. */
+export function readDefault(path: string, value: string): ValueReading | undefined {
+  const declaration = inputAt(path);
+  return declaration && readValue(path, declaration, treeOf(value));
+}
+
 function defaultsOf(
   id: string,
   role: Role,
@@ -78,11 +84,8 @@ function defaultsOf(
   for (const { path, value, fact, onlyWhen, onlyWith, unless } of system?.defaults[role] ?? []) {
     if (onlyWhen?.is.some((word) => word === named(onlyWhen.path)?.value) === false) continue;
     if (onlyWith?.some(isStated) === false || (unless !== undefined && isStated(unless))) continue;
-    const declaration = inputAt(path);
-    // The catalogue may know more of a system than a profile has keys for.
-    if (declaration === undefined) continue;
-    const reading = readValue(path, declaration, treeOf(value));
-    if (!reading.ok) throw new Error(`system ${id} fills in ${path} with "${value}": ${reading.problems[0]?.message}`);
+    const reading = readDefault(path, value);
+    if (reading?.ok !== true) throw new Error(`system ${id} fills in ${path} with "${value}", which the build rejects`);
     const source = system?.facts.find((candidate) => candidate.id === fact)?.source ?? '';
     const provenance = inSystem(id, fact, source);
     statements.set(path, {

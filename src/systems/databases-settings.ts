@@ -1,5 +1,5 @@
 import { deadWhile, plainly, type SettingDefault, type SettingsKind, words } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const postgres = (value: string): readonly SettingDefault[] => [
   { value, source: 'PostgreSQL documentation, server configuration', grade: 'memory' },

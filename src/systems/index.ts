@@ -1,123 +1,48 @@
-import { dynamodbStreams, eventbridgeClassic, eventbridgeCustomBus, kinesis, stepFunctions } from './aws-events.ts';
-import { cassandra } from './cassandra.ts';
-import { celery, celerySqs } from './celery.ts';
-import { dynamodb, dynamodbTransactionToken, mongodb, mysql, postgres, sqlite, sqlserver } from './databases.ts';
-import { kafka, kafkaConsumer, kafkaShareGroup } from './kafka.ts';
-import { kafkajs, librdkafka, springKafka } from './kafka-clients.ts';
-import { kafkaIdempotentProducer, kafkaTransactions } from './kafka-producers.ts';
-import { debezium, kafkaConnect, kafkaStreams } from './kafka-runtimes.ts';
-import { jetstream } from './nats.ts';
-import { cap, massTransit, nServiceBus, outboxRelay, saga, wolverine } from './outbox-frameworks.ts';
-import {
-  adyen,
-  check,
-  epay,
-  idempotencyKeyApi,
-  paypal,
-  ppro,
-  privy,
-  qonto,
-  square,
-  stripe,
-  stripeAsSource,
-  stripeV2,
-  truelayer,
-} from './payment-providers.ts';
-import { pubsub, pubsubExactlyOnce } from './pubsub.ts';
-import { rabbitmq, rabbitmqStream } from './rabbitmq.ts';
-import { redis, redisSet, redisSetNx, redisStreams } from './redis.ts';
-import { eventHubs, serviceBus } from './service-bus.ts';
-import { snsFifo, sqsFifo, sqsFifoHighThroughput, sqsStandard } from './sqs.ts';
-import { druid, flinkKafkaSink, spark } from './stream-processors.ts';
-import { bigquery, clickhouse, clickhouseReplacing, delta, hudi, iceberg, snowflake } from './warehouses.ts';
-import { pulsar } from './pulsar.ts';
-import { github, shopify, slack, webhook } from './webhooks.ts';
-import type { Role, System } from './system.ts';
+import { systemRecords } from '../generated/systems.ts';
+import type { NativeSetting } from '../model/inputs.ts';
+import type { Option, Role, System, SystemRecord } from './system.ts';
 
 export type * from './system.ts';
 
-/** Every system that a profile can name. A new one is a file beside this and a line here. */
-export const systems = {
-  kafka,
-  'kafka-idempotent-producer': kafkaIdempotentProducer,
-  'kafka-transactions': kafkaTransactions,
-  'kafka-streams': kafkaStreams,
-  'kafka-consumer': kafkaConsumer,
-  'kafka-share-group': kafkaShareGroup,
-  'kafka-connect': kafkaConnect,
-  debezium,
-  librdkafka,
-  kafkajs,
-  'spring-kafka': springKafka,
-  'sqs-standard': sqsStandard,
-  'sqs-fifo': sqsFifo,
-  'sqs-fifo-high-throughput': sqsFifoHighThroughput,
-  'sns-fifo': snsFifo,
-  kinesis,
-  'dynamodb-streams': dynamodbStreams,
-  'eventbridge-classic': eventbridgeClassic,
-  'eventbridge-custom-bus': eventbridgeCustomBus,
-  pubsub,
-  'pubsub-exactly-once': pubsubExactlyOnce,
-  'service-bus': serviceBus,
-  'event-hubs': eventHubs,
-  jetstream,
-  rabbitmq,
-  'rabbitmq-stream': rabbitmqStream,
-  pulsar,
-  'redis-streams': redisStreams,
-  celery,
-  'celery-sqs': celerySqs,
-  webhook,
-  github,
-  shopify,
-  slack,
-  redis,
-  'redis-set-nx': redisSetNx,
-  'redis-set': redisSet,
-  'flink-kafka-sink': flinkKafkaSink,
-  spark,
-  'outbox-relay': outboxRelay,
-  masstransit: massTransit,
-  nservicebus: nServiceBus,
-  wolverine,
-  cap,
-  saga,
-  stripe,
-  'stripe-v2': stripeV2,
-  adyen,
-  paypal,
-  square,
-  truelayer,
-  qonto,
-  ppro,
-  epay,
-  check,
-  privy,
-  'idempotency-key-api': idempotencyKeyApi,
-  'step-functions': stepFunctions,
-  'dynamodb-transaction-token': dynamodbTransactionToken,
-  dynamodb,
-  postgres,
-  mysql,
-  sqlserver,
-  sqlite,
-  mongodb,
-  cassandra,
-  snowflake,
-  bigquery,
-  iceberg,
-  delta,
-  hudi,
-  druid,
-  clickhouse,
-  'clickhouse-replacing': clickhouseReplacing,
-} satisfies Record<string, System>;
+/** The build generates the records from the files in `data`. */
+const records = new Map(systemRecords.map((record) => [record.id, record]));
 
-const byId: ReadonlyMap<string, System> = new Map(Object.entries(systems));
+function toSystem(record: SystemRecord): System {
+  const { family: _family, settingNames: _names, options: _options, asSource: _asSource, ...system } = record;
+  const facts = record.facts.flatMap(({ texts, ...evidence }) =>
+    Object.entries(texts).map(([id, text]) => ({ id, text, ...evidence })),
+  );
+  return { ...system, facts };
+}
+
+/** Every system that a profile can name, in the order of the listing. */
+export const systems: readonly System[] = systemRecords.map(toSystem);
+
+const byId = new Map(systems.map((system) => [system.id, system]));
+
+/** The facts stay whole, because one profile can use a system in several roles. */
+const sourcesById = new Map(
+  systemRecords.flatMap(({ id, asSource, defaults: { source = [] }, traits, facts }): [string, System][] => {
+    if (asSource === undefined) return [];
+    return [
+      [id, toSystem({ id, ...asSource, roles: ['source'], defaults: { source }, ...(traits && { traits }), facts })],
+    ];
+  }),
+);
 
 export const systemIds: readonly string[] = [...byId.keys()];
 
 /** With a role, the record that describes the system in that role. */
 export const findSystem = (id: string, role?: Role): System | undefined =>
-  id === stripe.id && role === 'source' ? stripeAsSource : byId.get(id);
+  (role === 'source' ? sourcesById.get(id) : undefined) ?? byId.get(id);
+
+export const findFamily = (id: string): string => records.get(id)?.family ?? id;
+
+export const findOptions = (id: string): readonly Option[] => records.get(id)?.options ?? [];
+
+/** What a system calls the inputs that advice changes, and the largest values that it accepts. */
+export function findSettingNames(id: string, role: Role): Readonly<Record<string, NativeSetting>> {
+  const all = Object.entries(records.get(id)?.settingNames ?? {});
+  // A Java producer must not lend its names to a consumer that uses another client.
+  return Object.fromEntries(all.filter(([path]) => role === 'source' || !/^(?:source|consumer)\./.test(path)));
+}

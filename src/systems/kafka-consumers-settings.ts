@@ -8,7 +8,7 @@ import {
   type SettingValue,
   words,
 } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 /** A default of the Java client. */
 export const java = (value: string): SettingDefault => ({

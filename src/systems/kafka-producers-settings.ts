@@ -1,6 +1,6 @@
 import { java, librdkafka, shared } from './kafka-consumers-settings.ts';
 import { idOf, number, plainly, type Setting, type SettingsKind, type SettingValue, words } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 /** What happens to a transactional id that does not come from one text: the host name of a container is new each time. */
 export const transactionalIdOf = (variables: readonly string[]): SettingValue | undefined => {

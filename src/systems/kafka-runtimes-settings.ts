@@ -1,6 +1,6 @@
 import { shared } from './kafka-consumers-settings.ts';
 import { number, plainly, type Setting, type SettingsKind, type SectionView, words } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const exactlyOnceSupport: Setting = {
   names: ['exactly.once.support'],

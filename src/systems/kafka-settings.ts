@@ -1,5 +1,5 @@
 import { deadBeside, number, plainly, type Setting, type SettingDefault, type SettingsKind } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const hours = (input: 'source.retention', names: readonly string[], measure: 'ms' | 'min' | 'h', before: string[]) => ({
   ...plainly(names, measure, input),

@@ -8,7 +8,7 @@ import {
   type SectionView,
   words,
 } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const byDefault = (value: string) => [{ value, source: sources.nats, grade: 'official' as const }];
 

@@ -1,5 +1,5 @@
 import { number, plainly, type SettingsKind, timeSpan } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 export const massTransitKind: SettingsKind = {
   id: 'masstransit',

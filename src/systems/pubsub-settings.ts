@@ -1,5 +1,5 @@
 import { deliveriesUnlimited, forEver, isForFailures, plainly, type SettingsKind } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const byDefault = (value: string, of?: string) => ({
   value,

@@ -1,5 +1,5 @@
 import { deadWhile, plainly, type SettingsKind } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const byDefault = (value: string) => [{ value, source: sources.pulsar, grade: 'official' as const }];
 

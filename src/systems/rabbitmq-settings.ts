@@ -10,7 +10,7 @@ import {
   type SectionView,
   words,
 } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const least = 'least' as const;
 

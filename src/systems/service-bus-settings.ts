@@ -1,5 +1,5 @@
 import { plainly, type SettingsKind, type SettingValue, timeSpan } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const byDefault = (value: string, of?: string, source = sources.serviceBusTerraform) => ({
   value,

@@ -1,3 +1,4 @@
+import { findFamily } from './index.ts';
 import { postgresKind, redisKind } from './databases-settings.ts';
 import { connectorKind, connectWorkerKind, flinkKind, kafkaStreamsKind } from './kafka-runtimes-settings.ts';
 import { springCloudStreamKind, springKafkaConsumerKind, springKafkaProducerKind } from './spring-settings.ts';
@@ -73,10 +74,10 @@ export const settingsKinds: readonly SettingsKind[] = [
   celeryKind,
 ];
 
-const familyOf = (system: string): string => (system === 'librdkafka' ? 'kafka' : (system.split('-')[0] ?? system));
-
 /** What configuration files say about a system; its clients, brokers and queues go together, each told once. */
 export function settingsOf(system: string): readonly SettingsKind[] {
-  const own = settingsKinds.filter((kind) => kind.settings.length > 0 && familyOf(kind.system) === familyOf(system));
+  const own = settingsKinds.filter(
+    (kind) => kind.settings.length > 0 && findFamily(kind.system) === findFamily(system),
+  );
   return own.filter((kind) => own.find(({ name }) => name === kind.name) === kind);
 }

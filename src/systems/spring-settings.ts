@@ -1,7 +1,7 @@
 import { consumerSettings } from './kafka-consumers-settings.ts';
 import { isTransactional, producerSettings, transactionalIdOf } from './kafka-producers-settings.ts';
 import { idOf, plainly, type Setting, type SettingsKind, type SettingValue, words } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const springNamed = (settings: readonly Setting[], renamed: Readonly<Record<string, string>>): readonly Setting[] =>
   settings.map((setting) => {

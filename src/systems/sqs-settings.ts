@@ -8,7 +8,7 @@ import {
   type SectionView,
   type SettingValue,
 } from './setting.ts';
-import { sources } from './sources.ts';
+import { sources } from '../generated/sources.ts';
 
 const byDefault = (value: string, of?: string) => ({
   value,

@@ -6,100 +6,19 @@ import type {
   DedupWindow,
   DesignId,
   Fact,
-  Grade,
   Hops,
   InputPath,
+  NativeSetting,
   Role,
+  Trait,
 } from '../model/inputs.ts';
-import { findLink } from './source-links.ts';
-
-/** The keys of a profile that a system may fill in. */
-export const defaultPaths = [
-  'producer.idempotent',
-  'producer.retryRate',
-  'producer.requestTimeout',
-  'producer.transactional',
-  'producer.transactionTimeout',
-  'producer.brokerWindow',
-  'producer.brokerCountLimit',
-  'producer.brokerWindowScope',
-  'producer.idBytes',
-  'producer.ceiling',
-  'producer.batchedCeiling',
-  'producer.byteCeiling',
-  'producer.windowSliding',
-  'source.kind',
-  'source.singleOwner',
-  'consumer.commitInterval',
-  'consumer.commitEvery',
-  'consumer.commitBy',
-  'consumer.fetch',
-  'consumer.batch',
-  'consumer.poisonBatch',
-  'consumer.assignment',
-  'consumer.receive',
-  'consumer.prefetch',
-  'consumer.leaseRenewal',
-  'consumer.renewsFrom',
-  'source.lease',
-  'source.leaseMaximum',
-  'source.leaseCheck',
-  'source.lateAcknowledgement',
-  'source.deliveries',
-  'source.retryDelays',
-  'source.order',
-  'source.pushes',
-  'source.retention',
-  'source.deadLetterAge',
-  'effect.kind',
-  'effect.transactional',
-  'effect.idempotencyKeyWindow',
-  'effect.dedupBlocks',
-  'effect.dedupTime',
-  'effect.repeatsGo',
-  'inbox.window',
-  'inbox.retention.kind',
-  'inbox.retention.interval',
-  'horizons.producerRetry',
-  'horizons.redelivery',
-  'consumer.pollInterval',
-  'consumer.retryLimit',
-  'consumer.sessionTimeout',
-  'horizons.deadLetter',
-  'horizons.replay',
-  'practices.progress',
-] as const;
-
-export type DefaultPath = (typeof defaultPaths)[number];
-
-/** Facts by id, all of one grade and one source. */
-type Texts = Readonly<Record<string, string>>;
-
-const graded = (grade: Grade, source: string, texts: Texts): readonly Fact[] => {
-  const url = findLink(source);
-  return Object.entries(texts).map(([id, text]) => ({ id, text, grade, source, ...(url !== undefined && { url }) }));
-};
-
-/** Read in the vendor's own source code or documentation. */
-export const official = (source: string, texts: Texts): readonly Fact[] => graded('official', source, texts);
-
-/** Measured by this project. */
-export const measured = (source: string, texts: Texts): readonly Fact[] => graded('measured', source, texts);
-
-/** Seen quoted by somebody else. */
-export const quoted = (source: string, texts: Texts): readonly Fact[] => graded('quoted', source, texts);
-
-/** Not checked against a public source, and shown as "unverified". */
-export const memory = (texts: Texts): readonly Fact[] => graded('memory', 'unverified', texts);
-
-/** Worked out from what is known: an assumption. */
-export const derived = (texts: Texts): readonly Fact[] => graded('derived', 'derived from related facts', texts);
+import type { SettingUnit } from './setting.ts';
 
 export type { Cost, DedupWindow, DesignId, Fact, Hops, Role } from '../model/inputs.ts';
 
 /** What a system fills in where it stands in a role and the profile does not say. */
 export interface DefaultValue {
-  readonly path: DefaultPath;
+  readonly path: InputPath;
   /** As a person would write it in a profile: `2 min`, `log`, `true`, `[0 s, 1 min]`. */
   readonly value: string;
   /** Id of the fact it follows from. */
@@ -114,7 +33,7 @@ export interface DefaultValue {
 
 /** A value whose published defaults disagree: nothing is filled in, and the profile has to state it. */
 export interface UnsettledDefault {
-  readonly path: DefaultPath;
+  readonly path: InputPath;
   readonly values: readonly string[];
   readonly fact: string;
 }
@@ -127,7 +46,7 @@ export interface Limit {
 }
 
 export interface System {
-  /** Stable, kebab-case, and the same as the key in the registry. */
+  /** Stable and in kebab-case. */
   readonly id: string;
   readonly name: string;
   /** One sentence: what it does about duplicates. */
@@ -148,5 +67,42 @@ export interface System {
   readonly heartbeatsBetweenMessages?: true;
   /** Of an effect that appends: how to write by key instead, as a sentence. */
   readonly upsert?: string;
+  /** Only the model reads them. They are in no report. */
+  readonly traits?: readonly Trait[];
   readonly facts: readonly Fact[];
+}
+
+/** Facts of one grade and one source. */
+export interface FactGroup extends Omit<Fact, 'id' | 'text'> {
+  /** By the id of the fact. */
+  readonly texts: Readonly<Record<string, string>>;
+}
+
+/** The options whose values need a conversion, which is in options.ts. */
+export const convertedOptions = [
+  'function-timeout',
+  'webhook-retries',
+  'queue-item-failures',
+  'stream-item-failures',
+] as const;
+
+export type ConvertedOption = (typeof convertedOptions)[number];
+
+export type Option =
+  ConvertedOption | { readonly names: readonly string[]; readonly measure: SettingUnit; readonly input: InputPath };
+
+/** A system as a file in `data` declares it. */
+export interface SystemRecord extends Omit<System, 'facts'> {
+  readonly facts: readonly FactGroup[];
+  /** The systems of a family list each other's settings tables. The default is the id. */
+  readonly family?: string;
+  /** The names that advice uses for inputs. `--set` accepts them too. */
+  readonly settingNames?: Readonly<Partial<Record<InputPath, NativeSetting>>>;
+  /** Other names for `--set`: they need a conversion, or advice describes them in words because clients differ. */
+  readonly options?: readonly Option[];
+  /** Replaces the description where the system is the source, if it is another product in that role. */
+  readonly asSource?: Pick<
+    System,
+    'name' | 'summary' | 'boundary' | 'hops' | 'limits' | 'costs' | 'window' | 'designs'
+  >;
 }

@@ -18,17 +18,32 @@ interface Addition {
 
 const additions: readonly Addition[] = [
   {
-    file: 'src/systems/paper-tape.ts',
-    text: `import { sqlite } from './databases.ts';
-import { plainly, type SettingsKind } from './setting.ts';
-export const paperTape = { ...sqlite, id: 'paper-tape', name: 'Paper tape', summary: 'Punched once.',
-  defaults: { effect: [{ path: 'effect.transactionTime', value: '7 ms', fact: sqlite.facts[0]?.id ?? '' }] } };
+    file: 'src/systems/data/99-paper.yaml',
+    text: `systems:
+  - id: paper-tape
+    name: Paper tape
+    summary: Punched once.
+    roles: [effect]
+    hops: { hop1: not-applicable, hop2: not-applicable, hop3: left }
+    boundary: The end of the reel.
+    defaults:
+      effect:
+        - { path: effect.transactional, value: true, fact: punch }
+        - { path: effect.transactionTime, value: 7 ms, fact: punch }
+    limits: []
+    costs: []
+    designs: [keyed-inbox, stored-position]
+    facts:
+      - memory:
+          punch: A row is punched at once, in 7 ms.`,
+    lines: [],
+  },
+  {
+    file: 'src/systems/paper-settings.ts',
+    text: `import { plainly, type SettingsKind } from './setting.ts';
 export const paperReader: SettingsKind = { id: 'paper-reader', name: 'Paper reader', system: 'paper-tape', part: 'store',
   identifyingKeys: ['holes.per.inch', 'tape.reel'], settings: [plainly('tape.reel', 'MB', 'inbox.memory')] };`,
-    lines: [
-      ['src/systems/index.ts', "  'kafka-idempotent-producer':", "  'paper-tape': paperTape,"],
-      ['src/systems/settings-registry.ts', '  postgresKind,\n  redisKind,', '  paperReader,'],
-    ],
+    lines: [['src/systems/settings-registry.ts', '  postgresKind,\n  redisKind,', '  paperReader,']],
   },
   {
     file: 'src/model/designs/paper-ledger.ts',

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import { loadProfile, readSetting } from '../../src/profile/index.ts';
+import { renderSystemsJson } from '../../src/report/reference/catalogue.ts';
 import { findSystem, systemIds, systems } from '../../src/systems/index.ts';
+import { sourcesOf } from '../profile/sources.ts';
 
 test('finds a system by its id', () => {
   expect(findSystem('sqs-fifo')?.name).toBe('Amazon SQS FIFO queue');
@@ -11,8 +14,25 @@ test('finds nothing under an unknown id, and nothing that every object inherits'
   expect(findSystem('')).toBeUndefined();
 });
 
-test('lists the ids in the order of the registry', () => {
-  expect(systemIds).toEqual(Object.keys(systems));
+test('lists the ids in the order of the files, and of the records in each', () => {
+  expect(systemIds.slice(0, 2)).toEqual(['kafka', 'kafka-idempotent-producer']);
+  expect(systemIds.at(-1)).toBe('clickhouse-replacing');
+});
+
+test('describes a system as another product where it is the source, with the facts of both', () => {
+  const api = findSystem('stripe', 'effect');
+  const webhooks = findSystem('stripe', 'source');
+  expect(api).toMatchObject({ name: 'Stripe API v1', window: { seconds: 86_400 } });
+  expect(webhooks).toMatchObject({ name: 'Stripe webhooks', roles: ['source'], facts: api?.facts });
+  expect(webhooks?.window).toBeUndefined();
+});
+
+test('traits reach the profile, and no report', () => {
+  const kafka = systems.filter(({ traits }) => traits?.includes('kafka-protocol'));
+  expect(kafka.map(({ id }) => id)).toEqual(expect.arrayContaining(['kafka', 'librdkafka', 'flink-kafka-sink']));
+  for (const system of kafka) expect(renderSystemsJson(system, '1.0.0')).not.toContain('traits');
+  const flags = ['workload.throughput=1/s', 'source.system=kafkajs'].map(readSetting);
+  expect(loadProfile({ flags }, sourcesOf({})).systems?.source?.traits).toContain('kafka-protocol');
 });
 
 test.each([

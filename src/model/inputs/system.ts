@@ -87,6 +87,14 @@ export interface NativeSetting {
   readonly inFunction?: NativeSetting;
 }
 
+/** The properties by which the model tells systems apart, so that it needs no system ids. */
+export const systemTraits = [
+  /** A Kafka broker, or a client or runtime that talks to one. */
+  'kafka-protocol',
+] as const;
+
+export type Trait = (typeof systemTraits)[number];
+
 export interface NamedSystem {
   readonly id: string;
   readonly name: string;
@@ -104,6 +112,7 @@ export interface NamedSystem {
   readonly heartbeatsBetweenMessages?: true;
   /** Of an effect that appends: how to write by key instead, as a sentence. */
   readonly upsert?: string;
+  readonly traits?: readonly Trait[];
   /** By the path of the input. */
   readonly settings?: Readonly<Record<string, NativeSetting>>;
   readonly facts: readonly Fact[];
@@ -122,14 +131,17 @@ export function describeEvidence({ grade, source }: Pick<Fact, 'grade' | 'source
 }
 
 /** The families of designs, as JSON documents name them. */
-export type DesignId =
-  | 'at-most-once'
-  | 'at-least-once'
-  | 'broker-dedup'
-  | 'idempotent-producer'
-  | 'broker-transactions'
-  | 'keyed-inbox'
-  | 'stored-position'
-  | 'external-idempotency-key'
-  | 'claim'
-  | 'natural-idempotence';
+export const designIds = [
+  'at-most-once',
+  'at-least-once',
+  'broker-dedup',
+  'idempotent-producer',
+  'broker-transactions',
+  'keyed-inbox',
+  'stored-position',
+  'external-idempotency-key',
+  'claim',
+  'natural-idempotence',
+] as const;
+
+export type DesignId = (typeof designIds)[number];

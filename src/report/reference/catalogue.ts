@@ -190,11 +190,13 @@ export function renderSystemsJson(shown: System | readonly System[], version: st
     version,
     systems:
       'id' in shown
-        ? [{ ...shown, settings: settingsDocument(shown.id) }]
+        ? [{ ...omitTraits(shown), settings: settingsDocument(shown.id) }]
         : shown.map(({ id, name, summary, roles, hops }) => ({ id, name, summary, roles, hops })),
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;
 }
+
+const omitTraits = ({ traits: _traits, ...published }: System): Omit<System, 'traits'> => published;
 
 const settingsDocument = (system: string): NonNullable<SystemsDocument['systems'][number]['settings']> =>
   settingsOf(system).map(({ id, name, settings }) => ({

@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { loadWithNativeSettings } from '../../../src/cli/profile/native-settings.ts';
 import { inputAt, type Profile } from '../../../src/model/inputs.ts';
 import { readSetting } from '../../../src/profile/index.ts';
-import { findSystem, systemIds } from '../../../src/systems/index.ts';
-import { findSettingNames } from '../../../src/systems/setting-names.ts';
+import { findSettingNames, findSystem, systemIds } from '../../../src/systems/index.ts';
 import { sourcesOf } from '../../profile/sources.ts';
 
 const load = (...settings: readonly string[]): Promise<Profile> =>

@@ -49,10 +49,10 @@ const common: readonly string[] = [
 const rank = (id: string): number => (common.includes(id) ? common.indexOf(id) : common.length);
 
 function listSystems(role: Role, fits: (id: string) => boolean = () => true): Choices {
-  const listed = Object.entries(systems)
-    .filter(([id, { roles }]) => roles.some((other) => other === role) && fits(id))
-    .toSorted(([one], [other]) => rank(one) - rank(other));
-  return Object.fromEntries(listed.map(([id, { name }]) => [id, name]));
+  const listed = systems
+    .filter(({ id, roles }) => roles.includes(role) && fits(id))
+    .toSorted((one, other) => rank(one.id) - rank(other.id));
+  return Object.fromEntries(listed.map(({ id, name }) => [id, name]));
 }
 
 type Target = 'service' | 'broker' | 'store';

@@ -1,10 +1,9 @@
 import { inputAt, type InputPath, type Role } from '../../../model/inputs.ts';
 import type { FlagValue } from '../../../profile/index.ts';
 import { systemRoles } from '../../../profile/system-names.ts';
-import { findSystem } from '../../../systems/index.ts';
+import { findSettingNames, findSystem } from '../../../systems/index.ts';
 import { listOptions } from '../../../systems/options.ts';
 import type { Setting, SettingsKind } from '../../../systems/setting.ts';
-import { findSettingNames } from '../../../systems/setting-names.ts';
 import { plain, scalar } from '../tree.ts';
 import { type Candidate, flagPlace } from './candidates.ts';
 import type { SystemInputs } from './fit.ts';

@@ -1,0 +1,170 @@
+import * as v from 'valibot';
+import { designIds, inputAt, type InputPath, roles, systemTraits } from '../../src/model/inputs.ts';
+import { readDefault } from '../../src/profile/system-defaults.ts';
+import { convertedOptions, type FactGroup, type SystemRecord } from '../../src/systems/system.ts';
+
+const text = v.pipe(v.string(), v.nonEmpty('is empty'));
+const id = v.pipe(
+  v.string(),
+  v.regex(/^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/, ({ received }) => `${received} is not in kebab-case`),
+);
+const count = v.exactOptional(v.pipe(v.number(), v.minValue(0)));
+
+const inputPath = v.custom<InputPath>(
+  (path) => typeof path === 'string' && inputAt(path) !== undefined,
+  ({ received }) => `unknown input ${received}`,
+);
+
+/** YAML reads `10` and `true` as a number and a boolean, but a record keeps a value as it is printed. */
+const scalar = v.pipe(v.union([text, v.number(), v.boolean()]), v.transform(String));
+
+const value = v.union([
+  scalar,
+  v.pipe(
+    v.array(scalar),
+    v.transform((items) => `[${items.join(', ')}]`),
+  ),
+]);
+
+/** YAML cannot splice lists, so an entry that is itself a list, usually an alias, stands for its entries. */
+function spliced<T>(entry: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T[]> {
+  const one = v.pipe(
+    entry,
+    v.transform((parsed) => [parsed]),
+  );
+  const list: v.GenericSchema<unknown, T[]> = v.pipe(
+    v.array(v.lazy((input) => (Array.isArray(input) ? list : one))),
+    v.transform((lists) => lists.flat()),
+  );
+  return list;
+}
+
+export const sourcesSchema = v.record(
+  v.pipe(v.string(), v.regex(/^[a-z][a-zA-Z0-9]*$/, 'is not in camelCase')),
+  v.pipe(
+    v.strictObject({ title: v.exactOptional(text), url: v.exactOptional(v.pipe(v.string(), v.url())) }),
+    v.transform(({ title, url }) => ({ source: title ?? url ?? '', ...(url !== undefined && { url }) })),
+    v.check(({ source }) => source !== '', 'needs a title or a url'),
+  ),
+);
+
+export type Sources = v.InferOutput<typeof sourcesSchema>;
+
+/** `shared` only holds anchors. Its entries are checked where a record uses them. */
+export const fileSchema = v.strictObject({
+  shared: v.exactOptional(v.array(v.unknown())),
+  systems: v.array(v.record(v.string(), v.unknown())),
+});
+
+type Evidence = Omit<FactGroup, 'texts'>;
+
+/** A group of facts is headed by its grade and, if it has one, the id of its source: `official awsApi`. */
+export function defineFactsSchema(sources: Sources): v.GenericSchema<unknown, FactGroup[]> {
+  const headings = new Map<string, Evidence>([
+    ['memory', { grade: 'memory', source: 'unverified' }],
+    ['derived', { grade: 'derived', source: 'derived from related facts' }],
+  ]);
+  for (const grade of ['official', 'measured', 'quoted'] as const)
+    for (const [key, source] of Object.entries(sources)) headings.set(`${grade} ${key}`, { grade, ...source });
+  const heading = v.picklist(
+    [...headings.keys()],
+    ({ received }) =>
+      `unknown grade or source ${received}. Use memory, derived, or one of official, measured and quoted with an id from sources.yaml`,
+  );
+  return v.pipe(
+    spliced(v.record(heading, v.record(id, text))),
+    v.transform((groups) =>
+      groups
+        .flatMap((group) => Object.entries(group))
+        .flatMap(([key, texts]) => {
+          const evidence = headings.get(key);
+          return evidence === undefined ? [] : [{ ...evidence, texts }];
+        }),
+    ),
+    v.check(
+      (groups) => findRepeatedFact(groups) === undefined,
+      ({ input }) => `duplicate fact id "${findRepeatedFact(input)}"`,
+    ),
+  );
+}
+
+export const listFactIds = (groups: readonly FactGroup[]): readonly string[] =>
+  groups.flatMap(({ texts }) => Object.keys(texts));
+
+const findRepeatedFact = (groups: readonly FactGroup[]): string | undefined =>
+  listFactIds(groups).find((each, index, all) => all.indexOf(each) < index);
+
+function findValueProblem(path: string, written: string): string | undefined {
+  const reading = readDefault(path, written);
+  return reading?.ok === false ? `"${written}" is not a value of ${path}: ${reading.problems[0]?.message}` : undefined;
+}
+
+const hop = v.picklist(['removed', 'removed-within-window', 'left', 'not-applicable']);
+const design = v.picklist(designIds);
+
+const window = v.strictObject({
+  kind: v.picklist(['time', 'count', 'time-and-count', 'session', 'sequence', 'none']),
+  scope: text,
+  sliding: v.boolean(),
+  onByDefault: v.boolean(),
+  seconds: count,
+  minimumSeconds: count,
+  maximumSeconds: count,
+  countLimit: count,
+  countOf: v.exactOptional(v.picklist(['id', 'batch', 'block', 'producer'])),
+});
+
+const settingFields = { name: text, unit: v.exactOptional(v.picklist(['s', 'ms'])), maximum: count };
+const settingName = v.strictObject({ ...settingFields, inFunction: v.exactOptional(v.strictObject(settingFields)) });
+
+const plainOption = v.strictObject({
+  names: v.array(text),
+  measure: v.picklist(['s', 'ms', 'count']),
+  input: inputPath,
+});
+const option = v.lazy((input) => (typeof input === 'string' ? v.picklist(convertedOptions) : plainOption));
+
+/** Everything in a record but its facts, to which the rest refers by id. */
+export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<unknown, Omit<SystemRecord, 'facts'>> {
+  const fact = v.picklist(factIds, ({ received }) => `unknown fact ${received}`);
+  const defaultValue = v.pipe(
+    v.strictObject({
+      path: inputPath,
+      value,
+      fact,
+      onlyWhen: v.exactOptional(v.strictObject({ path: inputPath, is: v.array(text) })),
+      unless: v.exactOptional(inputPath),
+      onlyWith: v.exactOptional(v.array(inputPath)),
+    }),
+    v.check(
+      (entry) => findValueProblem(entry.path, entry.value) === undefined,
+      ({ input }) => findValueProblem(input.path, input.value) ?? '',
+    ),
+  );
+  const description = {
+    name: text,
+    summary: text,
+    boundary: text,
+    hops: v.strictObject({ hop1: hop, hop2: hop, hop3: hop }),
+    limits: spliced(v.strictObject({ name: text, value: scalar, fact })),
+    costs: spliced(v.strictObject({ what: text, low: scalar, high: scalar, fact, design })),
+    window: v.exactOptional(window),
+    designs: v.array(design),
+  };
+  const commit = v.strictObject({ onRevoke: v.boolean(), fact });
+  return v.strictObject({
+    id,
+    ...description,
+    roles: v.array(v.picklist(roles)),
+    defaults: v.record(v.picklist(roles), spliced(defaultValue)),
+    unsettled: v.exactOptional(v.array(v.strictObject({ path: inputPath, values: v.array(scalar), fact }))),
+    commits: v.exactOptional(v.record(v.picklist(['timer', 'count', 'fetch', 'each']), commit)),
+    heartbeatsBetweenMessages: v.exactOptional(v.literal(true)),
+    upsert: v.exactOptional(text),
+    traits: v.exactOptional(v.array(v.picklist(systemTraits))),
+    family: v.exactOptional(id),
+    settingNames: v.exactOptional(v.record(inputPath, settingName)),
+    options: v.exactOptional(v.array(option)),
+    asSource: v.exactOptional(v.strictObject(description)),
+  });
+}

@@ -1,0 +1,118 @@
+systems:
+  - id: rabbitmq
+    name: RabbitMQ (quorum and classic queues)
+    summary: Does not deduplicate, but flags messages that may have been delivered before.
+    roles: [producer, source]
+    hops: { hop1: left, hop2: left, hop3: left }
+    boundary: Every lost publisher confirm and every requeue can cause a duplicate.
+    defaults:
+      producer:
+        - { path: producer.idempotent, value: false, fact: lost-confirm }
+      source:
+        - { path: source.kind, value: queue, fact: redelivered-flag }
+        - { path: source.singleOwner, value: false, fact: competing-consumers }
+        - { path: source.lease, value: 30 min, fact: consumer-timeout }
+        - { path: source.leaseCheck, value: 1 min, fact: consumer-timeout }
+        - { path: source.lateAcknowledgement, value: refused, fact: consumer-timeout-scope }
+        - path: source.deliveries
+          value: 21
+          fact: deliveries-counted
+          onlyWhen: { path: source.queueType, is: [quorum] }
+        - { path: consumer.prefetch, value: 0 msg, fact: no-prefetch-limit }
+        - { path: consumer.receive, value: refill, fact: no-prefetch-limit }
+    limits:
+      - { name: 'deliveries, quorum queue', value: 20, fact: delivery-limit }
+      - { name: lease, value: 30 min, fact: consumer-timeout }
+      - { name: minimum consumer timeout, value: 1 min, fact: consumer-timeout }
+      - { name: consumer disconnected timeout, value: 60 s, fact: disconnected-timeout }
+    costs: []
+    window: { kind: none, scope: queue, sliding: false, onByDefault: false }
+    designs: [at-most-once, at-least-once, keyed-inbox]
+    settingNames:
+      source.lease: { name: consumer_timeout, unit: ms }
+      consumer.heartbeat: { name: heartbeat, unit: s, maximum: 65535 }
+      source.deliveries: { name: the delivery limit of a quorum queue }
+      consumer.prefetch: { name: the prefetch count (basic.qos) }
+    options:
+      - { names: [prefetch_count, basic.qos], measure: count, input: consumer.prefetch }
+      - { names: [heartbeat], measure: s, input: consumer.heartbeat }
+    facts:
+      - official rabbitmq:
+          redelivered-flag: >-
+            redelivered=false guarantees a first delivery, and true means a possible redelivery. The flag does not
+            detect publisher retries.
+          lost-confirm: Retrying after a lost publisher confirm creates a second message.
+          confirm-latency: Confirms can take a few hundred milliseconds under load.
+          delivery-limit: >-
+            Since 4.0, the default delivery limit of a quorum queue is 20, after which a message is dropped or
+            dead-lettered. There was no limit in 3.13, and -1 disables it.
+          delivery-count: >-
+            Since 4.3, nacks, releases, timeouts and network partitions do not count towards the limit, so redelivery
+            can loop indefinitely.
+          consumer-timeout: >-
+            consumer_timeout defaults to 30 minutes and is checked every minute. Values below 1 minute are unsupported,
+            and below 5 minutes not recommended.
+          consumer-timeout-scope: >-
+            Since 4.3, the timeout applies only to quorum and JMS queues and cancels the consumer. Earlier versions
+            close the channel and requeue its messages.
+          no-prefetch-limit: >-
+            Without basic.qos, prefetch is unlimited. With it, the broker sends one more message per acknowledgement.
+          disconnected-timeout: consumer_disconnected_timeout is 60000 ms (4.3).
+          dead-letter-strategy: >-
+            Dead-lettering is at-most-once unless set to at-least-once together with overflow=reject-publish.
+      - official rabbitmqClassicQueues:
+          queue-type: >-
+            Queues are classic unless another default type is configured. A classic queue has no delivery limit.
+      - official rabbitmqConfirms:
+          quorum-prefetch: A quorum queue caps an unlimited prefetch at 2,000 messages.
+      - official rabbitmqSingleActive:
+          competing-consumers: Consumers of a queue compete for its messages, unless single active consumer is set.
+      - memory:
+          no-built-in-dedup: >-
+            There is no deduplication built in; a community plugin, rabbitmq-message-deduplication, adds one.
+          auto-acknowledgement: Automatic acknowledgement is at-most-once.
+      - measured rabbitmqBlocked:
+          heartbeat: >-
+            A connection is closed two to three heartbeat timeouts after its last frame, and its unacknowledged messages
+            are redelivered.
+      - measured rabbitmqDrill:
+          deliveries-counted: A delivery limit of n allows n + 1 deliveries, so the default of 20 (since 4.0) allows 21.
+
+  - id: rabbitmq-stream
+    name: RabbitMQ streams with a named producer
+    summary: Deduplicates by the highest publishing id per named producer, with no time limit.
+    roles: [producer, source]
+    hops: { hop1: removed-within-window, hop2: left, hop3: left }
+    boundary: Covers one stream and up to 255 producer names, with one active producer per name.
+    defaults:
+      producer:
+        - { path: producer.brokerWindowScope, value: producer name, fact: highest-id }
+      source:
+        - { path: source.kind, value: log, fact: offset-tracking }
+    limits:
+      - { name: producer names, value: 255, fact: producer-names }
+    costs: []
+    window:
+      kind: sequence
+      scope: producer name
+      sliding: true
+      onByDefault: false
+      countLimit: 255
+      countOf: producer
+    designs: [broker-dedup, at-least-once, stored-position, keyed-inbox]
+    family: rabbitmq
+    facts:
+      - official rabbitmq:
+          highest-id: The broker tracks the highest publishing id per producer name, with no time limit.
+          out-of-order-loss: >-
+            A message at or below the highest id is confirmed and dropped even if it is new, so publishing out of order
+            loses messages.
+          off-by-default: Producers are unnamed by default. Only one producer at a time may use a name.
+          read-process-write: >-
+            Using the source offset as the publishing id makes a one-to-one stream transformation effectively
+            exactly-once.
+          offset-tracking: Consumers track offsets and read at least once. There is no delivery count.
+      - official osiris:
+          producer-names: A stream tracks 255 producer names, and discards the dedup state of the oldest beyond that.
+      - derived:
+          gone-with-retention: Publishing ids are stored in the stream and expire with its retention.

@@ -1,0 +1,71 @@
+shared:
+  # What is the same on every broker of Celery.
+  - &celery-defaults
+    - { path: source.kind, value: queue, fact: redelivery }
+    - { path: source.singleOwner, value: false, fact: redelivery }
+    - { path: practices.progress, value: after-effect, fact: assumed-late }
+    - { path: consumer.retryLimit, value: 0, fact: failed-task }
+  - &celery-facts
+    - official celery:
+        redelivery: A task that is not acknowledged within visibility_timeout is delivered to another worker.
+        early-acknowledgement: A task is acknowledged just before it runs, unless task_acks_late is set.
+        failed-task: A task that raises an error or is terminated is acknowledged, even with task_acks_late.
+        prefetch: A worker reserves worker_prefetch_multiplier = 4 tasks for each of its processes.
+    - derived:
+        assumed-late: >-
+          The plan assumes task_acks_late. Without it, a crash loses the running task instead of repeating it.
+        no-renewal: The documented remedy for long tasks is a longer timeout, so the plan assumes no renewal.
+  - &celery
+    roles: [source]
+    hops: { hop1: left, hop2: left, hop3: left }
+    boundary: The timeout spans the countdown or ETA, the wait in the worker and, with task_acks_late, the task itself.
+    defaults:
+      source: *celery-defaults
+    limits: []
+    costs: []
+    window: { kind: none, scope: queue, sliding: false, onByDefault: false }
+    designs: [at-most-once, at-least-once, keyed-inbox]
+
+systems:
+  - id: celery
+    name: Celery on Redis, with late acknowledgement
+    summary: Starts an unacknowledged task again every hour.
+    <<: *celery
+    defaults:
+      source:
+        - *celery-defaults
+        - { path: source.lease, value: 1 h, fact: visibility-timeout }
+        - { path: source.lateAcknowledgement, value: counts, fact: late-acknowledgement }
+    settingNames:
+      source.lease: { name: visibility_timeout, unit: s }
+      consumer.timeLimit: { name: task_time_limit, unit: s }
+      consumer.prefetch: { name: worker_prefetch_multiplier × worker_concurrency }
+    facts:
+      - official celery:
+          visibility-timeout: On Redis, visibility_timeout defaults to 1 hour.
+      - derived:
+          late-acknowledgement: The plan assumes that redeliveries end when the first run finishes.
+      - *celery-facts
+
+  - id: celery-sqs
+    name: Celery on Amazon SQS, with late acknowledgement
+    summary: Starts an unacknowledged task again every 30 minutes.
+    <<: *celery
+    defaults:
+      source:
+        - *celery-defaults
+        - { path: source.lease, value: 30 min, fact: visibility-timeout }
+        - { path: source.leaseMaximum, value: 12 h, fact: visibility-timeout }
+        - { path: source.lateAcknowledgement, value: until-redelivered, fact: as-sqs }
+        - { path: source.retention, value: 4 d, fact: as-sqs }
+    family: celery
+    settingNames:
+      source.lease: { name: visibility_timeout, unit: s, maximum: 43200 }
+      consumer.timeLimit: { name: task_time_limit, unit: s }
+      consumer.prefetch: { name: worker_prefetch_multiplier × worker_concurrency }
+    facts:
+      - official celery:
+          visibility-timeout: On SQS, visibility_timeout defaults to 30 minutes and is at most 12 hours.
+      - derived:
+          as-sqs: The plan assumes a standard queue that Celery created, with the default retention of SQS.
+      - *celery-facts

@@ -1,0 +1,119 @@
+shared:
+  # A sender is a queue whose acknowledgement is the HTTP response. Stripe is listed with its API.
+  - &sender-defaults
+    - { path: source.kind, value: queue, fact: as-queue }
+    - { path: source.pushes, value: true, fact: as-queue }
+    - { path: source.order, value: none, fact: as-queue }
+    - { path: source.lateAcknowledgement, value: refused, fact: as-queue }
+    - { path: producer.retryRate, value: 0%, fact: as-queue }
+    - { path: horizons.deadLetter, value: none, fact: as-queue }
+  - &sender-facts
+    - derived:
+        as-queue: >-
+          The sender is modelled as an unordered queue that needs a 2xx response in time. It has no producer client or
+          dead-letter queue.
+  - &sender
+    roles: [source]
+    hops: { hop1: left, hop2: left, hop3: left }
+    defaults:
+      source: *sender-defaults
+    costs: []
+    designs: [at-least-once, keyed-inbox]
+    # The sender decides how long it waits.
+    settingNames:
+      source.lease: { name: the sender's response timeout, maximum: 0 }
+    options:
+      - { names: [timeout], measure: s, input: source.lease }
+      - webhook-retries
+
+systems:
+  - id: webhook
+    name: Webhooks (from any sender)
+    summary: Retries a request that fails or times out, often for days.
+    boundary: >-
+      Duplicates can arrive throughout the retry schedule and from manual redeliveries. See also the presets
+      small-webhooks and webhook-ledger.
+    limits: []
+    <<: *sender
+    defaults:
+      source:
+        - *sender-defaults
+        - { path: source.lease, value: 15 s, fact: schedule }
+        - { path: source.deliveries, value: 10, fact: schedule }
+        - { path: source.retryDelays, value: [5 s, 5 min, 30 min, 2 h, 5 h, 10 h, 14 h, 20 h, 24 h], fact: schedule }
+    facts:
+      - derived:
+          schedule: >-
+            Senders differ. The plan assumes the example schedule of the Standard Webhooks specification, and the low
+            end of its 15 to 30 s timeout.
+      - *sender-facts
+
+  - id: github
+    name: GitHub webhooks
+    summary: Waits 10 seconds for a response, and does not retry a failed delivery.
+    boundary: Duplicates come from manual or scripted redeliveries, for up to three days.
+    limits: []
+    <<: *sender
+    defaults:
+      source:
+        - *sender-defaults
+        - { path: source.lease, value: 10 s, fact: timeout }
+        - { path: source.deliveries, value: 1, fact: no-retries }
+        - { path: horizons.replay, value: 3 d, fact: redelivery }
+    facts:
+      - official github:
+          timeout: A delivery fails without a 2xx response within 10 s (30 s on Enterprise Server).
+          no-retries: Failed deliveries are not retried automatically.
+          redelivery: A delivery can be repeated on request for 3 days (7 on Enterprise Server).
+          missed-events: GitHub's REST API lists failed deliveries, and redelivers them for 3 days.
+          event-id: A redelivery has the same X-GitHub-Delivery header.
+      - *sender-facts
+
+  - id: shopify
+    name: Shopify webhooks
+    summary: Waits 5 seconds for a response, and retries eight times in four hours.
+    boundary: Duplicates can arrive for four hours. Each subscription to a topic gets its own delivery.
+    limits: []
+    <<: *sender
+    defaults:
+      source:
+        - *sender-defaults
+        - { path: source.lease, value: 5 s, fact: timeout }
+        - { path: source.deliveries, value: 9, fact: retries }
+        - path: source.retryDelays
+          value: [75 s, 2 min, 4 min, 8 min, 15 min, 30 min, 60 min, 119 min]
+          fact: schedule
+    facts:
+      - official shopifyRetries:
+          retries: A failed delivery is retried 8 times over 4 hours, with exponential backoff.
+      - official shopifyDeliveries:
+          event-id: Deduplicate deliveries by the X-Shopify-Webhook-Id header.
+      - quoted shopifyWebhooks:
+          timeout: The connection times out after 1 s, and the whole request after 5 s.
+          missed-events: >-
+            Shopify also deletes a failing subscription that was made with the Admin API, so create it again.
+      - derived:
+          schedule: >-
+            The intervals are not published. The plan assumes that they about double, and end after exactly 4 hours.
+      - *sender-facts
+
+  - id: slack
+    name: Slack Events API
+    summary: Waits 3 seconds for a response, and retries at once, after 1 minute and after 5 minutes.
+    boundary: Duplicates can arrive for about six minutes, or for 24 hours with Delayed Events.
+    limits: []
+    <<: *sender
+    defaults:
+      source:
+        - *sender-defaults
+        - { path: source.lease, value: 3 s, fact: timeout }
+        - { path: source.deliveries, value: 4, fact: retries }
+        - { path: source.retryDelays, value: [0 s, 1 min, 5 min], fact: retries }
+    facts:
+      - quoted slack:
+          timeout: A delivery fails without a 2xx response within 3 s.
+          retries: 'It is retried three times: almost at once, after 1 minute and after 5 minutes.'
+          missed-events: "Slack's Delayed Events option adds hourly retries for 24 hours (horizons.redelivery: 24 h)."
+          delayed-events: Without Delayed Events, an event can still be up to 2 hours late.
+          event-id: The event_id field identifies an event, and the x-slack-retry-num header marks a retry.
+      - *sender-facts

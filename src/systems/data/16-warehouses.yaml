@@ -1,0 +1,246 @@
+systems:
+  - id: snowflake
+    name: Snowflake with MERGE
+    summary: Makes writes idempotent with MERGE on a key, but does not enforce unique keys.
+    roles: [effect]
+    hops: { hop1: not-applicable, hop2: not-applicable, hop3: left }
+    boundary: Requires one MERGE at a time on deduplicated input. Concurrent sessions can both insert the same new key.
+    upsert: Load into a staging table, keep one row per key, and run one MERGE at a time.
+    defaults:
+      effect:
+        - { path: effect.kind, value: append, fact: loads-append }
+        - { path: effect.transactional, value: false, fact: no-inbox-by-key }
+    limits:
+      - { name: window of COPY load metadata, value: 64 d, fact: load-metadata }
+      - { name: window of Snowpipe load metadata, value: 14 d, fact: load-metadata }
+      - { name: window of COPY_HISTORY, value: 14 d, fact: copy-history }
+    costs: []
+    window: { kind: time, scope: loaded file, sliding: false, onByDefault: true, seconds: 5529600 }
+    designs: [natural-idempotence, stored-position, at-least-once]
+    facts:
+      - official snowflake:
+          copy-history: The function COPY_HISTORY looks back 14 days.
+      - quoted snowflakeMerge:
+          nondeterministic-merge: >-
+            Multiple source rows for one target row raise an error. With ERROR_ON_NONDETERMINISTIC_MERGE=false, an
+            arbitrary row is used instead.
+      - memory:
+          unenforced-key: PRIMARY KEY and UNIQUE constraints are not enforced.
+          load-metadata: >-
+            COPY tracks loaded files for 64 days, and Snowpipe for 14 days. Reloading a file after that can create
+            duplicates.
+          merge-cost: >-
+            MERGE scans and rewrites target partitions. A time predicate limits the scan, and also limits the dedup
+            window.
+      - derived:
+          loads-append: COPY, Snowpipe and INSERT append, so a message that is loaded twice leaves two rows.
+          merge-assigns: A MERGE that sets columns by business key is idempotent.
+          no-inbox-by-key: Without an enforced unique key, an inbox table cannot reject duplicates.
+          deduplicate-input: Before merging, reduce the input to one row per key with ROW_NUMBER().
+
+  - id: bigquery
+    name: BigQuery with MERGE or the Storage Write API
+    summary: Appends exactly once with a committed stream and offsets. Other write paths need MERGE to deduplicate.
+    roles: [effect]
+    hops: { hop1: not-applicable, hop2: not-applicable, hop3: removed-within-window }
+    boundary: Covers the offsets of one write stream. The default stream and legacy inserts can write duplicates.
+    upsert: Run one MERGE at a time from a staging table, or stream upserts to a table with a primary key.
+    defaults:
+      effect:
+        - { path: effect.kind, value: append, fact: loads-append }
+        - { path: effect.transactional, value: false, fact: no-inbox-by-key }
+    limits:
+      - { name: window of a legacy insert id, value: 1 min, fact: insert-id }
+    costs: []
+    window: { kind: sequence, scope: write stream, sliding: false, onByDefault: false }
+    designs: [natural-idempotence, stored-position, at-least-once]
+    facts:
+      - official bigquery:
+          default-stream: The default stream is at-least-once.
+          committed-stream: A committed stream accepts each offset once.
+      - memory:
+          insert-id: The legacy API deduplicates by insertId for about a minute, on a best-effort basis.
+          merge-error: MERGE fails if two source rows match the same target row.
+          unenforced-key: Primary keys are not enforced; two sessions can both insert a missing key.
+      - derived:
+          loads-append: Streams and load jobs append, so a message that is written twice leaves two rows.
+          merge-assigns: A MERGE that sets columns by business key is idempotent.
+          no-inbox-by-key: Without an enforced unique key, an inbox table cannot reject duplicates.
+
+  - id: iceberg
+    name: Apache Iceberg commits
+    summary: Commits a batch of files as one snapshot, in which the Flink sink records its last checkpoint.
+    roles: [effect]
+    hops: { hop1: not-applicable, hop2: not-applicable, hop3: removed-within-window }
+    boundary: Deduplicates commits, not records. Duplicates within a batch or from a new job id are written.
+    upsert: Use MERGE INTO, or the upsert mode of the Flink sink.
+    defaults:
+      effect:
+        - { path: effect.kind, value: append, fact: commit-not-record }
+        - { path: effect.transactional, value: false, fact: commit-not-record }
+    limits:
+      - { name: window of snapshots, value: 5 d, fact: snapshot-expiry }
+      - { name: commit retries, value: 4, fact: commit-retries }
+      - { name: commit retry time, value: 30 min, fact: commit-retries }
+      - { name: 'commit interval, Kafka Connect', value: 5 min, fact: connect-sink }
+    costs: []
+    window: { kind: time, scope: table and job id, sliding: false, onByDefault: true, seconds: 432000 }
+    designs: [natural-idempotence, at-least-once]
+    facts:
+      - official iceberg:
+          atomic-snapshot: Snapshots are committed atomically.
+          commit-retries: A commit is retried 4 times, with a backoff of 100 ms to 1 min and a total timeout of 30 min.
+          snapshot-expiry: Snapshots expire after history.expire.max-snapshot-age-ms = 432000000, 5 days.
+          flink-checkpoint: >-
+            The Flink sink writes job id and last committed checkpoint into the snapshot summary and reads them on
+            recovery.
+          connect-sink: >-
+            The Kafka Connect sink commits every 300000 ms and uses the group metadata of Kafka 2.5 and later.
+      - derived:
+          commit-not-record: >-
+            Iceberg tracks commits and does not enforce record keys, so an inbox table cannot reject duplicates.
+          expired-history: After the snapshots have expired, or under a new job id, the last checkpoint is not found.
+
+  - id: delta
+    name: Delta Lake writes
+    summary: Skips a write unless its version is higher than the last one recorded for its application id.
+    roles: [effect]
+    hops: { hop1: not-applicable, hop2: not-applicable, hop3: removed }
+    boundary: Deduplicates batches per application id, not records, until any transaction retention period ends.
+    upsert: Use MERGE INTO, with one source row per key.
+    defaults:
+      effect:
+        - { path: effect.kind, value: append, fact: batch-not-record }
+        - { path: effect.transactional, value: false, fact: batch-not-record }
+    limits: []
+    costs: []
+    window: { kind: sequence, scope: application id, sliding: true, onByDefault: false }
+    designs: [natural-idempotence, stored-position, at-least-once]
+    facts:
+      - official delta:
+          transaction-version: Writes with txnAppId and an increasing txnVersion are idempotent.
+          kept-for-ever: >-
+            Versions are retained indefinitely unless delta.setTransactionRetentionDuration limits the window.
+          new-query-trap: >-
+            A new query restarts at version zero, so its writes are skipped if it reuses an application id.
+      - derived:
+          batch-not-record: A version identifies a batch, so duplicates within the batch are written.
+
+  - id: hudi
+    name: Apache Hudi
+    summary: Replaces a row with the same record key when it upserts, and appends when it inserts.
+    roles: [effect]
+    hops: { hop1: not-applicable, hop2: not-applicable, hop3: left }
+    boundary: Upserts by record key are idempotent; insert and bulk_insert are not.
+    defaults:
+      effect:
+        - { path: effect.kind, value: absolute, fact: upsert-assigns }
+        - { path: effect.transactional, value: false, fact: upsert-assigns }
+    limits: []
+    costs: []
+    designs: [natural-idempotence, at-least-once]
+    facts:
+      - memory:
+          upsert: An upsert matches on the record key, and the precombine field selects the version to keep.
+          insert: insert and bulk_insert do not deduplicate by default.
+      - derived:
+          upsert-assigns: An upsert by key is idempotent and needs no inbox table.
+
+  - id: druid
+    name: Apache Druid, Kafka ingestion
+    summary: Stores Kafka offsets with its segments, so each record is ingested once. Producer-side duplicates remain.
+    roles: [effect]
+    hops: { hop1: left, hop2: removed, hop3: left }
+    boundary: >-
+      Covers ingestion only. A record published twice counts twice, and a supervisor reset rereads or skips records.
+    defaults:
+      effect:
+        - { path: effect.kind, value: append, fact: no-record-dedup }
+        - { path: effect.transactional, value: false, fact: own-ingestion }
+    limits: []
+    costs: []
+    designs: [stored-position, at-least-once]
+    facts:
+      - official druid:
+          offsets-with-segments: The supervisor keeps the offsets, and ingestion is exactly-once.
+          isolation-default: Its consumer reads with isolation.level=read_committed.
+          start-latest: 'useEarliestOffset=false: a new supervisor starts at the end.'
+          no-record-dedup: Identical records are not deduplicated.
+          reset-trap: A supervisor reset rereads or skips records.
+      - memory:
+          one-transaction: Segments and offsets are published in one transaction of the metadata database.
+      - derived:
+          own-ingestion: The transaction is internal to Druid, so a consumer cannot add a dedup key to it.
+
+  - id: clickhouse
+    name: ClickHouse replicated tables
+    summary: Drops an insert if its block matches one of the last 10,000 blocks within the last hour.
+    roles: [effect]
+    hops: { hop1: not-applicable, hop2: not-applicable, hop3: removed-within-window }
+    boundary: >-
+      Covers identical blocks only. It does not cover different batch boundaries or, by default, non-replicated tables.
+    upsert: Use a ReplacingMergeTree that is sorted by the key, and query it with FINAL.
+    defaults:
+      effect:
+        - { path: effect.kind, value: append, fact: block-not-row }
+        - { path: effect.transactional, value: false, fact: block-not-row }
+        - { path: effect.dedupBlocks, value: 10000, fact: window-count }
+        - { path: effect.dedupTime, value: 1 h, fact: window-time }
+    limits:
+      - { name: window, value: 1 h, fact: window-time }
+      - { name: window in earlier versions, value: 7 d, fact: window-time }
+      - { name: count limit, value: 10000, fact: window-count }
+      - { name: 'count limit, table without replication', value: 0, fact: not-replicated }
+    costs: []
+    window:
+      kind: time-and-count
+      scope: table
+      sliding: false
+      onByDefault: true
+      seconds: 3600
+      countLimit: 10000
+      countOf: block
+    designs: [natural-idempotence, at-least-once]
+    facts:
+      - official clickhouse:
+          window-count: replicated_deduplication_window defaults to 10000 blocks (100, then 1000, in earlier versions).
+          window-time: >-
+            replicated_deduplication_window_seconds defaults to 3600 (7 days in earlier versions), measured from the
+            newest block.
+          not-replicated: non_replicated_deduplication_window defaults to 0, which disables deduplication.
+          keeper: The hashes are kept in Keeper.
+          all-inserts: From 26.2 deduplicate_insert covers all inserts, asynchronous ones and dependent views included.
+          whole-block-hash: >-
+            Since mid-2026, one hash covers the whole insert and depends on row order. Earlier versions hash one block
+            per affected partition.
+          explicit-token: insert_deduplication_token sets the key explicitly.
+      - derived:
+          identical-retry: >-
+            A retry is detected only if its block is identical and arrives within 10,000 inserts and one hour.
+          block-not-row: Deduplication works on blocks, not rows, so individual messages are modelled as appends.
+
+  - id: clickhouse-replacing
+    name: ClickHouse ReplacingMergeTree
+    summary: Keeps one row per sorting key, but only after background merges.
+    roles: [effect]
+    hops: { hop1: not-applicable, hop2: not-applicable, hop3: left }
+    boundary: Merges run at unspecified times and never span partitions. Until then, queries must deduplicate.
+    defaults:
+      effect:
+        - { path: effect.kind, value: absolute, fact: replaced-by-key }
+        - { path: effect.transactional, value: false, fact: no-inbox-by-key }
+        - { path: effect.repeatsGo, value: at-merge, fact: at-merge }
+    limits: []
+    costs: []
+    designs: [natural-idempotence, at-least-once]
+    facts:
+      - official clickhouseEngines:
+          at-merge: >-
+            Rows with the same sorting key are replaced during background merges, at unspecified times. Some duplicates
+            may remain.
+          final: A query with FINAL merges while it reads.
+      - memory:
+          one-partition: Parts in different partitions never merge, so a key can remain in both.
+      - derived:
+          replaced-by-key: A later row replaces an earlier one, so duplicates do not affect queries that use FINAL.
+          no-inbox-by-key: Inserts never fail on a duplicate key, so an inbox table cannot reject duplicates.

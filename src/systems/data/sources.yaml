@@ -1,0 +1,271 @@
+# The sources that facts cite. A title includes the date of the version consulted. Without a title, the URL is shown.
+#
+# The numbered files in this folder hold the systems, in the order of the listing. Their fields are those of
+# SystemRecord in ../system.ts. Each group of facts is headed by its grade:
+#   official ID  read in the vendor's own source code or documentation
+#   measured ID  measured by this project
+#   quoted ID    quoted by somebody else
+#   memory       not checked against a public source, and shown as "unverified"
+#   derived      worked out from other facts, and shown as an assumption
+
+adyen:
+  title: Adyen API documentation, as quoted in public repositories
+awsApi:
+  title: AWS API reference, as published in botocore (2026-08-07)
+  url: https://github.com/boto/botocore/tree/HEAD/botocore/data
+bigquery:
+  title: Google Cloud documentation, BigQuery Storage Write API (excerpt)
+cap:
+  title: dotnetcore CAP documentation and source (2026-07-01)
+  url: https://github.com/dotnetcore/CAP/blob/HEAD/src/DotNetCore.CAP/CAP.Options.cs
+cassandraBatch:
+  url: https://docs.datastax.com/en/cql-oss/3.3/cql/cql_reference/cqlBatch.html
+celery:
+  title: Celery documentation, brokers and configuration
+  url: https://github.com/celery/celery/tree/HEAD/docs
+check:
+  title: Check API documentation (excerpt)
+  url: https://docs.checkhq.com/docs/idempotent-requests
+clickhouse:
+  title: ClickHouse, MergeTreeSettings and pull requests 57335 to 115575 (2023-11 to 2026-08)
+  url: https://github.com/ClickHouse/ClickHouse/blob/HEAD/src/Storages/MergeTree/MergeTreeSettings.cpp
+clickhouseEngines:
+  title: ClickHouse documentation, table engines, ReplacingMergeTree (2026)
+conduktor:
+  title: Conduktor blog, benchmark method not published
+confluentJavascript:
+  title: confluent-kafka-javascript, MIGRATION.md (2026-07-20)
+  url: https://github.com/confluentinc/confluent-kafka-javascript/blob/HEAD/MIGRATION.md
+debezium:
+  title: Debezium documentation, exactly-once and outbox event router (2026-08-22)
+  url: https://github.com/debezium/debezium/blob/HEAD/documentation/modules/ROOT/pages/configuration/eos.adoc
+delta:
+  title: Delta Lake documentation (2026-08-22)
+druid:
+  title: Apache Druid documentation, Kafka ingestion
+  url: https://github.com/apache/druid/blob/HEAD/docs/ingestion/kafka-ingestion.md
+dynamodbStreams:
+  title: AWS documentation, DynamoDB Streams and Lambda, as copied in public repositories
+epay:
+  title: ePay API documentation (excerpt)
+eventBridge:
+  title: Amazon EventBridge user guide, retry policy and custom event buses (2026)
+eventHubs:
+  title: Azure Event Hubs documentation (2017)
+eventHubsFeatures:
+  title: Azure Event Hubs features overview, as quoted in public repositories
+eventHubsKafka:
+  title: Azure Event Hubs, Apache Kafka client configurations (2025-12-17)
+  url: https://github.com/MicrosoftDocs/azure-docs/blob/HEAD/articles/event-hubs/apache-kafka-configurations.md
+eventHubsTransactions:
+  url: https://learn.microsoft.com/azure/event-hubs/apache-kafka-transactions
+flink:
+  title: Apache Flink generated configuration reference (1.x)
+flinkKafka:
+  title: Apache Flink Kafka connector (2026-06-29)
+  url: https://github.com/apache/flink-connector-kafka/blob/HEAD/docs/content/docs/connectors/datastream/kafka.md
+github:
+  title: GitHub documentation, webhooks
+  url: https://docs.github.com/en/webhooks
+iceberg:
+  title: Apache Iceberg documentation and source (2026-08-21)
+  url: https://github.com/apache/iceberg/blob/HEAD/docs/docs/configuration.md
+ietf:
+  title: IETF draft-ietf-httpapi-idempotency-key-header-07 (2025-10-15)
+  url: https://github.com/ietf-wg-httpapi/idempotency/blob/HEAD/draft-ietf-httpapi-idempotency-key-header.md
+kafka:
+  title: Apache Kafka source and documentation, branches 4.0 to 4.4 (2026-08-22)
+  url: https://github.com/apache/kafka
+kafkaHistory:
+  title: Apache Kafka source, tags 3.0.0 to 3.9.0 (2024-10-25)
+  url: https://github.com/apache/kafka
+kafkajs:
+  title: kafkajs documentation and source (2024-05-16)
+  url: https://github.com/tulios/kafkajs/tree/HEAD/docs
+kafkaRebalance:
+  title: Apache Kafka source, ConsumerCoordinator, and KIP-726 on the default assignors
+  url: https://github.com/apache/kafka/blob/HEAD/clients/src/main/java/org/apache/kafka/clients/consumer/internals/ConsumerCoordinator.java
+kafkaStreamsUpgrade:
+  title: Kafka Streams 4.0 upgrade guide
+  url: https://kafka.apache.org/40/streams/upgrade-guide
+kafkaTransactionsArticle:
+  title: Confluent, "Transactions in Apache Kafka", as quoted in public repositories
+kcl:
+  title: Amazon Kinesis Client Library source and changelog (2026-07-21)
+  url: https://github.com/awslabs/amazon-kinesis-client/blob/HEAD/CHANGELOG.md
+lambdaGuide:
+  title: AWS Lambda developer guide, SQS as an event source, as quoted in public repositories
+lambdaStreams:
+  title: AWS Lambda developer guide, parameters of DynamoDB event source mappings
+  url: https://docs.aws.amazon.com/lambda/latest/dg/services-ddb-params.html
+librdkafka:
+  title: librdkafka, CONFIGURATION.md (2026-07-02)
+  url: https://github.com/confluentinc/librdkafka/blob/HEAD/CONFIGURATION.md
+librdkafkaSource:
+  title: librdkafka source, consumer assignment
+  url: https://github.com/confluentinc/librdkafka
+mariadbMeasured:
+  title: measurements on MariaDB 10.11
+massTransit:
+  title: MassTransit source (2026-02-07)
+  url: https://github.com/MassTransit/MassTransit
+mongodbTransactions:
+  title: MongoDB manual, transactions
+  url: https://www.mongodb.com/docs/v7.1/core/transactions/
+mysqlTransactions:
+  title: MySQL reference manual, InnoDB transactions
+  url: https://dev.mysql.com/doc/en/innodb-autocommit-commit-rollback.html
+nats:
+  title: NATS server source, 2.15 development (2026-08-21), and documentation (2026-06-22)
+  url: https://github.com/nats-io/nats-server/tree/HEAD/server
+natsDrill:
+  title: consumers killed and slowed down on NATS server 2.9
+natsGo:
+  title: nats.go source, jetstream package
+natsIssue7302:
+  title: nats-io/nats-server issue 7302
+natsJepsen:
+  title: nats-io/nats-server issue 7564, a Jepsen test of 2.12.1
+natsJs:
+  title: nats.js 2.29 source, pull consumers
+nServiceBus:
+  title: Particular documentation, NServiceBus outbox (2026-08-21)
+  url: https://github.com/Particular/docs.particular.net/blob/HEAD/nservicebus/outbox/index.md
+osiris:
+  title: RabbitMQ stream storage source, osiris (2026-08-21)
+  url: https://github.com/rabbitmq/osiris/blob/HEAD/src/osiris_tracking.erl
+paypal:
+  title: PayPal REST API documentation, idempotency (excerpt)
+postgresMeasured:
+  title: measurements on PostgreSQL 15 and 18, two shared cores
+postgresTransactions:
+  title: PostgreSQL documentation, transactions
+  url: https://postgresql.org/docs/12/tutorial-transactions.html
+ppro:
+  title: PPRO API documentation (excerpt)
+privy:
+  title: Privy API documentation (excerpt)
+  url: https://docs.privy.io/api-reference/idempotency-keys
+pubsub:
+  title: Google Pub/Sub API definition, pubsub.proto (2026-08-22)
+  url: https://github.com/googleapis/googleapis/blob/HEAD/google/pubsub/v1/pubsub.proto
+pubsubAcknowledge:
+  title: Google Pub/Sub API reference, acknowledge
+  url: https://cloud.google.com/pubsub/docs/reference/rest/v1/projects.subscriptions/acknowledge
+pubsubClients:
+  title: Google Cloud client libraries for Pub/Sub, flow control settings (Python 2.35, .NET 3.1)
+pubsubExactlyOnce:
+  title: Google Cloud documentation, Pub/Sub exactly-once delivery
+  url: https://cloud.google.com/pubsub/docs/exactly-once-delivery
+pubsubQuotas:
+  title: Google Pub/Sub quotas, as quoted in public repositories
+pubsubTest:
+  title: a test in a public repository
+pulsar:
+  title: Apache Pulsar documentation, message deduplication, and broker.conf
+  url: https://github.com/apache/pulsar/blob/HEAD/conf/broker.conf
+pulsarGo:
+  title: Apache Pulsar Go client (2026-07-23)
+pulsarSubscriptions:
+  title: Apache Pulsar client API, SubscriptionType
+  url: https://pulsar.apache.org/api/client/2.11.x/org/apache/pulsar/client/api/SubscriptionType.html
+qonto:
+  title: Qonto API documentation (excerpt)
+  url: https://docs.qonto.com/get-started/general/idempotent-requests
+rabbitmq:
+  title: RabbitMQ documentation and blog (2026-08-21)
+  url: https://www.rabbitmq.com/docs
+rabbitmqBlocked:
+  title: blocked consumers on RabbitMQ 3.10
+rabbitmqClassicQueues:
+  url: https://www.rabbitmq.com/docs/classic-queues
+rabbitmqConfirms:
+  url: https://www.rabbitmq.com/docs/confirms
+rabbitmqDrill:
+  title: consumers killed on RabbitMQ 3.10
+rabbitmqSingleActive:
+  title: RabbitMQ pull request 1802, single active consumer
+  url: https://github.com/rabbitmq/rabbitmq-server/pull/1802
+redis:
+  title: Redis documentation, commands and stream idempotency (2026-08-21)
+  url: https://github.com/redis/docs/tree/HEAD/content
+redisConf:
+  title: redis.conf as shipped
+  url: https://github.com/redis/redis/blob/HEAD/redis.conf
+redisPullRequest:
+  title: redis/redis pull request 14615
+serviceBus:
+  title: Azure Service Bus documentation, duplicate detection (2023-06-08) and lock settlement
+  url: https://learn.microsoft.com/azure/service-bus-messaging/duplicate-detection
+serviceBusProcessor:
+  title: Azure SDK for .NET, ServiceBusProcessorOptions
+  url: https://learn.microsoft.com/dotnet/api/azure.messaging.servicebus.servicebusprocessoroptions
+serviceBusQuotas:
+  title: Azure Service Bus quotas (2022-07-19)
+serviceBusSdk:
+  title: Azure SDK for .NET, CreateQueueOptions
+serviceBusTerraform:
+  title: Terraform azurerm provider, servicebus_queue (2026-08-21)
+  url: https://github.com/hashicorp/terraform-provider-azurerm/blob/HEAD/website/docs/r/servicebus_queue.html.markdown
+shopifyDeliveries:
+  title: Shopify documentation, verify webhook deliveries
+  url: https://shopify.dev/docs/apps/build/webhooks/verify-deliveries
+shopifyRetries:
+  title: Shopify developer changelog (2024-09-10)
+  url: https://shopify.dev/changelog/updates-to-webhook-retry-mechanism
+shopifyWebhooks:
+  title: Shopify documentation, webhooks, as copied in public repositories
+slack:
+  title: Slack documentation, Events API, as copied in public repositories
+snowflake:
+  title: Snowflake documentation, COPY_HISTORY (excerpt)
+snowflakeMerge:
+  title: Snowflake documentation on MERGE, as quoted in public repositories
+spark:
+  title: Apache Spark Structured Streaming guide
+  url: https://github.com/apache/spark/blob/HEAD/docs/streaming/apis-on-dataframes-and-datasets.md
+springBoot:
+  title: Spring Boot, KafkaProperties (2026-08-21)
+springKafka:
+  title: Spring for Apache Kafka documentation (2026-08-22)
+  url: https://github.com/spring-projects/spring-kafka/tree/HEAD/spring-kafka-docs
+springRebalance:
+  title: Spring for Apache Kafka documentation, rebalancing listeners
+  url: https://github.com/spring-projects/spring-kafka/blob/HEAD/spring-kafka-docs/src/main/antora/modules/ROOT/pages/kafka/receiving-messages/rebalance-listeners.adoc
+sqliteMeasured:
+  title: measurements on SQLite 3.53
+sqlserverTransactions:
+  title: SQL Server documentation, transactions
+  url: https://github.com/MicrosoftDocs/sql-docs/blob/HEAD/docs/t-sql/language-elements/transactions-transact-sql.md
+sqsDeadLetters:
+  title: Amazon SQS developer guide, dead-letter queue retention
+  url: https://docs.amazonaws.cn/en_us/AWSSimpleQueueService/latest/SQSDeveloperGuide/setting-up-dead-letter-queue-retention.html
+sqsQuotas:
+  title: Amazon SQS developer guide, message and FIFO quotas
+  url: https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-limits.html
+sqsReceipts:
+  title: AWS knowledge centre, SQS receipt handle errors, and API reference, DeleteMessage
+sqsRedrive:
+  url: https://docs.amazonaws.cn/en_us/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-configure-dead-letter-queue-redrive.html
+sqsTerraform:
+  title: Terraform AWS provider, sqs_queue
+sqsThroughput:
+  title: Amazon SQS FIFO throughput quotas, partly a list of October 2023
+  url: https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/quotas-messages.html
+square:
+  title: Square developer forum, answer of its staff
+stripe:
+  title: Stripe API documentation, idempotent requests and API v2 overview (2026)
+  url: https://docs.stripe.com/api/idempotent_requests
+stripeClient:
+  title: documentation of a Stripe client library
+stripeWebhooks:
+  title: Stripe documentation, process undelivered webhook events
+  url: https://docs.stripe.com/webhooks/process-undelivered-events
+stripeWebhooksCopied:
+  title: Stripe documentation, webhooks, as copied in public repositories
+truelayer:
+  title: TrueLayer API documentation (excerpt)
+wolverine:
+  title: Wolverine documentation and source (2026-08-22)
+  url: https://github.com/JasperFx/wolverine/blob/HEAD/docs/guide/durability/idempotency.md
