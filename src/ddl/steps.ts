@@ -5,6 +5,7 @@ import {
   type Plan,
   type Step,
   storeOf,
+  type TableRole,
   type TableSpec,
 } from '../model/index.ts';
 import type { DesignId } from '../model/inputs.ts';
@@ -112,14 +113,23 @@ function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonl
 export const separateNote =
   'The key does not commit with the effect: a crash or a lost reply between the write of the key and the effect loses the message.';
 
-function describeCleanup(plan: Plan, table: SqlTable): readonly string[] {
+const cleanupWords: Readonly<Record<TableRole, (plan: Plan, table: SqlTable) => readonly string[]>> = {
+  keys: describeKeyCleanup,
+  'short-window': describeKeyCleanup,
+  claims: describeKeyCleanup,
+  'call-results': describeKeyCleanup,
+  offsets: (_plan, table) => ['Rows never expire.', describeLog(table).notes.identity],
+  outbox: describeOutboxCleanup,
+};
+
+function describeOutboxCleanup(plan: Plan, { spec }: SqlTable): readonly string[] {
+  const retention = readMetric(plan, spec, 'window');
+  const kept = retention === undefined ? [] : [`Retain published events for ${printQuantity(retention, 's')}.`];
+  return [...kept, 'Never remove an unpublished event.'];
+}
+
+function describeKeyCleanup(plan: Plan, table: SqlTable): readonly string[] {
   const { spec, context } = table;
-  if (spec.role === 'offsets') return ['Rows never expire.', describeLog(table).notes.identity];
-  if (spec.role === 'outbox') {
-    const retention = readMetric(plan, spec, 'window');
-    const kept = retention === undefined ? [] : [`Retain published events for ${printQuantity(retention, 's')}.`];
-    return [...kept, 'Never remove an unpublished event.'];
-  }
   const keys = readKeys(plan, table);
   const waits = hidesBacklog(plan.profile)
     ? 'Count the window back from the current time.'
@@ -156,7 +166,7 @@ function describeTable(plan: Plan, table: SqlTable): readonly string[] {
     ...indexes.map(
       (index) => `Index: ${listNames(index.columns).join(', ')}${index.where ? ` where ${index.where}` : ''}.`,
     ),
-    describeCleanup(plan, table).join(' '),
+    cleanupWords[table.spec.role](plan, table).join(' '),
   ];
   return [`Table ${table.table} (${table.spec.label})`, ...items.flatMap((item) => printItem('-', item))];
 }

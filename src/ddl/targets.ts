@@ -1,5 +1,5 @@
 import { InputError } from '../errors/input-error.ts';
-import { findStore, type Plan, type Step } from '../model/index.ts';
+import { findStore, type Plan, type Step, type TableRole, type TableSpec } from '../model/index.ts';
 import { listSpecs } from './design.ts';
 import type { DdlOptions, Side } from './schema.ts';
 
@@ -18,16 +18,25 @@ function readStoreName({ profile: { inputs } }: Plan, side: Side): string | unde
   return typeof name === 'string' ? name : undefined;
 }
 
-/** The steps that have code in the stores without SQL. Redis has none for offsets and their short-window keys. */
-const codedSteps: readonly Step[] = ['insert-key', 'claim-key', 'complete-claim', 'advance-offset'];
+/** The stores without SQL that have code for each role. The others get the handler steps in words. */
+const codedRoles: Readonly<Record<TableRole, readonly DdlTarget[]>> = {
+  keys: ['redis', 'mongodb', 'dynamodb'],
+  claims: ['redis', 'mongodb', 'dynamodb'],
+  offsets: ['mongodb', 'dynamodb'],
+  'short-window': ['mongodb', 'dynamodb'],
+  'call-results': [],
+  outbox: [],
+};
+
+/** The steps in that code. A role that gains another step is given in words until it is listed here. */
+const codedSteps: ReadonlySet<Step> = new Set(['insert-key', 'claim-key', 'complete-claim', 'advance-offset']);
 
 function hasCode(plan: Plan, target: DdlTarget, side: Side): boolean {
   if (isDialect(target)) return true;
   const specs = listSpecs(plan, side);
-  if (target === 'redis' && specs.some(({ role }) => role === 'offsets' || role === 'short-window')) return false;
-  return (
-    specs.length > 0 && specs.flatMap(({ steps }) => steps(plan.profile)).every((step) => codedSteps.includes(step))
-  );
+  const isCoded = ({ role, steps }: TableSpec): boolean =>
+    codedRoles[role].includes(target) && steps(plan.profile).every((step) => codedSteps.has(step));
+  return specs.length > 0 && specs.every(isCoded);
 }
 
 /** The requested store, or else the profile's, if there is code for the design in it. */

@@ -72,6 +72,7 @@ export {
   cleanupOf,
   commitsWithEffect,
   placeTable,
+  type RoleSteps,
   type Step,
   type TableContext,
   type TableSpec,

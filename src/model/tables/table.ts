@@ -5,8 +5,20 @@ import type { CleanupMethod, Layout } from '../schema/layout.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import type { Store, TableRole } from '../stores/store.ts';
 
-/** What a handler or relay does to a table for each message, and the kind of write that it is. */
-export const stepWrites = {
+/** What a handler or relay can do for each message to a table of each role. `ddl` must print every one of them. */
+export interface RoleSteps {
+  readonly keys: 'insert-key' | 'claim-key' | 'complete-claim';
+  readonly 'short-window': 'insert-key';
+  readonly offsets: 'advance-offset';
+  readonly 'call-results': 'record-call' | 'store-result';
+  readonly claims: 'claim-key' | 'complete-claim';
+  readonly outbox: 'write-event' | 'lease-event' | 'mark-event';
+}
+
+export type Step = RoleSteps[TableRole];
+
+/** The kind of write that each step is. */
+export const stepWrites: Readonly<Record<Step, 'insert' | 'update'>> = {
   'advance-offset': 'update',
   'insert-key': 'insert',
   'claim-key': 'insert',
@@ -16,9 +28,7 @@ export const stepWrites = {
   'write-event': 'insert',
   'lease-event': 'update',
   'mark-event': 'update',
-} as const;
-
-export type Step = keyof typeof stepWrites;
+};
 
 /** A table in one profile and store. */
 export interface TableContext {
@@ -32,7 +42,15 @@ export interface TableContext {
 }
 
 /** A table of a design. Its size, checks, cost, reports and SQL all follow from this declaration. */
-export interface TableSpec {
+export type TableSpec = TableFields & { readonly [Role in TableRole]: RoleFields<Role> }[TableRole];
+
+/** Limits the steps of a table to those of its role. */
+interface RoleFields<Role extends TableRole> {
+  readonly role: Role;
+  readonly steps: (profile: Profile) => readonly RoleSteps[Role][];
+}
+
+interface TableFields {
   /** The prefix of its metric ids. */
   readonly key: string;
   /** Its name in SQL. */

@@ -1,0 +1,96 @@
+import type { Plan, RoleSteps, Step, TableRole } from '../model/index.ts';
+import { readBatchSize } from './batch/size.ts';
+import { buildBatchTransaction } from './batch/transaction.ts';
+import { buildClaimStatements, scheduleClaims } from './claims.ts';
+import type { Dialect } from './dialect.ts';
+import { buildInbox } from './inbox.ts';
+import { describeLog, type Log } from './log.ts';
+import { buildStoredOffsets } from './offsets.ts';
+import { buildOutbox } from './outbox.ts';
+import { callResults } from './repeatable-writes.ts';
+import { type KeyTable, type PauseLimit, scheduleKeys, scheduleShortWindow, type SqlTable } from './schedule.ts';
+import type { DdlPart, DdlScript } from './script.ts';
+import { buildSources } from './sources.ts';
+import { buildInboxTransaction } from './transactions.ts';
+
+/** What the tables of one script share. */
+export interface ScriptContext {
+  readonly plan: Plan;
+  readonly sql: Dialect;
+  /** The stored offsets, if the design has them. */
+  readonly log: Log | undefined;
+  /** The tables of keys that the handler writes to. */
+  readonly keys: readonly KeyTable[];
+  readonly pause: PauseLimit;
+}
+
+/** The SQL of one table role. */
+interface Builder<Printed extends Step> {
+  /** The name of the statement that it prints for each step. */
+  readonly statements: Readonly<Record<Printed, string>>;
+  /** The tables of keys that a table of this role adds to the handler. */
+  readonly schedule?: (plan: Plan, table: SqlTable) => readonly KeyTable[];
+  readonly build: (context: ScriptContext, table: SqlTable) => readonly DdlPart[];
+}
+
+export const builders: { readonly [Role in TableRole]: Builder<RoleSteps[Role]> } = {
+  keys: {
+    statements: { 'insert-key': 'remember', 'claim-key': 'claim', 'complete-claim': 'remember' },
+    schedule: (plan, table) => [scheduleKeys(plan, table)],
+    build: buildKeys,
+  },
+  'short-window': {
+    statements: { 'insert-key': 'remember' },
+    schedule: scheduleShortWindow,
+    build: buildKeys,
+  },
+  offsets: {
+    statements: { 'advance-offset': 'advance' },
+    build: ({ plan, sql, keys, pause }, table) =>
+      buildStoredOffsets(sql, { log: describeLog(table), tables: keys, pause, batch: readBatchSize(plan) }),
+  },
+  'call-results': {
+    statements: { 'record-call': 'claim', 'store-result': 'answer' },
+    build: ({ plan, sql }, table) => [callResults(sql, scheduleKeys(plan, table))],
+  },
+  claims: {
+    statements: { 'claim-key': 'claim', 'complete-claim': 'complete' },
+    schedule: (plan, table) => [scheduleClaims(plan, table)],
+    build: ({ plan, sql }, table) => {
+      const claims = scheduleClaims(plan, table);
+      return [buildSources(sql, claims), ...buildInbox(sql, claims), ...buildClaimStatements(sql, plan, claims)];
+    },
+  },
+  outbox: {
+    statements: { 'write-event': 'write event', 'lease-event': 'lease event', 'mark-event': 'mark event' },
+    build: ({ plan, sql }, table) => buildOutbox(sql, plan, table),
+  },
+};
+
+/** All tables of keys share one transaction. It is printed with the offsets, or else with the first of them. */
+function buildKeys({ plan, sql, log, keys, pause }: ScriptContext, { spec }: SqlTable): readonly DdlPart[] {
+  const [first] = keys;
+  if (log !== undefined || first?.spec !== spec) return [];
+  const size = readBatchSize(plan);
+  return [
+    buildSources(sql, first),
+    ...keys.flatMap((table) => buildInbox(sql, table)),
+    ...buildInboxTransaction(sql, plan, keys, pause),
+    ...(size === undefined ? [] : [buildBatchTransaction(sql, { size, tables: keys, pause })]),
+  ];
+}
+
+/**
+ * Throws if a script lacks the statement of a step. The types cannot see that a builder writes to a table of a fixed
+ * name, or leaves out a step when roles are combined.
+ */
+export function checkSteps(sql: Dialect, { tables, parts }: DdlScript): void {
+  const printed = parts.flatMap(({ application }) => application);
+  for (const { table, spec, context } of tables) {
+    const names: Partial<Record<Step, string>> = builders[spec.role].statements;
+    const missing = context.steps.find(
+      (step) => !printed.some((each) => each.name === names[step] && each.sql.includes(` ${sql.qualify(table)} `)),
+    );
+    if (missing !== undefined) throw new Error(`the role ${spec.role} prints no SQL for ${missing} on ${table}`);
+  }
+}
