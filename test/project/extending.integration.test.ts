@@ -71,6 +71,7 @@ export const paperLedger: Design = {
   passes: coversWithin('receiptTable.window'),
   conditions: (context) => [effectIsTransactional(context, 'keyed-inbox')],
   drawback: () => 'Stores {receiptTable.bytes}.',
+  explain: 'inbox',
 };`,
     lines: [['src/model/designs/index.ts', '  atMostOnce,\n  atLeastOnce,', '  paperLedger,']],
   },

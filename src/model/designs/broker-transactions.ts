@@ -2,7 +2,7 @@ import { choice } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { because, practice, refusedBy, sourceIsALog, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
-import type { Design, Mechanism, DesignContext } from './design.ts';
+import { type Design, type DesignContext, type Mechanism, type Rationale, when } from './design.ts';
 import { shortWindowKeys } from './producing-side.ts';
 import { transactionCrossings } from './thresholds.ts';
 
@@ -13,6 +13,21 @@ function sourceHasTransactions(context: DesignContext): Condition {
     id: 'source-has-transactions',
     text: 'The source broker supports transactions.',
     ...unless(isClient ? undefined : refusedBy(context, 'source', 'broker-transactions')),
+  };
+}
+
+function explainTransactions(_context: DesignContext, { components = [] }: Design): Rationale {
+  const hasKeys = components.includes(shortWindowState);
+  return {
+    headline: `Input and output are in the same cluster: commit offsets and output in one broker transaction.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
+    reasons: [
+      'Removes {duplicates.hop2} without a database, because offsets and output commit together.',
+      ...when(hasKeys, 'A resend is a new record to the broker; a state store of {narrowCheck.rows} detects it.'),
+      'Every reader of the output must use read_committed, and waits for each commit.',
+      'An outage longer than {producer.transactionTimeout} aborts open transactions.',
+    ],
+    decidedBy: ['duplicates.hop2', 'duplicates.upstreamResend', 'producer.transactionTimeout', 'duplicates.total'],
+    uncovered: [...when(!hasKeys, 'Upstream resends.'), 'Writes and calls outside the cluster.'],
   };
 }
 
@@ -52,6 +67,7 @@ export const brokerTransactions: Design = {
     }),
   ],
   drawback: () => 'Output waits for each commit, and upstream resends are not removed.',
+  explain: explainTransactions,
   crossings: () => transactionCrossings,
 };
 

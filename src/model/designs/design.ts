@@ -86,8 +86,8 @@ export interface Design extends Described {
   readonly missedResends?: string;
   /** A template: its disadvantage, shown when another design is recommended. */
   readonly drawback: (context: DesignContext) => string;
-  /** Why it is recommended. By default, the text of its family. */
-  readonly explain?: (context: DesignContext) => Rationale;
+  /** Why it is recommended. */
+  readonly explain: Comparison | ((context: DesignContext, design: Design) => Rationale);
   /** Its guarantee, where that is weaker than its coverage implies. */
   readonly guarantee?: (profile: Profile) => Guarantee | undefined;
   /** Price does not overturn it, because its cheaper variant protects less. */
@@ -128,6 +128,14 @@ export interface Rationale {
   readonly decidedBy: readonly string[];
   readonly uncovered: readonly string[];
 }
+
+/**
+ * A rationale that weighs a design against others. That takes the ranking, which is built on the designs, so a design
+ * only names it, and `plan/rationale.ts` writes it.
+ */
+export type Comparison = 'inbox' | 'offsets' | 'provider-key' | 'reconciliation';
+
+export const otherEffects = 'Anything else the handler does, such as calls, messages and counters.';
 
 /** The text if the condition is true, for spreading into a list. */
 export const when = (condition: boolean, text: string): readonly string[] => (condition ? [text] : []);

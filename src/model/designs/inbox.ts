@@ -86,6 +86,7 @@ export const keyedInbox: Design = {
   conditions,
   drawback: (context) =>
     `Stores ${rowsAndBytes(context, 'inbox.rows', 'inbox.plainBytes')}, and writes {design.keyedInbox.writesPerSecond} for its inserts and deletes.`,
+  explain: 'inbox',
   crossings: listInboxCrossings,
 };
 

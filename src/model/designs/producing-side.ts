@@ -18,7 +18,7 @@ import {
 import { letsThrough } from './coverage.ts';
 import type { Design, DesignContext, Mechanism } from './design.ts';
 import { eventTimeIsStable } from './inbox.ts';
-import { atLeastOnce } from './stateless.ts';
+import { atLeastOnce, explainNoDedup } from './stateless.ts';
 import { keyTableCrossing, transactionCrossings } from './thresholds.ts';
 
 export const idempotentProducer: Design = {
@@ -48,6 +48,7 @@ export const idempotentProducer: Design = {
     producerIsIdempotent(context),
   ],
   drawback: () => 'Does not remove redeliveries ({duplicates.hop2}) or upstream resends.',
+  explain: explainNoDedup,
 };
 
 const withinBrokerWindow = { within: ['broker.window'] } as const;
@@ -83,6 +84,7 @@ export const brokerDedup: Design = {
     value('broker.window') === undefined
       ? 'Does not remove redeliveries ({duplicates.hop2}).'
       : 'Retains {design.brokerDedup.rows} for {broker.window}, and does not remove redeliveries ({duplicates.hop2}).',
+  explain: explainNoDedup,
   crossings: () => transactionCrossings,
 };
 

@@ -71,6 +71,7 @@ export const externalIdempotencyKey: Design = {
   uncovered: "calls repeated after the key has expired, and the handler's other effects",
   conditions: (context) => [...keyConditions(context), keyWindowCovers(context)],
   drawback: () => 'Protects a call only while the provider retains its key.',
+  explain: 'provider-key',
   crossings: providerCrossings,
 };
 
@@ -123,6 +124,7 @@ export const reconcile: Design = {
   uncovered: 'every duplicate until it is found, and effects that cannot be undone',
   conditions: () => [reconciliation],
   drawback: () => 'Applies {duplicates.total} twice; each must be found and undone.',
+  explain: 'reconciliation',
   combinesWhen: (context) =>
     isACall(context) ||
     choice(context.profile, 'effect.kind') === 'broker-write' ||
@@ -151,6 +153,7 @@ export const reconcileProviderKey: Design = {
     reconciliation,
   ],
   drawback: () => 'Protects a call for {effect.idempotencyKeyWindow} only; later duplicates must be found and undone.',
+  explain: 'reconciliation',
   combinesWhen: (context) => isACall(context) && (context.value('keys.coverage') ?? 1) < 1,
   crossings: (context) => [...providerCrossings(context), ...transactionCrossings],
 };

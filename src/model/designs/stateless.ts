@@ -2,7 +2,7 @@ import { choice, chosen, flag, type Profile } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { because, offered, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
-import type { Design, DesignContext } from './design.ts';
+import { type Design, type DesignContext, otherEffects, type Rationale, when } from './design.ts';
 import { transactionCrossings } from './thresholds.ts';
 
 /** Without dedup statements there is no overhead. */
@@ -14,6 +14,67 @@ const isIdempotent = (profile: Profile): boolean => ['absolute', 'versioned'].in
 
 /** Whether applying a message twice is harmless. */
 export const toleratesDuplicates = (profile: Profile): boolean => harmIsNone(profile) || isIdempotent(profile);
+
+const inboxOverhead =
+  'An inbox table would store {inbox.rows} and write {design.keyedInbox.writesPerSecond} for the same result.';
+
+export const explainNoDedup = (): Rationale => ({
+  headline: 'A duplicate has no impact, so acknowledge after processing and keep no dedup state.',
+  reasons: [
+    'Acknowledging first would lose {loss.atMostOnce} and would not remove producer-side duplicates ({duplicates.hop1}).',
+    'Stores and writes nothing; an inbox table would store {inbox.rows}.',
+    'Duplicates are {duplicates.shareOfUnique} of unique messages.',
+  ],
+  decidedBy: ['duplicates.total', 'loss.atMostOnce', 'traffic.perDay', 'inbox.rows'],
+  uncovered: ['Every duplicate is applied.'],
+});
+
+function explainIdempotence({ profile }: DesignContext): Rationale {
+  const isAbsolute = choice(profile, 'effect.kind') === 'absolute';
+  return {
+    headline: 'The effect is already idempotent: deliver at least once and keep no dedup state.',
+    reasons: [
+      'Duplicates ({duplicates.total}) do not change the result.',
+      inboxOverhead,
+      ...when(
+        isAbsolute && choice(profile, 'source.order') === 'required',
+        'Order matters here: write by version, so that a late duplicate cannot overwrite a newer value.',
+      ),
+    ],
+    decidedBy: ['duplicates.total', 'inbox.rows', 'design.keyedInbox.writesPerSecond'],
+    uncovered: [
+      otherEffects,
+      ...when(isAbsolute, 'A late duplicate that overwrites a newer value, unless writes carry a version.'),
+    ],
+  };
+}
+
+function explainUpsert({ profile }: DesignContext): Rationale {
+  const isInternal = choice(profile, 'effect.harm') === 'internal';
+  const headline = isInternal
+    ? 'The impact of a duplicate is internal: write the effect as an upsert on its business key, and keep no dedup state.'
+    : 'Write the effect as an upsert on its business key, or else reconcile duplicates.';
+  const method = profile.systems?.effect?.upsert;
+  return {
+    headline: method === undefined ? headline : `${headline} ${method}`,
+    reasons: [
+      ...when(!isInternal, 'The effect is not transactional, so no dedup key or offset can commit with it.'),
+      ...when(
+        choice(profile, 'effect.kind') === 'relative',
+        'This stores one row per message instead of a running total: {traffic.perDay}.',
+      ),
+      'With an upsert, duplicates ({duplicates.total}) find their row already written.',
+      inboxOverhead,
+      'Until the effect is rewritten, {duplicates.shareOfUnique} of messages are applied twice.',
+    ],
+    decidedBy: ['duplicates.total', 'duplicates.shareOfUnique', 'inbox.rows'],
+    uncovered: [
+      otherEffects,
+      'Running totals, which count duplicates unless they are derived from the rows.',
+      ...when(!isInternal, 'Every duplicate, if the effect cannot be written by key.'),
+    ],
+  };
+}
 
 export const atLeastOnce: Design = {
   id: 'at-least-once',
@@ -42,6 +103,7 @@ export const atLeastOnce: Design = {
     isIdempotent(profile)
       ? 'Safe only for as long as the effect stays idempotent.'
       : 'Applies {duplicates.total} twice.',
+  explain: explainNoDedup,
   crossings: () => transactionCrossings,
 };
 
@@ -69,6 +131,7 @@ export const atMostOnce: Design = {
     value('loss.atMostOnce') === undefined
       ? 'Loses the messages that are acknowledged but not yet applied when a consumer stops.'
       : 'Loses {loss.atMostOnce} that would otherwise be redelivered.',
+  explain: explainNoDedup,
 };
 
 function orderIsKept({ profile }: DesignContext): Condition {
@@ -104,6 +167,7 @@ export const naturalIdempotence: Design = {
     orderIsKept(context),
   ],
   drawback: () => 'Without a version check, a late duplicate can overwrite a newer value.',
+  explain: explainIdempotence,
 };
 
 export const idempotentUpsert: Design = {
@@ -125,6 +189,7 @@ export const idempotentUpsert: Design = {
     orderIsKept(context),
   ],
   drawback: () => 'Requires a different data model: one row per business operation instead of an update in place.',
+  explain: explainUpsert,
   combinesWhen: mayBecomeUpsert,
 };
 

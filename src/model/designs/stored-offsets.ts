@@ -55,6 +55,7 @@ export const storedPosition: Design = {
     staysOnOneLog(context),
   ],
   drawback: () => 'Does not remove producer-side duplicates ({duplicates.hop1}).',
+  explain: 'offsets',
   crossings: () => smallInboxCrossings,
 };
 
@@ -84,6 +85,7 @@ export const sinkPosition: Design = {
     },
   ],
   drawback: () => 'Removes replays, but not producer-side duplicates ({duplicates.hop1}).',
+  explain: 'offsets',
   combinesWhen: (context) =>
     // A broker lists stored offsets for its role as a source.
     choice(context.profile, 'effect.kind') !== 'broker-write' &&

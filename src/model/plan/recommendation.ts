@@ -27,8 +27,7 @@ export function recommend(
   const { profile, value } = context;
   const isKnown = (id: string): boolean => value(id) !== undefined || (profile.inputs.has(id) && applies(profile, id));
   const isSayable = (text: string): boolean => [...text.matchAll(placeholder)].every(([, id = '']) => isKnown(id));
-  const { headline, reason, reasons, decidedBy, uncovered } =
-    design.explain?.(context) ?? explainDesign(context, design);
+  const { headline, reason, reasons, decidedBy, uncovered } = explainDesign(context, design);
   const feasibility = checkFeasibility(context, design, findings);
   const price = describeOverhead(context, design);
   const instruction = hasSeparateKeys(profile, design)
