@@ -2,6 +2,7 @@ import {
   commitsWithEffect,
   designOf,
   findStore,
+  hasTable,
   partitionedTable,
   type Plan,
   plan as planProfile,
@@ -25,10 +26,12 @@ function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values:
 /** Plans again where the output retains keys in another way than the plan does. */
 export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, { short }: DdlOptions): AdaptedPlan {
   const { profile, selected } = plan;
-  const { id, choices } = designOf(selected);
+  const design = designOf(selected);
+  const { id, choices = [] } = design;
+  const stated = chosen(profile, 'design');
   const specs = listSpecs(plan, 'consumer');
   // A short script has no partitions. If the user asked for them, that is an error instead.
-  if (short === true && specs.includes(partitionedTable) && chosen(profile, 'design') !== 'time-partitioned-inbox') {
+  if (short === true && specs.includes(partitionedTable) && !choices.includes(stated ?? '')) {
     const plain = planAgain(plan, { design: 'inbox-table' });
     return { printed: plain, judged: plain };
   }
@@ -42,7 +45,7 @@ export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, { short 
   const moved = planAgain(plan, {
     'inbox.store': store.id,
     ...(specs.some((spec) => commitsWithEffect(plan.profile, spec)) && { 'effect.system': store.id }),
-    design: id === 'keyed-inbox' ? 'inbox-table' : (chosen(profile, 'design') ?? choices?.[0] ?? id),
+    design: hasTable(design, 'keys') ? 'inbox-table' : (stated ?? choices[0] ?? id),
   });
   const { figures, shortWindow } = moved;
   const required = { ...selected, conditions: moved.selected.conditions };

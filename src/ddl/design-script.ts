@@ -82,6 +82,6 @@ function buildConsumer(context: ScriptContext, tables: readonly SqlTable[], upgr
     ...buildTables(context, tables),
     ...(upgrade ? buildKeyChecks(sql, [...keys, ...calls]) : []),
     // This table stands for the user's own data, so it is not part of the design.
-    ...(plan.selected.design === 'natural-idempotence' ? [versionedWrite(sql)] : []),
+    ...(designOf(plan.selected).hasIdempotentEffect === true ? [versionedWrite(sql)] : []),
   ];
 }

@@ -8,7 +8,6 @@ import {
   type TableRole,
   type TableSpec,
 } from '../model/index.ts';
-import type { DesignId } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 import { describeBatch, listBatchSteps } from './batch/words.ts';
 import { joinBlocks, width, wrap } from './comments.ts';
@@ -24,33 +23,10 @@ import { layOutTable, listNames } from './table.ts';
 
 const acknowledge = 'Acknowledge the message.';
 
-/** The handler of a design without tables. */
-const statelessSteps: Readonly<Partial<Record<DesignId, readonly string[]>>> = {
-  'at-most-once': [acknowledge, 'Apply the effect. Do not retry it.'],
-  'natural-idempotence': [
-    'Write the effect as an assignment or an upsert by its business key, never as an increment or an append.',
-    'If order matters, store a version with the value, and write only if the stored version is older.',
-    acknowledge,
-  ],
-  'broker-transactions': [
-    'Begin a broker transaction.',
-    'Send the output records, and add the consumed offsets to the transaction.',
-    'Commit. After an error, abort and resume from the committed offsets.',
-  ],
-  'external-idempotency-key': [
-    'Derive the idempotency key from the business operation, so that every attempt has the same one.',
-    'Call the provider with that key.',
-    acknowledge,
-  ],
-  'stored-position': [
-    'On assignment, read the offset that the sink has committed, and seek to the record after it.',
-    'Append each batch together with its last offset.',
-  ],
-};
-
 function listStatelessSteps({ selected, figures }: Plan): readonly string[] {
-  const steps = statelessSteps[selected.design] ?? ['Apply the effect.', acknowledge];
-  if (!hasShortWindow(designOf(selected))) return steps;
+  const design = designOf(selected);
+  const steps = design.handlerSteps ?? ['Apply the effect.', acknowledge];
+  if (!hasShortWindow(design)) return steps;
   const window = figures.get('narrowCheck.window')?.value;
   const retention = window === undefined ? 'as long as upstream can resend' : printQuantity(window, 's');
   const check = `Skip the record if its key is in a state store that commits with the transaction. Otherwise add the key, and retain it for ${retention}.`;

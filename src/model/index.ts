@@ -9,10 +9,18 @@ export { findInstance } from './inputs/prices.ts';
 export { findServiceFor } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';
 export { chooseClaim, markedBy, skipsClaimedRows, publishesOnly, usesOutbox } from './delivery/relay.ts';
-export { listDesignsNamed } from './designs/choices.ts';
+export { listDesignsNamed, nameWithParts, omitOutbox } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
 export { designMetrics, listTerms } from './designs/design-figures.ts';
-export { type Design, findKeyTable, hasTable, listTables, usesWindow } from './designs/design.ts';
+export {
+  type Design,
+  findKeyTable,
+  hasTable,
+  ignoresDuplicates,
+  listTables,
+  reliesOnWindow,
+  usesWindow,
+} from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
 export { readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';

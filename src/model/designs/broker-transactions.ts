@@ -36,6 +36,11 @@ export const brokerTransactions: Design = {
   parts: [],
   key: 'brokerTransactions',
   tables: [],
+  handlerSteps: [
+    'Begin a broker transaction.',
+    'Send the output records, and add the consumed offsets to the transaction.',
+    'Commit. After an error, abort and resume from the committed offsets.',
+  ],
   name: 'broker transactions',
   summary: 'Output records and consumed offsets commit in one broker transaction.',
   passes: letsThrough({ producerRetry: 'none', redelivery: 'none' }),

@@ -1,7 +1,7 @@
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import type { ChoiceWord } from '../inputs/index.ts';
 import { choice, chosen, type Profile } from '../inputs/profile.ts';
-import type { NamedDesign } from '../results/plan.ts';
+import type { DesignVerdict, NamedDesign, Plan } from '../results/plan.ts';
 import type { Design, DesignContext } from './design.ts';
 import { allDesigns, designs } from './index.ts';
 
@@ -61,4 +61,15 @@ export function nameDesign(profile: Profile, { key, id, parts, name }: Design): 
     parts: [...(needsOutbox ? ['outbox'] : []), ...(needsVersions ? ['versions'] : []), ...parts],
     name,
   };
+}
+
+/** A name with the parts that `nameDesign` adds. A saved plan has no design key to tell them from the design's own. */
+export const nameWithParts = ({ name, parts }: Pick<NamedDesign, 'name' | 'parts'>): string =>
+  [name, ...parts.filter((part) => (part === 'outbox' || part === 'versions') && !name.includes(part))].join(' + ');
+
+/** The outbox is the producer's, whatever the consumer does, so a design is measured as its twin without one. */
+export function omitOutbox({ designs }: Plan, design: DesignVerdict): DesignVerdict {
+  const parts = design.parts.filter((part) => part !== 'outbox');
+  if (parts.length === design.parts.length) return design;
+  return designs.find((other) => other.id === design.id && other.parts.join() === parts.join()) ?? design;
 }

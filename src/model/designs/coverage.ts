@@ -30,6 +30,8 @@ const forEachCause = (passageOf: (cause: keyof Coverage) => Passage): Coverage =
   redelivery: passageOf('redelivery'),
 });
 
+export const listPassages = (coverage: Record<keyof Coverage, Passage>): readonly Passage[] => Object.values(coverage);
+
 export const letsThrough = (removed: Partial<Coverage>): Coverage => forEachCause((cause) => removed[cause] ?? 'all');
 
 export const coversWithin = (...within: readonly string[]): Coverage => forEachCause(() => ({ within }));

@@ -10,7 +10,7 @@ import { keysAreSeparate } from '../stores/index.ts';
 import type { TableRole } from '../stores/store.ts';
 import { outboxTable } from '../tables/outbox.ts';
 import type { TableSpec } from '../tables/table.ts';
-import type { Coverage } from './coverage.ts';
+import { type Coverage, listPassages } from './coverage.ts';
 
 export interface DesignContext {
   readonly profile: Profile;
@@ -84,6 +84,14 @@ export interface Design extends Described {
   readonly covers: string;
   readonly uncovered: string;
   readonly missedResends?: string;
+  /** One sentence that is shown with the duplicate delays, if some of them need no window. */
+  readonly delayNote?: string;
+  /** What its handler does, if it has no tables to derive that from. By default, it applies and then acknowledges. */
+  readonly handlerSteps?: readonly string[];
+  /** It acknowledges before the effect, so a message is lost where it would be redelivered. */
+  readonly acknowledgesFirst?: true;
+  /** The effect itself absorbs duplicates, so none has to be removed. */
+  readonly hasIdempotentEffect?: true;
   /** A template: its disadvantage, shown when another design is recommended. */
   readonly drawback: (context: DesignContext) => string;
   /** Why it is recommended. */
@@ -105,6 +113,14 @@ export const hasTable = ({ tables }: Design, wanted: TableRole): boolean => tabl
 /** Whether `inbox.window` is the retention of one of its tables. */
 export const usesWindow = ({ tables }: Design): boolean =>
   tables.some(({ bindings }) => bindings['window'] === 'window.requested');
+
+/** Whether it detects any duplicates within the window that this metric gives. */
+export const reliesOnWindow = ({ passes }: Design, metric: string): boolean =>
+  passes !== undefined && listPassages(passes).some((each) => typeof each === 'object' && each.within.includes(metric));
+
+/** Whether every duplicate reaches the effect, and nothing makes up for that later. */
+export const ignoresDuplicates = ({ passes, guarantee }: Design): boolean =>
+  passes !== undefined && guarantee === undefined && listPassages(passes).every((each) => each === 'all');
 
 /** Whether the design needs its keys to commit with the effect, and the dedup store cannot do that. */
 export const hasSeparateKeys = (profile: Profile, design: Design): boolean =>

@@ -60,6 +60,11 @@ export const externalIdempotencyKey: Design = {
   key: 'externalIdempotencyKey',
   choices: ['provider-key'],
   tables: [],
+  handlerSteps: [
+    'Derive the idempotency key from the business operation, so that every attempt has the same one.',
+    'Call the provider with that key.',
+    'Acknowledge the message.',
+  ],
   guarantee: ({ inputs }) => (inputs.has('effect.idempotencyKeyWindow') ? undefined : 'none'),
   ignoresPrice: true,
   name: 'idempotency key at the provider',

@@ -26,6 +26,8 @@ const singleOwner = (context: DesignContext): Condition => ({
   ),
 });
 
+const delayNote = 'Stored offsets need no window for redeliveries or replays.';
+
 export const storedPosition: Design = {
   id: 'stored-position',
   parts: [],
@@ -37,6 +39,7 @@ export const storedPosition: Design = {
   tables: [offsetsTable],
   where: "in the effect's database",
   window: 'offsets never expire',
+  delayNote,
   covers: 'writes in the same database only',
   uncovered: 'calls outside the transaction',
   missedResends: 'producer-side duplicates, which arrive at new offsets',
@@ -66,11 +69,16 @@ export const sinkPosition: Design = {
   key: 'sinkPosition',
   choices: ['stored-offsets'],
   tables: [],
+  handlerSteps: [
+    'On assignment, read the offset that the sink has committed, and seek to the record after it.',
+    'Append each batch together with its last offset.',
+  ],
   name: 'offsets stored by the sink',
   summary: 'The sink commits each append together with its offset, and a restarted writer resumes from that offset.',
   passes: letsThrough({ redelivery: 'none' }),
   where: 'in the sink',
   window: 'as long as the sink keeps the channel, stream or application id',
+  delayNote,
   covers: 'appends to this sink only',
   uncovered: 'messages that are in the log twice',
   missedResends: 'producer-side duplicates',

@@ -1,4 +1,4 @@
-import { type Design, hasShortWindow, hasTable, type Plan, usesWindow } from '../../model/index.ts';
+import { type Design, hasShortWindow, hasTable, type Plan, reliesOnWindow, usesWindow } from '../../model/index.ts';
 import { amountOf } from '../content.ts';
 
 /** The inputs that state a delay, by the id of its horizon. */
@@ -76,7 +76,7 @@ function describeProviderWindow(plan: Plan, design: Design, window: number, assu
 export function describeRetention(plan: Plan, design: Design, assumed: ReadonlySet<string>): string {
   if (hasShortWindow(design)) return describeShortWindow(plan, assumed);
   const provider = amountOf(plan, 'keys.window');
-  if (provider !== undefined && (design.id === 'external-idempotency-key' || hasTable(design, 'call-results')))
+  if (provider !== undefined && reliesOnWindow(design, 'keys.window'))
     return describeProviderWindow(plan, design, provider.value, assumed);
   const [window, requested] = [amountOf(plan, 'window.effective'), amountOf(plan, 'window.requested')];
   if (window === undefined || !usesWindow(design)) return '';

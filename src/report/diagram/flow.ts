@@ -112,18 +112,18 @@ function describeSide(plan: Plan, verdict: DesignVerdict, side: 'hop1' | 'hop2')
 
 function describeRemoval(plan: Plan, verdict: DesignVerdict, figure: string): HopNote {
   const cause = classifyCause(figure);
-  if (verdict.id === 'at-most-once' && cause === 'redelivery') {
+  const design = designOf(verdict);
+  if (design.acknowledgesFirst === true && cause === 'redelivery') {
     return { tone: 'warning', text: 'Messages are lost instead of redelivered' };
   }
   if (publishesOnly(plan.profile)) return { tone: 'info', text: 'Left to the consumers' };
-  const design = designOf(verdict);
   const removers = present(
     (design.components ?? [design]).map(({ name, passes }) => nameRemover(plan, name, passes?.[cause])),
   );
   if (removers.length === 0) return { tone: verdict.guarantee === 'full' ? 'info' : 'failure', text: 'Not removed' };
   const missed = amountOf(plan, (cause === 'redelivery' ? verdict.figures.hop2Left : verdict.figures.hop1Left) ?? '');
   const mayExpire = design.passes?.[cause] !== 'none' && (missed?.value ?? 0) > 0;
-  const verb = verdict.id === 'natural-idempotence' ? 'Made harmless by ' : 'Removed by ';
+  const verb = design.hasIdempotentEffect === true ? 'Made harmless by ' : 'Removed by ';
   return {
     tone: mayExpire || hasUnmetCondition(verdict) ? 'warning' : 'good',
     text: [verb, ...joinedByCommas(removers)],
@@ -152,7 +152,8 @@ function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
 
 function describeRisk(plan: Plan, verdict: DesignVerdict): HopNote | undefined {
   if (verdict.guarantee === 'reconciled') return { tone: 'warning', text: 'Found and undone by reconciliation' };
-  if (verdict.id === 'claim') return { tone: 'warning', text: 'An effect that a crash interrupts is repeated' };
+  if (hasTable(designOf(verdict), 'claims'))
+    return { tone: 'warning', text: 'An effect that a crash interrupts is repeated' };
   if (verdict.guarantee === 'separate-store') {
     const store = fillTemplate(storeName(plan.profile), plan);
     return { tone: 'warning', text: `Keys in ${store} commit separately, so a crash can lose or repeat a message` };

@@ -1,4 +1,4 @@
-import { type Coverage, designOf, type DesignVerdict, type Plan } from '../../model/index.ts';
+import { type Coverage, designOf, type DesignVerdict, hasTable, type Plan } from '../../model/index.ts';
 import { type Amount, amountOf } from '../content.ts';
 import { present } from '../template.ts';
 
@@ -13,8 +13,8 @@ export const hasUnmetCondition = ({ conditions }: DesignVerdict): boolean =>
   conditions.some(({ holds }) => holds === false);
 
 /** Keys that commit separately can lose or repeat a message in a crash, which only the count of a claim includes. */
-export const qualifyMissed = ({ id, guarantee }: DesignVerdict): readonly string[] =>
-  guarantee === 'separate-store' && id !== 'claim' ? [' without a crash'] : [];
+export const qualifyMissed = ({ key, guarantee }: DesignVerdict): readonly string[] =>
+  guarantee === 'separate-store' && !hasTable(designOf({ key }), 'claims') ? [' without a crash'] : [];
 
 /** The delays that the window of a design must span to remove each cause. */
 const delayIds: Readonly<Record<keyof Coverage, readonly string[]>> = {

@@ -2,11 +2,11 @@ import {
   chooseComparedMetric,
   type FigureChange,
   type InputChange,
+  nameWithParts,
   type PlanDiff,
   type PlanSnapshot,
   type RecommendationCause,
   type SnapshotFinding,
-  type SnapshotRecommendation,
   summarizeProtection,
 } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
@@ -25,18 +25,11 @@ import { describeCostChange } from './cost-change.ts';
 /** Whether the answer changed, and because of what, in sentences. */
 export function recommendationText(diff: PlanDiff): string[] {
   const { base, head, cause } = diff;
-  if (cause === undefined) return [`Unchanged: ${designName(head.recommendation)}.`];
+  if (cause === undefined) return [`Unchanged: ${nameWithParts(head.recommendation)}.`];
   return [
-    `Changed from ${designName(base.recommendation)} to ${designName(head.recommendation)}.`,
+    `Changed from ${nameWithParts(base.recommendation)} to ${nameWithParts(head.recommendation)}.`,
     causeText(cause, diff),
   ];
-}
-
-/** A design with what stands beside it, such as an outbox. */
-function designName({ name, parts }: SnapshotRecommendation): string {
-  // Saved plans have no design key. These two parts come from the profile, so a name may lack them.
-  const beside = parts.filter((part) => (part === 'outbox' || part === 'versions') && !name.includes(part));
-  return [name, ...beside].join(' + ');
 }
 
 function causeText({ kind, inputs }: RecommendationCause, diff: PlanDiff): string {

@@ -2,6 +2,8 @@ import {
   designOf,
   type DesignVerdict,
   hasShortWindow,
+  hasTable,
+  omitOutbox,
   type Plan,
   type Rejection,
   publishesOnly,
@@ -30,11 +32,11 @@ const toReading = (amount: Amount | undefined, absent: string): Reading =>
   amount === undefined ? { value: 0, text: absent } : { value: amount.value, text: amount };
 
 /** The storage of a design, per partition where their count is unknown. */
-function describeSize(plan: Plan, { id, key, figures }: DesignVerdict): Text | undefined {
+function describeSize(plan: Plan, { key, figures }: DesignVerdict): Text | undefined {
   const size = amountOf(plan, figures.bytes ?? '') ?? amountOf(plan, figures.rows ?? '');
   if (size === undefined || size.value === 0) return undefined;
-  const isPerPartition =
-    id === 'stored-position' && !hasShortWindow(designOf({ key })) && isAssumed(plan, 'source.partitions');
+  const design = designOf({ key });
+  const isPerPartition = hasTable(design, 'offsets') && !hasShortWindow(design) && isAssumed(plan, 'source.partitions');
   return isPerPartition ? [size, ' per partition'] : size;
 }
 
@@ -81,15 +83,8 @@ const rejectionLabels: Readonly<Record<Rejection['step'], string>> = {
 const mostCompared = 5;
 
 /** The inbox is the usual baseline, so it stays in the comparison when its window is too short. */
-const isComparable = ({ id, possible, rejection }: DesignVerdict): boolean =>
-  rejection?.step !== 'possible' && (possible || id === 'keyed-inbox');
-
-/** The outbox is the producer's, whatever the consumer does, so a design is measured as its twin without one. */
-function omitOutbox({ designs }: Plan, design: DesignVerdict): DesignVerdict {
-  const parts = design.parts.filter((part) => part !== 'outbox');
-  if (parts.length === design.parts.length) return design;
-  return designs.find((other) => other.id === design.id && other.parts.join() === parts.join()) ?? design;
-}
+const isComparable = ({ key, possible, rejection }: DesignVerdict): boolean =>
+  rejection?.step !== 'possible' && (possible || hasTable(designOf({ key }), 'keys'));
 
 /** Bars for the nearest designs that these systems can run. Empty if there is nothing to build and nothing to review. */
 export function renderComparison(plan: Plan): Html {

@@ -1,4 +1,11 @@
-import type { HorizonVerdict, Plan, ShortWindow } from '../../model/index.ts';
+import {
+  designOf,
+  hasShortWindow,
+  type HorizonVerdict,
+  type Plan,
+  reliesOnWindow,
+  type ShortWindow,
+} from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { type Amount, amountOf, type Text, type Tone } from '../content.ts';
 import { listSubjects } from '../diagram/subjects.ts';
@@ -19,11 +26,11 @@ interface Span {
 const day = 86_400;
 const ticks = [0.001, 1, 60, 3600, day, 30 * day, 3650 * day];
 
-/** The windows other than that of the inbox, each with the design part that has it. */
-const partWindows = [
-  { part: 'narrow-key-check', figure: 'narrowCheck.window', label: 'Short-window dedup table' },
-  { part: 'broker-dedup', figure: 'broker.window', label: 'Window: broker dedup' },
-  { part: 'external-idempotency-key', figure: 'keys.window', label: 'Window: keys at the provider' },
+/** The windows other than that of the inbox. */
+const otherWindows = [
+  { figure: 'narrowCheck.window', label: 'Short-window dedup table', isUsed: hasShortWindow },
+  { figure: 'broker.window', label: 'Window: broker dedup', isUsed: reliesOnWindow },
+  { figure: 'keys.window', label: 'Window: keys at the provider', isUsed: reliesOnWindow },
 ] as const;
 
 /** The dedup windows and every duplicate delay on one logarithmic time axis. Empty without a window. */
@@ -39,9 +46,8 @@ export function renderTimeline(plan: Plan): Html {
   const windows = listWindows(plan, inboxWindow);
   if (windows.length === 0) return html``;
   const spans = [...windows, ...delays.toSorted((a, b) => a.seconds - b.seconds)];
-  const offsets =
-    plan.assessment.design === 'stored-position' ? ' Stored offsets need no window for redeliveries or replays.' : '';
-  const summary = html`<p>${verdict && textHtml(plan, verdict)}${offsets}</p>`;
+  const { delayNote } = designOf(plan.assessment);
+  const summary = html`<p>${verdict && textHtml(plan, verdict)}${delayNote && ` ${delayNote}`}</p>`;
 
   const lengths = spans.map(({ seconds }) => seconds).filter((seconds) => seconds > 0 && Number.isFinite(seconds));
   const [from, to] = [Math.min(60, ...lengths) / 4, Math.max(day, ...lengths) * 3];
@@ -70,10 +76,10 @@ const toWindowSpan = (label: string, length: Amount | undefined): Span | undefin
   length && { label, seconds: length.value, text: length, style: 'window' };
 
 function listWindows(plan: Plan, inboxWindow: Amount | undefined): readonly Span[] {
-  const used = new Set(listSubjects(plan).flatMap(({ verdict }) => [verdict.id, ...verdict.parts]));
+  const designs = listSubjects(plan).map(({ verdict }) => designOf(verdict));
   return present([
-    ...partWindows
-      .filter(({ part }) => used.has(part))
+    ...otherWindows
+      .filter(({ figure, isUsed }) => designs.some((design) => isUsed(design, figure)))
       .map(({ label, figure }) => toWindowSpan(label, amountOf(plan, figure))),
     toWindowSpan(`Window: ${plan.windowDesign.name}`, inboxWindow),
   ]);

@@ -5,8 +5,9 @@ import {
   type HorizonVerdict,
   partitionedTable,
   type Plan,
+  reliesOnWindow,
 } from '../../model/index.ts';
-import { amountOf, type Inline, type Text } from '../content.ts';
+import { type Amount, amountOf, type Inline, type Text } from '../content.ts';
 import { markFor } from '../sections/findings.ts';
 import { describeMargin, describeShortWindow } from '../sections/short-window.ts';
 import { fillRounded } from '../template.ts';
@@ -48,6 +49,13 @@ function describeLength(plan: Plan): readonly Inline[] | undefined {
   return isDefault ? [effective, ' (chosen)'] : [effective];
 }
 
+/** How long the provider retains a key, unless the design reconciles the calls that come later. */
+function findProviderWindow(plan: Plan): Amount | undefined {
+  const design = designOf(plan.windowDesign);
+  const isReconciled = design.guarantee?.(plan.profile) === 'reconciled';
+  return reliesOnWindow(design, 'keys.window') && !isReconciled ? amountOf(plan, 'keys.window') : undefined;
+}
+
 function describeVerdict(plan: Plan, window: readonly Inline[], horizon: HorizonVerdict): readonly Inline[] {
   const { label, figure, covered, assumed, proviso, unprotectedBy, escapes } = horizon;
   const length = amountOf(plan, figure);
@@ -77,8 +85,7 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
   // A verdict that rests on an assumption or lacks a delay says so, and gets no tick.
   const conditions = [...(proviso === undefined ? [] : [proviso]), ...(assumed ?? []).map(stating)];
   const seconds = plan.figures.get('window.effective')?.value ?? 0;
-  const provider =
-    designOf(plan.windowDesign).id === 'external-idempotency-key' ? amountOf(plan, 'keys.window') : undefined;
+  const provider = findProviderWindow(plan);
   // The margin of the stored results says nothing about a call that never stored one.
   const spare =
     provider !== undefined && provider.value < seconds
