@@ -6,6 +6,7 @@ import {
   type Uncertainty,
   usesOutbox,
 } from '../../model/index.ts';
+import { printCount } from '../../units/index.ts';
 import { fewDigits, joinedByCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
@@ -36,7 +37,7 @@ function describeMeasured(stated: Plan, plan: Plan): readonly Text[] {
   const logs = applicableInputs(profile).flatMap(({ origin }) =>
     origin.kind === 'file' && origin.counted !== undefined ? [origin.counted] : [],
   );
-  const count = `${logs.length} ${logs.length === 1 ? 'input' : 'inputs'}`;
+  const count = printCount(logs.length, 'input');
   return present([
     rowSizeBasis(profile) === 'measured' ? describeRowSize(plan) : undefined,
     logs.length === 0 ? undefined : `${count} by ${[...new Set(logs)].join('; ')}.`,

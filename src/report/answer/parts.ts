@@ -1,3 +1,4 @@
+import { printCount } from '../../units/index.ts';
 import type { Table, Text, Tone } from '../content.ts';
 
 /** What a part is about. A summary that is too long keeps its parts in this order; the first four are always kept. */
@@ -76,5 +77,5 @@ export function selectParts(parts: readonly Part[], fits: (selected: readonly Pa
 /** Says how many warnings a selection leaves out, as in `2 more warnings and the details`. */
 export function describeRest(parts: readonly Part[], selected: readonly Part[]): string {
   const count = parts.filter((part) => part.topic === 'warning' && !selected.includes(part)).length;
-  return count === 0 ? 'the details' : `${count} more ${count === 1 ? 'warning' : 'warnings'} and the details`;
+  return count === 0 ? 'the details' : `${printCount(count, 'more warning')} and the details`;
 }

@@ -1,10 +1,10 @@
 import type { DesignResources, Plan, ResourceName } from '../../model/index.ts';
 import { describeBasis, listUtilized, printUtilization, resourceLabels } from '../sections/load.ts';
+import { sentenceCase } from '../template.ts';
 import { renderBar } from './bar.ts';
 import { type Html, html } from './markup.ts';
 
-const nameColumn = (resource: ResourceName): string =>
-  resourceLabels[resource].replace(/^./, (first) => first.toUpperCase());
+const nameColumn = (resource: ResourceName): string => sentenceCase(resourceLabels[resource]);
 
 function renderResource(design: DesignResources, resource: ResourceName): Html {
   const fraction = design.utilization?.[resource] ?? 0;

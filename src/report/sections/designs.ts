@@ -1,5 +1,6 @@
 import type { DesignPart, DesignVerdict, Plan } from '../../model/index.ts';
 import { amountOf, type Block, type Cell, type Section, type TableColumn } from '../content.ts';
+import { paragraph } from '../template.ts';
 
 /** Several narrow tables, because one with every column does not fit a terminal. */
 const comparisons: readonly (readonly [heading: string, parts: readonly (readonly [DesignPart, string])[]])[] = [
@@ -62,7 +63,7 @@ export function designsSection(plan: Plan): Section | undefined {
           { kind: 'table', columns, rows },
         ];
   });
-  const legend: Block = { kind: 'paragraph', text: '→ recommended, ✓ possible, ✗ ruled out.' };
+  const legend = paragraph('→ recommended, ✓ possible, ✗ ruled out.');
   return blocks.length === 0 ? undefined : { title: 'Designs', blocks: [...blocks, legend] };
 }
 

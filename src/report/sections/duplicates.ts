@@ -1,6 +1,6 @@
 import { commonFigures, type Plan } from '../../model/index.ts';
 import { amountOf, isVacuous, type Cell, type TableColumn, type Paragraph, type Section } from '../content.ts';
-import { figureRow, fillRounded, labelledFigures, present, tableOf } from '../template.ts';
+import { figureRow, fillRounded, labelledFigures, paragraph, present, tableOf } from '../template.ts';
 
 /** The causes of each hop, as their figures are called. */
 const hops = [
@@ -94,7 +94,7 @@ function openTotal(plan: Plan): Paragraph | undefined {
   const causes = plan.unknownCauses.map(({ words }) => words).join(', ');
   const sum = amountOf(plan, 'duplicates.total');
   const total = sum === undefined || isVacuous(sum) ? '' : 'The total is {duplicates.total}. ';
-  return { kind: 'paragraph', text: fillRounded(`${total}No rate is set for ${causes}.`, plan) };
+  return paragraph(fillRounded(`${total}No rate is set for ${causes}.`, plan));
 }
 
 /** A cause that never happens here is worth a word, not a row. */
@@ -106,5 +106,5 @@ function isSilent(plan: Plan, cause: string): boolean {
 function silentCauses(causes: readonly string[]): Paragraph | undefined {
   if (causes.length === 0) return undefined;
   const labels = causes.map((cause) => labelOf(`duplicates.${cause}`));
-  return { kind: 'paragraph', text: `No duplicates from: ${labels.join(', ')}.` };
+  return paragraph(`No duplicates from: ${labels.join(', ')}.`);
 }

@@ -1,5 +1,6 @@
 import type { Finding, Level, Plan } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
+import { printCount } from '../../units/index.ts';
 import type { FindingBlock, Inline, Section } from '../content.ts';
 import { paragraph, templateText } from '../template.ts';
 
@@ -26,18 +27,17 @@ export function markFor({ findings }: Plan, id: string): readonly Inline[] {
   return level === 'info' ? [] : [{ strong: `${levelMarks[level]} `, tone: level }];
 }
 
-const levelWords: Readonly<Record<Level, readonly [one: string, many: string]>> = {
-  failure: ['failure', 'failures'],
-  warning: ['warning', 'warnings'],
-  info: ['note', 'notes'],
+const levelWords: Readonly<Record<Level, string>> = {
+  failure: 'failure',
+  warning: 'warning',
+  info: 'note',
 };
 
 /** How many findings there are of each level, in words: `1 failure, 2 warnings`. */
 export function findingCounts(plan: Pick<Plan, 'findings'>): string {
   const counts = gravestFirst.flatMap((level) => {
     const count = plan.findings.filter((finding) => finding.level === level).length;
-    const [one, many] = levelWords[level];
-    return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+    return count === 0 ? [] : [printCount(count, levelWords[level])];
   });
   return counts.length === 0 ? 'none' : counts.join(', ');
 }

@@ -1,5 +1,5 @@
 import { countShards, type DesignResources, type Growth, type Plan, type Resources } from '../../model/index.ts';
-import { printQuantity, type Unit } from '../../units/index.ts';
+import { printCount, printQuantity, type Unit } from '../../units/index.ts';
 import { type Amount, type Block, type Cell, type Section, type Table, type TableColumn } from '../content.ts';
 import { paragraph } from '../template.ts';
 import { headlinePrice, printCost } from './cost.ts';
@@ -63,8 +63,6 @@ function tabulate(plan: Plan, head: string, rows: readonly (readonly [Cell, Reso
 const listSized = ({ provisioning }: Plan): readonly DesignResources[] =>
   provisioning.designs.filter(({ dataBytes }) => dataBytes !== undefined);
 
-const countReplicas = (replicas: number): string => `${replicas} ${replicas === 1 ? 'replica' : 'replicas'}`;
-
 function describeShards({ profile }: Plan): string {
   const shards = countShards(profile);
   return shards > 1 ? ` in each of ${shards} shards` : '';
@@ -81,7 +79,7 @@ export function provisioningSection(plan: Plan): Section | undefined {
   }
   if (first.vcpus !== undefined) notes.push(`vCPUs and IOPS are at peak and include ${nameEffect(plan)}.`);
   if (first.replicas !== undefined)
-    notes.push(`Sizes are per copy: a primary and ${countReplicas(first.replicas)}${describeShards(plan)}.`);
+    notes.push(`Sizes are per copy: a primary and ${printCount(first.replicas, 'replica')}${describeShards(plan)}.`);
   if (plan.cost === undefined) notes.push(costHint);
   const table = tabulate(
     plan,

@@ -1,7 +1,7 @@
 import { type FigureRange, listHeadlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { type Block, type Cell, fewDigits, printRounded, type Section, type TableColumn } from '../content.ts';
-import { listOf } from '../template.ts';
+import { listOf, paragraph } from '../template.ts';
 
 const columns: readonly TableColumn[] = [
   { head: '', align: 'left' },
@@ -24,7 +24,7 @@ export function rangesSection(plan: Plan): Section | undefined {
     'Low, likely and high are the 5th, 50th and 95th percentiles. ' +
     'The rest of this plan uses the likely value of each input.';
   const blocks: Block[] = [
-    { kind: 'paragraph', text },
+    paragraph(text),
     ...(shown.length === 0 ? [] : [{ kind: 'table', columns, rows: shown.flatMap((id) => row(plan, id)) } as const]),
     ...listOf(
       'Recommended design, by percentage of samples',

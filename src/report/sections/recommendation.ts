@@ -86,7 +86,7 @@ function stateOf(plan: Plan): Block[] {
     mark: '•',
     text: `${what}: ${low === high ? low : `${low} to ${high}`} (${system}; ${describeEvidence({ grade, source })})`,
   }));
-  return [{ kind: 'paragraph', text }, ...listOf('Published overhead', published)];
+  return [paragraph(text), ...listOf('Published overhead', published)];
 }
 
 function markOf({ holds }: Condition): string {
