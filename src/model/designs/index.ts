@@ -10,9 +10,15 @@ import { claim } from './claim.ts';
 import { compose } from './compose.ts';
 import type { Design, DesignContext } from './design.ts';
 import { keyedInbox, keyedInboxExpiring, keyedInboxPartitioned } from './inbox.ts';
-import { brokerDedup, idempotentProducer, shortWindowKeys, outbox, outboxAlone } from './producing-side.ts';
+import {
+  brokerDedup,
+  idempotentProducer,
+  shortWindowKeys,
+  outbox,
+  outboxAlone,
+  retryKeyCheck,
+} from './producing-side.ts';
 import { externalIdempotencyKey, externalKeyStoredResults, reconcile, reconcileProviderKey } from './provider-key.ts';
-import { retryKeyCheck } from './retry-key-check.ts';
 import { atLeastOnce, atMostOnce, idempotentUpsert, naturalIdempotence } from './stateless.ts';
 import { sinkPosition, storedPosition } from './stored-offsets.ts';
 

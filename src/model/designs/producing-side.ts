@@ -107,7 +107,7 @@ const confirmIfStated = (context: DesignContext, condition: Condition): Conditio
   condition.holds === true && listAssumedDelays(context).length > 0 ? { ...condition, holds: undefined } : condition;
 
 /** What the short-window dedup table needs in order to still hold a key when its resend arrives. */
-export const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
+const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
   keysExpire(context),
   ...listEvictionConditions(context),
   confirmIfStated(context, shortWindowCovers(context)),
@@ -126,6 +126,33 @@ export const shortWindowKeys: Mechanism = {
   conditions: (context) => [businessKey(context), ...listRetentionConditions(context)],
   crossings: () => [keyTableCrossing('producer.upstreamHorizon')],
 };
+
+/** Without an idempotent producer, the short-window dedup table also detects producer retries. */
+export const retryKeyCheck: Mechanism = {
+  ...shortWindowKeys,
+  summary: 'A small table of recent keys detects client retries and resends from upstream or from a restarted relay.',
+  passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none' }),
+  window: 'every key for as long as its client retries, and for as long as upstream can resend it',
+  conditions: (context) => [retriesEnd(context), keyIsStable(context), ...listRetentionConditions(context)],
+  crossings: (context) => [keyTableCrossing('horizons.producerRetry'), ...(shortWindowKeys.crossings?.(context) ?? [])],
+};
+
+function retriesEnd({ value }: DesignContext): Condition {
+  const isKnown = value('horizon.producerRetry') !== undefined;
+  return {
+    id: 'retries-end',
+    text: isKnown
+      ? 'The producer stops retrying within {horizon.producerRetry}, and every key is retained that long.'
+      : 'The producer stops retrying within a known time (horizons.producerRetry), and every key is retained that long.',
+    holds: isKnown ? true : undefined,
+  };
+}
+
+/** The table relies on the key alone, so a key that changes rules the design out. */
+function keyIsStable(context: DesignContext): Condition {
+  const { isPractice: _, ...condition } = businessKey(context);
+  return { ...condition, step: 'correct' };
+}
 
 export const outbox: Mechanism = {
   id: 'outbox',

@@ -1,12 +1,12 @@
-import type { Plan } from '../../model/index.ts';
+import type { DesignResources, Plan, ResourceName } from '../../model/index.ts';
 import { figuresIn, type Section } from '../content.ts';
 import { review } from '../plan/review.ts';
 import { formulasSection } from '../sections/figures.ts';
-import { utilizationTitle } from '../sections/load.ts';
-import { labelledFigures } from '../template.ts';
+import { describeBasis, listUtilized, printUtilization, resourceLabels, utilizationTitle } from '../sections/load.ts';
+import { labelledFigures, sentenceCase } from '../template.ts';
+import { renderBar } from './bar.ts';
 import { sectionHtml, sectionId } from './blocks.ts';
 import { type Html, html } from './markup.ts';
-import { renderUtilization } from './utilization.ts';
 
 /** The ids of the sections in each folded part, in reading order. All other sections are calculations. */
 const reasons: readonly string[] = [
@@ -46,4 +46,42 @@ export function renderAppendix(plan: Plan): Readonly<Record<'reasons' | 'capacit
     capacity: html`${renderUtilization(plan)}${pick(capacity)}`,
     calculations: html`${others.map(render)}`,
   };
+}
+
+const nameColumn = (resource: ResourceName): string => sentenceCase(resourceLabels[resource]);
+
+function renderResource(design: DesignResources, resource: ResourceName): Html {
+  const fraction = design.utilization?.[resource] ?? 0;
+  // A database reads what its cache does not hold, so its memory cannot be exceeded.
+  const isExceeded = fraction > 1 && (resource !== 'memory' || design.diskBytes === undefined);
+  return html`<div class="metric ${isExceeded ? 'exceeded' : ''}">
+    <span class="metric-label">${nameColumn(resource)}</span> <span>${printUtilization(design, resource)}</span>
+    ${renderBar(fraction)}
+  </div>`;
+}
+
+/** Bars for how much of the same machine each design uses; empty if the store's capacity is not checked. */
+function renderUtilization(plan: Plan): Html {
+  const { designs, resources } = listUtilized(plan);
+  if (designs.length === 0) return html``;
+  const rows = designs.map(
+    (design) =>
+      html`<div class="design ${design.selected ? 'chosen' : ''}">
+        <p>
+          ${design.name}${design.weaker ? ' (weaker)' : ''}
+          ${design.bottleneck && html`<span class="badge">Runs out first: ${resourceLabels[design.bottleneck]}</span>`}
+        </p>
+        ${resources.map((resource) => renderResource(design, resource))}
+      </div>`,
+  );
+  return html`<section class="section" id="utilization">
+    <h3>Utilization</h3>
+    <div class="diagram">
+      <p>${describeBasis(plan)}</p>
+      <div class="design heads" aria-hidden="true">
+        <span></span>${resources.map((resource) => html`<span>${nameColumn(resource)}</span>`)}
+      </div>
+      ${rows}
+    </div>
+  </section>`;
 }
