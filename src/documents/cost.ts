@@ -1,34 +1,10 @@
 import * as v from 'valibot';
-import { count, described, designKey, flag, number, text, texts } from './document.ts';
+import { comparedMachine, growth, instanceChoice, resources } from '../model/shapes.ts';
+import { described, designKey, flag, number, text, texts } from './document.ts';
 
-const money = described(v.nullable(number), 'USD per month; null if unknown.');
-const usageMonthly = v.exactOptional(described(v.nullable(number), 'The stepless share of the bill; null if unknown.'));
-const isLowerBound = described(
-  flag,
-  'True only in plans of earlier releases, for a short-window dedup table of unknown size.',
-);
+const { monthly, usageMonthly, isLowerBound } = resources.entries;
+const money = monthly.wrapped;
 const weaker = described(flag, 'The guarantee is weaker than that of keys committed with the effect.');
-
-const resources = {
-  dataBytes: v.exactOptional(number),
-  diskBytes: v.exactOptional(described(number, 'Peak size with headroom, per node.')),
-  memoryBytes: v.exactOptional(described(number, 'The hot index, or all keys of an in-memory store.')),
-  walPerSecond: v.exactOptional(number),
-  peakWriteUnits: v.exactOptional(number),
-  vcpus: v.exactOptional(described(number, 'At peak and per shard, including the effect.')),
-  iops: v.exactOptional(described(number, 'At peak and per shard, including the commits of the effect.')),
-  replicas: v.exactOptional(number),
-  instance: v.exactOptional(text),
-  monthly: v.exactOptional(money),
-  usageMonthly,
-  isLowerBound,
-};
-
-const growth = v.object({
-  perYear: number,
-  projections: v.array(v.object({ month: count, throughput: number, ...resources })),
-  firstLimit: v.exactOptional(v.object({ month: count, limit: text, text })),
-});
 
 const utilization = {
   utilization: v.exactOptional(
@@ -37,7 +13,6 @@ const utilization = {
   bottleneck: v.exactOptional(described(text, 'The resource that runs out first.')),
 };
 
-const machine = v.object({ name: text, vcpus: number, cacheBytes: number, iops: v.exactOptional(number) });
 const spare = v.object({
   resource: text,
   fraction: number,
@@ -49,7 +24,7 @@ export const provisioning = described(
   v.object({
     headroom: number,
     isLoadChecked: v.exactOptional(described(flag, 'Whether the write capacity of the store was checked.')),
-    machine: v.exactOptional(described(machine, 'The database server on which the designs are compared.')),
+    machine: v.exactOptional(described(comparedMachine, 'The database server on which the designs are compared.')),
     spare: v.exactOptional(described(spare, 'The unused fraction of the stated database, and its highest mean rate.')),
     designs: v.array(
       v.object({
@@ -57,12 +32,12 @@ export const provisioning = described(
         name: text,
         selected: flag,
         weaker,
-        ...resources,
+        ...resources.entries,
         ...utilization,
         growth: v.exactOptional(growth),
       }),
     ),
-    outbox: v.exactOptional(described(v.object(resources), "The producer's database, which no other amount includes.")),
+    outbox: v.exactOptional(described(resources, "The producer's database, which no other amount includes.")),
   }),
   'The resources of each design that keeps data in the dedup store.',
 );
@@ -88,7 +63,7 @@ export const cost = described(
     basis: described(text, 'The dates and region of the prices.'),
     lines: v.array(line),
     problem: v.exactOptional(described(text, 'Why the cost is unknown.')),
-    instance: v.exactOptional(v.object({ name: text, reason: text, nearStep: v.exactOptional(text) })),
+    instance: v.exactOptional(instanceChoice),
     saving: v.exactOptional(
       v.object({
         input: text,

@@ -1,14 +1,8 @@
 import * as v from 'valibot';
 import { columnTypes, levels } from '../model/inputs.ts';
+import { described, flag, number, text, texts } from '../model/shapes.ts';
 
-/** The JSON values of a document as code holds them: nobody writes into them. */
-export type DocumentOf<Schema extends v.GenericSchema> = Unchanging<v.InferOutput<Schema>>;
-
-type Unchanging<Value> = Value extends readonly (infer Item)[]
-  ? readonly Unchanging<Item>[]
-  : Value extends object
-    ? { readonly [Key in keyof Value]: Unchanging<Value[Key]> }
-    : Value;
+export { count, described, flag, number, type Shape as DocumentOf, text, texts } from '../model/shapes.ts';
 
 /** What a JSON Schema says about a document as a whole. */
 export interface About {
@@ -47,16 +41,6 @@ type TitledSchema<Schema extends v.GenericSchema> = v.SchemaWithPipe<
   readonly [Schema, v.TitleAction<v.InferOutput<Schema>, string>, v.DescriptionAction<v.InferOutput<Schema>, string>]
 >;
 
-/** A part with a sentence for its reader. */
-export function described<const Schema extends v.GenericSchema>(schema: Schema, description: string) {
-  return v.pipe(schema, v.description(description));
-}
-
-export const text = v.string();
-export const texts = v.array(text);
-export const number = v.number();
-export const count = v.pipe(v.number(), v.integer(), v.minValue(0));
-export const flag = v.boolean();
 export const level = v.picklist(levels);
 /** A later version may have units that this one does not know. */
 export const unit = described(text, 'Such as msg/day, s, B, row/s, share or 1.');

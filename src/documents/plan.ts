@@ -1,5 +1,17 @@
 import * as v from 'valibot';
 import {
+  checkOutcome,
+  correction,
+  cure,
+  flipChange,
+  missingInput,
+  plannedTable,
+  shortWindow,
+  unknownCause,
+  unknownDelay,
+  unusedInput,
+} from '../model/shapes.ts';
+import {
   acceptance,
   budget,
   described,
@@ -130,10 +142,8 @@ const review = described(
 const assessment = described(
   v.object({
     ...namedDesign,
-    tables: v.array(
-      v.object({ name: text, label: text, figures: described(v.record(text, text), 'The ids of its known metrics.') }),
-    ),
-    checks: v.array(v.object({ rule: text, needed: number, available: number, exceeded: flag })),
+    tables: v.array(plannedTable),
+    checks: v.array(checkOutcome),
   }),
   "The selected design, which provisioning, cost and findings describe: the user's own if stated, otherwise the recommended one.",
 );
@@ -145,31 +155,10 @@ const window = described(
     covered: v.exactOptional(flag),
     proviso: v.exactOptional(text),
     unknownDelays: v.exactOptional(
-      described(
-        v.array(v.object({ id: text, label: text, input: text })),
-        'Causes of late duplicates whose maximum delay is not set.',
-      ),
+      described(v.array(unknownDelay), 'Causes of late duplicates whose maximum delay is not set.'),
     ),
   }),
   'The design that the window metrics concern, and whether its window covers every known delay.',
-);
-
-const shortWindow = described(
-  v.object({
-    delays: v.array(
-      v.object({
-        id: text,
-        label: text,
-        figure: described(text, 'The id of the metric with the maximum delay.'),
-        removedBy: v.picklist(['window', 'offsets', 'idempotent-producer', 'dead-letters']),
-        covered: v.exactOptional(flag),
-      }),
-    ),
-    covered: v.exactOptional(described(flag, 'Absent if a delay is unknown.')),
-    missing: described(texts, 'The inputs without which the longest delay is unknown.'),
-    assumed: described(texts, 'The inputs for which a value was assumed.'),
-  }),
-  'The check of narrowCheck.window. Present if the selected design has a short-window dedup table.',
 );
 
 const onQueue = described(
@@ -224,14 +213,7 @@ const flipPoint = v.object({
   unit: v.exactOptional(unit),
   side: v.picklist(['above', 'below']),
   text,
-  changes: described(
-    v.variant('kind', [
-      v.object({ kind: v.literal('finding'), rule: text, appears: flag }),
-      v.object({ kind: v.literal('design'), larger: v.exactOptional(text), smaller: v.exactOptional(text) }),
-      v.object({ kind: v.literal('figures'), larger: text, smaller: text }),
-    ]),
-    'What differs between the two sides of the value.',
-  ),
+  changes: described(flipChange, 'What differs between the two sides of the value.'),
 });
 
 const recommendation = v.object({
@@ -247,26 +229,6 @@ const recommendation = v.object({
   flipPoints: v.array(flipPoint),
   uncovered: texts,
 });
-
-const correction = v.object({ input: text, value: v.union([number, text]), text });
-
-const fix = {
-  options: described(
-    v.array(v.array(correction)),
-    'The alternatives, the best first. Each lists the inputs to change together, in base units.',
-  ),
-  duplicates: v.exactOptional(
-    described(
-      v.object({ case: v.picklist(['mean', 'worst']), before: v.exactOptional(number), after: number }),
-      'Duplicates from this cause in msg/day, now and after the first option. before is absent if they are unbounded.',
-    ),
-  ),
-};
-
-const cure = described(
-  v.object({ rules: described(texts, 'The rules whose findings it removes.'), cause: text, ...fix }),
-  'The fix of the first finding that has one.',
-);
 
 const outcome = v.object({
   ...namedDesign,
@@ -297,15 +259,6 @@ const decision = described(
   'A value for an input that the profile leaves open.',
 );
 
-const unusedInput = described(
-  v.object({
-    input: text,
-    reason: text,
-    lacks: v.exactOptional(described(texts, 'The inputs with which it would be used.')),
-  }),
-  'A stated input of which no value would change the plan.',
-);
-
 const finding = v.object({
   rule: text,
   level,
@@ -319,19 +272,9 @@ const finding = v.object({
       'assumed if it rests on an assumption or asks for an input. Absent for a note.',
     ),
   ),
-  fix: v.exactOptional(described(v.object(fix), 'Input values that remove it.')),
+  fix: v.exactOptional(described(v.pick(cure, ['options', 'duplicates']), 'Input values that remove it.')),
   concerns: v.exactOptional(described(v.object({ ...namedDesign, role }), 'Absent for a finding about the workload.')),
 });
-
-const unknownCause = described(
-  v.object({ figure: text, hop: v.picklist(['hop1', 'hop2']), words: text, inputs: texts }),
-  'A possible cause of duplicates whose rate is not set. Its metric is absent, not 0.',
-);
-
-const missingInput = described(
-  v.object({ input: text, label: text, readOff: text, changes: texts, decides: flag }),
-  'A missing input, and the metrics that it would add or change.',
-);
 
 const uncertainty = described(
   v.object({
@@ -365,22 +308,33 @@ export const planSchema = documentSchema(
     figures: v.record(text, figure),
     systems: v.array(system),
     designs: v.array(design),
-    cure: v.exactOptional(cure),
+    cure: v.exactOptional(described(cure, 'The fix of the first finding that has one.')),
     corrected: v.exactOptional(corrected),
     recommendation,
     review: v.exactOptional(review),
     assessment: v.exactOptional(assessment),
     window: v.exactOptional(window),
-    shortWindow: v.exactOptional(shortWindow),
+    shortWindow: v.exactOptional(
+      described(
+        shortWindow,
+        'The check of narrowCheck.window. Present if the selected design has a short-window dedup table.',
+      ),
+    ),
     onQueue: v.exactOptional(onQueue),
     provisioning: v.exactOptional(provisioning),
     cost: v.exactOptional(cost),
     findings: described(v.array(finding), 'The worst first.'),
     accepted: v.exactOptional(v.array(acceptance)),
-    unknownCauses: v.exactOptional(v.array(unknownCause)),
+    unknownCauses: v.exactOptional(
+      v.array(
+        described(unknownCause, 'A possible cause of duplicates whose rate is not set. Its metric is absent, not 0.'),
+      ),
+    ),
     unbounded: v.exactOptional(described(texts, 'The duplicate counts that are absent because they have no bound.')),
-    missing: v.exactOptional(v.array(missingInput)),
-    unused: v.exactOptional(v.array(unusedInput)),
+    missing: v.exactOptional(
+      v.array(described(missingInput, 'A missing input, and the metrics that it would add or change.')),
+    ),
+    unused: v.exactOptional(v.array(described(unusedInput, 'A stated input of which no value would change the plan.'))),
     budgets: v.exactOptional(v.array(budget)),
     uncertainty: v.exactOptional(uncertainty),
   },

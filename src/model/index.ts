@@ -48,6 +48,7 @@ export type * from './results/design.ts';
 export type * from './results/diff.ts';
 export type * from './results/finding.ts';
 export type * from './results/plan.ts';
+export type * from './results/resources.ts';
 export type * from './results/protection.ts';
 export type * from './results/uncertainty.ts';
 export { type baselineRules, isBaselineRule, ruleCatalogue, type RuleDescription } from './rules/catalogue.ts';

@@ -17,10 +17,11 @@ import { isDatabaseServer } from '../inputs/prices.ts';
 import { quantity, withValues } from '../inputs/profile.ts';
 import { narrowToProducer } from '../recommend/configuration.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
-import { type DesignResources, type Growth, knownOrNull, type Provisioning, type Resources } from '../results/cost.ts';
+import { type DesignResources, knownOrNull, type Provisioning } from '../results/cost.ts';
 import type { DesignVerdict } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { compareOn, describeMachine, findSpareCapacity } from './utilization.ts';
+import type { Growth, Resources } from '../results/resources.ts';
 
 const projectedMonths = [12, 24, 36];
 const searchedMonths = 120;

@@ -6,7 +6,8 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { boundariesOf, domainOf } from '../evaluation/intervals.ts';
 import { inputs } from '../inputs/index.ts';
-import type { ComparedMachine, SpareCapacity, Utilization } from '../results/cost.ts';
+import type { SpareCapacity, Utilization } from '../results/cost.ts';
+import type { ComparedMachine } from '../results/resources.ts';
 
 export const describeMachine = ({ name, vcpus, cache, iops }: Machine): ComparedMachine => ({
   name,

@@ -1,28 +1,4 @@
-/** What to provision for one design. A value that is unknown or does not apply to the store is absent. */
-export interface Resources {
-  readonly dataBytes?: number;
-  readonly diskBytes?: number;
-  readonly memoryBytes?: number;
-  readonly walPerSecond?: number;
-  readonly peakWriteUnits?: number;
-  /** At peak and per shard, including the effect. */
-  readonly vcpus?: number;
-  readonly iops?: number;
-  readonly replicas?: number;
-  readonly instance?: string;
-  /** In USD. Absent without a service, null if unknown. */
-  readonly monthly?: number | null;
-  readonly usageMonthly?: number | null;
-  /** Always false, because a delay that a size needs is assumed. */
-  readonly isLowerBound: boolean;
-}
-
-export interface Growth {
-  readonly perYear: number;
-  readonly projections: readonly (Resources & { readonly month: number; readonly throughput: number })[];
-  /** Absent if no known limit is reached in ten years. Month 0 is today. */
-  readonly firstLimit?: { readonly month: number; readonly limit: string; readonly text: string };
-}
+import type { ComparedMachine, Growth, InstanceChoice, Resources } from './resources.ts';
 
 export const resourceNames = ['cpu', 'iops', 'bandwidth', 'memory', 'disk', 'commands', 'item', 'quota'] as const;
 
@@ -34,15 +10,6 @@ export interface Utilization {
   readonly utilization?: Readonly<Partial<Record<ResourceName, number>>>;
   /** The resource that runs out first as the throughput rises. */
   readonly bottleneck?: ResourceName;
-}
-
-/** The database server on which designs are compared. */
-export interface ComparedMachine {
-  readonly name: string;
-  readonly vcpus: number;
-  readonly cacheBytes: number;
-  /** Absent if its storage has no such limit. */
-  readonly iops?: number;
 }
 
 /** What the selected design leaves of the user's database. */
@@ -86,14 +53,6 @@ export interface CostLine {
   readonly unit: string;
   readonly unitPrice: number | null;
   readonly monthly: number | null;
-}
-
-export interface InstanceChoice {
-  readonly name: string;
-  /** A sentence with the limit that chose it. */
-  readonly reason: string;
-  /** A sentence, present if slightly more or less load selects another size. */
-  readonly nearStep?: string;
 }
 
 export interface Saving {

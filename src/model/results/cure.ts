@@ -1,26 +1,43 @@
+import * as v from 'valibot';
+import { described, number, type Shape, text, texts } from './fields.ts';
+
 /** A new value of one input. */
-export interface Correction {
-  readonly input: string;
+export type Correction = Shape<typeof correction>;
+
+export const correction = v.object({
+  input: text,
   /** In the base unit of the input. A switch is `true` or `false`, as text. */
-  readonly value: number | string;
+  value: v.union([number, text]),
   /** An instruction in the terms of the user's system, such as `set max.poll.records to 150`. */
-  readonly text: string;
-}
+  text,
+});
+
+const duplicates = v.object({
+  /** `worst`: they occur only during a backlog. */
+  case: v.picklist(['mean', 'worst']),
+  /** Absent if they are unbounded. */
+  before: v.exactOptional(number),
+  after: number,
+});
 
 /** A problem, and the input values that remove it. */
-export interface Cure {
+export type Cure = Shape<typeof cure>;
+
+export const cure = v.object({
   /** The rules whose findings it removes, the main one first. */
-  readonly rules: readonly string[];
+  rules: described(texts, 'The rules whose findings it removes.'),
   /** A template. */
-  readonly cause: string;
+  cause: text,
   /** The alternatives, the best first. Each needs all its corrections. */
-  readonly options: readonly (readonly Correction[])[];
+  options: described(
+    v.array(v.array(correction)),
+    'The alternatives, the best first. Each lists the inputs to change together, in base units.',
+  ),
   /** Duplicates per day from this cause, now and after the first option. Absent if their rate is unknown. */
-  readonly duplicates?: {
-    /** `worst`: they occur only during a backlog. */
-    readonly case: 'mean' | 'worst';
-    /** Absent if they are unbounded. */
-    readonly before?: number;
-    readonly after: number;
-  };
-}
+  duplicates: v.exactOptional(
+    described(
+      duplicates,
+      'Duplicates from this cause in msg/day, now and after the first option. before is absent if they are unbounded.',
+    ),
+  ),
+});

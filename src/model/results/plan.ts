@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import type { FigureId } from '../../generated/ids.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { IdMap } from '../inputs/ids.ts';
@@ -6,6 +7,7 @@ import type { DedupWindow, DesignId, Grade, Hops, Role } from '../inputs/system.
 import type { CostEstimate, Provisioning } from './cost.ts';
 import type { Correction, Cure } from './cure.ts';
 import type { Condition, DesignPart } from './design.ts';
+import { described, flag, number, type Shape, text, texts } from './fields.ts';
 import type { Acceptance, ConcernedDesign, Finding } from './finding.ts';
 import type { Uncertainty } from './uncertainty.ts';
 
@@ -29,33 +31,44 @@ export interface HorizonVerdict {
 }
 
 /** A cause of late duplicates whose maximum delay is unknown. */
-export interface UnknownDelay {
+export type UnknownDelay = Shape<typeof unknownDelay>;
+
+export const unknownDelay = v.object({
   /** As in `HorizonVerdict`. */
-  readonly id: string;
+  id: text,
   /** A plural, such as `replays`. */
-  readonly label: string;
+  label: text,
   /** The input that states it. */
-  readonly input: string;
-}
+  input: text,
+});
 
 /** One cause of late duplicates, and the part of a design that removes it. */
-export interface DelayCheck extends Pick<HorizonVerdict, 'id' | 'label' | 'figure'> {
+export type DelayCheck = Shape<typeof delayCheck>;
+
+const delayCheck = v.object({
+  /** As in `HorizonVerdict`. */
+  id: text,
+  label: text,
+  /** The metric with the delay, which may be unbounded. */
+  figure: described(text, 'The id of the metric with the maximum delay.'),
   /** `dead-letters`: cleanup retains the key for as long as its dead letter exists. */
-  readonly removedBy: 'window' | 'offsets' | 'idempotent-producer' | 'dead-letters';
+  removedBy: v.picklist(['window', 'offsets', 'idempotent-producer', 'dead-letters']),
   /** Absent if the delay or the window is unknown. */
-  readonly covered?: boolean;
-}
+  covered: v.exactOptional(flag),
+});
 
 /** The window of a short-window dedup table (`narrowCheck.window`), checked against each delay. */
-export interface ShortWindow {
-  readonly delays: readonly DelayCheck[];
+export type ShortWindow = Shape<typeof shortWindow>;
+
+export const shortWindow = v.object({
+  delays: v.array(delayCheck),
   /** Absent if no delay exceeds the window, but one is unknown. */
-  readonly covered?: boolean;
+  covered: v.exactOptional(described(flag, 'Absent if a delay is unknown.')),
   /** The inputs without which the longest delay is unknown. */
-  readonly missing: readonly string[];
+  missing: described(texts, 'The inputs without which the longest delay is unknown.'),
   /** The inputs for which a value was assumed. */
-  readonly assumed: readonly string[];
-}
+  assumed: described(texts, 'The inputs for which a value was assumed.'),
+});
 
 /** The shortest limit on a dedup window. */
 export interface WindowLimit {
@@ -207,10 +220,13 @@ export interface FlipPoint {
 }
 
 /** What changes at a threshold: a finding, the design, or which of two metrics is larger. */
-export type FlipChange =
-  | { readonly kind: 'finding'; readonly rule: string; readonly appears: boolean }
-  | { readonly kind: 'design'; readonly larger?: string; readonly smaller?: string }
-  | { readonly kind: 'figures'; readonly larger: string; readonly smaller: string };
+export type FlipChange = Shape<typeof flipChange>;
+
+export const flipChange = v.variant('kind', [
+  v.object({ kind: v.literal('finding'), rule: text, appears: flag }),
+  v.object({ kind: v.literal('design'), larger: v.exactOptional(text), smaller: v.exactOptional(text) }),
+  v.object({ kind: v.literal('figures'), larger: text, smaller: text }),
+]);
 
 /** The recommended design, with its reasons and alternatives. */
 export interface Recommendation extends NamedDesign, Feasibility {
@@ -235,21 +251,20 @@ export interface Recommendation extends NamedDesign, Feasibility {
 }
 
 /** A table of a design. */
-export interface PlannedTable {
+export type PlannedTable = Shape<typeof plannedTable>;
+
+export const plannedTable = v.object({
   /** Its name in SQL. */
-  readonly name: string;
-  readonly label: string;
+  name: text,
+  label: text,
   /** The ids of its metrics, such as `rows`, `maxBytes` and `writesPerSecond`. An unknown one is absent. */
-  readonly figures: Readonly<Record<string, string>>;
-}
+  figures: described(v.record(text, text), 'The ids of its known metrics.'),
+});
 
 /** One capacity check. Both numbers have the same base unit. */
-export interface CheckOutcome {
-  readonly rule: string;
-  readonly needed: number;
-  readonly available: number;
-  readonly exceeded: boolean;
-}
+export type CheckOutcome = Shape<typeof checkOutcome>;
+
+export const checkOutcome = v.object({ rule: text, needed: number, available: number, exceeded: flag });
 
 /** The design that provisioning, cost and findings describe: the user's own if it is stated, otherwise the recommended one. */
 export interface Assessment extends NamedDesign {
@@ -266,27 +281,31 @@ export interface SelectedDesign extends Pick<Recommendation, keyof NamedDesign |
 }
 
 /** A possible cause of duplicates whose rate is not set. */
-export interface UnknownCause {
+export type UnknownCause = Shape<typeof unknownCause>;
+
+export const unknownCause = v.object({
   /** Its metric, which is absent from the plan. */
-  readonly figure: string;
-  readonly hop: 'hop1' | 'hop2';
+  figure: text,
+  hop: v.picklist(['hop1', 'hop2']),
   /** Its name in a sentence, such as `rebalances`. */
-  readonly words: string;
+  words: text,
   /** The paths of the inputs that would give it. */
-  readonly inputs: readonly string[];
-}
+  inputs: texts,
+});
 
 /** An input that is not set and would make the plan more complete. */
-export interface MissingInput {
-  readonly input: string;
-  readonly label: string;
+export type MissingInput = Shape<typeof missingInput>;
+
+export const missingInput = v.object({
+  input: text,
+  label: text,
   /** Where to find its value. */
-  readonly readOff: string;
+  readOff: text,
   /** The metrics that it would add or change, the most important first. */
-  readonly changes: readonly string[];
+  changes: texts,
   /** Whether another design could be recommended once it is known. */
-  readonly decides: boolean;
-}
+  decides: flag,
+});
 
 /** A value for an input that the profile left open. */
 export interface Decision {
@@ -318,13 +337,15 @@ export interface CorrectedPlan {
   readonly failures: readonly string[];
 }
 
-export interface UnusedInput {
-  readonly input: string;
+export type UnusedInput = Shape<typeof unusedInput>;
+
+export const unusedInput = v.object({
+  input: text,
   /** A clause, such as `it needs source.messageSize`. */
-  readonly reason: string;
+  reason: text,
   /** The inputs with which it would be used. */
-  readonly lacks?: readonly string[];
-}
+  lacks: v.exactOptional(described(texts, 'The inputs with which it would be used.')),
+});
 
 /** Everything that a report reads: inputs with their origins, metrics, verdicts, findings. */
 export interface Plan {
