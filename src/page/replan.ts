@@ -1,29 +1,15 @@
 import * as v from 'valibot';
-import { origin } from '../documents/document.ts';
-import { columnTypes, inputAt, type Profile } from '../model/inputs.ts';
+import { inputValue, origin } from '../documents/document.ts';
+import { inputAt, type Profile } from '../model/inputs.ts';
 import { plan, type Plan } from '../model/index.ts';
 import { type Sampling, withUncertainty } from '../model/explore.ts';
 import { type Fault, InputError, loadProfile } from '../profile/index.ts';
 import { isStated } from '../report/html/input-value.ts';
 import { detachPreset, findExtendedPreset, loadPreset, presetSources } from './presets.ts';
 
-const column = v.strictObject({
-  type: v.picklist(columnTypes),
-  length: v.exactOptional(v.number()),
-});
-
 const input = v.object({
   path: v.string(),
-  value: v.union([
-    v.number(),
-    v.string(),
-    v.boolean(),
-    v.array(v.number()),
-    v.array(v.string()),
-    v.array(v.array(v.string())),
-    v.array(column),
-    v.array(v.record(v.string(), v.string())),
-  ]),
+  value: inputValue,
   range: v.exactOptional(v.object({ low: v.number(), high: v.number(), likely: v.exactOptional(v.number()) })),
   written: v.string(),
   origin,
