@@ -2,6 +2,7 @@ import { command } from '../command.ts';
 import { documentSchemas } from '../output/documents.ts';
 import { exitCodes } from '../verdict.ts';
 import { createPriceSchema } from '../../profile/prices/schema.ts';
+import { printJson } from '../../report/json.ts';
 
 /** The profile, which people write, is the default. */
 const names = ['profile', ...Object.keys(documentSchemas), 'prices'];
@@ -26,7 +27,7 @@ export const schema = command({
     ['schema plan', 'Print the schema of plan --format json'],
   ],
   run: async ({ DOCUMENT: name = 'profile' }, io) => {
-    io.stdout.write(`${JSON.stringify(await schemaOf(name), undefined, 2)}\n`);
+    io.stdout.write(printJson(await schemaOf(name)));
     return exitCodes.fine;
   },
 });

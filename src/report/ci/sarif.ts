@@ -1,6 +1,7 @@
 import { type Fleet, type Level, ruleCatalogue, type RuleDescription } from '../../model/index.ts';
 import { gradeResult } from '../fleet/verdict.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
+import { printJson } from '../json.ts';
 
 /** Something that was found, and where it stands. */
 export interface Located {
@@ -43,7 +44,7 @@ export function renderSarif(results: readonly Located[], version: string): strin
       },
     ],
   };
-  return `${JSON.stringify(log, undefined, 2)}\n`;
+  return printJson(log);
 }
 
 /** A check for code scanning: what is wrong with profiles, broken budgets, and findings. */

@@ -13,13 +13,14 @@ import {
 import type { ResolvedInput } from '../../model/inputs.ts';
 import { recommendationText } from './review.ts';
 import { inputUnit } from '../template.ts';
+import { printJson } from '../json.ts';
 
 type SideDocument = DiffDocument['base'];
 type InputDocument = DiffDocument['inputs'][number]['base'] & object;
 
 /** A diff as JSON, two spaces deep; ends with a line break. */
 export function renderDiffJson(diff: PlanDiff, version: string): string {
-  return `${JSON.stringify(diffDocument(diff, version), undefined, 2)}\n`;
+  return printJson(diffDocument(diff, version));
 }
 
 export function diffDocument(diff: PlanDiff, version: string): DiffDocument {
@@ -97,5 +98,5 @@ export function renderChangesJson(diff: DirectoryDiff, version: string): string 
     ...diff,
     changes: diff.changes.map(changeDocument),
   };
-  return `${JSON.stringify(document, undefined, 2)}\n`;
+  return printJson(document);
 }

@@ -22,6 +22,7 @@ import { renderBlocks } from '../text/blocks.ts';
 import { renderTable } from '../text/table.ts';
 import { onOneLine, type Layout, wrap, wrapBeside } from '../text/wrap.ts';
 import { migratePath } from '../../profile/migration.ts';
+import { printJson } from '../json.ts';
 
 /** What an explanation has come past: each figure is explained once, inputs and constants are listed at its end. */
 export interface Trail {
@@ -137,7 +138,7 @@ function joined(lines: readonly string[], blocks: readonly Block[], layout: Layo
 
 /** Where a number comes from, or without an id every figure, for other programs; ends with a line break. */
 export const renderExplanationJson = (plan: Plan, id: string | undefined, version: string): string =>
-  `${JSON.stringify(explainDocument(plan, id, version), undefined, 2)}\n`;
+  printJson(explainDocument(plan, id, version));
 
 function explainDocument(plan: Plan, id: string | undefined, version: string): ExplainDocument {
   const head = { schema: 'dedup-planner/explanation/v1', version } as const;

@@ -3,6 +3,7 @@ import type { SearchMatch } from '../../profile/search.ts';
 import { findSystem } from '../../systems/index.ts';
 import { sentenceCase } from '../template.ts';
 import { type Layout, onOneLine, wrap } from '../text/wrap.ts';
+import { printJson } from '../json.ts';
 
 export interface SearchResult {
   readonly query: string;
@@ -54,5 +55,5 @@ export function renderSearchJson({ query, matches }: SearchResult, version: stri
     constants: {},
     matches: [...matches],
   };
-  return `${JSON.stringify(document, undefined, 2)}\n`;
+  return printJson(document);
 }

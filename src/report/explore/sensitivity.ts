@@ -6,10 +6,11 @@ import { spreadDocument } from '../plan/json.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { ReportLayout } from '../text/wrap.ts';
+import { printJson } from '../json.ts';
 
 /** A sensitivity as the JSON document that other programs read, two spaces deep; ends with a line break. */
 export function renderSensitivityJson(sensitivity: Sensitivity, version: string): string {
-  return `${JSON.stringify(sensitivityDocument(sensitivity, version), undefined, 2)}\n`;
+  return printJson(sensitivityDocument(sensitivity, version));
 }
 
 /** A sensitivity as plain values. */

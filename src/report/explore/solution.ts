@@ -4,6 +4,7 @@ import type { Solution, SolvedPoint } from '../../model/explore.ts';
 import { printEstimate, printQuantity, type Unit } from '../../units/index.ts';
 import { inputText, inputUnit } from '../template.ts';
 import { type Layout, wrap } from '../text/wrap.ts';
+import { printJson } from '../json.ts';
 
 /** A solution in words: what the input may be, what the figure comes to there, and what both are now. */
 export function renderSolution(solution: Solution, figureUnit: Unit, { width, color }: Layout): string {
@@ -48,7 +49,7 @@ function nowWords(
 
 /** A solution for other programs: plain numbers in base units. */
 export function renderSolutionJson(solution: Solution, figureUnit: Unit, version: string): string {
-  return `${JSON.stringify(solutionDocument(solution, figureUnit, version), undefined, 2)}\n`;
+  return printJson(solutionDocument(solution, figureUnit, version));
 }
 
 export function solutionDocument(solution: Solution, figureUnit: Unit, version: string): SolveDocument {

@@ -3,9 +3,10 @@ import type { CheckDocument } from '../../documents/check.ts';
 import type { Fleet, FleetBudget, FleetFigure, FleetRow } from '../../model/index.ts';
 import { fleetFigures } from '../../model/inputs.ts';
 import { changeDocument } from '../diff/json.ts';
-import { budgetDocument, jsonWithLines } from '../plan/json.ts';
+import { budgetDocument } from '../plan/json.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';
+import { jsonWithLines } from '../json.ts';
 
 type Column = readonly [head: string, cell: (row: FleetRow) => string | number | undefined];
 

@@ -17,24 +17,25 @@ import {
   type DesignVerdict,
   type Feasibility,
   type FigureRange,
-  type FlipPoint,
   type Gate,
   type Plan,
   type Recommendation,
   type Rejection,
   type SnapshotAcceptance,
+  type Uncertainty,
   withUsedDefaults,
 } from '../../model/index.ts';
 import type { ResolvedInput } from '../../model/inputs.ts';
 import { budgetSentence } from '../sections/budgets.ts';
 import { fillTemplate, inputUnit } from '../template.ts';
+import { printJson } from '../json.ts';
 
 type BudgetDocument = NonNullable<PlanDocument['budgets']>[number];
 type SpreadDocument = NonNullable<FigureDocument['range']>;
 
 /** A plan as the JSON document that other programs read, two spaces deep; ends with a line break. */
 export function renderJson(plan: Plan, version: string, gate?: Gate): string {
-  return `${JSON.stringify(planDocument(plan, version, gate), undefined, 2)}\n`;
+  return printJson(planDocument(plan, version, gate));
 }
 
 /** A plan as plain values: numbers in base units, texts filled in, nothing that does not apply. */
@@ -44,8 +45,8 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     schema: 'dedup-planner/plan/v1',
     version,
     profile: {
-      ...(name === undefined ? {} : { name }),
-      ...(description === undefined ? {} : { description }),
+      ...(name !== undefined && { name }),
+      ...(description !== undefined && { description }),
       inputs: Object.fromEntries([...inputs].map(([path, input]) => [path, inputDocument(input)])),
     },
     decisions: plan.decisions.map((decision) => ({
@@ -100,19 +101,19 @@ function acceptanceDocument(plan: Plan, { rule, reason, finding }: Acceptance): 
 
 /** A budget as plain values. */
 export function budgetDocument(verdict: BudgetVerdict): BudgetDocument {
-  const { expression, level, outcome, message, reason, figures, measured, limit, baseline, origin } = verdict;
+  const { expression, level, outcome, message, reason, note, figures, measured, limit, baseline, origin } = verdict;
   return {
     expression,
     level,
     outcome,
     text: budgetSentence(verdict),
-    ...(message === undefined ? {} : { message }),
-    ...(reason === undefined ? {} : { reason }),
-    ...(verdict.note !== undefined && { note: verdict.note }),
+    ...(message !== undefined && { message }),
+    ...(reason !== undefined && { reason }),
+    ...(note !== undefined && { note }),
     figures,
-    ...(measured === undefined ? {} : { measured }),
-    ...(limit === undefined ? {} : { limit }),
-    ...(baseline === undefined ? {} : { baseline }),
+    ...(measured && { measured }),
+    ...(limit && { limit }),
+    ...(baseline && { baseline }),
     origin,
   };
 }
@@ -121,10 +122,7 @@ export function budgetDocument(verdict: BudgetVerdict): BudgetDocument {
 export const spreadDocument = ({ low, likely, high }: FigureRange): SpreadDocument => present({ low, likely, high });
 
 /** What the ranges do to a plan, without the figures, which carry their spread themselves. */
-function uncertaintyDocument(uncertainty: NonNullable<Plan['uncertainty']>): PlanDocument['uncertainty'] & object {
-  const { samples, seed, judged, inputs, designs, findings } = uncertainty;
-  return { samples, seed, judged, inputs, designs, findings };
-}
+const uncertaintyDocument = ({ figures: _figures, ...rest }: Uncertainty): Omit<Uncertainty, 'figures'> => rest;
 
 export function inputDocument({ path, value, range, written, origin }: ResolvedInput): InputDocument {
   return { value, ...unitAt(path), written, ...(range && { range }), origin };
@@ -153,27 +151,13 @@ export function figureDocuments(
 }
 
 function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
-  const {
-    rank,
-    id,
-    parts,
-    name,
-    summary,
-    figures,
-    where,
-    window,
-    covers,
-    uncovered,
-    costs,
-    conditions,
-    possible,
-    rejected,
-  } = design;
+  const { rank, key, id, parts, name, summary, figures, where, window, covers, uncovered, costs, possible } = design;
+  const { conditions, rejected, rejection, guarantee } = design;
   const number = (part: DesignPart): number | undefined => plan.figures.get(figures[part] ?? '')?.value;
   const [low, high] = [number('throughputLow'), number('throughputHigh')];
   return {
     rank,
-    key: design.key,
+    key,
     id,
     parts,
     name,
@@ -186,17 +170,16 @@ function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
       log: number('walPerSecond'),
       pagesPerInsert: number('pagesPerInsert'),
     }),
-    ...(low === undefined || high === undefined
-      ? {}
-      : { throughput: { low, high, constant: hasConstantThroughput(plan) } }),
+    ...(low !== undefined &&
+      high !== undefined && { throughput: { low, high, constant: hasConstantThroughput(plan) } }),
     covers,
     uncovered,
     costs,
     conditions: conditions.map((condition) => conditionDocument(plan, condition)),
     possible,
-    ...(rejected === undefined ? {} : { rejected: fillTemplate(rejected, plan) }),
-    ...(design.rejection && { rejection: rejectionDocument(plan, design.rejection) }),
-    ...(design.guarantee && { guarantee: design.guarantee }),
+    ...(rejected !== undefined && { rejected: fillTemplate(rejected, plan) }),
+    ...(rejection && { rejection: rejectionDocument(plan, rejection) }),
+    ...(guarantee && { guarantee }),
   };
 }
 
@@ -211,7 +194,7 @@ function present<Key extends string>(numbers: Readonly<Record<Key, number | unde
 }
 
 function conditionDocument(plan: Plan, { id, text, holds }: Condition): ConditionDocument {
-  return { id, text: fillTemplate(text, plan), ...(holds === undefined ? {} : { holds }) };
+  return { id, text: fillTemplate(text, plan), ...(holds !== undefined && { holds }) };
 }
 
 const rejectionDocument = (plan: Plan, rejection: Rejection): Rejection => ({
@@ -252,23 +235,23 @@ function windowDocument({ windowDesign, horizons, unknownDelays }: Plan): NonNul
 }
 
 function recommendationDocument(plan: Plan, recommendation: Recommendation): RecommendationDocument {
-  const { design, parts, name, headline, price, reasons, decidedBy, conditions, rejected, flipPoints, uncovered } =
-    recommendation;
+  const { key, design, parts, name, headline, guarantee, price, reasons, decidedBy } = recommendation;
+  const { conditions, rejected, flipPoints, uncovered } = recommendation;
   const fill = (text: string): string => fillTemplate(text, plan);
   return {
-    key: recommendation.key,
+    key,
     design,
     parts,
     name,
     headline: fill(headline),
-    guarantee: recommendation.guarantee,
+    guarantee,
     ...feasibilityDocument(plan, recommendation),
-    ...(price === undefined ? {} : { price: fill(price) }),
+    ...(price !== undefined && { price: fill(price) }),
     reasons: reasons.map(fill),
     decidedBy,
     conditions: conditions.map((condition) => conditionDocument(plan, condition)),
     rejected: rejected.map((other) => ({ ...other, reason: fill(other.reason) })),
-    flipPoints: flipPoints.map(({ input, value, side, text, changes }: FlipPoint) => ({
+    flipPoints: flipPoints.map(({ input, value, side, text, changes }) => ({
       input,
       value,
       ...unitAt(input),
@@ -278,15 +261,4 @@ function recommendationDocument(plan: Plan, recommendation: Recommendation): Rec
     })),
     uncovered: uncovered.map(fill),
   };
-}
-
-/** A document with a long list as its last key, an item a line: two of them compare well, line by line. */
-export function jsonWithLines(head: object, key: string, items: readonly unknown[]): string {
-  const keys = Object.entries(head).map(([name, value]) => {
-    const written = JSON.stringify(value, undefined, 2).replaceAll('\n', '\n  ');
-    return `  ${JSON.stringify(name)}: ${written}`;
-  });
-  const lines = items.map((item) => `    ${JSON.stringify(item)}`);
-  const list = lines.length === 0 ? '[]' : `[\n${lines.join(',\n')}\n  ]`;
-  return `{\n${[...keys, `  ${JSON.stringify(key)}: ${list}`].join(',\n')}\n}\n`;
 }

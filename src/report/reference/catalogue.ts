@@ -7,6 +7,7 @@ import { settingsOf } from '../../systems/settings-registry.ts';
 import type { Block, Cell, Section, Table } from '../content.ts';
 import { renderSection } from '../text/blocks.ts';
 import { onOneLine, type Layout } from '../text/wrap.ts';
+import { printJson } from '../json.ts';
 
 /** Every preset with what it is, as a table. */
 export function renderPresets(
@@ -54,7 +55,7 @@ export function renderRulesJson(shown: RuleDescription | readonly RuleDescriptio
     version,
     rules: rules.map(({ id, level, when, why }) => ({ id, level, when, ...(why !== undefined && { why }) })),
   };
-  return `${JSON.stringify(document, undefined, 2)}\n`;
+  return printJson(document);
 }
 
 const hopWords: Readonly<Record<HopCoverage, string>> = {
@@ -193,7 +194,7 @@ export function renderSystemsJson(shown: System | readonly System[], version: st
         ? [{ ...omitTraits(shown), settings: settingsDocument(shown.id) }]
         : shown.map(({ id, name, summary, roles, hops }) => ({ id, name, summary, roles, hops })),
   };
-  return `${JSON.stringify(document, undefined, 2)}\n`;
+  return printJson(document);
 }
 
 const omitTraits = ({ traits: _traits, ...published }: System): Omit<System, 'traits'> => published;

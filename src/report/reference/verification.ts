@@ -5,6 +5,7 @@ import { renderJunit } from '../ci/junit.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { renderSections } from '../text/blocks.ts';
+import { printJson } from '../json.ts';
 
 type Check = Verification['cases'][number]['checks'][number];
 
@@ -72,5 +73,5 @@ export const verificationFormats = {
     `${renderSections('Reference cases', sections(verification), layout)}\n${layout.color.bold(sum(verification))}\n`,
   markdown: (verification) => markdownSections(sum(verification), sections(verification)),
   junit,
-  json: (verification) => `${JSON.stringify(verification, undefined, 2)}\n`,
+  json: printJson,
 } as const satisfies Record<string, (verification: Verification, layout: Layout) => string>;

@@ -6,6 +6,7 @@ import { type JunitCase, renderJunit } from '../../report/ci/junit.ts';
 import { markdownSections } from '../../report/markdown/blocks.ts';
 import { renderBlocks } from '../../report/text/blocks.ts';
 import type { Layout } from '../../report/text/wrap.ts';
+import { printJson } from '../../report/json.ts';
 
 const columns = [
   ['redelivered', 'redelivered'],
@@ -190,5 +191,5 @@ export const drillFormats = {
     ].join(''),
   markdown: renderMarkdown,
   junit: renderTestReport,
-  json: (document) => `${JSON.stringify(document, undefined, 2)}\n`,
+  json: printJson,
 } as const satisfies Record<string, (document: DrillDocument, layout: Layout) => string>;

@@ -6,6 +6,7 @@ import type { Layout } from '../../report/text/wrap.ts';
 import type { ComparedPart, Comparison } from '../measure/comparison.ts';
 import { listSecondary, shapeWords } from '../measure/row-shape.ts';
 import type { Column } from '../../model/inputs.ts';
+import { printJson } from '../../report/json.ts';
 
 /** What a form of a measurement may ask for. */
 export interface MeasurementPage extends Layout {
@@ -115,5 +116,5 @@ export const measurementFormats = {
     `${[page.color.bold(measurementTitle(comparison)), ...renderBlocks(measurementBlocks(comparison), page)].join('\n')}\n`,
   markdown: (comparison) =>
     `${[`## ${markdownText(measurementTitle(comparison))}`, ...measurementBlocks(comparison).map(markdownBlock)].join('\n\n')}\n`,
-  json: (comparison, page) => `${JSON.stringify(comparisonDocument(comparison, page), undefined, 2)}\n`,
+  json: (comparison, page) => printJson(comparisonDocument(comparison, page)),
 } as const satisfies Record<string, (comparison: Comparison, page: MeasurementPage) => string>;

@@ -2,12 +2,12 @@ import { stringify } from 'csv-stringify/sync';
 import type { SweepDocument } from '../../../documents/sweep.ts';
 import type { Sweep } from '../../../model/explore.ts';
 import type { Unit } from '../../../units/index.ts';
-import { jsonWithLines } from '../../plan/json.ts';
 import { markdownSections } from '../../markdown/blocks.ts';
 import { renderSections } from '../../text/blocks.ts';
 import type { ReportLayout } from '../../text/wrap.ts';
 import { renderSweepChart } from './chart.ts';
 import { changeWords, sweepReview, sweepTitle } from './review.ts';
+import { jsonWithLines } from '../../json.ts';
 
 /**
  * A sweep for a spreadsheet (RFC 4180), a place a line: the inputs, the figures in the unit of their column (empty when

@@ -5,6 +5,7 @@ import { markdownSections } from '../../../report/markdown/blocks.ts';
 import { renderSection } from '../../../report/text/blocks.ts';
 import { type Layout, wrap } from '../../../report/text/wrap.ts';
 import { observeSections, observeTitle } from './review.ts';
+import { printJson } from '../../../report/json.ts';
 
 const height = 8;
 const indent = 2;
@@ -87,7 +88,7 @@ export const observeFormats = {
       .map((lines) => lines.join('\n'))
       .join('\n\n')}\n`;
   },
-  json: (document) => `${JSON.stringify(document, undefined, 2)}\n`,
+  json: printJson,
   markdown: (document) => {
     const { lead, setAside, window, rest } = observeSections(document);
     return markdownSections(observeTitle(document), [...lead, ...setAside, window, ...rest]);
