@@ -1,3 +1,4 @@
+import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
 import { loadProfile, readSetting } from '../../src/profile/index.ts';
 import { renderSystemsJson } from '../../src/report/reference/catalogue.ts';
@@ -30,7 +31,8 @@ test('describes a system as another product where it is the source, with the fac
 test('traits reach the profile, and no report', () => {
   const kafka = systems.filter(({ traits }) => traits?.includes('kafka-protocol'));
   expect(kafka.map(({ id }) => id)).toEqual(expect.arrayContaining(['kafka', 'librdkafka', 'flink-kafka-sink']));
-  for (const system of kafka) expect(renderSystemsJson(system, '1.0.0')).not.toContain('traits');
+  const layout = { width: 80, color: new Chalk({ level: 0 }), version: '1.0.0' };
+  for (const system of kafka) expect(renderSystemsJson(system, layout)).not.toContain('traits');
   const flags = ['workload.throughput=1/s', 'source.system=kafkajs'].map(readSetting);
   expect(loadProfile({ flags }, sourcesOf({})).systems?.source?.traits).toContain('kafka-protocol');
 });

@@ -137,7 +137,7 @@ export const measure = command({
         compute: async ({ table, request }) => {
           const loaded = await watched(request, io);
           const measurement = { ...loaded, notes: [...table.notes, ...loaded.notes] };
-          return { measurement, comparison: compare(table, measurement), day: new Date().toISOString().slice(0, 10) };
+          return { comparison: compare(table, measurement), day: new Date().toISOString().slice(0, 10) };
         },
         verdict: ({ comparison, day }, { table, write }) =>
           write?.(calibrateRowSize(table, comparison, day)) ?? { code: exitCodes.fine },

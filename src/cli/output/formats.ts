@@ -3,16 +3,16 @@ import type { Verification } from '../../documents/verify.ts';
 import type { ObserveDocument } from '../../tools/observe/document.ts';
 import type { SettingsDocument } from '../../tools/settings/document.ts';
 import type { DirectoryDiff, Fleet, Gate, Plan, PlanDiff, RuleDescription } from '../../model/index.ts';
-import type { Sensitivity, Solution, Sweep } from '../../model/explore.ts';
-import type { Comparison } from '../../tools/measure/comparison.ts';
-import type { Measurement } from '../../tools/measure/measure.ts';
+import type { Sensitivity, Sweep } from '../../model/explore.ts';
 import type { DdlOptions } from '../../ddl/schema.ts';
 import type { DdlTarget } from '../../ddl/targets.ts';
 import { renderText } from '../../report/plan/text.ts';
 import type { ReportLayout } from '../../report/text/wrap.ts';
 import type { System } from '../../systems/index.ts';
-import type { Unit } from '../../units/index.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
+import type { Question } from '../../report/explain/explain.ts';
+import type { Solved } from '../../report/explore/solution.ts';
+import type { DatedComparison } from '../../tools/measure/report.ts';
 
 /** What commands print, by the command. */
 export interface Documents {
@@ -21,15 +21,14 @@ export interface Documents {
   readonly diff: PlanDiff;
   /** `diff` with directories. */
   readonly changes: DirectoryDiff;
-  /** Without an id all figures. */
-  readonly explain: { readonly plan: Plan; readonly id: string | undefined };
+  readonly explain: Question;
   /** `explain` with a keyword. */
   readonly search: SearchResult;
-  readonly solve: { readonly solution: Solution; readonly figureUnit: Unit };
+  readonly solve: Solved;
   readonly sweep: Sweep;
   readonly sensitivity: Sensitivity;
   readonly ddl: { readonly plan: Plan; readonly target: DdlTarget | undefined } & DdlOptions;
-  readonly measure: { readonly measurement: Measurement; readonly comparison: Comparison; readonly day: string };
+  readonly measure: DatedComparison;
   readonly drill: DrillDocument;
   readonly verify: Verification;
   readonly observe: ObserveDocument;
@@ -66,119 +65,44 @@ export const formats: Readonly<Record<string, Format>> = {
     endings: ['txt'],
     signature: (version) => `\ndedup-planner ${version}\n`,
     of: {
-      // One screen does not wait for the code of the long report.
-      plan:
-        async () =>
-        async ({ plan, gate, full }, layout) => {
-          const render = full ? (await import('../../report/plan/full-text.ts')).renderFullText : renderText;
-          return render(plan, layout, gate);
-        },
+      plan: async () => renderPlanText,
       check: async () => (await import('../../report/fleet/review.ts')).renderFleetText,
       diff: async () => (await import('../../report/diff/review.ts')).renderDiffText,
       changes: async () => (await import('../../report/fleet/directory-diff.ts')).renderChangesText,
-      explain: () =>
-        import('../../report/explain/explain.ts').then(
-          ({ renderExplanation, renderFigureList }) =>
-            ({ plan, id }, layout) => {
-              if (id === undefined) return renderFigureList(plan, layout);
-              const explanation = renderExplanation(plan, id, layout);
-              if (explanation === undefined) throw new Error(`${id} is known, but has no explanation`);
-              return explanation;
-            },
-        ),
+      explain: async () => (await import('../../report/explain/explain.ts')).renderExplanationText,
       search: async () => (await import('../../report/explain/search.ts')).renderSearchText,
-      solve: () =>
-        import('../../report/explore/solution.ts').then(
-          ({ renderSolution }) =>
-            ({ solution, figureUnit }, layout) =>
-              renderSolution(solution, figureUnit, layout),
-        ),
+      solve: async () => (await import('../../report/explore/solution.ts')).renderSolution,
       sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.text,
       sensitivity: async () => (await import('../../report/explore/sensitivity.ts')).sensitivityFormats.text,
-      measure: measurement('text'),
+      measure: async () => (await import('../../tools/measure/report.ts')).measurementFormats.text,
       drill: async () => (await import('../../tools/drill/report.ts')).drillFormats.text,
       verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.text,
       observe: async () => (await import('../../tools/observe/report/index.ts')).observeFormats.text,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsText,
-      systems: () =>
-        import('../../report/reference/catalogue.ts').then(
-          ({ renderSystem, renderSystems }) =>
-            (shown, layout) =>
-              'id' in shown ? renderSystem(shown, layout) : renderSystems(shown, layout),
-        ),
-      rules: () =>
-        import('../../report/reference/catalogue.ts').then(
-          ({ renderRule, renderRules }) =>
-            (shown, layout) =>
-              'id' in shown ? renderRule(shown, layout) : renderRules(shown, layout),
-        ),
+      systems: async () => (await import('../../report/reference/catalogue.ts')).renderSystemsText,
+      rules: async () => (await import('../../report/reference/catalogue.ts')).renderRulesText,
     },
   },
   json: {
     purpose: 'for programs',
     endings: ['json'],
     of: {
-      plan: () =>
-        import('../../report/plan/json.ts').then(
-          ({ renderJson }) =>
-            ({ plan, gate }, { version }) =>
-              renderJson(plan, version, gate),
-        ),
-      check: () =>
-        import('../../report/fleet/csv.ts').then(
-          ({ renderFleetJson }) =>
-            (fleet, { version }) =>
-              renderFleetJson(fleet, version),
-        ),
-      diff: () =>
-        import('../../report/diff/json.ts').then(
-          ({ renderDiffJson }) =>
-            (diff, { version }) =>
-              renderDiffJson(diff, version),
-        ),
-      changes: () =>
-        import('../../report/diff/json.ts').then(
-          ({ renderChangesJson }) =>
-            (diff, { version }) =>
-              renderChangesJson(diff, version),
-        ),
-      explain: () =>
-        import('../../report/explain/explain.ts').then(
-          ({ renderExplanationJson }) =>
-            ({ plan, id }, { version }) =>
-              renderExplanationJson(plan, id, version),
-        ),
-      search: () =>
-        import('../../report/explain/search.ts').then(
-          ({ renderSearchJson }) =>
-            (result, { version }) =>
-              renderSearchJson(result, version),
-        ),
-      solve: () =>
-        import('../../report/explore/solution.ts').then(
-          ({ renderSolutionJson }) =>
-            ({ solution, figureUnit }, { version }) =>
-              renderSolutionJson(solution, figureUnit, version),
-        ),
+      plan: async () => renderPlanJson,
+      check: async () => (await import('../../report/fleet/csv.ts')).renderFleetJson,
+      diff: async () => (await import('../../report/diff/json.ts')).renderDiffJson,
+      changes: async () => (await import('../../report/diff/json.ts')).renderChangesJson,
+      explain: async () => (await import('../../report/explain/explain.ts')).renderExplanationJson,
+      search: async () => (await import('../../report/explain/search.ts')).renderSearchJson,
+      solve: async () => (await import('../../report/explore/solution.ts')).renderSolutionJson,
       sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.json,
       sensitivity: async () => (await import('../../report/explore/sensitivity.ts')).sensitivityFormats.json,
-      measure: measurement('json'),
+      measure: async () => (await import('../../tools/measure/report.ts')).measurementFormats.json,
       drill: async () => (await import('../../tools/drill/report.ts')).drillFormats.json,
       verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.json,
       observe: async () => (await import('../../tools/observe/report/index.ts')).observeFormats.json,
-      settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsJson,
-      systems: () =>
-        import('../../report/reference/catalogue.ts').then(
-          ({ renderSystemsJson }) =>
-            (shown, { version }) =>
-              renderSystemsJson(shown, version),
-        ),
-      rules: () =>
-        import('../../report/reference/catalogue.ts').then(
-          ({ renderRulesJson }) =>
-            (shown, { version }) =>
-              renderRulesJson(shown, version),
-        ),
+      settings: async () => (await import('../../report/json.ts')).printJson,
+      systems: async () => (await import('../../report/reference/catalogue.ts')).renderSystemsJson,
+      rules: async () => (await import('../../report/reference/catalogue.ts')).renderRulesJson,
     },
   },
   markdown: {
@@ -186,18 +110,13 @@ export const formats: Readonly<Record<string, Format>> = {
     endings: ['md', 'markdown'],
     signature: (version) => `\n<!-- dedup-planner ${version} -->\n`,
     of: {
-      plan: () =>
-        import('../../report/plan/design-note.ts').then(
-          ({ renderMarkdown }) =>
-            ({ plan, gate, full }) =>
-              renderMarkdown(plan, gate, { full }),
-        ),
+      plan: async () => renderPlanMarkdown,
       check: async () => (await import('../../report/fleet/review.ts')).renderFleetMarkdown,
       diff: async () => (await import('../../report/diff/review.ts')).renderDiffMarkdown,
       changes: async () => (await import('../../report/fleet/directory-diff.ts')).renderChangesMarkdown,
       sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.markdown,
       sensitivity: async () => (await import('../../report/explore/sensitivity.ts')).sensitivityFormats.markdown,
-      measure: measurement('markdown'),
+      measure: async () => (await import('../../tools/measure/report.ts')).measurementFormats.markdown,
       drill: async () => (await import('../../tools/drill/report.ts')).drillFormats.markdown,
       verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.markdown,
       observe: async () => (await import('../../tools/observe/report/index.ts')).observeFormats.markdown,
@@ -208,18 +127,8 @@ export const formats: Readonly<Record<string, Format>> = {
     purpose: 'for a browser',
     endings: ['html', 'htm'],
     of: {
-      plan: () =>
-        Promise.all([import('../../report/html/page.ts'), import('../../generated/page-asset.ts')]).then(
-          ([{ renderPage }, { pageAsset }]) =>
-            ({ plan, gate }, { version }) =>
-              renderPage(plan, { asset: pageAsset, version, ...(gate && { gate }) }),
-        ),
-      observe: () =>
-        Promise.all([import('../../tools/observe/report/page.ts'), import('../../generated/page-asset.ts')]).then(
-          ([{ renderObservePage }, { pageAsset }]) =>
-            (document) =>
-              renderObservePage(document, pageAsset),
-        ),
+      plan: async () => renderPlanHtml,
+      observe: async () => (await import('../../tools/observe/report/page.ts')).renderObservePage,
     },
   },
   csv: {
@@ -257,34 +166,41 @@ export const formats: Readonly<Record<string, Format>> = {
     purpose: 'for code scanning',
     endings: ['sarif'],
     of: {
-      check: () =>
-        import('../../report/ci/sarif.ts').then(
-          ({ renderFleetSarif }) =>
-            (fleet, { version }) =>
-              renderFleetSarif(fleet, version),
-        ),
+      check: async () => (await import('../../report/ci/sarif.ts')).renderFleetSarif,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsSarif,
     },
   },
   sql: {
     purpose: 'for a database client',
     endings: ['sql'],
-    of: {
-      ddl: () =>
-        import('../../library/ddl.ts').then(
-          ({ renderDdl }) =>
-            ({ plan, target, ...options }) =>
-              renderDdl(plan, target, options),
-        ),
-    },
+    of: { ddl: async () => renderSql },
   },
 };
 
-function measurement(form: 'text' | 'json' | 'markdown'): () => Promise<Renderer<Documents['measure']>> {
-  return async () => {
-    const { measurementFormats } = await import('../../tools/measure/report.ts');
-    return ({ comparison, day }, layout) => measurementFormats[form](comparison, { ...layout, day });
-  };
+// The library shares the renderers of a plan, and passes them their arguments one by one.
+
+async function renderPlanText({ plan, gate, full }: Documents['plan'], layout: ReportLayout): Promise<string> {
+  // One screen does not wait for the code of the long report.
+  const render = full ? (await import('../../report/plan/full-text.ts')).renderFullText : renderText;
+  return render(plan, layout, gate);
+}
+
+async function renderPlanJson({ plan, gate }: Documents['plan'], { version }: ReportLayout): Promise<string> {
+  return (await import('../../report/plan/json.ts')).renderJson(plan, version, gate);
+}
+
+async function renderPlanMarkdown({ plan, gate, full }: Documents['plan']): Promise<string> {
+  return (await import('../../report/plan/design-note.ts')).renderMarkdown(plan, gate, { full });
+}
+
+async function renderPlanHtml({ plan, gate }: Documents['plan'], { version }: ReportLayout): Promise<string> {
+  const { renderPage } = await import('../../report/html/page.ts');
+  const { pageAsset } = await import('../../generated/page-asset.ts');
+  return renderPage(plan, { asset: pageAsset, version, ...(gate && { gate }) });
+}
+
+async function renderSql({ plan, target, ...options }: Documents['ddl']): Promise<string> {
+  return (await import('../../library/ddl.ts')).renderDdl(plan, target, options);
 }
 
 /** The forms of a document, the default first. */

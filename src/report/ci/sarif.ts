@@ -2,6 +2,7 @@ import { type Fleet, type Level, ruleCatalogue, type RuleDescription } from '../
 import { gradeResult } from '../fleet/verdict.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { printJson } from '../json.ts';
+import type { ReportLayout } from '../text/wrap.ts';
 
 /** Something that was found, and where it stands. */
 export interface Located {
@@ -48,7 +49,7 @@ export function renderSarif(results: readonly Located[], version: string): strin
 }
 
 /** A check for code scanning: what is wrong with profiles, broken budgets, and findings. */
-export function renderFleetSarif({ rows }: Fleet, version: string): string {
+export function renderFleetSarif({ rows }: Fleet, { version }: ReportLayout): string {
   const results = rows.flatMap(({ profile, faults, budgets, findings, accepted = [] }): Located[] => [
     ...faults.map(({ message, place }) => ({ rule: 'input', level: 'failure' as const, message, ...place })),
     ...budgets.filter(isBroken).map((budget) => ({

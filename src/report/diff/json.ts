@@ -14,12 +14,13 @@ import type { ResolvedInput } from '../../model/inputs.ts';
 import { recommendationText } from './review.ts';
 import { inputUnit } from '../template.ts';
 import { printJson } from '../json.ts';
+import type { ReportLayout } from '../text/wrap.ts';
 
 type SideDocument = DiffDocument['base'];
 type InputDocument = DiffDocument['inputs'][number]['base'] & object;
 
 /** A diff as JSON, two spaces deep; ends with a line break. */
-export function renderDiffJson(diff: PlanDiff, version: string): string {
+export function renderDiffJson(diff: PlanDiff, { version }: ReportLayout): string {
   return printJson(diffDocument(diff, version));
 }
 
@@ -91,7 +92,7 @@ export function changeDocument(change: ProfileChange): ChangesDocument['changes'
   };
 }
 
-export function renderChangesJson(diff: DirectoryDiff, version: string): string {
+export function renderChangesJson(diff: DirectoryDiff, { version }: ReportLayout): string {
   const document: ChangesDocument = {
     schema: 'dedup-planner/changes/v1',
     version,

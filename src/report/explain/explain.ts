@@ -20,7 +20,7 @@ import { figureDocuments, inputDocument } from '../plan/json.ts';
 import { sentenceCase } from '../template.ts';
 import { renderBlocks } from '../text/blocks.ts';
 import { renderTable } from '../text/table.ts';
-import { onOneLine, type Layout, wrap, wrapBeside } from '../text/wrap.ts';
+import { type Layout, onOneLine, type ReportLayout, wrap, wrapBeside } from '../text/wrap.ts';
 import { migratePath } from '../../profile/migration.ts';
 import { printJson } from '../json.ts';
 
@@ -101,8 +101,21 @@ const columns: readonly TableColumn[] = [
   { head: '', align: 'left', prose: true },
 ];
 
+/** What `explain` is asked about. Without an id, all figures. */
+export interface Question {
+  readonly plan: Plan;
+  readonly id: string | undefined;
+}
+
+export function renderExplanationText({ plan, id }: Question, layout: Layout): string {
+  if (id === undefined) return renderFigureList(plan, layout);
+  const explanation = renderExplanation(plan, id, layout);
+  if (explanation === undefined) throw new Error(`${id} is known, but has no explanation`);
+  return explanation;
+}
+
 /** Every figure of a plan with its value, by section, so that one can be asked for; ends with a line break. */
-export function renderFigureList(plan: Plan, layout: Layout): string {
+function renderFigureList(plan: Plan, layout: Layout): string {
   const sections = new Map<string, Cell[][]>();
   for (const { id, label } of plan.figures.values()) {
     const section = id.split('.')[0] ?? id;
@@ -137,7 +150,7 @@ function joined(lines: readonly string[], blocks: readonly Block[], layout: Layo
 }
 
 /** Where a number comes from, or without an id every figure, for other programs; ends with a line break. */
-export const renderExplanationJson = (plan: Plan, id: string | undefined, version: string): string =>
+export const renderExplanationJson = ({ plan, id }: Question, { version }: ReportLayout): string =>
   printJson(explainDocument(plan, id, version));
 
 function explainDocument(plan: Plan, id: string | undefined, version: string): ExplainDocument {

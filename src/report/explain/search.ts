@@ -2,7 +2,7 @@ import type { ExplainDocument } from '../../documents/explain.ts';
 import type { SearchMatch } from '../../profile/search.ts';
 import { findSystem } from '../../systems/index.ts';
 import { sentenceCase } from '../template.ts';
-import { type Layout, onOneLine, wrap } from '../text/wrap.ts';
+import { type Layout, onOneLine, type ReportLayout, wrap } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 
 export interface SearchResult {
@@ -45,7 +45,7 @@ export function renderSearchText({ query, matches }: SearchResult, { width, colo
   return `${[...sections, ...about, ...wrap(hint, width, 0)].join('\n')}\n`;
 }
 
-export function renderSearchJson({ query, matches }: SearchResult, version: string): string {
+export function renderSearchJson({ query, matches }: SearchResult, { version }: ReportLayout): string {
   const document: ExplainDocument = {
     schema: 'dedup-planner/explanation/v1',
     version,

@@ -8,11 +8,6 @@ import { renderSections } from '../text/blocks.ts';
 import type { ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 
-/** A sensitivity as the JSON document that other programs read, two spaces deep; ends with a line break. */
-export function renderSensitivityJson(sensitivity: Sensitivity, version: string): string {
-  return printJson(sensitivityDocument(sensitivity, version));
-}
-
 /** A sensitivity as plain values. */
 function sensitivityDocument({ profile, samples, seed, figures }: Sensitivity, version: string): SensitivityDocument {
   return {
@@ -113,6 +108,6 @@ const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
 /** The forms of a sensitivity. */
 export const sensitivityFormats = {
   text: (sensitivity, layout) => renderSections(sensitivityTitle(sensitivity), sensitivityReview(sensitivity), layout),
-  json: (sensitivity, { version }) => renderSensitivityJson(sensitivity, version),
+  json: (sensitivity, { version }) => printJson(sensitivityDocument(sensitivity, version)),
   markdown: (sensitivity) => markdownSections(sensitivityTitle(sensitivity), sensitivityReview(sensitivity)),
 } as const satisfies Record<string, (sensitivity: Sensitivity, layout: ReportLayout) => string>;

@@ -3,11 +3,17 @@ import { inputAt } from '../../model/inputs.ts';
 import type { Solution, SolvedPoint } from '../../model/explore.ts';
 import { printEstimate, printQuantity, type Unit } from '../../units/index.ts';
 import { inputText, inputUnit } from '../template.ts';
-import { type Layout, wrap } from '../text/wrap.ts';
+import { type Layout, type ReportLayout, wrap } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 
+/** A solution, and the unit of the figure that it limits. */
+export interface Solved {
+  readonly solution: Solution;
+  readonly figureUnit: Unit;
+}
+
 /** A solution in words: what the input may be, what the figure comes to there, and what both are now. */
-export function renderSolution(solution: Solution, figureUnit: Unit, { width, color }: Layout): string {
+export function renderSolution({ solution, figureUnit }: Solved, { width, color }: Layout): string {
   const { input, constraint, now, intervals, reason, closest } = solution;
   const unit = inputUnit(input) ?? '1';
   const value = (amount: number): string => printQuantity(amount, unit);
@@ -48,7 +54,7 @@ function nowWords(
 }
 
 /** A solution for other programs: plain numbers in base units. */
-export function renderSolutionJson(solution: Solution, figureUnit: Unit, version: string): string {
+export function renderSolutionJson({ solution, figureUnit }: Solved, { version }: ReportLayout): string {
   return printJson(solutionDocument(solution, figureUnit, version));
 }
 

@@ -5,7 +5,7 @@ import { fleetFigures } from '../../model/inputs.ts';
 import { changeDocument } from '../diff/json.ts';
 import { budgetDocument } from '../plan/json.ts';
 import { isBroken } from '../sections/budgets.ts';
-import { stripControlCharacters } from '../text/wrap.ts';
+import { type ReportLayout, stripControlCharacters } from '../text/wrap.ts';
 import { jsonWithLines } from '../json.ts';
 
 type Column = readonly [head: string, cell: (row: FleetRow) => string | number | undefined];
@@ -66,7 +66,7 @@ export function renderFleetCsv({ rows }: Fleet): string {
 type ProfileDocument = CheckDocument['profiles'][number];
 
 /** A check as the JSON document that other programs read, a profile a line; ends with a line break. */
-export function renderFleetJson({ rows, totals, changes }: Fleet, version: string): string {
+export function renderFleetJson({ rows, totals, changes }: Fleet, { version }: ReportLayout): string {
   const head: Omit<CheckDocument, 'profiles'> = {
     schema: 'dedup-planner/check/v1',
     version,

@@ -6,7 +6,7 @@ import type { Fact, System } from '../../systems/index.ts';
 import { settingsOf } from '../../systems/settings-registry.ts';
 import type { Block, Cell, Section, Table } from '../content.ts';
 import { renderSection } from '../text/blocks.ts';
-import { onOneLine, type Layout } from '../text/wrap.ts';
+import { type Layout, onOneLine, type ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 
 /** Every preset with what it is, as a table. */
@@ -18,8 +18,11 @@ export function renderPresets(
   return printed([{ title: 'Presets', blocks: [tableOf(['preset', 'description'], rows)] }], layout);
 }
 
+export const renderRulesText = (shown: RuleDescription | readonly RuleDescription[], layout: Layout): string =>
+  'id' in shown ? renderRule(shown, layout) : renderRules(shown, layout);
+
 /** Every rule with its level and when it speaks, as a table. */
-export function renderRules(rules: readonly RuleDescription[], layout: Layout): string {
+function renderRules(rules: readonly RuleDescription[], layout: Layout): string {
   const section: Section = {
     title: 'Rules',
     blocks: [
@@ -38,7 +41,7 @@ export function renderRules(rules: readonly RuleDescription[], layout: Layout): 
 }
 
 /** One rule in full. */
-export function renderRule({ id, level, when, why }: RuleDescription, layout: Layout): string {
+function renderRule({ id, level, when, why }: RuleDescription, layout: Layout): string {
   const blocks: Block[] = [
     { kind: 'paragraph', text: `Level: ${level}.` },
     { kind: 'paragraph', text: `Condition: ${onOneLine(when)}` },
@@ -48,7 +51,10 @@ export function renderRule({ id, level, when, why }: RuleDescription, layout: La
 }
 
 /** Rules as the JSON document that other programs read. */
-export function renderRulesJson(shown: RuleDescription | readonly RuleDescription[], version: string): string {
+export function renderRulesJson(
+  shown: RuleDescription | readonly RuleDescription[],
+  { version }: ReportLayout,
+): string {
   const rules = 'id' in shown ? [shown] : shown;
   const document: RulesDocument = {
     schema: 'dedup-planner/rules/v1',
@@ -65,8 +71,11 @@ const hopWords: Readonly<Record<HopCoverage, string>> = {
   'not-applicable': '–',
 };
 
+export const renderSystemsText = (shown: System | readonly System[], layout: Layout): string =>
+  'id' in shown ? renderSystem(shown, layout) : renderSystems(shown, layout);
+
 /** Every system with its roles and what it does about each hop, as a table. */
-export function renderSystems(systems: readonly System[], layout: Layout): string {
+function renderSystems(systems: readonly System[], layout: Layout): string {
   const heads = ['system', 'role', 'producer side', 'consumer side', 'side effect'];
   const rows = systems.map(({ id, roles, hops }): Cell[] => [
     { code: id },
@@ -82,7 +91,7 @@ export function renderSystems(systems: readonly System[], layout: Layout): strin
 }
 
 /** One system with all its facts, each with its source and grade. */
-export function renderSystem(system: System, layout: Layout): string {
+function renderSystem(system: System, layout: Layout): string {
   const { id, name, summary, roles, hops, boundary, window, designs } = system;
   const about: Section = {
     title: `${name} (${id})`,
@@ -185,7 +194,7 @@ const printed = (sections: readonly Section[], layout: Layout): string =>
   `${sections.map((section) => renderSection(section, layout).join('\n')).join('\n\n')}\n`;
 
 /** Systems as the JSON document that other programs read: of one all that is known, of many what each does. */
-export function renderSystemsJson(shown: System | readonly System[], version: string): string {
+export function renderSystemsJson(shown: System | readonly System[], { version }: ReportLayout): string {
   const document: SystemsDocument = {
     schema: 'dedup-planner/systems/v1',
     version,

@@ -2,24 +2,21 @@ import type { MeasureDocument } from './document.ts';
 import type { Block, Table } from '../../report/content.ts';
 import { markdownBlock, markdownText } from '../../report/markdown/blocks.ts';
 import { renderBlocks } from '../../report/text/blocks.ts';
-import type { Layout } from '../../report/text/wrap.ts';
-import type { ComparedPart, Comparison } from '../measure/comparison.ts';
-import { listSecondary, shapeWords } from '../measure/row-shape.ts';
+import type { ReportLayout } from '../../report/text/wrap.ts';
+import type { ComparedPart, Comparison } from './comparison.ts';
+import { listSecondary, shapeWords } from './row-shape.ts';
 import type { Column } from '../../model/inputs.ts';
 import { printJson } from '../../report/json.ts';
 
-/** What a form of a measurement may ask for. */
-export interface MeasurementPage extends Layout {
-  readonly version: string;
+export interface DatedComparison {
+  readonly comparison: Comparison;
   /** The day of the measurement, as in 2026-06-01. */
   readonly day: string;
 }
 
 /** A measurement for programs: plain numbers, the unit in the key; `error` is a share of what was measured. */
-function comparisonDocument(
-  { measurement, parts, total }: Comparison,
-  { version, day }: Pick<MeasurementPage, 'version' | 'day'>,
-): MeasureDocument {
+function comparisonDocument({ comparison, day }: DatedComparison, version: string): MeasureDocument {
+  const { measurement, parts, total } = comparison;
   const { store, server, allocator, rows, churn, shape, notes } = measurement;
   const { keyColumns, order, streams, jitter } = shape;
   return {
@@ -112,9 +109,9 @@ const percent = (share: number): string => `${Number((100 * share).toFixed(1))}%
 
 /** The forms of a measurement beside its model; each ends with a line break. */
 export const measurementFormats = {
-  text: (comparison, page) =>
-    `${[page.color.bold(measurementTitle(comparison)), ...renderBlocks(measurementBlocks(comparison), page)].join('\n')}\n`,
-  markdown: (comparison) =>
+  text: ({ comparison }, layout) =>
+    `${[layout.color.bold(measurementTitle(comparison)), ...renderBlocks(measurementBlocks(comparison), layout)].join('\n')}\n`,
+  markdown: ({ comparison }) =>
     `${[`## ${markdownText(measurementTitle(comparison))}`, ...measurementBlocks(comparison).map(markdownBlock)].join('\n\n')}\n`,
-  json: (comparison, page) => printJson(comparisonDocument(comparison, page)),
-} as const satisfies Record<string, (comparison: Comparison, page: MeasurementPage) => string>;
+  json: (dated, { version }) => printJson(comparisonDocument(dated, version)),
+} as const satisfies Record<string, (dated: DatedComparison, layout: ReportLayout) => string>;

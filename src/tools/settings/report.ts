@@ -9,7 +9,6 @@ import { printExact } from '../../units/index.ts';
 import { inputText, present } from '../../report/template.ts';
 import { renderSections } from '../../report/text/blocks.ts';
 import type { Layout } from '../../report/text/wrap.ts';
-import { printJson } from '../../report/json.ts';
 
 /** A file that could not be read, in the words of the one who tried. */
 interface Unread {
@@ -216,8 +215,6 @@ const hidden = (count: number): readonly Block[] =>
 /** A reading for a terminal or a log. */
 export const renderSettingsText = (document: SettingsDocument, layout: Layout): string =>
   renderSections(settingsTitle(document), settingsReview(document), layout);
-
-export const renderSettingsJson = (document: SettingsDocument): string => printJson(document);
 
 export const renderSettingsMarkdown = (document: SettingsDocument): string =>
   markdownSections(`Settings: ${settingsTitle(document)}`, settingsReview(document));

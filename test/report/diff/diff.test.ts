@@ -14,8 +14,10 @@ const diff = (values: Readonly<Record<string, string>> = {}) =>
     designKey(plan(profile).recommendation),
   );
 
+const layout = { width: 80, color: new Chalk({ level: 0 }), version: '1.2.3' };
+
 const text = (values: Readonly<Record<string, string>>, width = 80): string =>
-  renderDiffText(diff(values), { width, color: new Chalk({ level: 0 }) });
+  renderDiffText(diff(values), { ...layout, width });
 
 describe('the text of a diff', () => {
   it('gives both sides, the change and its share', () => {
@@ -62,12 +64,12 @@ describe('the JSON of a diff', () => {
       const validate = new Ajv2020({ strict: true, allErrors: true, strictTypes: false }).compile(
         jsonSchemaOf(diffSchema),
       );
-      expect(validate(JSON.parse(renderDiffJson(diff(values), '1.2.3'))), JSON.stringify(validate.errors)).toBe(true);
+      expect(validate(JSON.parse(renderDiffJson(diff(values), layout))), JSON.stringify(validate.errors)).toBe(true);
     },
   );
 
   it('gives the cause in a word and in a sentence', () => {
-    expect(JSON.parse(renderDiffJson(diff({ 'source.kind': 'queue' }), '1.2.3'))).toMatchObject({
+    expect(JSON.parse(renderDiffJson(diff({ 'source.kind': 'queue' }), layout))).toMatchObject({
       schema: 'dedup-planner/diff/v1',
       base: { name: 'main.yaml' },
       recommendation: {

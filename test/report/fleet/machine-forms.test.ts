@@ -1,4 +1,5 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
+import { Chalk } from 'chalk';
 import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { XMLParser } from 'fast-xml-parser';
@@ -13,6 +14,7 @@ import { jsonSchemaOf } from '../../../src/documents/json-schema.ts';
 import { brokenBudget, fleet, row } from '../../gate/fleet-fixture.ts';
 import { complaintsAbout } from './well-formed.ts';
 
+const layout = { width: 80, color: new Chalk({ level: 0 }), version: '1.2.3' };
 const anyText = fc.string({ unit: 'binary', maxLength: 40 });
 
 /** A fleet in which a text stands wherever a stranger's text can. */
@@ -34,14 +36,14 @@ describe('the JSON form', () => {
       jsonSchemaOf(checkSchema),
     );
     for (const each of [fleet(), fleetOf([])]) {
-      const document: unknown = JSON.parse(renderFleetJson(each, '1.2.3'));
+      const document: unknown = JSON.parse(renderFleetJson(each, layout));
       expect(validate(document), JSON.stringify(validate.errors)).toBe(true);
       expect(document).toMatchObject({ schema: 'dedup-planner/check/v1', version: '1.2.3' });
     }
   });
 
   it('has a profile a line, so that two checks compare well', () => {
-    const lines = renderFleetJson(fleet(), '1.2.3').split('\n');
+    const lines = renderFleetJson(fleet(), layout).split('\n');
     expect(lines.filter((line) => line.startsWith('    {"profile":'))).toHaveLength(4);
   });
 });
@@ -95,8 +97,8 @@ it('lets no text of a stranger steer a terminal, in any form', () => {
     renderFleetCsv(said),
     renderFleetJunit(said),
     renderFleetGithub(said),
-    renderFleetJson(said, '1.2.3'),
-    renderFleetSarif(said, '1.2.3'),
+    renderFleetJson(said, layout),
+    renderFleetSarif(said, layout),
   ];
   for (const form of forms) expect(form).not.toContain('\u001B');
 });

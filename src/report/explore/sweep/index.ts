@@ -34,7 +34,7 @@ export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): strin
 const headOf = (id: string, unit: Unit): string => (unit === '1' ? id : `${id} [${unit}]`);
 
 /** A sweep as the JSON document that other programs read, a place a line; ends with a line break. */
-export function renderSweepJson(sweep: Sweep, version: string): string {
+function renderSweepJson(sweep: Sweep, { version }: ReportLayout): string {
   const { cells, ...head } = sweepDocument(sweep, version);
   return jsonWithLines(head, 'cells', cells);
 }
@@ -66,7 +66,7 @@ export function sweepDocument({ profile, axes, figures, cells, verdicts }: Sweep
 export const sweepFormats = {
   text: (sweep, layout) => renderSections(sweepTitle(sweep), sweepReview(sweep), layout),
   csv: renderSweepCsv,
-  json: (sweep, { version }) => renderSweepJson(sweep, version),
+  json: renderSweepJson,
   chart: renderSweepChart,
   markdown: (sweep) => markdownSections(sweepTitle(sweep), sweepReview(sweep)),
 } as const satisfies Record<string, (sweep: Sweep, layout: ReportLayout) => string>;

@@ -1,15 +1,16 @@
 import type { ObserveDocument } from '../document.ts';
 import type { Block, Section, Table } from '../../../report/content.ts';
 import { type Html, html, pageFile } from '../../../report/html/markup.ts';
-import type { PageAsset } from '../../../report/html/page.ts';
 import { delayChart, hoursChart, windowChartHtml } from './drawings.ts';
 import { observeSections, observeTitle } from './review.ts';
+import { pageAsset } from '../../../generated/page-asset.ts';
 
 /**
  * An observation as one HTML file that needs nothing else and asks no address for anything: the curves are drawn already,
  * so that it has no program.
  */
-export function renderObservePage(document: ObserveDocument, { styles, stylesHash }: PageAsset): string {
+export function renderObservePage(document: ObserveDocument): string {
+  const { styles, stylesHash } = pageAsset;
   const { lead, setAside, window, rest } = observeSections(document);
   const title = observeTitle(document);
   const head = {
