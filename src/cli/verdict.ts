@@ -1,6 +1,3 @@
-import type { DrillDocument } from '../tools/drill/document.ts';
-import { hasFailed } from '../tools/drill/failure.ts';
-
 /** What the exit code of a run says; the numbers are documented and do not change. */
 export const exitCodes = {
   /** The run did what it was asked to do. */
@@ -24,16 +21,4 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 export interface Verdict {
   readonly code: ExitCode;
   readonly says?: readonly string[];
-}
-
-/** A single duplicate or loss fails the drill. */
-export function drillVerdict({ design, repeat }: Pick<DrillDocument, 'design' | 'repeat'>): Verdict {
-  if (!hasFailed(design)) return { code: exitCodes.fine };
-  const { appliedTwice, lost, claims } = design;
-  const harm =
-    claims === undefined
-      ? `${appliedTwice} applied twice, ${lost} lost`
-      : `${appliedTwice - claims.interrupted} applied twice without an interruption, ${lost} lost, ${claims.unfenced} changed by a stalled worker`;
-  const says = [`The drill failed: ${harm}.`, `To repeat it: ${repeat}`];
-  return { code: exitCodes.limitBroken, says };
 }

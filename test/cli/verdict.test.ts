@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { failOnLevels } from '../../src/gate/fail-on.ts';
 import { planVerdict, refusedFindings } from '../../src/cli/gate/plan-verdict.ts';
-import { drillVerdict, exitCodes } from '../../src/cli/verdict.ts';
+import { exitCodes } from '../../src/cli/verdict.ts';
 import type { Finding, Level } from '../../src/model/results/finding.ts';
 
 const finding = (level: Level): Finding => ({ rule: `test.${level}`, level, message: '', figures: [], advice: '' });
@@ -30,15 +30,4 @@ test('a finding at the level or above it fails a run', () => {
   expect(exitCodeOf([finding('failure')], 'warning')).toBe(1);
   expect(exitCodeOf([finding('warning')], 'failure')).toBe(0);
   expect(exitCodeOf(all, 'never')).toBe(0);
-});
-
-test('a drill fails when a design that promises each effect once repeated or lost one, and says how to repeat it', () => {
-  const repeat = 'dedup-planner drill --preset payments-ledger --seed 7';
-  const design = { id: 'stored-position', appliedTwice: 0, refused: 12, deadLettered: 0, lost: 0 };
-  expect(drillVerdict({ design, repeat })).toEqual({ code: 0 });
-  for (const harm of [{ appliedTwice: 1 }, { lost: 1 }]) {
-    const { code, says } = drillVerdict({ design: { ...design, ...harm }, repeat });
-    expect(code).toBe(1);
-    expect(says?.join('\n')).toContain(repeat);
-  }
 });

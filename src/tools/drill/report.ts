@@ -1,5 +1,4 @@
 import type { DrillClaims, DrillControl, DrillCrash, DrillDocument, DrillServers } from './document.ts';
-import { hasFailed } from '../drill/failure.ts';
 import type { SkipReason } from '../drill/ledger.ts';
 import type { Block, Table } from '../../report/content.ts';
 import { type JunitCase, renderJunit } from '../../report/ci/junit.ts';
@@ -38,6 +37,14 @@ const verdicts: Readonly<Record<DrillControl['verdict'], { readonly label: strin
   'fell-behind': { label: 'not compared', note: 'the consumer could not keep up. Reduce --rate' },
   'not-planned': { label: 'not compared', note: 'the plan has no metric for this fault with this broker and load' },
 };
+
+/** Whether one fault, or all together, did something that the design must prevent. */
+export const hasFailed = ({
+  appliedTwice,
+  lost,
+  claims,
+}: Pick<DrillCrash, 'appliedTwice' | 'lost' | 'claims'>): boolean =>
+  appliedTwice > (claims?.interrupted ?? 0) || lost > 0 || (claims?.unfenced ?? 0) > 0;
 
 const paragraph = (text: string, strong?: true): Block => ({
   kind: 'paragraph',

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { type DrillCrash, drillSchema } from '../../../src/tools/drill/document.ts';
-import { hasFailed } from '../../../src/tools/drill/failure.ts';
+import { hasFailed } from '../../../src/tools/drill/report.ts';
 import { planClaims } from '../../ddl/plans.ts';
 import { services } from '../../services.ts';
 import { startDrill } from './command.ts';

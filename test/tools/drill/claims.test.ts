@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { drillVerdict } from '../../../src/cli/verdict.ts';
+import { drillVerdict } from '../../../src/cli/commands/drill/drill.ts';
 
 const claims = { waited: 0, takenOver: 2, planned: 2, interrupted: 2, fenced: 0, unfenced: 0 };
 const design = { id: 'claim', appliedTwice: 2, refused: 0, deadLettered: 0, lost: 0, claims };

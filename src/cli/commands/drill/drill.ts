@@ -7,7 +7,7 @@ import type { DrillRequest } from '../../../tools/drill/schedule.ts';
 import type { Servers } from '../../../tools/drill/servers.ts';
 import { createdAt } from '../../../tools/connections/scratch-name.ts';
 import { parseStore } from '../../../tools/connections/store-url.ts';
-import { renderCrash, renderDrillSummary, renderDrillHeader } from '../../../tools/drill/report.ts';
+import { hasFailed, renderCrash, renderDrillHeader, renderDrillSummary } from '../../../tools/drill/report.ts';
 import { version } from '../../../version.ts';
 import { command } from '../../command.ts';
 import { type DrillArguments, readDrillRequest } from './drill-arguments.ts';
@@ -17,7 +17,7 @@ import type { Io } from '../../io.ts';
 import { openOutput, layoutOf } from '../../output/output.ts';
 import { Activity, cancelSignal } from '../../output/progress.ts';
 import { pronounced, report, type Steps } from '../../skeleton.ts';
-import { drillVerdict, type ExitCode, exitCodes } from '../../verdict.ts';
+import { type ExitCode, exitCodes, type Verdict } from '../../verdict.ts';
 
 export const drill = command({
   positionals: profilePositional,
@@ -127,6 +127,18 @@ export const drill = command({
     return pronounced(drillVerdict(document), io);
   },
 });
+
+/** A single duplicate or loss fails the drill. */
+export function drillVerdict({ design, repeat }: Pick<DrillDocument, 'design' | 'repeat'>): Verdict {
+  if (!hasFailed(design)) return { code: exitCodes.fine };
+  const { appliedTwice, lost, claims } = design;
+  const harm =
+    claims === undefined
+      ? `${appliedTwice} applied twice, ${lost} lost`
+      : `${appliedTwice - claims.interrupted} applied twice without an interruption, ${lost} lost, ${claims.unfenced} changed by a stalled worker`;
+  const says = [`The drill failed: ${harm}.`, `To repeat it: ${repeat}`];
+  return { code: exitCodes.limitBroken, says };
+}
 
 function warnAboutPlaintext({ broker: { kind, password, tls, mechanism = 'PLAIN' } }: Servers, io: Io): void {
   if (kind !== 'kafka' || password === '' || tls !== undefined || mechanism !== 'PLAIN') return;

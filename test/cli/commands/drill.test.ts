@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { drillVerdict } from '../../../src/cli/commands/drill/drill.ts';
+
+test('a drill fails when a design that promises each effect once repeated or lost one, and says how to repeat it', () => {
+  const repeat = 'dedup-planner drill --preset payments-ledger --seed 7';
+  const design = { id: 'stored-position', appliedTwice: 0, refused: 12, deadLettered: 0, lost: 0 };
+  expect(drillVerdict({ design, repeat })).toEqual({ code: 0 });
+  for (const harm of [{ appliedTwice: 1 }, { lost: 1 }]) {
+    const { code, says } = drillVerdict({ design: { ...design, ...harm }, repeat });
+    expect(code).toBe(1);
+    expect(says?.join('\n')).toContain(repeat);
+  }
+});
