@@ -2,8 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Binary, type Collection, type Db, type Document, type IndexDescription, Long, UUID } from 'mongodb';
 import * as v from 'valibot';
 import { joinNames, type MeasuredColumn, type RowShape } from '../../src/tools/measure/row-shape.ts';
-import { moment } from '../../src/tools/connections/scratch-values.ts';
-import { rowSource } from '../../src/tools/measure/row-source.ts';
+import { moment, rowSource } from '../../src/tools/measure/row-source.ts';
 
 /** Bytes per document in the collection, the _id index and all other indexes. */
 export type Parts = readonly [documents: number, key: number, others: number];

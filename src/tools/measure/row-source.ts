@@ -1,14 +1,15 @@
 import {
-  ascendingKey,
   filler,
+  firstMoment,
   fitting,
   hexDigits,
   hexFiller,
   lengthOf,
+  lettersOf,
   noise,
   randomKey,
-  timeOrderedKey,
   timestamp,
+  uuid,
 } from '../connections/scratch-values.ts';
 import { type Column, isVariable } from '../../model/inputs.ts';
 import type { MeasuredColumn, RowShape } from './row-shape.ts';
@@ -25,6 +26,9 @@ export interface RowSource {
 }
 
 export type Value = string | null;
+
+/** The text of a timestamp column as milliseconds since 1970. */
+export const moment = (text: string): number => Date.parse(`${text.replace(' ', 'T')}Z`);
 
 /** Makes the rows of a shape, `count` at most. */
 export function rowSource(shape: RowShape, count: number): RowSource {
@@ -103,6 +107,56 @@ function keyValue({ order, streams, columns }: RowShape, column: Column, message
   return columns.some(({ values }) => values === 'stream')
     ? ascendingKey(column, isDistinct ? message : position, 0, 1)
     : ascendingKey(column, position, message % streams, streams);
+}
+
+/** Numbers begin where they need all their bytes: some stores save the leading ones of small numbers. */
+const firstBigint = 2n ** 56n;
+const firstInt = 2 ** 24;
+
+/** The value of a key column that ascends with the position, in one of several streams. */
+function ascendingKey(column: Column, position: number, stream: number, streams: number): string {
+  const several = streams > 1;
+  switch (column.type) {
+    case 'text': {
+      const head = several ? `${number36(column, stream, String(streams - 1).length)}:` : '';
+      return head + number36(column, position, lengthOf(column) - head.length);
+    }
+    case 'bytes': {
+      const head = several ? stream.toString(16).padStart(streams > 256 ? 4 : 2, '0') : '';
+      const digits = hexDigits(column) - head.length;
+      fitting(column, position, 2 ** (4 * Math.min(digits, 13)));
+      return head + position.toString(16).padStart(digits, '0');
+    }
+    case 'uuid':
+      return several
+        ? uuid(stream.toString(16).padStart(4, '0') + (position >>> 8).toString(16).padStart(8, '0'), '8', position)
+        : uuid((firstMoment + position).toString(16).padStart(12, '0'), '7', position);
+    case 'bigint':
+      return String(firstBigint + (BigInt(stream) << 40n) + BigInt(position));
+    case 'int':
+      fitting(column, position, (2 ** 31 - firstInt) / streams);
+      return String(firstInt + stream * Math.floor((2 ** 31 - firstInt) / streams) + position);
+    case 'smallint':
+    case 'boolean':
+      return randomKey(column, position);
+    default:
+      return timestamp(position);
+  }
+}
+
+/** The value of a key column that begins with the time and ends with something random. */
+function timeOrderedKey(column: Column, position: number): string {
+  if (column.type === 'bigint') return String(BigInt(position) << 22n);
+  const letters = 9;
+  if (column.type === 'text' && lengthOf(column) > letters) {
+    return lettersOf(BigInt(firstMoment + position), letters) + filler(position, lengthOf(column) - letters);
+  }
+  return ascendingKey(column, position, 0, 1);
+}
+
+function number36(column: Column, value: number, digits: number): string {
+  fitting(column, value, digits < 1 ? 0 : 36 ** Math.min(digits, 10));
+  return value.toString(36).padStart(digits, '0');
 }
 
 function furtherValue(column: Column, seed: number): string {

@@ -2,8 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { StoreError } from '../../connections/driver.ts';
 import { type Column, countCharacters } from '../../../model/inputs.ts';
 import { listSecondary } from '../row-shape.ts';
-import { moment } from '../../connections/scratch-values.ts';
-import type { RowSource } from '../row-source.ts';
+import { moment, type RowSource } from '../row-source.ts';
 import { randomPart, type SpaceName } from '../../connections/scratch-name.ts';
 
 /** The prefix is short because it counts towards the measured key length. */

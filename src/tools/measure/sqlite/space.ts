@@ -1,7 +1,6 @@
 import type { Database } from 'node-sqlite3-wasm';
 import { completion, joinNames, type MeasuredColumn, printColumn } from '../row-shape.ts';
-import { moment } from '../../connections/scratch-values.ts';
-import type { RowSource, Value } from '../row-source.ts';
+import { moment, type RowSource, type Value } from '../row-source.ts';
 import { describeIndex, type Space } from '../store.ts';
 import type { translating } from './errors.ts';
 
