@@ -17,7 +17,7 @@ import type { Io } from '../io.ts';
 import { loadWithNativeSettings } from './native-settings.ts';
 import { withPeakFactor } from './peak-rate.ts';
 import { rejectRepeats } from '../parsing/repeated-flags.ts';
-import { rejectSystemUrl } from './system-flags.ts';
+import { InputError } from '../../errors/input-error.ts';
 
 /** What of the arguments makes a profile. */
 export interface ProfileArguments {
@@ -103,4 +103,11 @@ function flagsOf(args: ProfileArguments, others: readonly FlagValue[]): readonly
   const flags = [...inputs, ...(args.set ?? []).map(readSetting), ...others];
   rejectRepeats(flags);
   return flags;
+}
+
+/** @throws InputError if `--source` or `--database` has a URL, as `drill` takes. It may contain a password, so it is not repeated. */
+function rejectSystemUrl({ flag, text }: FlagValue): void {
+  if ((flag !== '--source' && flag !== '--database') || !text.includes('://')) return;
+  const example = flag === '--source' ? '--source kafka' : '--database postgres';
+  throw new InputError([{ place: flag, message: 'takes the name of a system here, not a URL', example }]);
 }

@@ -20,7 +20,8 @@ import { inputText, originText, present } from '../template.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { isNegligible } from '../../units/index.ts';
-import { describeCostChange } from './cost-change.ts';
+import { printMoney } from '../../units/money.ts';
+import { printCost } from '../sections/cost.ts';
 
 /** Whether the answer changed, and because of what, in sentences. */
 export function recommendationText(diff: PlanDiff): string[] {
@@ -189,4 +190,34 @@ export function renderDiffText(diff: PlanDiff, layout: Layout): string {
 export function renderDiffMarkdown(diff: PlanDiff): string {
   const figures = diff.figures.filter(({ relative }) => relative === undefined || Math.abs(relative) >= leastChange);
   return markdownSections(headingOf(diff), diffReview({ ...diff, figures }, true));
+}
+
+const mostCauses = 3;
+
+/** The change in cost with its causes, such as `+$412 per month (window 1 d → 7 d)`; undefined if neither side is priced. */
+function describeCostChange({ base, head, inputs }: PlanDiff): string | undefined {
+  const metric = chooseComparedMetric([base, head]);
+  const sides = [base, head].map(({ profile, figures }) => ({
+    isPriced: profile.inputs.has('cost.service'),
+    monthly: figures.get(metric)?.value,
+  }));
+  if (!sides.some(({ isPriced }) => isPriced)) return undefined;
+  const [before, after] = sides.map(({ monthly }) => monthly);
+  if (before === undefined || after === undefined) {
+    const amounts = sides.map(({ isPriced, monthly }) => (isPriced ? printCost(monthly ?? null) : 'not priced'));
+    return `Cost per month: ${amounts.join(' → ')}${listCauses(inputs)}`;
+  }
+  const change = after - before;
+  if (Math.abs(change) < 0.005) return `Cost unchanged at ${printMoney(after)} per month`;
+  return `${change > 0 ? '+' : ''}${printMoney(change)} per month${listCauses(inputs)}`;
+}
+
+function listCauses(changes: readonly InputChange[]): string {
+  const inputs = changes.filter(({ isEdit }) => isEdit);
+  const causes = inputs.slice(0, mostCauses).map(({ path, base, head }) => {
+    const values = [base, head].map((input) => (input === undefined ? 'not set' : inputText(input)));
+    return `${path.replace(/^(?:inbox|workload|cost)\./, '')} ${values.join(' → ')}`;
+  });
+  if (inputs.length > mostCauses) causes.push(`${inputs.length - mostCauses} more`);
+  return causes.length === 0 ? '' : ` (${causes.join(', ')})`;
 }

@@ -1,14 +1,15 @@
 import { Cancelled } from '../connections/driver.ts';
 import type { DrillCrash, DrillDocument, DrillServers } from './document.ts';
-import { describeExpiry, sumClaims } from './claims.ts';
+import { describeExpiry, judgeClaims, sumClaims } from './claims.ts';
 import { compareWithPlan, summarizeControls } from './control.ts';
-import { listCrashes } from './crashes.ts';
 import { createBaseline, extractDesign } from './design.ts';
 import { describePractices } from './practices.ts';
 import { runScenario } from './run.ts';
 import { type DrillRequest, parallelScenarios, scheduleDrill } from './schedule.ts';
 import { Semaphore } from './semaphore.ts';
 import { DrillSpace } from './space.ts';
+import type { CauseName } from './causes.ts';
+import type { Outcome, Scenario } from './scenario.ts';
 
 export interface DrillObserver {
   readonly onConnected: (servers: DrillServers) => void;
@@ -102,3 +103,17 @@ async function mapInParallel<Item, Result>(
   failure.signal.throwIfAborted();
   return results;
 }
+
+/** The result of a run with the design. Each lane is one fault. */
+export const listCrashes = (cause: CauseName, scenario: Scenario, outcome: Outcome): readonly DrillCrash[] =>
+  outcome.lanes.map(({ redelivered, appliedTwice, skipped, deadLettered, missing, claims }) => ({
+    cause,
+    redelivered,
+    appliedTwice,
+    refused: Object.values(skipped).reduce((total, count) => total + count, 0),
+    reasons: skipped,
+    deadLettered,
+    lost: outcome.isUnfinished ? 0 : missing,
+    unfinished: outcome.isUnfinished ? missing : 0,
+    ...(scenario.application.claims && { claims: judgeClaims(claims, scenario, outcome) }),
+  }));

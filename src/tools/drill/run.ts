@@ -1,12 +1,11 @@
 import { StoreError } from '../connections/driver.ts';
 import { groups } from './brokers/broker.ts';
 import type { ConsumerProcess } from './consumer/process.ts';
-import { drain } from './drain.ts';
-import { injectFault } from './inject.ts';
 import { Load } from './load.ts';
 import type { Outcome, Scenario } from './scenario.ts';
 import type { DrillSpace } from './space.ts';
 import { Supervisor } from './supervisor.ts';
+import type { Lanes } from './ledger.ts';
 
 /** Consumers with less lag than this are in a steady state. */
 const steadyLagSeconds = 0.3;
@@ -80,5 +79,98 @@ export async function runScenario(space: DrillSpace, scenario: Scenario, signal?
     await supervisor.killAll();
     // A publish that is still in flight could recreate a queue after the cleanup.
     await publishing;
+  }
+}
+
+/** The successor may never start: its partition can have no new records, or a lock of the victim can block it. */
+const takeoverSeconds = 15;
+
+/** Injects the scenario's fault into the victim, and lets the successor take over. */
+async function injectFault(
+  supervisor: Supervisor,
+  { fault, application, queue, takeoverDelay = 0, duration = 0, consumerTimeout }: Scenario,
+  victim: ConsumerProcess,
+  successor: ConsumerProcess | undefined,
+): Promise<void> {
+  if (fault === 'none') return;
+  // The gap between two steps lasts milliseconds. Production hits it eventually, and a short drill has to aim for it.
+  const hasGap = application.deviations.length > 0 || application.claims !== undefined;
+  const holds = fault === 'stall' || fault === 'rewind' || hasGap;
+  if (holds) await supervisor.perform([victim], 'hold');
+
+  if (fault === 'rewind') await supervisor.perform([victim], 'rewind');
+  if (fault === 'kill' || fault === 'rewind') await victim.kill();
+  if (fault === 'pause') victim.pause();
+  if (fault === 'cut') victim.request('reconnect');
+
+  await supervisor.wait(takeoverDelay);
+  const takeover = performance.now();
+  if (successor !== undefined) await supervisor.perform([successor], 'subscribe');
+  if (queue.kind === 'log' && duration > 0) {
+    await supervisor.waitUntil(() => successor?.hasReached('started') === true, takeoverSeconds);
+    await supervisor.wait(duration);
+  }
+  if (consumerTimeout !== undefined) {
+    await supervisor.wait(consumerTimeout);
+    await supervisor.perform([victim], 'reconnect');
+  }
+  await supervisor.wait(duration - (performance.now() - takeover) / 1000);
+
+  // The claim must expire and be taken over before its worker continues.
+  if (duration > 0) await supervisor.wait(application.claims?.expiry ?? 0);
+
+  if (fault === 'pause') victim.resume();
+  if (holds) victim.request('release');
+  if (fault === 'cut') await supervisor.expect([victim], 'reconnect');
+}
+
+const drainPollSeconds = 0.3;
+
+/** A message counts as lost after it has been missing for this long from an idle, empty queue. */
+const lossSeconds = 3;
+
+/** Idle polls after which the consumers of a log are restarted. */
+const pollsBeforeRestart = 6;
+
+/** Waits until the consumers have emptied the queues or stopped making progress, and counts the result. */
+async function drain(
+  { broker, ledger }: DrillSpace,
+  supervisor: Supervisor,
+  { idleTimeout, queue, rate }: Scenario,
+  lanes: Lanes,
+  published: number,
+): Promise<Pick<Outcome, 'lanes' | 'isUnfinished'>> {
+  const deadLetters = new Set<number>();
+  let progress = -1;
+  // Idle time is counted in polls, which slow down along with everything else on a busy machine.
+  let idlePolls = 0;
+  let restarts = 0;
+  for (;;) {
+    await supervisor.wait(drainPollSeconds);
+    // The last batch of a steady load would never fill. The batches of a backlog are left alone until it is consumed.
+    if (rate !== undefined || idlePolls > 0) await supervisor.perform(supervisor.alive, 'flush');
+    const previous = progress;
+    progress = supervisor.sum('received') + supervisor.sum('processed');
+    idlePolls = progress === previous ? idlePolls + 1 : 0;
+    if (idlePolls < 2) continue;
+
+    let remaining = supervisor.alive.reduce((sum, { counters }) => sum + counters.inProgress, 0);
+    for (const name of lanes.queues) {
+      remaining += await broker.backlog(name);
+      if (queue.deliveries === undefined) continue;
+      for (const message of (await broker.deadLetters?.(name)) ?? []) deadLetters.add(message);
+    }
+    const idle = idlePolls * drainPollSeconds;
+    if (remaining === 0 || idle > idleTimeout) {
+      const counts = await ledger.countLanes(lanes, published, deadLetters);
+      const isComplete = counts.every(({ missing }) => missing === 0);
+      if (isComplete || idle > Math.min(lossSeconds, idleTimeout))
+        return { lanes: counts, isUnfinished: remaining > 0 };
+    }
+    // If the last record of a partition failed, it is read again only after the next assignment.
+    if (queue.kind === 'log' && idlePolls === pollsBeforeRestart && restarts < 2) {
+      restarts += 1;
+      await supervisor.perform(supervisor.alive, 'reconnect');
+    }
   }
 }

@@ -1,6 +1,13 @@
 import { setImmediate } from 'node:timers/promises';
-import { Cancelled, defaultLimits, type Limits, messageOf, StoreError, waitFor } from '../connections/driver.ts';
-import { addAdvice } from './advice.ts';
+import {
+  Cancelled,
+  defaultLimits,
+  type Limits,
+  messageOf,
+  StoreError,
+  type StoreErrorKind,
+  waitFor,
+} from '../connections/driver.ts';
 import { type Churn, rowsNeeded, turnOver } from './churn.ts';
 import { openStore } from './open-store.ts';
 import type { RowShape } from './row-shape.ts';
@@ -88,6 +95,23 @@ async function load(request: MeasureRequest, store: Store, name: SpaceName): Pro
     ...(churn && { churn }),
     ...sizes,
   };
+}
+
+const grants: Readonly<Partial<Record<StoreKind, string>>> = {
+  postgres: 'measure creates a schema on the primary: GRANT CREATE ON DATABASE … TO …. --store pglite needs no server.',
+  mysql: 'measure creates a database: GRANT ALL ON `dedup\\_planner\\_%`.* TO …',
+  redis: 'measure writes keys and reads server statistics: ACL SETUSER … ~dedup_planner_* ~dp* +@all',
+};
+
+/** Adds the fix that applies to `measure` to an error that has none. */
+function addAdvice(error: unknown, store: StoreKind): unknown {
+  if (!(error instanceof StoreError) || error.advice !== undefined) return error;
+  const advice: Partial<Record<StoreErrorKind, string | undefined>> = {
+    privilege: grants[store],
+    full: 'Reduce --rows.',
+    timeout: 'Increase --timeout or reduce --rows.',
+  };
+  return new StoreError(error.kind, error.message, advice[error.kind]);
 }
 
 /** Removes what the run created; over a new connection, when the first one cannot any more. */

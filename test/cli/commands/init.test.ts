@@ -5,7 +5,6 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { questions } from '../../../src/cli/commands/init/questions.ts';
-import { searchSystems } from '../../../src/cli/commands/init/system-search.ts';
 import { plan } from '../../../src/model/index.ts';
 import type { InputPath } from '../../../src/model/inputs.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
@@ -13,6 +12,7 @@ import { presetNames, profileSources } from '../../../src/files/profile-files.ts
 import { sampleCases } from '../../sample-cases.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
+import { searchSystems } from '../../../src/cli/commands/init/interview.ts';
 
 const down = '\u001B[B';
 const eraseLine = '\u0015';

@@ -3,13 +3,13 @@ import { parseStore } from '../../../src/tools/connections/store-url.ts';
 import type { DrillCrash } from '../../../src/tools/drill/document.ts';
 import { parseBroker } from '../../../src/tools/drill/brokers/address.ts';
 import type { Application } from '../../../src/tools/drill/consumer/config.ts';
-import { listCrashes } from '../../../src/tools/drill/crashes.ts';
 import { createBaseline, extractDesign } from '../../../src/tools/drill/design.ts';
 import { runScenario } from '../../../src/tools/drill/run.ts';
 import type { Outcome, Scenario } from '../../../src/tools/drill/scenario.ts';
 import { DrillSpace } from '../../../src/tools/drill/space.ts';
 import type { Plan } from '../../../src/model/results/plan.ts';
 import { services } from '../../services.ts';
+import { listCrashes } from '../../../src/tools/drill/drill.ts';
 
 const program = fileURLToPath(new URL('../../../dist/bundle/drill-consumer.js', import.meta.url));
 

@@ -1,9 +1,9 @@
 import { relative, resolve } from 'node:path';
-import { remembering } from '../../../files/profile-files.ts';
+import { readProfile, remembering } from '../../../files/profile-files.ts';
 import { refusedBudgetLevels, refusedFindingLevels } from '../../../gate/fail-on.ts';
 import { BudgetBook, compareVersions, faultyRow, fleetOf } from '../../../gate/index.ts';
 import type { Fleet, FleetRow, ProfileChange } from '../../../model/index.ts';
-import { InputError } from '../../../profile/index.ts';
+import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
 import { fillRounded, present } from '../../../report/template.ts';
 import { listRemovedFiles } from './baseline-directory.ts';
 import { type BaselineSource, openBaseline } from './baseline.ts';
@@ -12,7 +12,6 @@ import { type Checker, checkSubject, type SubjectResult, toVersion } from './che
 import { command } from '../../command.ts';
 import { budgetFlags, costFlags, failOnFlag, fromFlag, readInputFlags, reportsFlags, setFlag } from '../../flags.ts';
 import type { Io } from '../../io.ts';
-import { listPriceFiles } from './price-files.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
 import { Progress } from '../../output/progress.ts';
 import { report } from '../../skeleton.ts';
@@ -179,4 +178,21 @@ function fleetVerdict({ rows, totals }: Fleet, format: string | undefined): Verd
     ...(broken.length > 0 ? [`Checks failed in: ${list}${others}`] : []),
   ];
   return { code, says };
+}
+
+/** The names of the files that these profiles use as `cost.prices`. The profiles need not be valid. */
+function listPriceFiles(profiles: readonly string[], sources: ProfileSources, cwd: string): readonly string[] {
+  return profiles.flatMap((name) => {
+    try {
+      const path = readStatedInputs({ profile: readProfile(name, cwd) }, sources).get('cost.prices');
+      if (path?.origin.kind !== 'file') return [];
+      const prices = sources.file(path.written, path.origin.file);
+      // A profile that is named as a price file by mistake must still be checked.
+      return isProfile(prices) ? [] : prices.name;
+    } catch (error) {
+      // The row of the profile reports it.
+      if (error instanceof InputError) return [];
+      throw error;
+    }
+  });
 }

@@ -1,10 +1,9 @@
 import { replyText, StoreError, waitFor } from '../../connections/driver.ts';
-import { readRedisServer, type RedisConnection } from '../../connections/redis.ts';
+import { readRedisInfo, readRedisServer, type RedisConnection } from '../../connections/redis.ts';
 import type { RowSource } from '../row-source.ts';
 import { isSpaceName, markerText, type SpaceName, spacePrefix } from '../../connections/scratch-name.ts';
 import type { Leftover, Space, Store } from '../store.ts';
-import { describeEntries, keyPrefix } from './entries.ts';
-import { checkCapacity, checkSingleShard } from './preflight.ts';
+import { describeEntries, type Entries, keyPrefix } from './entries.ts';
 import { redisSpace, unlinkKeys } from './space.ts';
 
 /** Keys of a run expire by themselves after a day, its marker after two. */
@@ -103,4 +102,42 @@ async function* scan(client: RedisConnection, pattern: string): AsyncGenerator<r
     yield keys.map(replyText);
     cursor = replyText(parts[0]);
   } while (cursor !== '0' && cursor !== '');
+}
+
+const useEmptyServer = 'Start an empty server of the same version (redis-server --port 6380) and measure there.';
+
+/** A cluster with several shards spreads the keys over nodes whose memory one connection cannot read. */
+async function checkSingleShard(client: RedisConnection): Promise<void> {
+  if ((await readRedisInfo(client, 'cluster')).get('cluster_enabled') !== '1') return;
+  const shards = Number(/^cluster_size:(\d+)/m.exec(replyText(await client.command('CLUSTER', 'INFO')))?.[1]);
+  if (shards > 1) {
+    throw new StoreError('refused', `the cluster has ${shards} shards; measure supports only one`, useEmptyServer);
+  }
+}
+
+/** A conservative bound: about twice the overhead of a key while the hash table is resized. */
+const overheadBytes = 200;
+
+const printMegabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;
+
+/** Rejects a server on which the load could evict existing keys or reach `maxmemory`. */
+async function checkCapacity(client: RedisConnection, keys: number, { key, value, sets }: Entries): Promise<void> {
+  const info = await readRedisInfo(client);
+  const limit = Number(info.get('maxmemory') ?? 0);
+  // Without a limit Redis evicts nothing, whatever its policy.
+  if (limit === 0) return;
+  const policy = info.get('maxmemory_policy');
+  if (policy !== 'noeviction' && [...info.keys()].some((field) => /^db\d+$/.test(field))) {
+    const message = `the server has a memory limit and the policy ${policy}, so the load could evict existing keys`;
+    throw new StoreError('full', message, useEmptyServer);
+  }
+  const free = Math.max(0, limit - Number(info.get('used_memory')));
+  const needed = keys * ((1 + sets.length) * (key(0).length + overheadBytes) + value(0).length);
+  if (needed > free) {
+    throw new StoreError(
+      'full',
+      `the server has ${printMegabytes(free)} free, but ${keys.toLocaleString('en')} keys may need ${printMegabytes(needed)}`,
+      'Reduce --rows or raise maxmemory.',
+    );
+  }
 }

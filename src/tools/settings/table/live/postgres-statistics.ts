@@ -2,9 +2,8 @@ import type { Query, Row } from '../../../connections/sql-connection.ts';
 import { isNamedLike, parseSqlType } from '../../../../model/inputs.ts';
 import type { TableDefinition, TableReading, TableStatistics } from '../definition.ts';
 import { interpretTable } from '../table-inputs.ts';
-import { findArrival, interpretTiming, selectEpochUnit, type Timing } from './arrival-time.ts';
+import { day, findArrival, interpretTiming, selectEpochUnit, stragglerFraction, type Timing } from './arrival-time.ts';
 import { findMedian, readNumber, readText, sumField } from './catalog.ts';
-import { summarizePoints } from './postgres-times.ts';
 
 /** Statistics are read per partition, because autovacuum never analyzes a partitioned table itself. */
 const withLeaves = `WITH RECURSIVE tree(oid) AS (
@@ -193,4 +192,34 @@ export async function readPostgresStatistics(query: Query, oid: string, table: T
     notes.push('The current id is unknown. Reading it needs the SELECT privilege on the sequence.');
   }
   return { table, statistics: measured, statisticsState, notes };
+}
+
+/** How many rows are at least this old, according to the histograms. */
+interface Point {
+  readonly age: number;
+  readonly rows: number;
+}
+
+function countOlder(points: readonly Point[], age: number): number {
+  const next = points.findIndex((point) => point.age <= age);
+  const [before, after] = [points[next - 1], points[next]];
+  if (before === undefined || after === undefined) return after?.rows ?? 0;
+  return before.rows + ((after.rows - before.rows) * (before.age - age)) / (before.age - after.age);
+}
+
+/** @param points from the oldest to the newest */
+function summarizePoints(points: readonly Point[]): Timing | undefined {
+  const [oldest, newest] = [points[0], points.at(-1)];
+  if (oldest === undefined || newest === undefined) return undefined;
+  // A histogram bound stands for slightly less than its percent of the rows.
+  const skip = (fraction: number): Point => points.find(({ rows }) => rows >= 0.9 * fraction * newest.rows) ?? newest;
+  const [bulk, start] = [skip(stragglerFraction), skip(0.05)];
+  const [span, rows] = [start.age - newest.age, newest.rows - start.rows];
+  return {
+    span: oldest.age - newest.age,
+    bulkSpan: (bulk.age - newest.age) / (1 - stragglerFraction),
+    newestAge: newest.age,
+    meanRate: span > 0 ? rows / span : undefined,
+    recentRate: span > day ? (newest.rows - countOlder(points, newest.age + day)) / day : undefined,
+  };
 }
