@@ -12,3 +12,6 @@ export function printPercent(fraction: number): string {
   if (fraction >= 0.995 && fraction < 1) return '>99%';
   return printEstimate(Math.round(fraction * 100) / 100, 'share');
 }
+
+/** A measured fraction in percent, with at most one decimal. */
+export const printMeasuredPercent = (fraction: number): string => `${Number((100 * fraction).toFixed(1))}%`;

@@ -1,4 +1,4 @@
-export { printCount, printPercent } from './count.ts';
+export { printCount, printMeasuredPercent, printPercent } from './count.ts';
 export {
   type Estimate,
   estimateDigits,

@@ -10,13 +10,13 @@ import {
   summarizeProtection,
 } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
-import { type Block, type Cell, type TableColumn, type ListItem, type Section } from '../content.ts';
+import type { Cell, TableColumn, ListItem, Section } from '../content.ts';
 import { absent, describeInput, isNoticeable, leastChange, printRelative, printSides, printSigned } from './cells.ts';
 import { describeAtRisk, describeGuarantee } from '../fleet/guarantees.ts';
 import { describeFinding } from '../fleet/remarks.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import { listAccepted } from '../sections/accepted.ts';
-import { inputText, originText, present } from '../template.ts';
+import { inputText, originText, paragraph, present } from '../template.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { isNegligible } from '../../units/index.ts';
@@ -119,8 +119,6 @@ function isVisible({ base, head, absolute, relative, unit = '1' }: FigureChange)
   const [before, after] = printSides(base, head, unit);
   return before !== after && (absolute === undefined || !isNegligible({ value: absolute, unit }));
 }
-
-const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
 
 const folded = (section: Section | undefined): Section | undefined => section && { ...section, reference: true };
 

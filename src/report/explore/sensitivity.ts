@@ -7,6 +7,7 @@ import { markdownSections } from '../markdown/blocks.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
+import { paragraph } from '../template.ts';
 
 /** A sensitivity as plain values. */
 function sensitivityDocument({ profile, samples, seed, figures }: Sensitivity, version: string): SensitivityDocument {
@@ -102,8 +103,6 @@ function methodSection({ samples, seed, figures }: Sensitivity): Section {
     'other inputs at their likely values. Low, likely and high are the 5th, 50th and 95th percentiles.';
   return { title: 'Method', blocks: [paragraph(text)] };
 }
-
-const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
 
 /** The forms of a sensitivity. */
 export const sensitivityFormats = {

@@ -7,6 +7,7 @@ import type { ComparedPart, Comparison } from './comparison.ts';
 import { listSecondary, shapeWords } from './row-shape.ts';
 import type { Column } from '../../model/inputs.ts';
 import { printJson } from '../../report/json.ts';
+import { printMeasuredPercent } from '../../units/index.ts';
 
 export interface DatedComparison {
   readonly comparison: Comparison;
@@ -64,7 +65,7 @@ function measurementBlocks(comparison: Comparison): readonly Block[] {
   const state =
     churn === undefined
       ? 'Measured after the initial load, with no deletes.'
-      : `Measured after ${churn.windows} ${churn.windows === 1 ? 'window' : 'windows'} of inserts and deletes, in batches of ${percent(churn.batchShare)} of the rows, ${vacuums[churn.vacuum]}.`;
+      : `Measured after ${churn.windows} ${churn.windows === 1 ? 'window' : 'windows'} of inserts and deletes, in batches of ${printMeasuredPercent(churn.batchShare)} of the rows, ${vacuums[churn.vacuum]}.`;
   return [
     { kind: 'paragraph', text: state },
     table(comparison),
@@ -93,7 +94,7 @@ function table({ parts, total }: Comparison): Table {
       row.modelled === undefined ? 'n/a' : row.modelled.toFixed(1),
       row.measured.toFixed(1),
       printError(row),
-      row.fill === undefined ? '' : percent(row.fill),
+      row.fill === undefined ? '' : printMeasuredPercent(row.fill),
     ]),
   };
 }
@@ -104,8 +105,6 @@ function printError({ error }: Pick<ComparedPart, 'error'>): string {
   const rounded = (100 * error).toFixed(1);
   return `${error > 0 && rounded !== '0.0' ? '+' : ''}${rounded === '-0.0' ? '0.0' : rounded}%`;
 }
-
-const percent = (share: number): string => `${Number((100 * share).toFixed(1))}%`;
 
 /** The forms of a measurement beside its model; each ends with a line break. */
 export const measurementFormats = {

@@ -7,7 +7,7 @@ import {
   type Section,
   type Table,
 } from '../../content.ts';
-import { listOf } from '../../template.ts';
+import { listOf, paragraph } from '../../template.ts';
 
 /** A change in few words: `→ inbox table`, `+ window.not-covered`, `− window.not-covered`. */
 export function changeText(change: SweepChange): string {
@@ -126,5 +126,3 @@ const sectionTitle = (axes: readonly SweepAxis[]): string =>
   axes.map(({ path, values, scale }) => `${path}, ${values.length} steps (${scaleWords[scale]})`).join('; ');
 
 const scaleWords = { log: 'logarithmic', linear: 'linear' } as const;
-
-const paragraph = (text: string): Block => ({ kind: 'paragraph', text });

@@ -4,6 +4,7 @@ import { hasRepeatedLines } from '../../observe/repeated-lines.ts';
 import { countRepeatsSetAside } from '../../observe/set-aside.ts';
 import { printQuantity, printSignificant, type Unit } from '../../../units/index.ts';
 import type { Block, Cell, TableColumn, Section, Table } from '../../../report/content.ts';
+import { paragraph } from '../../../report/template.ts';
 
 /** What a log was and when, in one line. */
 export const observeTitle = ({ events, from, to }: ObserveDocument): string =>
@@ -28,7 +29,6 @@ export function observeSections(document: ObserveDocument): ObserveSections {
   };
 }
 
-const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
 const list = (items: readonly string[]): Block => ({ kind: 'list', items: items.map((text) => ({ mark: '·', text })) });
 const left = (head: string): TableColumn => ({ head, align: 'left' });
 const right = (head: string): TableColumn => ({ head, align: 'right' });

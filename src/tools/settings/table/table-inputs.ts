@@ -11,11 +11,10 @@ import type { DeclaredTable, Fields } from '../../../model/index.ts';
 import type { Place } from '../tree.ts';
 import type { ColumnDefinition, IndexDefinition, TableDefinition, TableReading } from './definition.ts';
 import { findHighestValue } from './sequences.ts';
+import { printMeasuredPercent } from '../../../units/index.ts';
 
 /** Names are printed, and listed with commas between them. */
 export const sanitizeName = (name: string): string => name.replaceAll(/[\p{C},(){}]|^\s|\s$/gu, '_');
-
-const toPercent = (fraction: number): string => `${Number((100 * fraction).toFixed(1))}%`;
 
 const locate = (place: Place | undefined): Fields =>
   place ? { at: `${place.file.replaceAll(/\p{C}/gu, '_')}:${place.line}` } : {};
@@ -27,7 +26,7 @@ function describeColumn(column: ColumnDefinition): Fields {
     name: sanitizeName(name),
     type: known === undefined ? 'other' : type.replaceAll(/\p{C}/gu, '_'),
     ...(length !== undefined && isVariable({ type: known?.base ?? 'bytes' }) && { length: `${Math.round(length)} B` }),
-    ...(isNullable && { nulls: toPercent(nulls) }),
+    ...(isNullable && { nulls: printMeasuredPercent(nulls) }),
     ...(values !== undefined && { values }),
     ...(column.default !== undefined && { default: column.default }),
     ...locate(place),
@@ -65,7 +64,7 @@ const describeIndex = ({ parts, kind, included = [], rows, place, ...rest }: Ind
     .join(', '),
   kind,
   ...(included.length > 0 && { include: listNames(included) }),
-  ...(rows !== undefined && { rows: toPercent(rows) }),
+  ...(rows !== undefined && { rows: printMeasuredPercent(rows) }),
   ...describeUniqueness({ parts, kind, ...rest }),
   ...locate(place),
 });
