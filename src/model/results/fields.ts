@@ -11,8 +11,16 @@ type Unchanging<Value> = Value extends readonly (infer Item)[]
     ? { readonly [Key in keyof Value]: Unchanging<Value[Key]> }
     : Value;
 
+// Named, because a declaration file would otherwise spell out the value's type without its doc comments.
+export type Described<Schema extends v.GenericSchema> = v.SchemaWithPipe<
+  readonly [Schema, v.DescriptionAction<v.InferOutput<Schema>, string>]
+>;
+
 /** Adds a description to the JSON Schema. An editor shows only doc comments. */
-export function described<const Schema extends v.GenericSchema>(schema: Schema, description: string) {
+export function described<const Schema extends v.GenericSchema>(
+  schema: Schema,
+  description: string,
+): Described<Schema> {
   return v.pipe(schema, v.description(description));
 }
 
