@@ -53,7 +53,7 @@ export type * from './results/protection.ts';
 export type * from './results/uncertainty.ts';
 export { type baselineRules, isBaselineRule, ruleCatalogue, type RuleDescription } from './rules/catalogue.ts';
 export { rules, settingsRules } from './rules/index.ts';
-export { createRuleContext, type Found } from './rules/rule.ts';
+export { createRuleContext, type Found, runRule, type SettingsRule } from './rules/rule.ts';
 export { schemaRules } from './rules/table-schema.ts';
 export type { Fields } from './schema/declared-table.ts';
 export type { Layout, LayoutColumn, LayoutIndex } from './schema/layout.ts';

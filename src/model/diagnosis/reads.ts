@@ -4,7 +4,7 @@ import { isInputPath } from '../inputs/ids.ts';
 import { applies, isOpen, type Profile } from '../inputs/profile.ts';
 import { watchInputs } from '../inputs/watched-inputs.ts';
 import type { Finding } from '../results/finding.ts';
-import type { Rule, RuleContext } from '../rules/rule.ts';
+import { type Rule, type RuleContext, runRule } from '../rules/rule.ts';
 
 /** Returns the inputs that a rule asks for when it runs, in that order, whether they are set or not. */
 function listReads(rule: Rule, context: RuleContext): readonly string[] {
@@ -12,7 +12,7 @@ function listReads(rule: Rule, context: RuleContext): readonly string[] {
   const profile = watchInputs(context.profile, (path) => {
     if (path !== undefined) paths.add(path);
   });
-  rule.check({ ...context, profile });
+  runRule(rule, { ...context, profile });
   return [...paths];
 }
 

@@ -78,7 +78,7 @@ export class Scenario extends Variation {
       choice: () => this.#choose(),
     };
     this.#findings ??= this.#possibleFindings(context);
-    return this.#findings.flatMap((each) => ('check' in each ? severeFindingOf(each, context) : each));
+    return this.#findings.flatMap((each) => ('rule' in each ? each : severeFindingOf(each, context)));
   }
 
   /** A rule that reads nothing that changes is run only once. Running every rule for every sample takes 1.7 times as long. */

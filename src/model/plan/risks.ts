@@ -6,7 +6,7 @@ import { toleratesDuplicates } from '../designs/stateless.ts';
 import { unhandledCauses } from '../recommend/guarantee.ts';
 import type { Risk } from '../results/protection.ts';
 import { rules } from '../rules/index.ts';
-import { isHarmful, type RuleContext } from '../rules/rule.ts';
+import { isHarmful, type RuleContext, runRule } from '../rules/rule.ts';
 
 /** A clause, and the metric with its messages, by default per day. */
 type RiskKind = readonly [text: string, figure?: string, unit?: Risk['unit']];
@@ -34,9 +34,9 @@ const ruleRisks: ReadonlyMap<string, RiskKind> = new Map([
 /** The ways in which messages are lost or applied twice, apart from duplicates that arrive after the window. */
 export function listRisks(context: RuleContext, design: Design): readonly Risk[] {
   if (!isHarmful(context.profile) || publishesOnly(context.profile)) return [];
-  const ofRules = rules.flatMap(({ id, check }) => {
-    const kind = ruleRisks.get(id);
-    return kind === undefined || check(context) === undefined ? [] : [kind];
+  const ofRules = rules.flatMap((rule) => {
+    const kind = ruleRisks.get(rule.id);
+    return kind === undefined || runRule(rule, context) === undefined ? [] : [kind];
   });
   return [...new Set([...listDesignRisks(context, design), ...ofRules])].flatMap((kind) => {
     const [text, figure = '', unit = 'msg/day'] = kind;

@@ -7,65 +7,48 @@ export const atomicityRules: readonly Rule[] = [
     level: 'failure',
     when: 'Duplicates are detected by a read before the write.',
     why: 'Two concurrent deliveries both find no key and both apply, typically after a long pause or a timeout.',
-    check: ({ profile }) =>
-      isHarmful(profile) && chosen(profile, 'practices.uniqueness') === 'read-before-write'
-        ? {
-            message:
-              'Duplicates are detected by a read before the write. If a redelivery ({duplicates.hop2}) overlaps the first attempt, both find no key and both apply. The check must be one atomic write.',
-            figures: ['duplicates.hop2'],
-            fix: { 'practices.uniqueness': 'constraint' },
-            advice: 'Enforce the key with a unique constraint, in the same transaction as the effect.',
-          }
-        : undefined,
+    applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.uniqueness') === 'read-before-write',
+    message:
+      'Duplicates are detected by a read before the write. If a redelivery ({duplicates.hop2}) overlaps the first attempt, both find no key and both apply. The check must be one atomic write.',
+    figures: ['duplicates.hop2'],
+    fix: { 'practices.uniqueness': 'constraint' },
+    advice: 'Enforce the key with a unique constraint, in the same transaction as the effect.',
   },
   {
     id: 'inbox.marker-before-effect',
     level: 'failure',
     when: 'The key is committed before the effect.',
     why: 'After a crash between the two, the redelivery is rejected as a duplicate and the message is lost.',
-    check: ({ profile }) =>
-      isHarmful(profile) && chosen(profile, 'practices.marker') === 'before-effect'
-        ? {
-            message:
-              'The key is stored before the effect. A crash in between leaves a key without an effect, so up to {loss.atMostOnce} are skipped without ever being applied.',
-            figures: ['loss.atMostOnce'],
-            fix: { 'practices.marker': 'same-transaction' },
-            advice:
-              'Write the key and the effect in one transaction. If that is impossible, store the outcome with the key.',
-          }
-        : undefined,
+    applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'before-effect',
+    message:
+      'The key is stored before the effect. A crash in between leaves a key without an effect, so up to {loss.atMostOnce} are skipped without ever being applied.',
+    figures: ['loss.atMostOnce'],
+    fix: { 'practices.marker': 'same-transaction' },
+    advice: 'Write the key and the effect in one transaction. If that is impossible, store the outcome with the key.',
   },
   {
     id: 'inbox.marker-after-effect',
     level: 'failure',
     when: 'The key is committed after the effect.',
     why: 'A crash between the two leaves an effect without a key, and the redelivery is applied again.',
-    check: ({ profile }) =>
-      isHarmful(profile) && chosen(profile, 'practices.marker') === 'after-effect'
-        ? {
-            message:
-              'The key is stored after the effect: a crash in between leaves an effect without a key, and up to {duplicates.hop2} are applied again.',
-            figures: ['duplicates.hop2'],
-            fix: { 'practices.marker': 'same-transaction' },
-            advice: 'Write the key and the effect in one transaction.',
-          }
-        : undefined,
+    applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'after-effect',
+    message:
+      'The key is stored after the effect: a crash in between leaves an effect without a key, and up to {duplicates.hop2} are applied again.',
+    figures: ['duplicates.hop2'],
+    fix: { 'practices.marker': 'same-transaction' },
+    advice: 'Write the key and the effect in one transaction.',
   },
   {
     id: 'inbox.duplicate-not-acknowledged',
     level: 'warning',
     when: 'A detected duplicate is not acknowledged.',
     why: 'The broker redelivers it up to the delivery limit, and the dead-letter queue fills with completed messages.',
-    check: ({ profile }) =>
-      chosen(profile, 'practices.duplicates') === 'rejected'
-        ? {
-            message:
-              'Detected duplicates ({duplicates.total}) are not acknowledged, so each is redelivered until it is dead-lettered.',
-            figures: ['duplicates.total'],
-            fix: { 'practices.duplicates': 'acknowledged' },
-            advice: 'Acknowledge a duplicate like any completed message.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'practices.duplicates') === 'rejected',
+    message:
+      'Detected duplicates ({duplicates.total}) are not acknowledged, so each is redelivered until it is dead-lettered.',
+    figures: ['duplicates.total'],
+    fix: { 'practices.duplicates': 'acknowledged' },
+    advice: 'Acknowledge a duplicate like any completed message.',
   },
   {
     id: 'inbox.set-never-expires',

@@ -33,19 +33,16 @@ export const brokerWindowRules: readonly Rule[] = [
     level: 'warning',
     when: 'The broker reaches its limit of tracked ids before its dedup window ends.',
     why: 'At high throughput, a fixed number of ids covers very little time.',
-    check: ({ profile, value }) => {
+    applies: ({ profile, value }) => {
       const rate = value('broker.countLimitRate');
       const throughput = quantity(profile, 'workload.throughput');
-      return rate !== undefined && throughput !== undefined && throughput > rate
-        ? {
-            message:
-              'The broker tracks at most {producer.brokerCountLimit}. At {traffic.peakPerSecond}, that shortens its dedup window from {producer.brokerWindow} to {broker.window}.',
-            figures: ['broker.window', 'broker.countLimitRate'],
-            advice:
-              'Raise the limit, or plan for a window of {broker.window}. The limit takes effect above {broker.countLimitRate}.',
-          }
-        : undefined;
+      return rate !== undefined && throughput !== undefined && throughput > rate;
     },
+    message:
+      'The broker tracks at most {producer.brokerCountLimit}. At {traffic.peakPerSecond}, that shortens its dedup window from {producer.brokerWindow} to {broker.window}.',
+    figures: ['broker.window', 'broker.countLimitRate'],
+    advice:
+      'Raise the limit, or plan for a window of {broker.window}. The limit takes effect above {broker.countLimitRate}.',
   },
   {
     id: 'broker.narrow-scope',
@@ -68,34 +65,27 @@ export const brokerWindowRules: readonly Rule[] = [
     level: 'warning',
     when: 'The same id is published periodically, and the dedup window is fixed.',
     why: 'Duplicates do not extend a fixed window, so the broker accepts the id again when it ends.',
-    check: ({ profile, value }) => {
+    applies: ({ profile, value }) => {
       const accepted = value('repeats.acceptedPerDay');
-      return accepted !== undefined && accepted > 0 && flag(profile, 'producer.windowSliding') === false
-        ? {
-            message:
-              'The dedup window of {broker.window} starts at the first publish. For an id published every {producer.repeatPeriod}, the broker accepts {repeats.acceptedPerDay} out of {repeats.perDay}.',
-            figures: ['repeats.acceptedPerDay', 'repeats.perDay', 'broker.window'],
-            advice:
-              'Deduplicate at the consumer, or make the window cover the whole period in which an id is republished.',
-          }
-        : undefined;
+      return accepted !== undefined && accepted > 0 && flag(profile, 'producer.windowSliding') === false;
     },
+    message:
+      'The dedup window of {broker.window} starts at the first publish. For an id published every {producer.repeatPeriod}, the broker accepts {repeats.acceptedPerDay} out of {repeats.perDay}.',
+    figures: ['repeats.acceptedPerDay', 'repeats.perDay', 'broker.window'],
+    advice: 'Deduplicate at the consumer, or make the window cover the whole period in which an id is republished.',
   },
   {
     id: 'broker.sliding-window-never-ends',
     level: 'warning',
     when: 'The same id is published periodically within a sliding dedup window.',
     why: 'Each publish restarts the window, so even intended messages are dropped after the first.',
-    check: ({ profile, value }) => {
+    applies: ({ profile, value }) => {
       const dropped = value('repeats.droppedPerDay');
-      return dropped !== undefined && dropped > 0 && flag(profile, 'producer.windowSliding') === true
-        ? {
-            message:
-              'Each publish restarts the dedup window of {broker.window}. For an id published every {producer.repeatPeriod}, only the first message is accepted, and {repeats.droppedPerDay} are dropped.',
-            figures: ['repeats.droppedPerDay', 'broker.window'],
-            advice: 'Give each intended message its own id.',
-          }
-        : undefined;
+      return dropped !== undefined && dropped > 0 && flag(profile, 'producer.windowSliding') === true;
     },
+    message:
+      'Each publish restarts the dedup window of {broker.window}. For an id published every {producer.repeatPeriod}, only the first message is accepted, and {repeats.droppedPerDay} are dropped.',
+    figures: ['repeats.droppedPerDay', 'broker.window'],
+    advice: 'Give each intended message its own id.',
   },
 ];

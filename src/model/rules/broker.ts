@@ -27,19 +27,16 @@ export const brokerRules: readonly Rule[] = [
     level: 'failure',
     when: 'An outage lasts longer than the transaction timeout.',
     why: 'The broker aborts the open transaction, so the job cannot commit it during recovery.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const outage = quantity(profile, 'horizons.outage');
       const timeout = quantity(profile, 'producer.transactionTimeout');
-      return outage !== undefined && timeout !== undefined && outage > timeout
-        ? {
-            message:
-              'The outage of {horizons.outage} exceeds the transaction timeout of {producer.transactionTimeout}. The broker aborts the open transaction, and a job that expects to commit it during recovery loses those records.',
-            figures: ['horizon.outage'],
-            advice:
-              "Raise the transaction timeout above the longest restart (up to the broker's maximum), or replay from the last commit.",
-          }
-        : undefined;
+      return outage !== undefined && timeout !== undefined && outage > timeout;
     },
+    message:
+      'The outage of {horizons.outage} exceeds the transaction timeout of {producer.transactionTimeout}. The broker aborts the open transaction, and a job that expects to commit it during recovery loses those records.',
+    figures: ['horizon.outage'],
+    advice:
+      "Raise the transaction timeout above the longest restart (up to the broker's maximum), or replay from the last commit.",
   },
   reportCheck({
     id: 'position.partition-ceiling',

@@ -30,17 +30,14 @@ export const cleanupRunRules: readonly Rule[] = [
     level: 'failure',
     concerns: 'deletes',
     when: 'Cleanup cannot catch up after an outage.',
-    check: ({ value }) => {
+    applies: ({ value }) => {
       const rows = value('cleanup.outageRows') ?? 0;
       const ceiling = value('cleanup.ceiling');
-      return rows > 0 && ceiling !== undefined && value('cleanup.outageDrainTime') === undefined
-        ? {
-            message:
-              'After {inbox.retention.outage} without cleanup, a backlog of {cleanup.outageRows} ({cleanup.outageBytes}) never drains: cleanup deletes at most {cleanup.ceiling}, and {inbox.insertsPerSecond} are inserted.',
-            figures: ['cleanup.outageRows', 'cleanup.outageBytes', 'cleanup.ceiling', 'inbox.insertsPerSecond'],
-            advice: 'Raise cleanup capacity well above the insert rate, or drop partitions.',
-          }
-        : undefined;
+      return rows > 0 && ceiling !== undefined && value('cleanup.outageDrainTime') === undefined;
     },
+    message:
+      'After {inbox.retention.outage} without cleanup, a backlog of {cleanup.outageRows} ({cleanup.outageBytes}) never drains: cleanup deletes at most {cleanup.ceiling}, and {inbox.insertsPerSecond} are inserted.',
+    figures: ['cleanup.outageRows', 'cleanup.outageBytes', 'cleanup.ceiling', 'inbox.insertsPerSecond'],
+    advice: 'Raise cleanup capacity well above the insert rate, or drop partitions.',
   },
 ];

@@ -1,24 +1,6 @@
 import { leaseOverFunction } from '../capacity/deadlines.ts';
-import type { DesignContext } from '../designs/design.ts';
-import {
-  chosen,
-  flag,
-  nameOf,
-  type Profile,
-  quantity,
-  type ResolvedInput,
-  subjectOf,
-  text,
-} from '../inputs/profile.ts';
-import type { Found, Rule } from './rule.ts';
-
-/** A rule that looks at inputs only, so that it can judge settings without a plan. */
-export interface SettingsRule extends Omit<Rule, 'check'> {
-  readonly check: (context: {
-    readonly profile: Profile;
-    readonly value?: DesignContext['value'];
-  }) => Found | undefined;
-}
+import { chosen, flag, nameOf, quantity, type ResolvedInput, subjectOf, text } from '../inputs/profile.ts';
+import type { SettingsRule } from './rule.ts';
 
 /** A session that survives two lost heartbeats. */
 const heartbeatsPerSession = 3;
@@ -39,16 +21,13 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'An unknown setting closely resembles a known one.',
     why: 'Clients ignore unknown settings or only log a warning, so the intended setting keeps its default.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const names = profile.inputs.get('practices.misspelled')?.value;
-      return Array.isArray(names) && names.length > 0
-        ? {
-            message: 'These settings look misspelled and have no effect: {practices.misspelled}.',
-            inputs: ['practices.misspelled'],
-            advice: 'Correct the name, and check whether the service has been running with the default.',
-          }
-        : undefined;
+      return Array.isArray(names) && names.length > 0;
     },
+    message: 'These settings look misspelled and have no effect: {practices.misspelled}.',
+    inputs: ['practices.misspelled'],
+    advice: 'Correct the name, and check whether the service has been running with the default.',
   },
   {
     id: 'lease.not-read',
@@ -72,63 +51,53 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A function does not report partial batch failures.',
     why: 'One failed message causes the whole batch to be redelivered, including messages already processed.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const { value } = profile.inputs.get('source.system') ?? {};
       const isQueue = typeof value === 'string' && value.startsWith('sqs');
-      return isQueue &&
+      return (
+        isQueue &&
         chosen(profile, 'consumer.acknowledge') === 'batch' &&
         (quantity(profile, 'consumer.batch') ?? 10) > 1
-        ? {
-            message: `${subjectOf(profile, 'consumer.acknowledge')} does not enable partial batch responses. If one message fails, the whole batch is redelivered and processed again.`,
-            inputs: ['consumer.acknowledge', 'consumer.batch'],
-            advice: 'Enable ReportBatchItemFailures and return the ids of the failed messages.',
-          }
-        : undefined;
+      );
     },
+    message:
+      '{subject consumer.acknowledge} does not enable partial batch responses. If one message fails, the whole batch is redelivered and processed again.',
+    inputs: ['consumer.acknowledge', 'consumer.batch'],
+    advice: 'Enable ReportBatchItemFailures and return the ids of the failed messages.',
   },
   {
     id: 'consumer.poison-batch-repeats',
     level: 'warning',
     when: 'A failed stream batch is retried until its records expire.',
     why: 'One poison record blocks the shard and repeats its whole batch for a day or more.',
-    check: ({ profile }) =>
-      chosen(profile, 'consumer.poisonBatch') === 'until-expiry'
-        ? {
-            message: `${subjectOf(profile, 'consumer.poisonBatch')} does not limit retries, so a failing batch is reprocessed until its records expire.`,
-            inputs: ['consumer.poisonBatch'],
-            advice:
-              'Limit the retry attempts and record age, bisect batches on error, and report partial batch failures.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'consumer.poisonBatch') === 'until-expiry',
+    message:
+      '{subject consumer.poisonBatch} does not limit retries, so a failing batch is reprocessed until its records expire.',
+    inputs: ['consumer.poisonBatch'],
+    advice: 'Limit the retry attempts and record age, bisect batches on error, and report partial batch failures.',
   },
   {
     id: 'consumer.offset-reset-earliest',
     level: 'warning',
     when: 'The consumer uses auto.offset.reset=earliest.',
     why: 'A group that is renamed, or inactive for longer than the offset retention, has no committed offsets and reprocesses the whole topic.',
-    check: ({ profile }) =>
-      chosen(profile, 'consumer.offsetReset') === 'earliest'
-        ? {
-            message: `${subjectOf(profile, 'consumer.offsetReset')} is earliest. If the group loses its committed offsets, it replays all retained records.`,
-            inputs: ['consumer.offsetReset'],
-            advice:
-              'Make the dedup window as long as the topic retention, or use auto.offset.reset=none and reset offsets manually.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'earliest',
+    message:
+      '{subject consumer.offsetReset} is earliest. If the group loses its committed offsets, it replays all retained records.',
+    inputs: ['consumer.offsetReset'],
+    advice:
+      'Make the dedup window as long as the topic retention, or use auto.offset.reset=none and reset offsets manually.',
   },
   {
     id: 'consumer.offset-reset-latest',
     level: 'warning',
     when: 'The consumer uses auto.offset.reset=latest.',
     why: 'A group that loses its committed offsets silently skips every record since its last commit.',
-    check: ({ profile }) =>
-      chosen(profile, 'consumer.offsetReset') === 'latest'
-        ? {
-            message: `${subjectOf(profile, 'consumer.offsetReset')} is latest. If the group loses its committed offsets, it silently skips all unprocessed records.`,
-            inputs: ['consumer.offsetReset'],
-            advice: 'Use none and reset offsets manually. With an inbox table, earliest is also safe.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'latest',
+    message:
+      '{subject consumer.offsetReset} is latest. If the group loses its committed offsets, it silently skips all unprocessed records.',
+    inputs: ['consumer.offsetReset'],
+    advice: 'Use none and reset offsets manually. With an inbox table, earliest is also safe.',
   },
   {
     id: 'consumer.session-timeout',
@@ -173,32 +142,29 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     level: 'info',
     when: `The auto-commit interval is longer than the usual default of ${commitIntervalOfClients} s.`,
     why: 'A crash or rebalance redelivers everything processed since the last commit.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const interval = quantity(profile, 'consumer.commitInterval');
-      return chosen(profile, 'practices.progress') === 'auto-commit' &&
+      return (
+        chosen(profile, 'practices.progress') === 'auto-commit' &&
         interval !== undefined &&
         interval > commitIntervalOfClients
-        ? {
-            message: `${subjectOf(profile, 'consumer.commitInterval')} is {consumer.commitInterval}. Each crash redelivers the messages processed in up to one such interval.`,
-            inputs: ['consumer.commitInterval'],
-            advice: 'Shorten the interval, or commit manually after processing.',
-          }
-        : undefined;
+      );
     },
+    message:
+      '{subject consumer.commitInterval} is {consumer.commitInterval}. Each crash redelivers the messages processed in up to one such interval.',
+    inputs: ['consumer.commitInterval'],
+    advice: 'Shorten the interval, or commit manually after processing.',
   },
   {
     id: 'consumer.offset-stored-on-delivery',
     level: 'warning',
     when: 'The client stores an offset as soon as it delivers the record to the application.',
     why: 'The offset can be committed before processing finishes, so a crash loses the record.',
-    check: ({ profile }) =>
-      chosen(profile, 'consumer.storesOffset') === 'on-delivery'
-        ? {
-            message: `${subjectOf(profile, 'consumer.storesOffset')} stores each offset before its record is processed, so a crash can lose records.`,
-            inputs: ['consumer.storesOffset'],
-            advice: 'Set enable.auto.offset.store=false and store the offset after processing.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'consumer.storesOffset') === 'on-delivery',
+    message:
+      '{subject consumer.storesOffset} stores each offset before its record is processed, so a crash can lose records.',
+    inputs: ['consumer.storesOffset'],
+    advice: 'Set enable.auto.offset.store=false and store the offset after processing.',
   },
   {
     id: 'consumer.member-id',
@@ -221,29 +187,24 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'Auto-commit is enabled in a Spring Kafka listener container.',
     why: 'The client commits on a timer whether or not the listener succeeded, which bypasses the ack mode and error retries.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       text(profile, 'source.system') === 'spring-kafka' &&
       chosen(profile, 'practices.progress') === 'auto-commit' &&
-      isConfigured(profile.inputs.get('practices.progress'))
-        ? {
-            message: `${subjectOf(profile, 'practices.progress')} is on, so the client commits on a timer and the container's ack mode has no effect.`,
-            inputs: ['practices.progress'],
-            advice: 'Remove the setting. The container then commits after the listener returns.',
-          }
-        : undefined,
+      isConfigured(profile.inputs.get('practices.progress')),
+    message:
+      "{subject practices.progress} is on, so the client commits on a timer and the container's ack mode has no effect.",
+    inputs: ['practices.progress'],
+    advice: 'Remove the setting. The container then commits after the listener returns.',
   },
   {
     id: 'consumer.checkpoints-dropped',
     level: 'warning',
     when: 'A stream processor deletes its checkpoint when a job is cancelled.',
     why: "The job restarts without state, from the group's offsets or its configured start offsets, and so reprocesses or skips records.",
-    check: ({ profile }) =>
-      chosen(profile, 'consumer.checkpoints') === 'dropped'
-        ? {
-            message: `${subjectOf(profile, 'consumer.checkpoints')} deletes the last checkpoint of a cancelled job, so the next run reprocesses or skips records.`,
-            inputs: ['consumer.checkpoints'],
-            advice: 'Use RETAIN_ON_CANCELLATION and restore the job from the checkpoint.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'consumer.checkpoints') === 'dropped',
+    message:
+      '{subject consumer.checkpoints} deletes the last checkpoint of a cancelled job, so the next run reprocesses or skips records.',
+    inputs: ['consumer.checkpoints'],
+    advice: 'Use RETAIN_ON_CANCELLATION and restore the job from the checkpoint.',
   },
 ];

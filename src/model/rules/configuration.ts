@@ -1,5 +1,5 @@
-import { flag, subjectOf } from '../inputs/profile.ts';
-import type { SettingsRule } from './client-settings.ts';
+import { flag } from '../inputs/profile.ts';
+import type { SettingsRule } from './rule.ts';
 
 export const configurationRules: readonly SettingsRule[] = [
   {
@@ -7,27 +7,21 @@ export const configurationRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A .NET TimeSpan is a bare number, or starts with a number above 23.',
     why: 'TimeSpan.Parse reads that number as days, so 48:00:00 is 48 days.',
-    check: ({ profile }) =>
-      flag(profile, 'practices.timeSpanInDays') === true
-        ? {
-            message: `${subjectOf(profile, 'practices.timeSpanInDays')} is read as days. In a .NET TimeSpan, a bare number or a first number above 23 means days.`,
-            inputs: ['practices.timeSpanInDays'],
-            advice: 'Use the format d.hh:mm:ss, such as 2.00:00:00 for 48 hours.',
-          }
-        : undefined,
+    applies: ({ profile }) => flag(profile, 'practices.timeSpanInDays') === true,
+    message:
+      '{subject practices.timeSpanInDays} is read as days. In a .NET TimeSpan, a bare number or a first number above 23 means days.',
+    inputs: ['practices.timeSpanInDays'],
+    advice: 'Use the format d.hh:mm:ss, such as 2.00:00:00 for 48 hours.',
   },
   {
     id: 'connector.drops-failed-records',
     level: 'warning',
     when: 'A connector sets errors.tolerance=all and has no dead-letter topic.',
     why: 'Kafka Connect skips records that fail conversion or transformation, and commits their offsets.',
-    check: ({ profile }) =>
-      flag(profile, 'practices.dropsFailedRecords') === true
-        ? {
-            message: `${subjectOf(profile, 'practices.dropsFailedRecords')} drops records that fail, because the connector has no dead-letter topic.`,
-            inputs: ['practices.dropsFailedRecords'],
-            advice: 'Set errors.deadletterqueue.topic.name (sink connectors only), or use errors.tolerance=none.',
-          }
-        : undefined,
+    applies: ({ profile }) => flag(profile, 'practices.dropsFailedRecords') === true,
+    message:
+      '{subject practices.dropsFailedRecords} drops records that fail, because the connector has no dead-letter topic.',
+    inputs: ['practices.dropsFailedRecords'],
+    advice: 'Set errors.deadletterqueue.topic.name (sink connectors only), or use errors.tolerance=none.',
   },
 ];

@@ -33,56 +33,48 @@ export const consumerRules: readonly Rule[] = [
     level: 'failure',
     when: 'The acknowledgement batch is larger than the prefetch limit.',
     why: 'The batch never fills, so the consumer acknowledges nothing and stalls until its messages are redelivered.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const batch = quantity(profile, 'consumer.batch');
       const prefetch = quantity(profile, 'consumer.prefetch');
-      return chosen(profile, 'consumer.acknowledge') === 'batch' &&
+      return (
+        chosen(profile, 'consumer.acknowledge') === 'batch' &&
         batch !== undefined &&
         prefetch !== undefined &&
         prefetch > 0 &&
         batch > prefetch
-        ? {
-            message:
-              'The consumer acknowledges in batches of {consumer.batch} but prefetches at most {consumer.prefetch}. The batch never fills, so nothing is acknowledged.',
-            advice: 'Prefetch at least one batch per handler, or also acknowledge on a timer.',
-          }
-        : undefined;
+      );
     },
+    message:
+      'The consumer acknowledges in batches of {consumer.batch} but prefetches at most {consumer.prefetch}. The batch never fills, so nothing is acknowledged.',
+    advice: 'Prefetch at least one batch per handler, or also acknowledge on a timer.',
   },
   {
     id: 'consumer.idle-handlers',
     level: 'warning',
     when: 'An instance has more handlers than its prefetch limit.',
     why: 'The prefetch limit caps concurrency, so the extra handlers are idle.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const prefetch = quantity(profile, 'consumer.prefetch') ?? 0;
       const handlers = quantity(profile, 'consumer.concurrency') ?? 1;
-      return prefetch > 0 && handlers > prefetch
-        ? {
-            message:
-              'Each instance has {consumer.concurrency} handlers but prefetches only {consumer.prefetch}, so some handlers are idle.',
-            advice: 'Prefetch at least one message per handler.',
-          }
-        : undefined;
+      return prefetch > 0 && handlers > prefetch;
     },
+    message:
+      'Each instance has {consumer.concurrency} handlers but prefetches only {consumer.prefetch}, so some handlers are idle.',
+    advice: 'Prefetch at least one message per handler.',
   },
   {
     id: 'commit.taken-as-backlog',
     level: 'info',
     when: 'The client commits after each fetch, and the commit time is not set.',
     why: 'Fetches are small while the group keeps up, so the estimate for full fetches can be much too high.',
-    check: ({ value }) =>
+    applies: ({ value }) =>
       value('commit.ofBacklog') !== undefined &&
       value('commit.fetched') === undefined &&
-      (value('duplicates.rebalance') ?? 0) > 0
-        ? {
-            message:
-              'The plan assumes that each rebalance redelivers half of a full fetch ({commit.ofBacklog}), as it would during a backlog. While the group keeps up, {duplicates.rebalance} is an upper bound.',
-            figures: ['commit.ofBacklog', 'duplicates.rebalance'],
-            advice:
-              'Set consumer.acknowledgeTime (one commit plus the next poll), consumer.workTime and consumer.instances.',
-          }
-        : undefined,
+      (value('duplicates.rebalance') ?? 0) > 0,
+    message:
+      'The plan assumes that each rebalance redelivers half of a full fetch ({commit.ofBacklog}), as it would during a backlog. While the group keeps up, {duplicates.rebalance} is an upper bound.',
+    figures: ['commit.ofBacklog', 'duplicates.rebalance'],
+    advice: 'Set consumer.acknowledgeTime (one commit plus the next poll), consumer.workTime and consumer.instances.',
   },
   {
     id: 'crash.spends-deliveries',

@@ -42,16 +42,13 @@ export const inboxRules: readonly Rule[] = [
     concerns: 'deletes',
     when: `At least ${manyDeletes} rows/s are deleted in a store that could drop partitions.`,
     why: 'Each delete is a write and leaves a dead row; dropping a partition does neither.',
-    check: (context) =>
+    applies: (context) =>
       (context.value('inbox.deletesPerSecond') ?? 0) >= manyDeletes &&
-      isPossible(designs.keyedInboxPartitioned.conditions(context))
-        ? {
-            message: 'Cleanup has to delete {inbox.deletesPerSecond}.',
-            figures: ['inbox.deletesPerSecond', 'inbox.partitionedPeakBytes'],
-            advice:
-              'Drop partitions instead (inbox.retention.kind: drop-partitions). That needs {inbox.partitionedPeakBytes} at peak and no deletes.',
-          }
-        : undefined,
+      isPossible(designs.keyedInboxPartitioned.conditions(context)),
+    message: 'Cleanup has to delete {inbox.deletesPerSecond}.',
+    figures: ['inbox.deletesPerSecond', 'inbox.partitionedPeakBytes'],
+    advice:
+      'Drop partitions instead (inbox.retention.kind: drop-partitions). That needs {inbox.partitionedPeakBytes} at peak and no deletes.',
   },
   {
     id: 'cleanup.cycle-exceeds-interval',
@@ -59,18 +56,15 @@ export const inboxRules: readonly Rule[] = [
     concerns: 'deletes',
     when: 'A cleanup run takes longer than the interval between runs.',
     why: "Runs overlap and wait for each other's locks.",
-    check: ({ profile, value }) => {
+    applies: ({ profile, value }) => {
       const interval = quantity(profile, 'inbox.retention.interval');
       const cycle = value('cleanup.cycleTime');
-      return interval !== undefined && cycle !== undefined && cycle > interval
-        ? {
-            message:
-              'A cleanup run takes {cleanup.cycleTime}, longer than its interval of {inbox.retention.interval}, so runs overlap or never pause.',
-            figures: ['cleanup.cycleTime'],
-            advice: 'Delete in smaller batches, or lengthen the interval beyond {cleanup.cycleTime}.',
-          }
-        : undefined;
+      return interval !== undefined && cycle !== undefined && cycle > interval;
     },
+    message:
+      'A cleanup run takes {cleanup.cycleTime}, longer than its interval of {inbox.retention.interval}, so runs overlap or never pause.',
+    figures: ['cleanup.cycleTime'],
+    advice: 'Delete in smaller batches, or lengthen the interval beyond {cleanup.cycleTime}.',
   },
   {
     id: 'cleanup.budget-below-batch',
@@ -78,18 +72,15 @@ export const inboxRules: readonly Rule[] = [
     concerns: 'deletes',
     when: 'The time budget of a run is shorter than one batch.',
     why: 'Each run exceeds its budget and deletes only one batch.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const budget = quantity(profile, 'inbox.retention.timeBudget');
       const batchTime = quantity(profile, 'inbox.retention.batchTime');
-      return budget !== undefined && batchTime !== undefined && budget < batchTime
-        ? {
-            message:
-              'The time budget is shorter than one batch: {inbox.retention.timeBudget} against {inbox.retention.batchTime}. Each run deletes one batch and stops.',
-            figures: ['cleanup.batchesPerRun'],
-            advice: 'Make batches small enough for several to fit in the budget.',
-          }
-        : undefined;
+      return budget !== undefined && batchTime !== undefined && budget < batchTime;
     },
+    message:
+      'The time budget is shorter than one batch: {inbox.retention.timeBudget} against {inbox.retention.batchTime}. Each run deletes one batch and stops.',
+    figures: ['cleanup.batchesPerRun'],
+    advice: 'Make batches small enough for several to fit in the budget.',
   },
   {
     id: 'cleanup.backlog-never-drains',
@@ -97,18 +88,14 @@ export const inboxRules: readonly Rule[] = [
     concerns: 'deletes',
     when: 'The table has a backlog of expired rows, and cleanup has no spare capacity.',
     why: 'Expired rows remain and slow down every scan.',
-    check: ({ value }) => {
+    applies: ({ value }) => {
       const backlog = value('cleanup.backlog') ?? 0;
       const ceiling = value('cleanup.ceiling');
       const inserts = value('inbox.insertsPerSecond');
-      return backlog > 0 && ceiling !== undefined && inserts !== undefined && ceiling <= inserts
-        ? {
-            message: 'The backlog of {cleanup.backlog} never drains, because cleanup has no spare capacity.',
-            figures: ['cleanup.backlog', 'cleanup.ceiling', 'inbox.insertsPerSecond'],
-            advice:
-              'Raise cleanup capacity above the insert rate, or copy the live rows to a new table and drop the old one.',
-          }
-        : undefined;
+      return backlog > 0 && ceiling !== undefined && inserts !== undefined && ceiling <= inserts;
     },
+    message: 'The backlog of {cleanup.backlog} never drains, because cleanup has no spare capacity.',
+    figures: ['cleanup.backlog', 'cleanup.ceiling', 'inbox.insertsPerSecond'],
+    advice: 'Raise cleanup capacity above the insert rate, or copy the live rows to a new table and drop the old one.',
   },
 ];

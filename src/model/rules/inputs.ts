@@ -121,19 +121,15 @@ export const inputRules: readonly Rule[] = [
     level: 'warning',
     when: 'The files given with --from contain no relevant settings.',
     why: 'The plan then uses only defaults and your other inputs, and may assume the wrong kind of broker.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       flag(profile, 'practices.settingsFound') === false &&
       [...profile.inputs.values()].every(
         ({ path, origin }) => origin.kind !== 'setting' || path === 'practices.settingsFound',
-      )
-        ? {
-            message:
-              'No relevant settings were found in the files given with --from. Nothing in this plan comes from them.',
-            inputs: ['practices.settingsFound'],
-            advice:
-              'Check the path with the settings command. If the service is configured in code, set source.system yourself.',
-          }
-        : undefined,
+      ),
+    message: 'No relevant settings were found in the files given with --from. Nothing in this plan comes from them.',
+    inputs: ['practices.settingsFound'],
+    advice:
+      'Check the path with the settings command. If the service is configured in code, set source.system yourself.',
   },
   {
     id: 'inputs.missing',

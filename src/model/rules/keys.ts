@@ -10,47 +10,35 @@ export const keyRules: readonly Rule[] = [
     level: 'failure',
     when: 'The dedup key is an id assigned by the broker.',
     why: 'A resend gets a new broker id, so the dedup store treats it as a new message.',
-    check: ({ profile }) =>
-      keyIs(profile, 'broker-assigned')
-        ? {
-            message:
-              'The key is an id that the broker assigns, so producer-side duplicates ({duplicates.hop1}) arrive with new ids and are applied.',
-            figures: ['duplicates.hop1'],
-            fix: { 'practices.key': 'business' },
-            advice: 'Create a business key before the first attempt, and carry it in the event.',
-          }
-        : undefined,
+    applies: ({ profile }) => keyIs(profile, 'broker-assigned'),
+    message:
+      'The key is an id that the broker assigns, so producer-side duplicates ({duplicates.hop1}) arrive with new ids and are applied.',
+    figures: ['duplicates.hop1'],
+    fix: { 'practices.key': 'business' },
+    advice: 'Create a business key before the first attempt, and carry it in the event.',
   },
   {
     id: 'key.content-hash',
     level: 'warning',
     when: 'The dedup key is a hash of the content.',
     why: 'Two legitimate, identical orders count as one, while a timestamp or trace id makes every retry look new.',
-    check: ({ profile }) =>
-      keyIs(profile, 'content-hash')
-        ? {
-            message:
-              'The key is a hash of the content. Among {traffic.perDay}, identical messages within {window.effective} are silently dropped even if they are intended.',
-            figures: ['window.effective', 'traffic.perDay'],
-            fix: { 'practices.key': 'business' },
-            advice: 'Use a business key. Until then, keep timestamps and trace ids out of the hash.',
-          }
-        : undefined,
+    applies: ({ profile }) => keyIs(profile, 'content-hash'),
+    message:
+      'The key is a hash of the content. Among {traffic.perDay}, identical messages within {window.effective} are silently dropped even if they are intended.',
+    figures: ['window.effective', 'traffic.perDay'],
+    fix: { 'practices.key': 'business' },
+    advice: 'Use a business key. Until then, keep timestamps and trace ids out of the hash.',
   },
   {
     id: 'key.random-per-attempt',
     level: 'failure',
     when: 'Each attempt generates a new random id.',
     why: 'No two attempts share an id, so no resend is ever detected.',
-    check: ({ profile }) =>
-      keyIs(profile, 'random-per-attempt')
-        ? {
-            message:
-              'Each attempt generates a new random id, so producer-side duplicates ({duplicates.hop1}) are missed even within the window of {window.effective}.',
-            figures: ['duplicates.hop1', 'window.effective'],
-            fix: { 'practices.key': 'business' },
-            advice: 'Generate the id once, before the first attempt, and store it with the business operation.',
-          }
-        : undefined,
+    applies: ({ profile }) => keyIs(profile, 'random-per-attempt'),
+    message:
+      'Each attempt generates a new random id, so producer-side duplicates ({duplicates.hop1}) are missed even within the window of {window.effective}.',
+    figures: ['duplicates.hop1', 'window.effective'],
+    fix: { 'practices.key': 'business' },
+    advice: 'Generate the id once, before the first attempt, and store it with the business operation.',
   },
 ];

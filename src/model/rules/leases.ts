@@ -40,17 +40,13 @@ export const leaseRules: readonly Rule[] = [
     level: 'warning',
     when: 'A message reaches its delivery limit before processing finishes.',
     why: 'Every delivery is processed, yet the broker treats the message as failed.',
-    check: ({ value }) =>
-      value('lease.deadLetteredPerDay') === undefined
-        ? undefined
-        : {
-            message:
-              'Processing outlasts all {source.deliveries} allowed deliveries. {lease.deadLetteredPerDay} are processed that many times and still dropped or dead-lettered.',
-            figures: ['lease.deadLetteredPerDay'],
-            inputs: ['source.deliveries', 'source.lease'],
-            advice:
-              'Raise or renew the visibility timeout. Before redriving these dead letters, check whether they were already applied.',
-          },
+    applies: ({ value }) => value('lease.deadLetteredPerDay') !== undefined,
+    message:
+      'Processing outlasts all {source.deliveries} allowed deliveries. {lease.deadLetteredPerDay} are processed that many times and still dropped or dead-lettered.',
+    figures: ['lease.deadLetteredPerDay'],
+    inputs: ['source.deliveries', 'source.lease'],
+    advice:
+      'Raise or renew the visibility timeout. Before redriving these dead letters, check whether they were already applied.',
   },
   {
     id: 'lease.copies-jump',
@@ -78,15 +74,11 @@ export const leaseRules: readonly Rule[] = [
     level: 'info',
     when: 'Only the mean processing time is set, and it exceeds a fifth of the visibility timeout.',
     why: 'Tail latency can exceed the timeout even if the mean does not.',
-    check: ({ value }) =>
-      value('lease.repeatsIfVaried') === undefined || value('lease.copies') !== 1
-        ? undefined
-        : {
-            message:
-              'The mean processing time of {consumer.workTime} is more than a fifth of the visibility timeout. If it varies widely, expect {lease.repeatsIfVaried} redeliveries per message.',
-            figures: ['lease.repeatsIfVaried'],
-            advice: "Set consumer.slowShare and consumer.slowTime from the handler's tail latency.",
-          },
+    applies: ({ value }) => value('lease.repeatsIfVaried') !== undefined && value('lease.copies') === 1,
+    message:
+      'The mean processing time of {consumer.workTime} is more than a fifth of the visibility timeout. If it varies widely, expect {lease.repeatsIfVaried} redeliveries per message.',
+    figures: ['lease.repeatsIfVaried'],
+    advice: "Set consumer.slowShare and consumer.slowTime from the handler's tail latency.",
   },
   reportCheck({
     id: 'lease.buffer-outlives-lease',
@@ -113,15 +105,11 @@ export const leaseRules: readonly Rule[] = [
     level: 'failure',
     when: 'Redeliveries from a full prefetch buffer prevent the backlog from draining.',
     why: 'After one outage fills the buffers, the consumers spend most of their time on duplicates.',
-    check: ({ value }) =>
-      (value('duplicates.bufferExpiry') ?? 0) > 0 && value('duplicates.fullBufferWorst') !== 0
-        ? {
-            message:
-              'At {consumer.utilisation} utilization, the consumers cannot absorb the redeliveries from a full prefetch buffer. After one outage the backlog never drains, and {duplicates.bufferExpiry} are redelivered.',
-            figures: ['duplicates.bufferExpiry', 'consumer.utilisation', 'lease.safePrefetch'],
-            advice: 'Limit the prefetch to {lease.safePrefetch}.',
-          }
-        : undefined,
+    applies: ({ value }) => (value('duplicates.bufferExpiry') ?? 0) > 0 && value('duplicates.fullBufferWorst') !== 0,
+    message:
+      'At {consumer.utilisation} utilization, the consumers cannot absorb the redeliveries from a full prefetch buffer. After one outage the backlog never drains, and {duplicates.bufferExpiry} are redelivered.',
+    figures: ['duplicates.bufferExpiry', 'consumer.utilisation', 'lease.safePrefetch'],
+    advice: 'Limit the prefetch to {lease.safePrefetch}.',
   },
   {
     id: 'lease.slow-blocks-buffer',
@@ -147,33 +135,26 @@ export const leaseRules: readonly Rule[] = [
     level: 'warning',
     when: 'The renewal interval is at least as long as the visibility timeout.',
     why: 'The message is redelivered before the first renewal.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const every = quantity(profile, 'consumer.renewEvery');
       const lease = quantity(profile, 'source.lease');
-      return every !== undefined && lease !== undefined && every >= lease
-        ? {
-            message:
-              'The visibility timeout of {source.lease} is renewed only every {consumer.renewEvery}, so it expires first and the message is redelivered.',
-            advice: 'Renew after a third of the timeout, to leave room for worker pauses.',
-          }
-        : undefined;
+      return every !== undefined && lease !== undefined && every >= lease;
     },
+    message:
+      'The visibility timeout of {source.lease} is renewed only every {consumer.renewEvery}, so it expires first and the message is redelivered.',
+    advice: 'Renew after a third of the timeout, to leave room for worker pauses.',
   },
   {
     id: 'lease.deliveries-unlimited',
     level: 'warning',
     when: 'Neither a delivery limit nor a source retention is set.',
     why: 'A poison message is redelivered until the broker deletes it, possibly long after the dedup window ends.',
-    check: ({ profile, value }) =>
+    applies: ({ profile, value }) =>
       deliveryIntervals(profile).length > 0 &&
       value('horizon.redelivery') === undefined &&
-      quantity(profile, 'source.deliveries') === undefined
-        ? {
-            message:
-              'The maximum redelivery delay is unknown, because neither a delivery limit nor a source retention is set.',
-            inputs: ['source.deliveries', 'source.retention'],
-            advice: 'Set source.deliveries (the delivery limit) or source.retention.',
-          }
-        : undefined,
+      quantity(profile, 'source.deliveries') === undefined,
+    message: 'The maximum redelivery delay is unknown, because neither a delivery limit nor a source retention is set.',
+    inputs: ['source.deliveries', 'source.retention'],
+    advice: 'Set source.deliveries (the delivery limit) or source.retention.',
   },
 ];

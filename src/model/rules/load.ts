@@ -79,14 +79,11 @@ export const loadRules: readonly Rule[] = [
     level: 'warning',
     when: 'The present utilization of a database is set, but not the vCPUs or IOPS that it refers to.',
     why: 'The other work of the database is not counted.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       (profile.inputs.has('provision.existing.utilization') && !statesDatabase(profile)) ||
-      (profile.inputs.has('provision.existing.iopsUtilization') && !profile.inputs.has('provision.existing.iops'))
-        ? {
-            message: 'The present utilization is not counted, because the size of the database is not set.',
-            advice: 'Set provision.existing.vcpus, provision.existing.iops, or both.',
-          }
-        : undefined,
+      (profile.inputs.has('provision.existing.iopsUtilization') && !profile.inputs.has('provision.existing.iops')),
+    message: 'The present utilization is not counted, because the size of the database is not set.',
+    advice: 'Set provision.existing.vcpus, provision.existing.iops, or both.',
   },
   reportCheck({
     id: 'position.flush-ceiling',

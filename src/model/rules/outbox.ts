@@ -49,30 +49,22 @@ export const outboxRules: readonly Rule[] = [
     level: 'failure',
     when: 'The relay marks rows as published before it publishes them.',
     why: 'After a crash between the two steps, the marked rows are never published.',
-    check: ({ profile }) =>
-      isHarmful(profile) && chosen(profile, 'practices.relayOrder') === 'mark-then-publish'
-        ? {
-            message:
-              'The relay marks rows before it publishes them, so each crash ({outbox.restartRate}) loses up to {outbox.batch}.',
-            figures: ['duplicates.outboxRelayWorst'],
-            fix: { 'practices.relayOrder': 'publish-then-mark' },
-            advice: 'Publish first, then mark the rows. Deduplicate at the consumer.',
-          }
-        : undefined,
+    applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.relayOrder') === 'mark-then-publish',
+    message:
+      'The relay marks rows before it publishes them, so each crash ({outbox.restartRate}) loses up to {outbox.batch}.',
+    figures: ['duplicates.outboxRelayWorst'],
+    fix: { 'practices.relayOrder': 'publish-then-mark' },
+    advice: 'Publish first, then mark the rows. Deduplicate at the consumer.',
   },
   {
     id: 'outbox.claim-never-freed',
     level: 'warning',
     when: 'A relay claims rows with a flag that never expires.',
     why: 'If the relay crashes, its rows are never published, while the other relays look healthy.',
-    check: ({ profile }) =>
-      chosen(profile, 'outbox.claim') === 'permanent-mark'
-        ? {
-            message: 'Relay claims never expire, so a crash leaves up to {outbox.batch} permanently unpublished.',
-            fix: { 'outbox.claim': 'skip-locked' },
-            advice: 'Claim rows with a session-level lock or an expiring lease.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'outbox.claim') === 'permanent-mark',
+    message: 'Relay claims never expire, so a crash leaves up to {outbox.batch} permanently unpublished.',
+    fix: { 'outbox.claim': 'skip-locked' },
+    advice: 'Claim rows with a session-level lock or an expiring lease.',
   },
   {
     id: 'outbox.no-claim',
@@ -99,33 +91,26 @@ export const outboxRules: readonly Rule[] = [
     level: 'warning',
     when: 'Order is required, and several relays publish different rows at the same time.',
     why: 'A later event reaches the broker first whenever its relay is faster.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       (quantity(profile, 'outbox.relays') ?? 1) > 1 &&
       choice(profile, 'source.order') === 'required' &&
-      skipsClaimedRows(profile)
-        ? {
-            message: 'The {outbox.relays} relays publish in parallel, so events with the same key can be reordered.',
-            inputs: ['outbox.relays', 'outbox.claim', 'source.order'],
-            advice:
-              'Run one active relay that publishes in batches, or give each relay its own share of the record keys. If order does not matter, set source.order to none.',
-          }
-        : undefined,
+      skipsClaimedRows(profile),
+    message: 'The {outbox.relays} relays publish in parallel, so events with the same key can be reordered.',
+    inputs: ['outbox.relays', 'outbox.claim', 'source.order'],
+    advice:
+      'Run one active relay that publishes in batches, or give each relay its own share of the record keys. If order does not matter, set source.order to none.',
   },
   {
     id: 'outbox.dead-rows',
     level: 'warning',
     when: 'A long transaction leaves more dead rows than live rows in the outbox.',
     why: 'The relay has to scan dead index entries, so polls take seconds instead of milliseconds.',
-    check: ({ value }) =>
-      (value('outbox.deadRows') ?? 0) > (value('outbox.rows') ?? Infinity)
-        ? {
-            message:
-              'During the longest transaction, dead rows in the outbox reach {outbox.deadRows}, compared with {outbox.rows} live. Dead entries per index reach {outbox.deadEntries}.',
-            figures: ['outbox.deadRows', 'outbox.deadEntries', 'outbox.rows'],
-            advice:
-              'Avoid long transactions (reports, backups, idle sessions) in the outbox database, or drop partitions instead of deleting rows.',
-          }
-        : undefined,
+    applies: ({ value }) => (value('outbox.deadRows') ?? 0) > (value('outbox.rows') ?? Infinity),
+    message:
+      'During the longest transaction, dead rows in the outbox reach {outbox.deadRows}, compared with {outbox.rows} live. Dead entries per index reach {outbox.deadEntries}.',
+    figures: ['outbox.deadRows', 'outbox.deadEntries', 'outbox.rows'],
+    advice:
+      'Avoid long transactions (reports, backups, idle sessions) in the outbox database, or drop partitions instead of deleting rows.',
   },
   {
     id: 'outbox.slot-lost',
@@ -153,17 +138,14 @@ export const outboxRules: readonly Rule[] = [
     level: 'warning',
     when: "The age of the oldest unpublished event exceeds the relay's restart time.",
     why: 'The relay has a backlog, which delays every consumer.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const oldest = quantity(profile, 'outbox.oldestUnpublished');
       const restart = quantity(profile, 'outbox.restartTime');
-      return oldest !== undefined && restart !== undefined && oldest > restart
-        ? {
-            message:
-              'The oldest unpublished event is {outbox.oldestUnpublished} old, more than a relay restart ({outbox.restartTime}) explains. The relay is behind by {outbox.backlog}.',
-            figures: ['outbox.backlog'],
-            advice: 'Publish in larger batches or with more relays, and alert on the age of the oldest event.',
-          }
-        : undefined;
+      return oldest !== undefined && restart !== undefined && oldest > restart;
     },
+    message:
+      'The oldest unpublished event is {outbox.oldestUnpublished} old, more than a relay restart ({outbox.restartTime}) explains. The relay is behind by {outbox.backlog}.',
+    figures: ['outbox.backlog'],
+    advice: 'Publish in larger batches or with more relays, and alert on the age of the oldest event.',
   },
 ];

@@ -1,7 +1,8 @@
 import { explainMissingIdempotence } from '../designs/condition.ts';
 import { chosen, flag, nameOf, type Profile, quantity, subjectOf } from '../inputs/profile.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
-import { isConfigured, type SettingsRule } from './client-settings.ts';
+import { isConfigured } from './client-settings.ts';
+import type { SettingsRule } from './rule.ts';
 
 /** The pause between two attempts of a producer client grows to this. */
 const longestPause = 1;
@@ -67,50 +68,44 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'The producer sets acks to 0 or 1, and disables idempotence explicitly.',
     why: 'A record is lost if the leader fails before it is replicated.',
-    check: ({ profile }) =>
-      hasWeakAcks(profile) && flag(profile, 'practices.idempotenceDisabled') === true
-        ? {
-            message: `${subjectOf(profile, 'practices.acks')} does not wait for replicas, so records can be lost when the leader fails.`,
-            inputs: ['practices.acks'],
-            fix: { 'practices.acks': 'all' },
-            advice: 'Set acks=all, which idempotence also requires.',
-          }
-        : undefined,
+    applies: ({ profile }) => hasWeakAcks(profile) && flag(profile, 'practices.idempotenceDisabled') === true,
+    message: '{subject practices.acks} does not wait for replicas, so records can be lost when the leader fails.',
+    inputs: ['practices.acks'],
+    fix: { 'practices.acks': 'all' },
+    advice: 'Set acks=all, which idempotence also requires.',
   },
   {
     id: 'producer.in-flight-without-asking',
     level: 'failure',
     when: 'More than five requests can be in flight, and enable.idempotence is not set.',
     why: 'Clients before 4.0 silently disable idempotence. Later clients fail to start.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const idempotent = profile.inputs.get('producer.idempotent');
       // Clients that are not idempotent unless asked have nothing to lose here.
       const isOpen = !isConfigured(idempotent) && !(idempotent?.origin.kind === 'system' && idempotent.value === false);
-      return isConfigured(profile.inputs.get('practices.inFlight')) &&
+      return (
+        isConfigured(profile.inputs.get('practices.inFlight')) &&
         (quantity(profile, 'practices.inFlight') ?? 0) > 5 &&
         isOpen
-        ? {
-            message: `${subjectOf(profile, 'practices.inFlight')} is {practices.inFlight}, but idempotence allows at most 5. The client silently disables idempotence or fails to start.`,
-            inputs: ['practices.inFlight'],
-            fix: { 'practices.inFlight': 5, 'producer.idempotent': true },
-            advice: 'Allow at most 5 requests in flight, and set enable.idempotence=true.',
-          }
-        : undefined;
+      );
     },
+    message:
+      '{subject practices.inFlight} is {practices.inFlight}, but idempotence allows at most 5. The client silently disables idempotence or fails to start.',
+    inputs: ['practices.inFlight'],
+    fix: { 'practices.inFlight': 5, 'producer.idempotent': true },
+    advice: 'Allow at most 5 requests in flight, and set enable.idempotence=true.',
   },
   {
     id: 'producer.no-client-retries',
     level: 'failure',
     when: 'Producer retries are disabled, and enable.idempotence is not set.',
     why: 'Idempotence requires retries, so it is disabled. An application-level resend creates a new record.',
-    check: ({ profile }) =>
-      quantity(profile, 'producer.clientRetries') === 0 && flag(profile, 'producer.idempotent') === false
-        ? {
-            message: `${subjectOf(profile, 'producer.clientRetries')} is 0, which disables idempotence. Application-level resends can be stored twice.`,
-            inputs: ['producer.clientRetries', 'producer.idempotent'],
-            advice: 'Leave retries at its default, and limit the retry time with delivery.timeout.ms.',
-          }
-        : undefined,
+    applies: ({ profile }) =>
+      quantity(profile, 'producer.clientRetries') === 0 && flag(profile, 'producer.idempotent') === false,
+    message:
+      '{subject producer.clientRetries} is 0, which disables idempotence. Application-level resends can be stored twice.',
+    inputs: ['producer.clientRetries', 'producer.idempotent'],
+    advice: 'Leave retries at its default, and limit the retry time with delivery.timeout.ms.',
   },
   {
     id: 'producer.delivery-below-request',
@@ -140,83 +135,72 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'The producer can run out of retries before its delivery timeout.',
     why: 'Immediate errors, such as those during a leader election, exhaust the retries in seconds. An application-level resend then creates a new record.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const retries = quantity(profile, 'producer.clientRetries');
       const delivery = deliveryTimeout(profile);
       const request = quantity(profile, 'producer.requestTimeout') ?? 0;
       // A delivery too short for one request is another matter: such a client does not start.
       const isPossible = delivery !== undefined && delivery >= request + (quantity(profile, 'producer.linger') ?? 0);
-      return retries !== undefined && retries > 0 && isPossible && retries * longestPause < delivery
-        ? {
-            message: `${subjectOf(profile, 'producer.clientRetries')} is {producer.clientRetries}, so immediate errors exhaust the retries well before the timeout of {horizons.producerRetry} (${nameOf(profile, 'horizons.producerRetry')}). Application-level resends can then be stored twice.`,
-            inputs: ['producer.clientRetries', 'horizons.producerRetry'],
-            advice: 'Leave retries at its default, and limit the retry time with delivery.timeout.ms.',
-          }
-        : undefined;
+      return retries !== undefined && retries > 0 && isPossible && retries * longestPause < delivery;
     },
+    message:
+      '{subject producer.clientRetries} is {producer.clientRetries}, so immediate errors exhaust the retries well before the timeout of {horizons.producerRetry} ({name horizons.producerRetry}). Application-level resends can then be stored twice.',
+    inputs: ['producer.clientRetries', 'horizons.producerRetry'],
+    advice: 'Leave retries at its default, and limit the retry time with delivery.timeout.ms.',
   },
   {
     id: 'transaction.two-phase-commit',
     level: 'warning',
     when: 'Two-phase commit with an external coordinator is enabled.',
     why: 'These transactions never time out, so an abandoned one blocks read_committed consumers indefinitely.',
-    check: ({ profile }) =>
-      flag(profile, 'practices.twoPhaseCommit') === true
-        ? {
-            message: `${subjectOf(profile, 'practices.twoPhaseCommit')} is on, so an abandoned transaction never times out and blocks read_committed consumers.`,
-            inputs: ['practices.twoPhaseCommit'],
-            advice:
-              'Use two-phase commit only with a coordinator that completes every transaction. Otherwise, set a transaction timeout.',
-          }
-        : undefined,
+    applies: ({ profile }) => flag(profile, 'practices.twoPhaseCommit') === true,
+    message:
+      '{subject practices.twoPhaseCommit} is on, so an abandoned transaction never times out and blocks read_committed consumers.',
+    inputs: ['practices.twoPhaseCommit'],
+    advice:
+      'Use two-phase commit only with a coordinator that completes every transaction. Otherwise, set a transaction timeout.',
   },
   {
     id: 'streams.removed-guarantee',
     level: 'failure',
     when: 'The processing guarantee has a value that newer versions no longer support.',
     why: 'After an upgrade, the application fails to start or falls back to at-least-once.',
-    check: ({ profile }) =>
-      chosen(profile, 'practices.streamsGuarantee') === 'removed'
-        ? {
-            message: `${subjectOf(profile, 'practices.streamsGuarantee')} has a value that was removed in newer versions.`,
-            inputs: ['practices.streamsGuarantee'],
-            advice: 'Use exactly_once_v2, which requires brokers of version 2.5 or later.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'practices.streamsGuarantee') === 'removed',
+    message: '{subject practices.streamsGuarantee} has a value that was removed in newer versions.',
+    inputs: ['practices.streamsGuarantee'],
+    advice: 'Use exactly_once_v2, which requires brokers of version 2.5 or later.',
   },
   {
     id: 'streams.guarantee-below-reliance',
     level: 'failure',
     when: 'The design relies on broker transactions, but the stream processor runs at-least-once.',
     why: 'Output and offsets are not committed atomically, so crashes and rebalances duplicate output.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       chosen(profile, 'practices.streamsGuarantee') === 'at-least-once' &&
-      chosen(profile, 'practices.reliesOn') === 'broker-transactions'
-        ? {
-            message: `${subjectOf(profile, 'practices.streamsGuarantee')} is at-least-once, which does not use the broker transactions that the design relies on (${nameOf(profile, 'practices.reliesOn')}).`,
-            inputs: ['practices.streamsGuarantee', 'practices.reliesOn'],
-            advice: 'Enable exactly-once processing, and set downstream consumers to read_committed.',
-          }
-        : undefined,
+      chosen(profile, 'practices.reliesOn') === 'broker-transactions',
+    message:
+      '{subject practices.streamsGuarantee} is at-least-once, which does not use the broker transactions that the design relies on ({name practices.reliesOn}).',
+    inputs: ['practices.streamsGuarantee', 'practices.reliesOn'],
+    advice: 'Enable exactly-once processing, and set downstream consumers to read_committed.',
   },
   {
     id: 'streams.commit-beyond-transaction',
     level: 'failure',
     when: "A stream processor's commit interval exceeds its transaction timeout.",
     why: 'The application fails to start, or its transactions abort and records are reprocessed.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const commit = quantity(profile, 'consumer.commitInterval');
       const timeout = quantity(profile, 'producer.transactionTimeout');
-      return chosen(profile, 'practices.streamsGuarantee') === 'exactly-once' &&
+      return (
+        chosen(profile, 'practices.streamsGuarantee') === 'exactly-once' &&
         commit !== undefined &&
         timeout !== undefined &&
         commit > timeout
-        ? {
-            message: `${subjectOf(profile, 'consumer.commitInterval')} is {consumer.commitInterval}, longer than the transaction timeout of {producer.transactionTimeout}.`,
-            inputs: ['consumer.commitInterval', 'producer.transactionTimeout'],
-            advice: "Commit more often, or raise the producer's transaction timeout.",
-          }
-        : undefined;
+      );
     },
+    message:
+      '{subject consumer.commitInterval} is {consumer.commitInterval}, longer than the transaction timeout of {producer.transactionTimeout}.',
+    inputs: ['consumer.commitInterval', 'producer.transactionTimeout'],
+    advice: "Commit more often, or raise the producer's transaction timeout.",
   },
 ];

@@ -60,15 +60,12 @@ export const producerRules: readonly Rule[] = [
     level: 'warning',
     when: `The producer is idempotent and has more than ${mostInFlight} requests in flight.`,
     why: 'The broker tracks only the last five batches per producer and partition, so it cannot detect older retries. Older clients disable idempotence.',
-    check: ({ profile }) =>
-      flag(profile, 'producer.idempotent') === true && (quantity(profile, 'practices.inFlight') ?? 0) > mostInFlight
-        ? {
-            message: `The producer allows {practices.inFlight} requests in flight, but the broker tracks only the last ${mostInFlight} batches. The client disables idempotence or fails to start.`,
-            figures: ['duplicates.producerRetry'],
-            inputs: ['practices.inFlight'],
-            fix: { 'practices.inFlight': mostInFlight },
-            advice: `Keep at most ${mostInFlight} requests in flight.`,
-          }
-        : undefined,
+    applies: ({ profile }) =>
+      flag(profile, 'producer.idempotent') === true && (quantity(profile, 'practices.inFlight') ?? 0) > mostInFlight,
+    message: `The producer allows {practices.inFlight} requests in flight, but the broker tracks only the last ${mostInFlight} batches. The client disables idempotence or fails to start.`,
+    figures: ['duplicates.producerRetry'],
+    inputs: ['practices.inFlight'],
+    fix: { 'practices.inFlight': mostInFlight },
+    advice: `Keep at most ${mostInFlight} requests in flight.`,
   },
 ];

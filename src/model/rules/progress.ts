@@ -8,47 +8,36 @@ export const progressRules: readonly Rule[] = [
     level: 'failure',
     when: 'Auto-commit is enabled, and messages are processed asynchronously.',
     why: 'Offsets are committed before processing finishes. A crash or deployment loses messages while consumer lag looks healthy.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       isHarmful(profile) &&
       chosen(profile, 'practices.progress') === 'auto-commit' &&
-      flag(profile, 'practices.handsOff') === true
-        ? {
-            message:
-              'Auto-commit with asynchronous processing is at-most-once. It commits unfinished messages, so {loss.atMostOnce} can be lost.',
-            figures: ['loss.atMostOnce'],
-            advice: 'Commit manually, up to the first unfinished offset, or finish processing before the next poll.',
-          }
-        : undefined,
+      flag(profile, 'practices.handsOff') === true,
+    message:
+      'Auto-commit with asynchronous processing is at-most-once. It commits unfinished messages, so {loss.atMostOnce} can be lost.',
+    figures: ['loss.atMostOnce'],
+    advice: 'Commit manually, up to the first unfinished offset, or finish processing before the next poll.',
   },
   {
     id: 'progress.on-receipt',
     level: 'failure',
     when: 'Messages are acknowledged on receipt, and losing one matters.',
     why: 'A crash between the acknowledgement and the end of processing loses the message.',
-    check: ({ profile }) =>
-      isHarmful(profile) && acknowledgesFirst(profile)
-        ? {
-            message: 'Acknowledging on receipt is at-most-once: {loss.atMostOnce} are lost when consumers stop.',
-            figures: ['loss.atMostOnce'],
-            inputs: ['practices.progress'],
-            advice: 'Acknowledge after processing, and use a dedup store to skip redeliveries.',
-          }
-        : undefined,
+    applies: ({ profile }) => isHarmful(profile) && acknowledgesFirst(profile),
+    message: 'Acknowledging on receipt is at-most-once: {loss.atMostOnce} are lost when consumers stop.',
+    figures: ['loss.atMostOnce'],
+    inputs: ['practices.progress'],
+    advice: 'Acknowledge after processing, and use a dedup store to skip redeliveries.',
   },
   {
     id: 'progress.unbounded-retries',
     level: 'warning',
     when: 'Retries have no backoff and no limit.',
     why: 'Immediate retries add load during an incident, and no dedup window can cover unlimited retries.',
-    check: ({ profile }) =>
-      chosen(profile, 'practices.retries') === 'immediate-unbounded'
-        ? {
-            message:
-              'Retries have no backoff and no limit. They add to the load during an incident ({traffic.peakPerSecond} at peak), and can outlast any dedup window.',
-            figures: ['traffic.peakPerSecond'],
-            advice:
-              'Limit retries, use exponential backoff, and dead-letter messages that still fail. Describe the policy with horizons.retryBase, horizons.retryCap and horizons.retryAttempts.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'practices.retries') === 'immediate-unbounded',
+    message:
+      'Retries have no backoff and no limit. They add to the load during an incident ({traffic.peakPerSecond} at peak), and can outlast any dedup window.',
+    figures: ['traffic.peakPerSecond'],
+    advice:
+      'Limit retries, use exponential backoff, and dead-letter messages that still fail. Describe the policy with horizons.retryBase, horizons.retryCap and horizons.retryAttempts.',
   },
 ];

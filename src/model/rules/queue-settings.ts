@@ -1,6 +1,6 @@
 import type { InputPath } from '../inputs/index.ts';
-import { chosen, flag, nameOf, type Profile, quantity, subjectOf, text } from '../inputs/profile.ts';
-import type { SettingsRule } from './client-settings.ts';
+import { chosen, flag, type Profile, quantity, subjectOf, text } from '../inputs/profile.ts';
+import type { SettingsRule } from './rule.ts';
 
 const shortestExactlyOnce = 60;
 const shortestConsumerTimeout = 300;
@@ -16,52 +16,48 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: "A standard dead-letter queue's retention is no longer than that of its source queue.",
     why: 'Messages keep their original enqueue time, so they can expire before anyone inspects them.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const kept = quantity(profile, 'source.deadLetterRetention');
       const source = quantity(profile, 'source.retention');
-      return text(profile, 'source.system') === 'sqs-standard' &&
+      return (
+        text(profile, 'source.system') === 'sqs-standard' &&
         kept !== undefined &&
         source !== undefined &&
         kept <= source
-        ? {
-            message: `${subjectOf(profile, 'source.deadLetterRetention')} retains dead letters for {source.deadLetterRetention} from their original enqueue time. A message can spend {source.retention} in the source queue, so it may expire on arrival.`,
-            inputs: ['source.deadLetterRetention', 'source.retention'],
-            advice: 'Give the dead-letter queue a longer retention than the source queue (at most 14 days).',
-          }
-        : undefined;
+      );
     },
+    message:
+      '{subject source.deadLetterRetention} retains dead letters for {source.deadLetterRetention} from their original enqueue time. A message can spend {source.retention} in the source queue, so it may expire on arrival.',
+    inputs: ['source.deadLetterRetention', 'source.retention'],
+    advice: 'Give the dead-letter queue a longer retention than the source queue (at most 14 days).',
   },
   {
     id: 'broker.exactly-once-short-deadline',
     level: 'warning',
     when: 'Exactly-once delivery is enabled with an ack deadline below one minute.',
     why: 'The broker rejects a late acknowledgement and redelivers the processed message.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const lease = quantity(profile, 'source.lease');
-      return text(profile, 'source.system') === 'pubsub-exactly-once' &&
-        lease !== undefined &&
-        lease < shortestExactlyOnce
-        ? {
-            message: `${subjectOf(profile, 'source.lease')} is {source.lease} with exactly-once delivery (${nameOf(profile, 'source.lateAcknowledgement')}). A late acknowledgement is rejected, and the message is redelivered.`,
-            inputs: ['source.lease', 'source.lateAcknowledgement'],
-            advice: 'Set the ack deadline to at least 60 s, the default for exactly-once subscriptions.',
-          }
-        : undefined;
+      return (
+        text(profile, 'source.system') === 'pubsub-exactly-once' && lease !== undefined && lease < shortestExactlyOnce
+      );
     },
+    message:
+      '{subject source.lease} is {source.lease} with exactly-once delivery ({name source.lateAcknowledgement}). A late acknowledgement is rejected, and the message is redelivered.',
+    inputs: ['source.lease', 'source.lateAcknowledgement'],
+    advice: 'Set the ack deadline to at least 60 s, the default for exactly-once subscriptions.',
   },
   {
     id: 'broker.exactly-once-pushed',
     level: 'failure',
     when: 'Exactly-once delivery is enabled on a push or export subscription.',
     why: 'Only pull subscriptions support exactly-once delivery.',
-    check: ({ profile }) =>
-      text(profile, 'source.system') === 'pubsub-exactly-once' && flag(profile, 'source.pushes') === true
-        ? {
-            message: `${subjectOf(profile, 'source.pushes')} configures a push or export subscription, but exactly-once delivery requires pull.`,
-            inputs: ['source.pushes', 'source.lateAcknowledgement'],
-            advice: 'Use a pull subscription, or deduplicate at the destination.',
-          }
-        : undefined,
+    applies: ({ profile }) =>
+      text(profile, 'source.system') === 'pubsub-exactly-once' && flag(profile, 'source.pushes') === true,
+    message:
+      '{subject source.pushes} configures a push or export subscription, but exactly-once delivery requires pull.',
+    inputs: ['source.pushes', 'source.lateAcknowledgement'],
+    advice: 'Use a pull subscription, or deduplicate at the destination.',
   },
   {
     id: 'broker.keeps-acknowledged',
@@ -82,17 +78,15 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: 'The minimum backoff exceeds the maximum backoff.',
     why: 'The service rejects the retry policy.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const least = quantity(profile, 'source.backoffLeast');
       const most = quantity(profile, 'source.backoffMost');
-      return least !== undefined && most !== undefined && least > most
-        ? {
-            message: `${subjectOf(profile, 'source.backoffLeast')} is {source.backoffLeast}, above {source.backoffMost} (${nameOf(profile, 'source.backoffMost')}).`,
-            inputs: ['source.backoffLeast', 'source.backoffMost'],
-            advice: 'Set the minimum backoff at or below the maximum.',
-          }
-        : undefined;
+      return least !== undefined && most !== undefined && least > most;
     },
+    message:
+      '{subject source.backoffLeast} is {source.backoffLeast}, above {source.backoffMost} ({name source.backoffMost}).',
+    inputs: ['source.backoffLeast', 'source.backoffMost'],
+    advice: 'Set the minimum backoff at or below the maximum.',
   },
   {
     id: 'broker.redelivers-forever',
@@ -113,74 +107,60 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'The broker does not acknowledge publishes.',
     why: 'The producer cannot tell which messages were stored, so it either loses or duplicates them.',
-    check: ({ profile }) =>
-      flag(profile, 'source.confirmsPublish') === false
-        ? {
-            message: `${subjectOf(profile, 'source.confirmsPublish')} disables publish acknowledgements, so the producer cannot tell which messages to retry.`,
-            inputs: ['source.confirmsPublish'],
-            advice: 'Enable publish acknowledgements, and send an id with each message.',
-          }
-        : undefined,
+    applies: ({ profile }) => flag(profile, 'source.confirmsPublish') === false,
+    message:
+      '{subject source.confirmsPublish} disables publish acknowledgements, so the producer cannot tell which messages to retry.',
+    inputs: ['source.confirmsPublish'],
+    advice: 'Enable publish acknowledgements, and send an id with each message.',
   },
   {
     id: 'broker.dead-letters-dropped',
     level: 'warning',
     when: 'A delivery limit is set without a dead-letter destination.',
     why: 'Messages that reach the limit are dropped.',
-    check: ({ profile }) =>
-      flag(profile, 'source.deadLetters') === false
-        ? {
-            message: `${subjectOf(profile, 'source.deadLetters')} limits deliveries, but there is no dead-letter destination. Messages that reach the limit are dropped.`,
-            inputs: ['source.deadLetters'],
-            advice: 'Configure a dead-letter exchange and bind a queue to it.',
-          }
-        : undefined,
+    applies: ({ profile }) => flag(profile, 'source.deadLetters') === false,
+    message:
+      '{subject source.deadLetters} limits deliveries, but there is no dead-letter destination. Messages that reach the limit are dropped.',
+    inputs: ['source.deadLetters'],
+    advice: 'Configure a dead-letter exchange and bind a queue to it.',
   },
   {
     id: 'broker.dead-letters-at-most-once',
     level: 'warning',
     when: 'At-least-once dead-lettering is configured without overflow=reject-publish.',
     why: 'The broker silently falls back to at-most-once dead-lettering.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       chosen(profile, 'source.deadLetterStrategy') === 'at-least-once' &&
-      chosen(profile, 'source.overflow') !== 'reject-publish'
-        ? {
-            message: `${subjectOf(profile, 'source.deadLetterStrategy')} is at-least-once, which requires overflow=reject-publish. Without it, dead letters can be lost.`,
-            inputs: ['source.deadLetterStrategy', 'source.overflow'],
-            advice: 'Set overflow to reject-publish.',
-          }
-        : undefined,
+      chosen(profile, 'source.overflow') !== 'reject-publish',
+    message:
+      '{subject source.deadLetterStrategy} is at-least-once, which requires overflow=reject-publish. Without it, dead letters can be lost.',
+    inputs: ['source.deadLetterStrategy', 'source.overflow'],
+    advice: 'Set overflow to reject-publish.',
   },
   {
     id: 'broker.drops-oldest',
     level: 'warning',
     when: 'A full queue drops its oldest messages and has no dead-letter destination.',
     why: 'The oldest messages are silently lost.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const isLimited = profile.inputs.has('source.retentionCount') || profile.inputs.has('source.retentionBytes');
-      return chosen(profile, 'source.overflow') === 'drop-head' &&
-        isLimited &&
-        flag(profile, 'source.deadLetters') !== true
-        ? {
-            message: `${subjectOf(profile, 'source.overflow')} drops the oldest message when the queue is full.`,
-            inputs: ['source.overflow'],
-            advice: 'Set overflow to reject-publish, or configure a dead-letter exchange.',
-          }
-        : undefined;
+      return (
+        chosen(profile, 'source.overflow') === 'drop-head' && isLimited && flag(profile, 'source.deadLetters') !== true
+      );
     },
+    message: '{subject source.overflow} drops the oldest message when the queue is full.',
+    inputs: ['source.overflow'],
+    advice: 'Set overflow to reject-publish, or configure a dead-letter exchange.',
   },
   {
     id: 'broker.consumer-timeout',
     level: 'warning',
     when: 'The consumer timeout is below five minutes.',
     why: "The broker checks it only once a minute, and requeues all of the consumer's unacknowledged messages when it expires.",
-    check: ({ profile }) =>
-      (quantity(profile, 'source.consumerTimeout') ?? Infinity) < shortestConsumerTimeout
-        ? {
-            message: `${subjectOf(profile, 'source.consumerTimeout')} is {source.consumerTimeout}. When it expires, the broker requeues all of the consumer's unacknowledged messages.`,
-            inputs: ['source.consumerTimeout'],
-            advice: 'Set the timeout above the longest processing time, and to at least five minutes.',
-          }
-        : undefined,
+    applies: ({ profile }) => (quantity(profile, 'source.consumerTimeout') ?? Infinity) < shortestConsumerTimeout,
+    message:
+      "{subject source.consumerTimeout} is {source.consumerTimeout}. When it expires, the broker requeues all of the consumer's unacknowledged messages.",
+    inputs: ['source.consumerTimeout'],
+    advice: 'Set the timeout above the longest processing time, and to at least five minutes.',
   },
 ];

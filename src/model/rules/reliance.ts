@@ -44,18 +44,15 @@ export const relianceRules: readonly Rule[] = [
     concerns: 'design',
     when: 'There is no deduplication, although duplicates have an impact and the effect is not idempotent.',
     why: 'At-least-once delivery applies every duplicate.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const kind = choice(profile, 'effect.kind');
       const forgiving = kind === 'absolute' || kind === 'versioned';
-      return isHarmful(profile) && !forgiving && reliesOn(profile) === 'nothing'
-        ? {
-            message:
-              'There is no deduplication: {duplicates.total} are applied twice ({duplicates.shareOfUnique} of unique messages).',
-            figures: ['duplicates.total', 'duplicates.shareOfUnique'],
-            advice: 'Use the recommended design.',
-          }
-        : undefined;
+      return isHarmful(profile) && !forgiving && reliesOn(profile) === 'nothing';
     },
+    message:
+      'There is no deduplication: {duplicates.total} are applied twice ({duplicates.shareOfUnique} of unique messages).',
+    figures: ['duplicates.total', 'duplicates.shareOfUnique'],
+    advice: 'Use the recommended design.',
   },
   {
     id: 'reliance.position-on-a-queue',
@@ -125,17 +122,14 @@ export const relianceRules: readonly Rule[] = [
     level: 'failure',
     when: 'The design relies on idempotency keys that the provider is not known to support.',
     why: 'Exactly-once cannot be claimed against an API without idempotency keys.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       reliesOn(profile) === 'provider-key' &&
       choice(profile, 'effect.kind') === 'external-call' &&
-      quantity(profile, 'effect.idempotencyKeyWindow') === undefined
-        ? {
-            message:
-              "The design relies on the provider's idempotency keys, but their retention is not set. Any duplicate can trigger a second call.",
-            figures: ['duplicates.total'],
-            advice: "Set effect.idempotencyKeyWindow to the provider's key retention, or reconcile.",
-          }
-        : undefined,
+      quantity(profile, 'effect.idempotencyKeyWindow') === undefined,
+    message:
+      "The design relies on the provider's idempotency keys, but their retention is not set. Any duplicate can trigger a second call.",
+    figures: ['duplicates.total'],
+    advice: "Set effect.idempotencyKeyWindow to the provider's key retention, or reconcile.",
   },
   {
     id: 'provider.key-window-too-short',
@@ -163,34 +157,27 @@ export const relianceRules: readonly Rule[] = [
     level: 'warning',
     when: 'The result of an external call is not stored.',
     why: 'Each duplicate calls the provider again, which repeats the effect once the key has expired.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       isHarmful(profile) &&
       choice(profile, 'effect.kind') === 'external-call' &&
-      chosen(profile, 'practices.callResults') === 'dropped'
-        ? {
-            message:
-              'Call results are not stored, so duplicates ({duplicates.total}) have to call again to learn the outcome.',
-            figures: ['duplicates.total'],
-            advice: 'Store the result under the message key, and answer duplicates from it.',
-          }
-        : undefined,
+      chosen(profile, 'practices.callResults') === 'dropped',
+    message: 'Call results are not stored, so duplicates ({duplicates.total}) have to call again to learn the outcome.',
+    figures: ['duplicates.total'],
+    advice: 'Store the result under the message key, and answer duplicates from it.',
   },
   {
     id: 'effect.order-without-version',
     level: 'warning',
     when: 'Values are set without a version, order matters, and the source does not keep it.',
     why: 'Idempotence does not protect against reordering: a stale value can overwrite a newer one.',
-    check: ({ profile }) =>
+    applies: ({ profile }) =>
       isHarmful(profile) &&
       choice(profile, 'effect.kind') === 'absolute' &&
       choice(profile, 'source.order') === 'required' &&
-      choice(profile, 'source.kind') === 'queue'
-        ? {
-            message:
-              'Values are set without a version from an unordered queue, so a late duplicate can overwrite a newer value ({duplicates.total}).',
-            figures: ['duplicates.total'],
-            advice: 'Carry a version in the event, and write only if it is newer (effect.kind: versioned).',
-          }
-        : undefined,
+      choice(profile, 'source.kind') === 'queue',
+    message:
+      'Values are set without a version from an unordered queue, so a late duplicate can overwrite a newer value ({duplicates.total}).',
+    figures: ['duplicates.total'],
+    advice: 'Carry a version in the event, and write only if it is newer (effect.kind: versioned).',
   },
 ];

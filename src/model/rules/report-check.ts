@@ -5,7 +5,7 @@ import type { Profile } from '../inputs/profile.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import { failsAt } from '../recommend/criteria.ts';
 import { metricOf } from '../tables/metric-ids.ts';
-import type { Found, Rule, RuleContext } from './rule.ts';
+import type { ComputedFinding, Found, Rule, RuleContext, RuleHeading } from './rule.ts';
 import { concernOf } from './scope.ts';
 
 /** An exceeded check: its clause, and the ids of the metrics of its table. */
@@ -16,7 +16,7 @@ export interface Excess {
   readonly metric: (name: string) => string;
 }
 
-export interface CheckRule extends Omit<Rule, 'check'> {
+export interface CheckRule extends RuleHeading {
   /** For a check of a design: whether the profile gives the capacity. Testing it first spares sampling a decision. */
   readonly hasCapacity?: (profile: Profile) => boolean;
   readonly describe: (excess: Excess, context: RuleContext) => Found | undefined;
@@ -38,7 +38,7 @@ export function reportCheck({ hasCapacity, describe, ...rule }: CheckRule): Rule
     const level = isFailure ? 'failure' : 'warning';
     return found && { ...found, level, related, ...(about && table?.role !== 'outbox' && { about }) };
   };
-  const check: Rule['check'] = (context) => {
+  const check: ComputedFinding['check'] = (context) => {
     const { profile } = context;
     if (hasCapacity === undefined) {
       const exceeded = findExceeded(context, listWorkloadChecks(profile));

@@ -12,34 +12,27 @@ export const retentionRules: readonly Rule[] = [
     level: 'failure',
     when: "A crashed consumer's in-progress claim outlasts all redeliveries.",
     why: 'Every redelivery is rejected as already in progress, so the message is never processed.',
-    check: (context) => {
+    applies: (context) => {
       const { profile, value } = context;
       const isLonger = (value('claim.expiry') ?? 0) >= (value('claim.lastRetry') ?? Infinity);
-      return isLonger && (profile.inputs.has('inbox.claim.expiry') || hasTable(context.choice().selected, 'claims'))
-        ? {
-            message:
-              'An in-progress claim lasts {claim.expiry}, but the last retry comes {claim.lastRetry} after the first delivery. If a consumer crashes during processing, every retry is rejected and the message is lost.',
-            figures: ['claim.lastRetry'],
-            advice:
-              'Set the claim expiry between the longest processing time and {claim.lastRetry}, raise the delivery limit, or write the key in the business transaction.',
-          }
-        : undefined;
+      return isLonger && (profile.inputs.has('inbox.claim.expiry') || hasTable(context.choice().selected, 'claims'));
     },
+    message:
+      'An in-progress claim lasts {claim.expiry}, but the last retry comes {claim.lastRetry} after the first delivery. If a consumer crashes during processing, every retry is rejected and the message is lost.',
+    figures: ['claim.lastRetry'],
+    advice:
+      'Set the claim expiry between the longest processing time and {claim.lastRetry}, raise the delivery limit, or write the key in the business transaction.',
   },
   {
     id: 'inbox.key-without-handler',
     level: 'failure',
     when: 'Several handlers share an inbox table whose unique key does not identify the handler.',
     why: 'Once one handler records a message, the others skip it as a duplicate.',
-    check: ({ value }) =>
-      (value('inbox.lostHandlings') ?? 0) > 0
-        ? {
-            message:
-              'The {workload.handlers} handlers share one unique key ({inbox.uniqueColumns}), so {inbox.lostHandlings} are wrongly skipped as duplicates.',
-            figures: ['inbox.lostHandlings'],
-            advice: 'Add the handler or consumer group to the unique key, or use one table per handler.',
-          }
-        : undefined,
+    applies: ({ value }) => (value('inbox.lostHandlings') ?? 0) > 0,
+    message:
+      'The {workload.handlers} handlers share one unique key ({inbox.uniqueColumns}), so {inbox.lostHandlings} are wrongly skipped as duplicates.',
+    figures: ['inbox.lostHandlings'],
+    advice: 'Add the handler or consumer group to the unique key, or use one table per handler.',
   },
   {
     id: 'inbox.refuses-writes',
@@ -47,15 +40,11 @@ export const retentionRules: readonly Rule[] = [
     concerns: 'window',
     when: 'A store without eviction runs out of memory before keys start to expire.',
     why: 'The store rejects new keys, so the consumer either fails or processes messages without recording them.',
-    check: ({ value }) =>
-      (value('memory.refusedShare') ?? 0) > 0
-        ? {
-            message:
-              'The memory limit of {inbox.memory} is reached after {memory.fits}, short of the dedup window of {window.requested}. Without eviction, {memory.refusedShare} of writes fail.',
-            figures: ['memory.fits', 'memory.refusedShare'],
-            advice: 'Provide more than {memory.bytes} of memory, shorten the window, or use shorter keys.',
-          }
-        : undefined,
+    applies: ({ value }) => (value('memory.refusedShare') ?? 0) > 0,
+    message:
+      'The memory limit of {inbox.memory} is reached after {memory.fits}, short of the dedup window of {window.requested}. Without eviction, {memory.refusedShare} of writes fail.',
+    figures: ['memory.fits', 'memory.refusedShare'],
+    advice: 'Provide more than {memory.bytes} of memory, shorten the window, or use shorter keys.',
   },
   {
     id: 'window.eviction-first',
@@ -63,47 +52,36 @@ export const retentionRules: readonly Rule[] = [
     concerns: 'window',
     when: 'The store evicts keys before the dedup window ends.',
     why: 'Duplicates of evicted keys are silently missed.',
-    check: ({ value }) =>
-      value('window.byEviction') === undefined
-        ? undefined
-        : {
-            message:
-              'Eviction shortens the dedup window of {window.requested}. With {inbox.memory}, keys are retained for {memory.evictsAfter} on average, and reliably for only {window.byEviction}.',
-            figures: ['window.byEviction', 'memory.evictsAfter', 'window.requested'],
-            inputs: ['inbox.eviction', 'inbox.memory'],
-            advice: 'Add memory, shorten the window, or use noeviction so that a full store fails visibly.',
-          },
+    applies: ({ value }) => value('window.byEviction') !== undefined,
+    message:
+      'Eviction shortens the dedup window of {window.requested}. With {inbox.memory}, keys are retained for {memory.evictsAfter} on average, and reliably for only {window.byEviction}.',
+    figures: ['window.byEviction', 'memory.evictsAfter', 'window.requested'],
+    inputs: ['inbox.eviction', 'inbox.memory'],
+    advice: 'Add memory, shorten the window, or use noeviction so that a full store fails visibly.',
   },
   {
     id: 'inbox.generation-period-unknown',
     level: 'info',
     when: 'Filters or sets are rotated, but the rotation period is not set.',
     why: 'Two filters retain keys for 12 to 24 h if rotated every 12 h, but for 24 to 48 h if rotated every 24 h.',
-    check: ({ profile, value }) =>
+    applies: ({ profile, value }) =>
       quantity(profile, 'inbox.generations') !== undefined &&
       quantity(profile, 'inbox.generationPeriod') === undefined &&
-      value('window.byGenerations') !== undefined
-        ? {
-            message:
-              'The rotation period of the {inbox.generations} generations is not set. The plan assumes {memory.period}, which guarantees a dedup window of {window.byGenerations}.',
-            figures: ['memory.period', 'window.byGenerations'],
-            advice: 'Set inbox.generationPeriod to the time between rotations.',
-          }
-        : undefined,
+      value('window.byGenerations') !== undefined,
+    message:
+      'The rotation period of the {inbox.generations} generations is not set. The plan assumes {memory.period}, which guarantees a dedup window of {window.byGenerations}.',
+    figures: ['memory.period', 'window.byGenerations'],
+    advice: 'Set inbox.generationPeriod to the time between rotations.',
   },
   {
     id: 'bloom.more-false-positives',
     level: 'warning',
     when: `A filter's observed false positive rate is more than ${farMorePositives} times the expected rate.`,
-    check: ({ value }) =>
-      (value('observed.falsePositiveRatio') ?? 0) > farMorePositives
-        ? {
-            message:
-              'The filter reported {observed.falsePositives} of {observed.unique} as duplicates although they were new. That is {observed.falsePositiveRatio} times the expected false positive rate.',
-            figures: ['observed.falsePositiveRatio'],
-            advice: 'Check that the filter is within its capacity and that its hash functions are independent.',
-          }
-        : undefined,
+    applies: ({ value }) => (value('observed.falsePositiveRatio') ?? 0) > farMorePositives,
+    message:
+      'The filter reported {observed.falsePositives} of {observed.unique} as duplicates although they were new. That is {observed.falsePositiveRatio} times the expected false positive rate.',
+    figures: ['observed.falsePositiveRatio'],
+    advice: 'Check that the filter is within its capacity and that its hash functions are independent.',
   },
   reportCheck({
     id: 'broker.dedup-ceiling',

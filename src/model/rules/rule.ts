@@ -4,7 +4,7 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf, type FigureReader } from '../evaluation/evaluation.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { choice, nameOf, type Profile } from '../inputs/profile.ts';
+import { choice, nameOf, type Profile, subjectOf } from '../inputs/profile.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import type { HorizonVerdict, MissingInput, UnusedInput } from '../results/plan.ts';
@@ -42,8 +42,7 @@ export type Found = Pick<Finding, 'message' | 'advice'> & {
     readonly about?: Design;
   };
 
-/** One production problem. Its texts are templates, see `Finding`. */
-export interface Rule {
+export interface RuleHeading {
   readonly id: string;
   readonly level: Level;
   /** One sentence with its condition. */
@@ -52,7 +51,47 @@ export interface Rule {
   readonly why?: string;
   /** What its findings are about: the selected design, the table with `inbox.window`, or the delete job. By default, the workload. */
   readonly concerns?: 'design' | 'window' | 'deletes';
-  readonly check: (context: RuleContext) => Found | undefined;
+}
+
+/**
+ * A finding whose texts are always the same. In its message, `{name source.lease}` stands for the user's setting and its
+ * line, or else the path, and `{subject source.lease}` for the same at the start of a sentence.
+ */
+interface FixedFinding<Context> extends Omit<Found, 'level' | 'about'> {
+  readonly applies: (context: Context) => boolean;
+}
+
+/** A finding that computes values for its texts, or chooses between texts. */
+export interface ComputedFinding<Context = RuleContext> {
+  readonly check: (context: Context) => Found | undefined;
+}
+
+/** One production problem. Its texts are templates, see `Finding`. */
+export type Rule<Context = RuleContext> = RuleHeading & (FixedFinding<Context> | ComputedFinding<Context>);
+
+/** A rule that looks at inputs only, so that it can judge settings without a plan. */
+export type SettingsRule = Rule<Pick<RuleContext, 'profile'> & Partial<Pick<RuleContext, 'value'>>>;
+
+const settingPlaceholder = /\{(name|subject) ([\w.]+)\}/g;
+
+export function runRule<Context extends Pick<RuleContext, 'profile'>>(
+  rule: Rule<Context>,
+  context: Context,
+): Found | undefined {
+  if ('check' in rule) return rule.check(context);
+  if (!rule.applies(context)) return undefined;
+  const { figures, related, inputs, fix, advice } = rule;
+  const message = rule.message.replaceAll(settingPlaceholder, (_, form: string, path: string) =>
+    (form === 'name' ? nameOf : subjectOf)(context.profile, path),
+  );
+  return {
+    message,
+    advice,
+    ...(figures && { figures }),
+    ...(related && { related }),
+    ...(inputs && { inputs }),
+    ...(fix && { fix }),
+  };
 }
 
 /** Metrics that count duplicates or lost messages. */
@@ -63,9 +102,9 @@ const ofProducer =
   /^(?:outbox|producer|connector|broker|transaction|key|observed|settings|inputs)\.|^store\.(?:overloaded|near-capacity|utilization-unused)$/;
 
 /** A finding is dropped if every count in it is 0. */
-export function findingOf({ id: rule, check }: Rule, context: RuleContext): Found | undefined {
-  if (publishesOnly(context.profile) && !ofProducer.test(rule)) return undefined;
-  const found = check(context);
+export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
+  if (publishesOnly(context.profile) && !ofProducer.test(rule.id)) return undefined;
+  const found = runRule(rule, context);
   if (found === undefined) return undefined;
   const counts = [...(found.figures ?? []), ...(found.related ?? [])].filter((id) => counted.test(id));
   if (counts.length > 0 && counts.every((id) => context.value(id) === 0)) return undefined;

@@ -1,6 +1,6 @@
 import type { Profile, TableSection } from '../inputs/profile.ts';
 import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
-import type { Found, Rule } from './rule.ts';
+import type { Found, RuleHeading } from './rule.ts';
 
 export interface Subject {
   readonly profile: Profile;
@@ -16,7 +16,7 @@ export interface Problem extends Pick<Found, 'message' | 'advice' | 'level'> {
 }
 
 /** A rule about a table definition. It works without a plan, so `settings` runs it too. */
-export interface SchemaRule extends Omit<Rule, 'check'> {
+export interface SchemaRule extends RuleHeading {
   readonly inspect: (subject: Subject) => Problem | undefined;
 }
 

@@ -3,14 +3,14 @@ import { checkShortWindow } from '../evaluation/resend-window.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
-import type { Found, Rule, RuleContext } from './rule.ts';
+import type { ComputedFinding, Found, Rule, RuleContext } from './rule.ts';
 
 /** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
 const withShortWindow =
   (
     applies: (context: RuleContext) => boolean,
     check: (window: ShortWindow, context: RuleContext) => Found | undefined,
-  ): Rule['check'] =>
+  ): ComputedFinding['check'] =>
   (context) => {
     if (context.value('narrowCheck.share') === undefined || !applies(context)) return undefined;
     const inUse = context.choice().selected;

@@ -1,5 +1,5 @@
 import { chosen, flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
-import type { SettingsRule } from './client-settings.ts';
+import type { SettingsRule } from './rule.ts';
 
 export const storeSettingsRules: readonly SettingsRule[] = [
   {
@@ -7,28 +7,22 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: 'A connector drops its replication slot when it stops.',
     why: 'Changes made while the connector is stopped are silently skipped.',
-    check: ({ profile }) =>
-      flag(profile, 'outbox.slotDrop') === true
-        ? {
-            message: `${subjectOf(profile, 'outbox.slotDrop')} drops the replication slot whenever the connector stops. Changes made before it restarts are never published.`,
-            inputs: ['outbox.slotDrop'],
-            advice: 'Keep the slot, and drop it manually when you retire the connector.',
-          }
-        : undefined,
+    applies: ({ profile }) => flag(profile, 'outbox.slotDrop') === true,
+    message:
+      '{subject outbox.slotDrop} drops the replication slot whenever the connector stops. Changes made before it restarts are never published.',
+    inputs: ['outbox.slotDrop'],
+    advice: 'Keep the slot, and drop it manually when you retire the connector.',
   },
   {
     id: 'outbox.exactly-once-not-required',
     level: 'warning',
     when: 'A connector sets exactly.once.support to requested.',
     why: 'Kafka Connect does not check that the worker and connector support exactly-once delivery.',
-    check: ({ profile }) =>
-      chosen(profile, 'outbox.connectorExactlyOnce') === 'requested'
-        ? {
-            message: `${subjectOf(profile, 'outbox.connectorExactlyOnce')} is requested, so the connector also starts without exactly-once delivery.`,
-            inputs: ['outbox.connectorExactlyOnce'],
-            advice: 'Set it to required, so that an unsupported configuration fails at startup.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'outbox.connectorExactlyOnce') === 'requested',
+    message:
+      '{subject outbox.connectorExactlyOnce} is requested, so the connector also starts without exactly-once delivery.',
+    inputs: ['outbox.connectorExactlyOnce'],
+    advice: 'Set it to required, so that an unsupported configuration fails at startup.',
   },
   {
     id: 'outbox.worker-without-exactly-once',
@@ -74,42 +68,31 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A connector takes a snapshot at every start.',
     why: 'Each restart republishes every row.',
-    check: ({ profile }) =>
-      profile.inputs.get('outbox.snapshot')?.value === 'always'
-        ? {
-            message: `${subjectOf(profile, 'outbox.snapshot')} is always, so each restart republishes the whole table.`,
-            inputs: ['outbox.snapshot'],
-            advice: 'Use snapshot.mode=initial, and trigger later snapshots with a signal.',
-          }
-        : undefined,
+    applies: ({ profile }) => profile.inputs.get('outbox.snapshot')?.value === 'always',
+    message: '{subject outbox.snapshot} is always, so each restart republishes the whole table.',
+    inputs: ['outbox.snapshot'],
+    advice: 'Use snapshot.mode=initial, and trigger later snapshots with a signal.',
   },
   {
     id: 'inbox.idle-transaction-never-ends',
     level: 'warning',
     when: 'The database has no timeout for idle transactions.',
     why: "A hung consumer keeps its row locks, which blocks the partition's next owner and prevents vacuum from removing dead rows.",
-    check: ({ profile }) =>
-      quantity(profile, 'inbox.idleTransactionTimeout') === 0
-        ? {
-            message: `${subjectOf(profile, 'inbox.idleTransactionTimeout')} is off, so a hung consumer's transaction can block its replacement indefinitely.`,
-            inputs: ['inbox.idleTransactionTimeout'],
-            advice: 'Set the timeout to about a minute, and above the longest pause between two statements.',
-          }
-        : undefined,
+    applies: ({ profile }) => quantity(profile, 'inbox.idleTransactionTimeout') === 0,
+    message:
+      "{subject inbox.idleTransactionTimeout} is off, so a hung consumer's transaction can block its replacement indefinitely.",
+    inputs: ['inbox.idleTransactionTimeout'],
+    advice: 'Set the timeout to about a minute, and above the longest pause between two statements.',
   },
   {
     id: 'inbox.autovacuum-off',
     level: 'failure',
     when: 'Autovacuum is disabled.',
     why: 'Dead rows accumulate, so tables keep growing and lookups slow down.',
-    check: ({ profile }) =>
-      flag(profile, 'inbox.autovacuum') === false
-        ? {
-            message: `${subjectOf(profile, 'inbox.autovacuum')} is off, so deleted rows remain in the table and its indexes.`,
-            inputs: ['inbox.autovacuum'],
-            advice: 'Enable autovacuum, and lower its scale factor on tables with many deletes.',
-          }
-        : undefined,
+    applies: ({ profile }) => flag(profile, 'inbox.autovacuum') === false,
+    message: '{subject inbox.autovacuum} is off, so deleted rows remain in the table and its indexes.',
+    inputs: ['inbox.autovacuum'],
+    advice: 'Enable autovacuum, and lower its scale factor on tables with many deletes.',
   },
   {
     id: 'inbox.keys-lost-in-a-crash',

@@ -87,15 +87,11 @@ const measuredStoreRules: readonly Rule[] = [
     id: 'store.limit-exceeded',
     level: 'warning',
     when: 'The measured size of the store exceeds its size limit.',
-    check: ({ value }) =>
-      (value('measured.spaceFactor') ?? 0) > 1
-        ? {
-            message:
-              'The store uses {inbox.measured.bytes}, which is {measured.spaceFactor} times its limit of {inbox.sizeLimit}. Compaction temporarily keeps both old and new files.',
-            figures: ['measured.spaceFactor'],
-            advice: 'Set the limit to half of the disk, or reserve space for the largest compaction.',
-          }
-        : undefined,
+    applies: ({ value }) => (value('measured.spaceFactor') ?? 0) > 1,
+    message:
+      'The store uses {inbox.measured.bytes}, which is {measured.spaceFactor} times its limit of {inbox.sizeLimit}. Compaction temporarily keeps both old and new files.',
+    figures: ['measured.spaceFactor'],
+    advice: 'Set the limit to half of the disk, or reserve space for the largest compaction.',
   },
 ];
 
@@ -122,15 +118,12 @@ export const storeRules: readonly Rule[] = [
     id: 'store.shape-unused',
     level: 'info',
     when: 'The profile describes the key or columns, but names no store with a size model.',
-    check: ({ profile }) =>
-      storeOf(profile).model === undefined && shapeOverridesRowSize(profile) && !usesMeasuredSize(profile)
-        ? {
-            message:
-              'Without a store model, a row is taken to be its key and columns plus 90 B: {inbox.bytesPerRow}. Indexes and key order are not counted.',
-            figures: ['inbox.bytesPerRow'],
-            advice: `Set inbox.rowSize, or set inbox.store to one of ${modelNames}.`,
-          }
-        : undefined,
+    applies: ({ profile }) =>
+      storeOf(profile).model === undefined && shapeOverridesRowSize(profile) && !usesMeasuredSize(profile),
+    message:
+      'Without a store model, a row is taken to be its key and columns plus 90 B: {inbox.bytesPerRow}. Indexes and key order are not counted.',
+    figures: ['inbox.bytesPerRow'],
+    advice: `Set inbox.rowSize, or set inbox.store to one of ${modelNames}.`,
   },
   {
     id: 'store.size-calculated',
@@ -150,39 +143,31 @@ export const storeRules: readonly Rule[] = [
     id: 'store.interleaved-streams',
     level: 'warning',
     when: 'Interleaved ascending sequences in one key column leave PostgreSQL index pages half full.',
-    check: ({ profile }) => {
+    applies: ({ profile }) => {
       const streams = quantity(profile, 'inbox.key.streams') ?? 1;
       const trapped =
         storeOf(profile).id === 'postgres' &&
         streams > 1 &&
         profile.inputs.get('inbox.key.order')?.value !== 'random' &&
         !isIntegerPair(readColumns({ profile, section: 'inbox' }).key);
-      return trapped
-        ? {
-            message:
-              'The key interleaves {inbox.key.streams} ascending sequences, so index pages are only {postgres.leafFill} full and the index takes {inbox.freshUniqueIndexBytesPerRow}. All but the rightmost sequence split pages in the middle and never refill the left half.',
-            figures: ['postgres.leafFill', 'inbox.freshUniqueIndexBytesPerRow', 'integerKey.indexBytesPerRow'],
-            advice:
-              'Use two integer columns, such as the partition and offset (int, bigint). The index then takes {integerKey.indexBytesPerRow}. Together with the shorter row, this saves {integerKey.savedPerRow}, or {integerKey.saved} in total.',
-          }
-        : undefined;
+      return trapped;
     },
+    message:
+      'The key interleaves {inbox.key.streams} ascending sequences, so index pages are only {postgres.leafFill} full and the index takes {inbox.freshUniqueIndexBytesPerRow}. All but the rightmost sequence split pages in the middle and never refill the left half.',
+    figures: ['postgres.leafFill', 'inbox.freshUniqueIndexBytesPerRow', 'integerKey.indexBytesPerRow'],
+    advice:
+      'Use two integer columns, such as the partition and offset (int, bigint). The index then takes {integerKey.indexBytesPerRow}. Together with the shorter row, this saves {integerKey.savedPerRow}, or {integerKey.saved} in total.',
   },
   {
     id: 'store.expiry-lag',
     level: 'info',
     concerns: 'window',
     when: 'Expired rows remain visible until the store deletes them.',
-    check: ({ value }) =>
-      (value('inbox.expiryLag') ?? 0) > 0
-        ? {
-            message:
-              'Expired items remain visible for about {inbox.expiryLag}. The table holds up to {inbox.peakRows}, of which {inbox.rows} are within the dedup window.',
-            figures: ['inbox.expiryLag', 'inbox.peakRows', 'inbox.rows'],
-            advice:
-              'Make the put conditional on the key being absent or expired, and size storage for {inbox.peakRows}.',
-          }
-        : undefined,
+    applies: ({ value }) => (value('inbox.expiryLag') ?? 0) > 0,
+    message:
+      'Expired items remain visible for about {inbox.expiryLag}. The table holds up to {inbox.peakRows}, of which {inbox.rows} are within the dedup window.',
+    figures: ['inbox.expiryLag', 'inbox.peakRows', 'inbox.rows'],
+    advice: 'Make the put conditional on the key being absent or expired, and size storage for {inbox.peakRows}.',
   },
   {
     id: 'bloom.loses-messages',

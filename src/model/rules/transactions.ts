@@ -28,32 +28,24 @@ export const transactionRules: readonly Rule[] = [
     level: 'failure',
     when: 'Consumers of transactional output use read_uncommitted.',
     why: 'They read the records of an aborted transaction, and then the same records from its retry.',
-    check: ({ profile }) =>
-      usesTransactions(profile) && chosen(profile, 'practices.readers') === 'read-uncommitted'
-        ? {
-            message:
-              'Consumers use read_uncommitted, so they apply the records of an aborted transaction, and again those of its retry.',
-            inputs: ['practices.readers'],
-            advice:
-              'Set isolation.level=read_committed on every consumer of the topic. Some clients default to read_uncommitted.',
-          }
-        : undefined,
+    applies: ({ profile }) => usesTransactions(profile) && chosen(profile, 'practices.readers') === 'read-uncommitted',
+    message:
+      'Consumers use read_uncommitted, so they apply the records of an aborted transaction, and again those of its retry.',
+    inputs: ['practices.readers'],
+    advice:
+      'Set isolation.level=read_committed on every consumer of the topic. Some clients default to read_uncommitted.',
   },
   {
     id: 'transaction.shared-id',
     level: 'failure',
     when: 'Several instances share one transactional id.',
     why: 'The instances keep fencing each other, so none makes progress.',
-    check: ({ profile }) =>
-      chosen(profile, 'practices.transactionalId') === 'shared'
-        ? {
-            message:
-              'Several instances share one transactional id and fence each other, which stalls the output of {traffic.perSecond}.',
-            figures: ['traffic.perSecond'],
-            inputs: ['practices.transactionalId'],
-            advice: 'Give each instance a stable, unique id, such as its StatefulSet ordinal.',
-          }
-        : undefined,
+    applies: ({ profile }) => chosen(profile, 'practices.transactionalId') === 'shared',
+    message:
+      'Several instances share one transactional id and fence each other, which stalls the output of {traffic.perSecond}.',
+    figures: ['traffic.perSecond'],
+    inputs: ['practices.transactionalId'],
+    advice: 'Give each instance a stable, unique id, such as its StatefulSet ordinal.',
   },
   {
     id: 'transaction.random-id',
@@ -78,15 +70,11 @@ export const transactionRules: readonly Rule[] = [
     level: 'failure',
     when: 'The design relies on broker transactions for a side effect outside the broker.',
     why: 'Aborting a broker transaction does not undo database writes or API calls. It only adds commit latency.',
-    check: ({ profile }) =>
-      reliesOn(profile) === 'broker-transactions' && choice(profile, 'effect.kind') !== 'broker-write'
-        ? {
-            message:
-              'Broker transactions do not cover side effects outside the broker, so {duplicates.hop2} are still applied twice.',
-            figures: ['duplicates.hop2'],
-            advice:
-              'Store the offset or message key in the business transaction, or send an idempotency key to the provider.',
-          }
-        : undefined,
+    applies: ({ profile }) =>
+      reliesOn(profile) === 'broker-transactions' && choice(profile, 'effect.kind') !== 'broker-write',
+    message:
+      'Broker transactions do not cover side effects outside the broker, so {duplicates.hop2} are still applied twice.',
+    figures: ['duplicates.hop2'],
+    advice: 'Store the offset or message key in the business transaction, or send an idempotency key to the provider.',
   },
 ];

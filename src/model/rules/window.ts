@@ -82,17 +82,12 @@ export const windowRules: readonly Rule[] = [
     concerns: 'window',
     when: 'No duplicate delay is set, so the window cannot be checked.',
     why: 'A window that is too short misses duplicates, and one that is too long wastes storage.',
-    check: ({ horizons }) =>
-      horizons.length > 0
-        ? undefined
-        : {
-            message:
-              'The profile does not say how late a duplicate can arrive, so the window of {window.requested} cannot be checked.',
-            figures: ['window.requested'],
-            inputs: ['horizons.redelivery', 'horizons.outage', 'horizons.replay', 'horizons.deadLetter'],
-            advice:
-              'Set horizons.producerRetry, horizons.redelivery, horizons.outage, horizons.replay or horizons.deadLetter.',
-          },
+    applies: ({ horizons }) => horizons.length <= 0,
+    message:
+      'The profile does not say how late a duplicate can arrive, so the window of {window.requested} cannot be checked.',
+    figures: ['window.requested'],
+    inputs: ['horizons.redelivery', 'horizons.outage', 'horizons.replay', 'horizons.deadLetter'],
+    advice: 'Set horizons.producerRetry, horizons.redelivery, horizons.outage, horizons.replay or horizons.deadLetter.',
   },
   {
     id: 'window.far-too-long',
@@ -100,17 +95,14 @@ export const windowRules: readonly Rule[] = [
     concerns: 'window',
     when: `The window is more than ${farTooLong} times the longest duplicate delay, and the outage, replay and dead-letter delays are all set.`,
     why: 'The extra rows take storage and never match a duplicate.',
-    check: ({ profile, value }) =>
+    applies: ({ profile, value }) =>
       (value('window.coverage') ?? 0) > farTooLong &&
       !isOpen(profile, 'inbox.window') &&
-      longestOnes.every((path) => isStated(profile, path))
-        ? {
-            message:
-              'The window of {window.effective} is {window.coverage} times the required {window.required}, which wastes storage.',
-            figures: ['window.effective', 'window.required', 'window.coverage'],
-            advice: 'Shorten the window to a small multiple of {window.required}.',
-          }
-        : undefined,
+      longestOnes.every((path) => isStated(profile, path)),
+    message:
+      'The window of {window.effective} is {window.coverage} times the required {window.required}, which wastes storage.',
+    figures: ['window.effective', 'window.required', 'window.coverage'],
+    advice: 'Shorten the window to a small multiple of {window.required}.',
   },
   {
     id: 'window.count-limit-first',
@@ -118,20 +110,16 @@ export const windowRules: readonly Rule[] = [
     concerns: 'window',
     when: 'The store reaches its count limit before the window ends.',
     why: 'At a high rate, a fixed number of keys covers only a short time.',
-    check: ({ profile, value }) => {
+    applies: ({ profile, value }) => {
       const rate = value('window.countLimitRate');
       const throughput = quantity(profile, 'workload.throughput');
       const isCleared = choice(profile, 'inbox.forgets') !== 'oldest';
-      return rate !== undefined && throughput !== undefined && throughput > rate && !isCleared
-        ? {
-            message:
-              'The count limit ends the window first: {inbox.countLimit} at {traffic.peakPerSecond} last {window.byCount}, not {window.requested}.',
-            figures: ['window.byCount', 'window.requested', 'window.countLimitRate'],
-            advice:
-              'The limit applies above {window.countLimitRate}. Raise it, or plan with a window of {window.byCount}.',
-          }
-        : undefined;
+      return rate !== undefined && throughput !== undefined && throughput > rate && !isCleared;
     },
+    message:
+      'The count limit ends the window first: {inbox.countLimit} at {traffic.peakPerSecond} last {window.byCount}, not {window.requested}.',
+    figures: ['window.byCount', 'window.requested', 'window.countLimitRate'],
+    advice: 'The limit applies above {window.countLimitRate}. Raise it, or plan with a window of {window.byCount}.',
   },
   {
     id: 'window.retention-first',
@@ -139,18 +127,15 @@ export const windowRules: readonly Rule[] = [
     concerns: 'window',
     when: 'Rows are deleted before the window ends.',
     why: 'Cleanup removes keys that are still needed to detect duplicates.',
-    check: ({ profile, value }) => {
+    applies: ({ profile, value }) => {
       const kept = quantity(profile, 'inbox.rowRetention');
       const asked = value('window.configured');
-      return kept !== undefined && asked !== undefined && kept < asked
-        ? {
-            message:
-              'The retention ends the window first: rows are deleted after {inbox.rowRetention}, but the window is {window.requested}, {window.shortfall} times as long.',
-            figures: ['window.requested', 'window.effective', 'window.shortfall'],
-            advice: 'Keep rows for at least {window.requested}, or plan with {window.effective}.',
-          }
-        : undefined;
+      return kept !== undefined && asked !== undefined && kept < asked;
     },
+    message:
+      'The retention ends the window first: rows are deleted after {inbox.rowRetention}, but the window is {window.requested}, {window.shortfall} times as long.',
+    figures: ['window.requested', 'window.effective', 'window.shortfall'],
+    advice: 'Keep rows for at least {window.requested}, or plan with {window.effective}.',
   },
   {
     id: 'window.swallows-resend',
@@ -200,18 +185,15 @@ export const windowRules: readonly Rule[] = [
     level: 'info',
     when: 'The maximum message age allows retries after the retry schedule has ended.',
     why: 'Queued retries can be sent at any time up to the maximum age.',
-    check: ({ profile, value }) => {
+    applies: ({ profile, value }) => {
       const stop = quantity(profile, 'horizons.maximumAge');
       const span = value('horizon.producerRetry');
-      return stop !== undefined && span !== undefined && stop > span
-        ? {
-            message:
-              'The retry schedule ends after {horizon.producerRetry}, but the maximum age allows retries until {horizons.maximumAge}. If retries can queue, the window must be at least {horizons.maximumAge}.',
-            figures: ['horizon.producerRetry'],
-            advice: 'If retries can queue, set horizons.producerRetry to the maximum age.',
-          }
-        : undefined;
+      return stop !== undefined && span !== undefined && stop > span;
     },
+    message:
+      'The retry schedule ends after {horizon.producerRetry}, but the maximum age allows retries until {horizons.maximumAge}. If retries can queue, the window must be at least {horizons.maximumAge}.',
+    figures: ['horizon.producerRetry'],
+    advice: 'If retries can queue, set horizons.producerRetry to the maximum age.',
   },
   reportCheck({
     id: 'drain.never-ends',
@@ -230,13 +212,9 @@ export const windowRules: readonly Rule[] = [
     level: 'info',
     when: 'An outage is set, but neither the drain rate nor the consumer capacity is known.',
     why: 'The last message of a backlog waits for the outage and for the drain.',
-    check: ({ value }) =>
-      isLong(value('horizon.outage')) && value('drain.rate') === undefined
-        ? {
-            message: 'The delay counts only the outage of {horizons.outage}: the time to drain its backlog is unknown.',
-            figures: ['horizon.outage'],
-            advice: 'Set consumer.drainRate (the rate while catching up), or consumer.workTime and consumer.instances.',
-          }
-        : undefined,
+    applies: ({ value }) => isLong(value('horizon.outage')) && value('drain.rate') === undefined,
+    message: 'The delay counts only the outage of {horizons.outage}: the time to drain its backlog is unknown.',
+    figures: ['horizon.outage'],
+    advice: 'Set consumer.drainRate (the rate while catching up), or consumer.workTime and consumer.instances.',
   },
 ];

@@ -5,6 +5,8 @@ import {
   type Found,
   type Level,
   rules,
+  runRule,
+  type SettingsRule,
   settingsRules,
 } from '../../model/index.ts';
 import { inputAt, type InputValue, type Origin, type Profile, type ResolvedInput } from '../../model/inputs.ts';
@@ -152,31 +154,29 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
   const own = settingsRules.filter(({ id }) => id !== misspelledRule);
   const asked: ResolvedInput[] = [];
   const profile = watched(layer, asked);
-  return [...own.map(({ check, ...rule }) => ({ rule, check })), ...others.map(withoutFigures)].flatMap(
-    ({ rule, check }): SettingsFinding[] => {
-      asked.length = 0;
-      const found = check({ profile });
-      if (found === undefined) return [];
-      const named = (found.inputs ?? []).flatMap((path) => layer.get(path) ?? []);
-      const deciding = [...named, ...asked].find(({ origin }) => origin.kind === 'setting');
-      if (deciding?.origin.kind !== 'setting') return [];
-      const { setting, file, line, isDefault } = deciding.origin;
-      return [
-        {
-          rule: rule.id,
-          // Other rules lower their level by what a profile says about the effect, which settings do not.
-          level: alsoRules.has(rule.id) ? (found.level ?? rule.level) : rule.level,
-          setting,
-          file,
-          line,
-          message:
-            filled(found.message, layer) ??
-            `Setting ${setting} (${file}:${line})${isDefault === true ? ' is not set' : ''}: ${rule.when}`,
-          advice: filled(found.advice, layer) ?? '',
-        },
-      ];
-    },
-  );
+  return [...own, ...others.map(withoutFigures)].flatMap((rule): SettingsFinding[] => {
+    asked.length = 0;
+    const found = runRule(rule, { profile });
+    if (found === undefined) return [];
+    const named = (found.inputs ?? []).flatMap((path) => layer.get(path) ?? []);
+    const deciding = [...named, ...asked].find(({ origin }) => origin.kind === 'setting');
+    if (deciding?.origin.kind !== 'setting') return [];
+    const { setting, file, line, isDefault } = deciding.origin;
+    return [
+      {
+        rule: rule.id,
+        // Other rules lower their level by what a profile says about the effect, which settings do not.
+        level: alsoRules.has(rule.id) ? (found.level ?? rule.level) : rule.level,
+        setting,
+        file,
+        line,
+        message:
+          filled(found.message, layer) ??
+          `Setting ${setting} (${file}:${line})${isDefault === true ? ' is not set' : ''}: ${rule.when}`,
+        advice: filled(found.advice, layer) ?? '',
+      },
+    ];
+  });
 }
 
 /** Repeats each finding at the other places that set the same value. */
@@ -206,18 +206,13 @@ export function emptyLayer(file: string): SettingsLayer {
   return layer;
 }
 
-function withoutFigures({ check, ...rule }: (typeof rules)[number]): {
-  rule: Omit<(typeof rules)[number], 'check'>;
-  check: (context: { readonly profile: Profile }) => Found | undefined;
-} {
-  return {
-    rule,
-    check: ({ profile }) => {
-      // The only metric that settings alone determine, and that one of these rules needs.
-      const read = (id: string): number => (id === 'lease.heldAtMost' ? evaluateProfile(profile).read(id) : Number.NaN);
-      return check(createRuleContext(profile, read));
-    },
+function withoutFigures(rule: (typeof rules)[number]): SettingsRule {
+  const check = ({ profile }: { readonly profile: Profile }): Found | undefined => {
+    // The only metric that settings alone determine, and that one of these rules needs.
+    const read = (id: string): number => (id === 'lease.heldAtMost' ? evaluateProfile(profile).read(id) : Number.NaN);
+    return runRule(rule, createRuleContext(profile, read));
   };
+  return { id: rule.id, level: rule.level, when: rule.when, check };
 }
 
 /** The text with its inputs in it, or undefined where it speaks of a figure, which needs a plan. */

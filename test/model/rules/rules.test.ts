@@ -49,6 +49,16 @@ test('rules have ids of their own, a level, and say when they speak and why', ()
   }
 });
 
+test('a placeholder for the name of a setting is in a message and names an input', () => {
+  const fixed = rules.filter((rule) => 'applies' in rule);
+  const paths = fixed.flatMap(({ message }) => [...message.matchAll(/\{\w+ ([^}]*)\}/g)]);
+  expect(paths.length).toBeGreaterThan(0);
+  expect(paths.filter(([text, path = '']) => !/^\{(?:name|subject) /.test(text) || !inputAt(path)).map(String)).toEqual(
+    [],
+  );
+  expect(fixed.filter(({ advice }) => /\{\w+ /.test(advice))).toEqual([]);
+});
+
 test('at least twenty-five rules come from practices and lessons', () => {
   expect(
     ruleCases.filter(({ speaks }) => Object.keys(speaks).some((path) => path.startsWith('practices.'))).length,

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { inputAt } from '../../../src/model/inputs/index.ts';
 import type { Profile, ResolvedInput } from '../../../src/model/inputs/profile.ts';
 import { settingsRules } from '../../../src/model/rules/index.ts';
+import { runRule } from '../../../src/model/rules/rule.ts';
 import { placeholders } from '../../../src/report/template.ts';
 import { type Given, profileOf } from '../given.ts';
 import { settingsRuleCases } from './settings-cases.ts';
@@ -19,8 +20,13 @@ function fromFile(given: Given): Profile {
   return { inputs: new Map(own) };
 }
 
-const foundBy = (rule: string, given: Given) =>
-  settingsRules.find(({ id }) => id === rule)?.check({ profile: fromFile(given) });
+function run(id: string, profile: Profile) {
+  const rule = settingsRules.find((each) => each.id === id);
+  if (rule === undefined) throw new Error(`${id} is not a rule of settings`);
+  return runRule(rule, { profile });
+}
+
+const foundBy = (rule: string, given: Given) => run(rule, fromFile(given));
 
 describe.each(settingsRuleCases)('$rule', ({ rule, speaks, silent, says }) => {
   test('speaks where it should, of inputs that are there, and names the setting and its line', () => {
@@ -60,9 +66,9 @@ test('how late copies came in a log is held against no setting of the client', (
     counted: 'observe, 200,134 events',
   } as const;
   const counted = { inputs: new Map(said.inputs).set(late.path, { ...late, origin }) };
-  const rule = settingsRules.find(({ id }) => id === 'producer.delivery-below-request');
-  expect(rule?.check({ profile: said })).toBeDefined();
-  expect(rule?.check({ profile: counted })).toBeUndefined();
+  const rule = 'producer.delivery-below-request';
+  expect(run(rule, said)).toBeDefined();
+  expect(run(rule, counted)).toBeUndefined();
 });
 
 test.each([
@@ -70,14 +76,14 @@ test.each([
   ['versioned', 'none', 'info'],
   ['versioned', 'required', 'failure'],
 ])('disabled idempotence with a %s effect and ordering %s has the level %s', (kind, order, level) => {
-  const rule = settingsRules.find(({ id }) => id === 'producer.idempotence-off');
+  const rule = 'producer.idempotence-off';
   const profile = fromFile({
     'source.kind': 'log',
     'producer.idempotent': 'false',
     'effect.kind': kind,
     'source.order': order,
   });
-  const found = rule?.check({ profile });
+  const found = run(rule, profile);
   expect(found).toBeDefined();
-  expect(found?.level ?? rule?.level).toBe(level);
+  expect(found?.level ?? settingsRules.find(({ id }) => id === rule)?.level).toBe(level);
 });
