@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, chosen, type DerivedInput, quantity } from '../inputs/profile.ts';
 
@@ -10,48 +10,42 @@ export const replayedBeyond = (memory: string): string =>
   `(horizon.replay > ${memory} ? shortest(workload.throughput * horizon.replay, workload.throughput * (horizon.replay - ${memory}) * either(1 / positive(1 - workload.throughput / drain.rate), 1)) : 0 * workload.throughput * horizon.replay)`;
 
 /** The dedup windows of the broker and of the provider of an external call. */
-export const brokerRetention = {
+export const brokerRetention = cite(sections.brokers, {
   'broker.window': {
     label: 'effective broker window',
     unit: 's',
     expression: whileSent('shortest(producer.brokerWindow, producer.brokerCountLimit / traffic.peakPerSecond)'),
     note: 'How long the broker is guaranteed to detect a repeated ID. The key lifetime of the sender also limits it.',
-    source: sections.brokers,
   },
   'broker.countLimitRate': {
     label: 'rate at which the broker count limit shortens its window',
     unit: 'msg/s',
     expression: 'producer.brokerCountLimit / (producer.brokerWindow * workload.peakFactor)',
     note: 'Above this mean rate, the broker drops IDs early during peaks.',
-    source: sections.brokers,
   },
   'broker.required': {
     label: 'required broker window',
     unit: 's',
     expression: 'longest(horizon.producerRetry, horizon.upstream, horizon.outbox)',
     note: 'The longest delay after which a publish can be repeated.',
-    source: sections.brokers,
   },
   'broker.ids': {
     label: 'IDs retained by the broker',
     unit: 'row',
     expression: 'shortest(producer.brokerWindow * workload.throughput, producer.brokerCountLimit) * rowPerMessage',
     note: 'The number of IDs at the mean rate.',
-    source: sections.brokers,
   },
   'broker.bytes': {
     label: 'broker dedup state per replica',
     unit: 'B',
     expression: 'broker.ids * producer.idBytes',
     note: 'Each replica holds all retained IDs.',
-    source: sections.brokers,
   },
   'broker.ceiling': {
     label: 'broker throughput limit with dedup',
     unit: 'msg/s',
     expression: 'shortest(producer.ceiling * either(producer.sendBatch, 1), producer.batchedCeiling)',
     note: 'The limit at the stated number of messages per send.',
-    source: sections.brokers,
   },
   'broker.load': {
     label: 'peak ÷ broker throughput limit',
@@ -59,30 +53,26 @@ export const brokerRetention = {
     expression:
       'longest(traffic.peakPerSecond / broker.ceiling, traffic.peakPerSecond / oneMessage * source.messageSize / producer.byteCeiling)',
     note: 'Uses the message limit or the byte limit, whichever is closer. Above 100% the broker throttles.',
-    source: sections.brokers,
   },
   'keys.window': {
     label: 'provider window',
     unit: 's',
     expression: whileSent('effect.idempotencyKeyWindow'),
     note: 'How long both the external API and the sender retain an idempotency key.',
-    source: sections.brokers,
   },
   'keys.coverage': {
     label: 'provider window coverage',
     unit: '1',
     expression: 'keys.window / window.required',
     note: 'The provider window divided by the required window. Below 1, late duplicates are missed.',
-    source: sections.brokers,
   },
   'keys.escaping': {
     label: 'calls repeated by a manual replay',
     unit: 'msg',
     expression: `given(keys.window) * ${replayedBeyond('keys.window')}`,
     note: 'Replayed messages whose idempotency keys expire before they are processed.',
-    source: sections.brokers,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 export const retentionInputs = {
   'source.retentionParts': {
@@ -146,21 +136,19 @@ export const warehouseInputs = {
 } as const satisfies Record<string, DerivedInput>;
 
 /** The insert deduplication of a warehouse. */
-export const warehouseRetention = {
+export const warehouseRetention = cite(sections.brokers, {
   'effect.dedupWindow': {
     label: 'insert dedup window',
     unit: 's',
     expression:
       '(effect.messagesPerToken <= 0 ? 0 : 1) * shortest(effect.dedupTime, effect.dedupBlocks * effect.messagesPerToken * oneMessage / (workload.throughput * either(effect.blocksPerInsert, 1)))',
     note: 'How long the store detects a repeated insert at the mean rate. Tokens expire only as new inserts arrive.',
-    source: sections.brokers,
   },
   'effect.repeatedByLostAnswer': {
     label: 'rewritten after a lost response, at most',
     unit: 'msg',
     expression: 'effect.cutsAnew * consumer.batch * (source.deliveries - 1)',
     note: 'A redelivered batch has a new token. If one of its messages always fails, every delivery writes the batch again.',
-    source: sections.brokers,
   },
   'effect.rowsPerDay': {
     label: 'rows stored per day before dedup',
@@ -168,7 +156,6 @@ export const warehouseRetention = {
     expression:
       'total(traffic.perDay, effect.keepsRepeats * duplicates.total) * given(effect.keepsRepeats * traffic.perDay) * rowPerMessage',
     note: 'One row per delivery if the store removes duplicates later.',
-    source: sections.brokers,
   },
   'observed.rowsStored': {
     label: 'observed rows before dedup',
@@ -176,6 +163,5 @@ export const warehouseRetention = {
     expression:
       '(effect.keepsRepeats > 0 ? observed.deliveries : observed.unique) * given(effect.keepsRepeats) * rowPerMessage',
     note: 'The rows in the store at the end of the observed run.',
-    source: sections.brokers,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

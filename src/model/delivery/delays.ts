@@ -1,22 +1,20 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** Every way in which a duplicate can arrive late, and how late. */
-export const horizons = {
+export const horizons = cite(sections.window, {
   'horizon.producerRetry': {
     label: 'producer retries',
     unit: 's',
     expression:
       'shortest(either(horizons.producerRetry, horizons.retryTotal, horizons.backoffTotal), horizons.maximumAge)',
     note: 'The time from the first attempt to the last retry, limited by the maximum message age.',
-    source: sections.window,
   },
   'horizon.upstream': {
     label: 'upstream resends',
     unit: 's',
     expression: 'producer.upstreamHorizon',
     note: 'How long callers may send the same business key again.',
-    source: sections.window,
   },
   'horizon.redelivery': {
     label: 'redelivery',
@@ -24,28 +22,24 @@ export const horizons = {
     expression:
       'longest(horizons.redelivery, retry.delay, redelivery.follows * either(given(lease.waits) * shortest(retention.effective, lease.waits + longest(lease.lastWait, consumer.slowTime, consumer.workTime, lease.held)), lease.withoutLimit * retention.effective, consumer.pollInterval))',
     note: 'The time from the first delivery to the end of the last one. Without a delivery limit it is the retention; on a log it is the maximum poll interval, or the time for which a late or failing run is retried. The longer of the stated and the calculated delay applies.',
-    source: sections.window,
   },
   'horizon.outbox': {
     label: 'outbox relay restart',
     unit: 's',
     expression: 'longest(outbox.restartTime, outbox.claimEnds, outbox.outage) + either(outbox.flushInterval, noTime)',
     note: 'The delay until a restarted relay republishes unmarked events. A connector repeats everything since its last offset flush.',
-    source: sections.window,
   },
   'outage.drainTime': {
     label: 'time to drain the backlog of an outage',
     unit: 's',
     expression: 'horizons.outage * workload.throughput / positive(drain.rate - workload.throughput)',
     note: 'The backlog shrinks at the drain rate minus the arrival rate. It never drains unless the drain rate is higher.',
-    source: sections.window,
   },
   'outage.recoveryTime': {
     label: 'outage and drain',
     unit: 's',
     expression: 'horizons.outage + (drain.rate > workload.throughput ? outage.drainTime : noTime)',
     note: 'How long consumers lag. A drain time that is unknown or unbounded is left out.',
-    source: sections.window,
   },
   'horizon.outage': {
     label: 'redelivery after an outage',
@@ -53,7 +47,6 @@ export const horizons = {
     expression:
       'horizons.outage > noTime ? (horizons.outage > sender.retryTime ? 0 / 0 : 1) * shortest(sender.retryTime, either(horizons.outage + consumer.commitInterval, horizons.outage + source.partitions * consumer.commitEvery / workload.throughput, total(horizons.outage, outage.drainTime))) : horizons.outage',
     note: 'A log redelivers uncommitted messages first. An unordered queue can redeliver them at any time until the backlog is drained. Absent if the sender gives up during the outage.',
-    source: sections.window,
   },
   'horizon.delayedResend': {
     label: 'resend delayed by an outage',
@@ -61,37 +54,32 @@ export const horizons = {
     expression:
       '(horizon.outage > noTime ? (broker.required > noTime ? memory.hasTtl : 0 / 0) : 0 / 0) * (broker.required + outage.recoveryTime)',
     note: 'A TTL runs on while a resend waits for the consumer, so the two delays add up.',
-    source: sections.window,
   },
   'horizon.replay': {
     label: 'manual replay',
     unit: 's',
     expression: 'either(horizons.replay, replay.reach)',
     note: 'How far back an offset reset or a restore can go. It defaults to the retention of the log.',
-    source: sections.window,
   },
   'horizon.deadLetter': {
     label: 'dead-letter redrive',
     unit: 's',
     expression: 'longest(horizons.deadLetter, deadLetter.kept + deadLetter.before)',
     note: 'The maximum age of a redriven message. It defaults to the dead-letter retention, plus the source retention if dead-lettering resets the age.',
-    source: sections.window,
   },
   'outage.inboxGrowth': {
     label: 'inbox growth after an outage, at most',
     unit: 'B',
     expression: 'inbox.insertsPerSecond * horizons.outage * inbox.bytesPerRow',
     note: 'The keys of a backlog are inserted late, so they also expire late.',
-    source: sections.window,
   },
   'outage.atRisk': {
     label: 'publishes in flight when an outage begins',
     unit: 'msg',
     expression: 'workload.throughput * producer.requestTimeout',
     note: 'Their outcome is unknown. If the outage exceeds the dedup window of the broker, their retries can be stored twice.',
-    source: sections.window,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 const delays = [
   'horizon.producerRetry',
@@ -104,13 +92,12 @@ const delays = [
   'horizon.deadLetter',
 ];
 
-export const window = {
+export const window = cite(sections.window, {
   'window.default': {
     label: 'default window',
     unit: 's',
     expression: `longest(usualWindow, ceil(longest(${delays.map((delay) => `finite(${delay})`).join(', ')}) / oneDay) * oneDay)`,
     note: 'The longest bounded delay in whole days, and at least 7 d.',
-    source: sections.window,
   },
   'window.configured': {
     label: 'stated or chosen window',
@@ -118,7 +105,6 @@ export const window = {
     expression: 'either(memory.windowSaid * inbox.window, window.default)',
     note: 'inbox.window, or else the default window.',
     statedBy: 'memory.windowSaid',
-    source: sections.window,
   },
   'window.requested': {
     label: 'requested window',
@@ -126,65 +112,56 @@ export const window = {
     expression:
       'either(memory.windowSaid * inbox.window, memory.generations * inbox.generationPeriod, given(memory.keptByClear) * inbox.countLimit / workload.throughput, window.configured)',
     note: 'How long keys should be retained. For rotated or cleared sets it defaults to one full cycle.',
-    source: sections.window,
   },
   'window.required': {
     label: 'required window',
     unit: 's',
     expression: `longest(${delays.join(', ')})`,
     note: 'The longest delay after which a duplicate can arrive.',
-    source: sections.window,
   },
   'window.coverage': {
     label: 'window coverage',
     unit: '1',
     expression: 'window.effective / window.required',
     note: 'The effective window divided by the required window. Below 1, late duplicates are missed.',
-    source: sections.window,
   },
   'window.shortfall': {
     label: 'requested ÷ effective window',
     unit: '1',
     expression: 'window.requested / window.effective',
     note: 'Above 1, a limit removes keys before the requested window ends.',
-    source: sections.window,
   },
   'window.countLimitRate': {
     label: 'rate at which the count limit shortens the window',
     unit: 'msg/s',
     expression: 'either(memory.keptByClear, 1) * inbox.countLimit / (window.requested * workload.peakFactor)',
     note: 'Above this mean rate, the store drops keys early during peaks.',
-    source: sections.window,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
-export const observed = {
+export const observed = cite(sections.duplicates, {
   'observed.duplicateCount': {
     label: 'observed duplicates',
     unit: 'msg',
     expression: 'either(observed.duplicates, positive(observed.deliveries - observed.unique))',
     note: 'The stated count, or deliveries minus unique messages.',
-    source: sections.duplicates,
   },
   'observed.shareOfUnique': {
     label: 'observed duplicate rate of unique messages',
     unit: 'share',
     expression: 'observed.duplicateCount / either(observed.unique, observed.deliveries - observed.duplicateCount)',
     note: 'Observed duplicates divided by observed unique messages.',
-    source: sections.duplicates,
   },
   'observed.shareOfDeliveries': {
     label: 'observed duplicate rate of deliveries',
     unit: 'share',
     expression: 'observed.duplicateCount / either(observed.deliveries, observed.unique + observed.duplicateCount)',
     note: 'Observed duplicates divided by observed deliveries.',
-    source: sections.duplicates,
   },
   'observed.duplicatesPerDay': {
     label: 'observed duplicates per day, extrapolated',
     unit: 'msg/day',
     expression: 'observed.shareOfUnique * traffic.perDay',
     note: 'The observed duplicate rate applied to the planned throughput.',
-    source: sections.duplicates,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,39 +1,35 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** What arrives. */
-export const traffic = {
+export const traffic = cite(sections.traffic, {
   'traffic.perSecond': {
     label: 'mean throughput',
     unit: 'msg/s',
     expression: 'workload.throughput',
     note: 'The mean rate of unique messages. Storage is sized for this rate.',
-    source: sections.traffic,
   },
   'traffic.peakPerSecond': {
     label: 'peak throughput',
     unit: 'msg/s',
     expression: 'workload.throughput * workload.peakFactor',
     note: 'Capacity checks and worst cases use this rate.',
-    source: sections.traffic,
   },
   'traffic.perDay': {
     label: 'messages per day',
     unit: 'msg/day',
     expression: 'workload.throughput * secondsPerDay',
     note: 'Unique messages per day.',
-    source: sections.traffic,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** Duplicates per day by cause, for one handler or consumer group. */
-export const duplicates = {
+export const duplicates = cite(sections.duplicates, {
   'duplicates.ceiling': {
     label: 'most duplicates that the handlers can run',
     unit: 'msg/day',
     expression: 'given(consumer.atWork) * longest(retry.ceiling, run.ceiling)',
     note: 'This limits each cause on the consumer side, and their sum.',
-    source: sections.duplicates,
   },
   'duplicates.producerRetry': {
     label: 'producer retry after a lost acknowledgement',
@@ -41,7 +37,6 @@ export const duplicates = {
     expression:
       '(1 - producer.removesRetries) * producer.storedShare * total(producer.repeats * traffic.perDay, atMost(producer.connectionCuts * producer.inFlight, traffic.perDay))',
     note: 'Sends that the broker stored and the client retried after a timeout or disconnect. An idempotent producer removes them within a session.',
-    source: sections.duplicates,
   },
   'duplicates.producerRetryWorst': {
     label: 'producer retry, worst',
@@ -49,28 +44,24 @@ export const duplicates = {
     expression:
       '(1 - producer.removesRetries) * total(producer.repeats * traffic.perDay * workload.peakFactor, atMost(producer.connectionCuts * producer.inFlight, traffic.perDay))',
     note: 'Assumes the peak rate, and that the broker had stored every retried send.',
-    source: sections.duplicates,
   },
   'duplicates.upstreamResend': {
     label: 'upstream resend',
     unit: 'msg/day',
     expression: 'producer.upstreamRepeats * traffic.perDay',
     note: 'Messages that a caller sends again with the same business key. The broker treats them as new.',
-    source: sections.duplicates,
   },
   'duplicates.upstreamResendWorst': {
     label: 'upstream resend, worst',
     unit: 'msg/day',
     expression: 'duplicates.upstreamResend * workload.peakFactor',
     note: 'Upstream resends at the peak rate.',
-    source: sections.duplicates,
   },
   'duplicates.outboxRelay': {
     label: 'outbox relay crash',
     unit: 'msg/day',
     expression: 'atMost(outbox.restartRate * outbox.replayMean, traffic.perDay)',
     note: 'Events that the relay had published but not marked when it crashed.',
-    source: sections.duplicates,
   },
   'duplicates.outboxRelayWorst': {
     label: 'outbox relay crash, worst',
@@ -78,14 +69,12 @@ export const duplicates = {
     expression:
       'total(atMost(outbox.restartRate * outbox.replayWorst, traffic.perDay), outbox.copiedPerDay * workload.peakFactor)',
     note: 'Each crash repeats a whole batch, and concurrent relays publish the same events.',
-    source: sections.duplicates,
   },
   'duplicates.hop1': {
     label: 'producer side',
     unit: 'msg/day',
     expression: 'total(duplicates.producerRetry, duplicates.upstreamResend, duplicates.outboxRelay)',
     note: 'Duplicates created between the producer and the broker.',
-    source: sections.duplicates,
   },
   'duplicates.hop2': {
     label: 'consumer side',
@@ -93,14 +82,12 @@ export const duplicates = {
     expression:
       'atMost(total(duplicates.rebalance, duplicates.consumerCrash, duplicates.leaseExpiry, duplicates.lateRun, duplicates.handlerError), duplicates.ceiling)',
     note: 'Duplicates created between the broker and the consumer.',
-    source: sections.duplicates,
   },
   'duplicates.total': {
     label: 'duplicates per day',
     unit: 'msg/day',
     expression: 'total(duplicates.hop1, duplicates.hop2)',
     note: 'The duplicates that reach the consumer, from all causes.',
-    source: sections.duplicates,
   },
   'duplicates.worst': {
     label: 'duplicates per day, worst',
@@ -108,39 +95,34 @@ export const duplicates = {
     expression:
       'total(duplicates.producerRetryWorst, duplicates.upstreamResendWorst, duplicates.outboxRelayWorst, atMost(total(duplicates.rebalanceWorst, duplicates.consumerCrashWorst, duplicates.leaseExpiryWorst, duplicates.fullBufferWorst, duplicates.lateRunWorst, duplicates.handlerErrorWorst), duplicates.ceiling))',
     note: 'The worst case of every cause on the same day.',
-    source: sections.duplicates,
   },
   'duplicates.shareOfUnique': {
     label: 'duplicate rate of unique messages',
     unit: 'share',
     expression: 'duplicates.total / traffic.perDay',
     note: 'Duplicates divided by unique messages.',
-    source: sections.duplicates,
   },
   'duplicates.shareOfDeliveries': {
     label: 'duplicate rate of deliveries',
     unit: 'share',
     expression: '1 / (1 + traffic.perDay / duplicates.total)',
     note: 'Duplicates divided by all deliveries.',
-    source: sections.duplicates,
   },
   'loss.atMostOnce': {
     label: 'messages lost with at-most-once',
     unit: 'msg/day',
     expression: 'atMost(duplicates.hop2, traffic.perDay)',
     note: 'A consumer that commits before processing loses the messages that would otherwise be redelivered, each at most once.',
-    source: sections.duplicates,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** An id that is published repeatedly, under a fixed or sliding broker window. */
-export const repeats = {
+export const repeats = cite(sections.brokers, {
   'repeats.perDay': {
     label: 'publishes of one ID per day',
     unit: '1/day',
     expression: 'secondsPerDay / producer.repeatPeriod',
     note: 'How often a periodic producer publishes the same ID.',
-    source: sections.brokers,
   },
   'repeats.acceptedPerDay': {
     label: 'repeated publishes accepted',
@@ -148,13 +130,11 @@ export const repeats = {
     expression:
       '(1 - producer.windowSliding) * repeats.perDay / longest(1, ceil(broker.window / producer.repeatPeriod)) + producer.windowSliding * (producer.repeatPeriod < broker.window ? 0 : 1) * repeats.perDay',
     note: 'A fixed window accepts the first repeat after it ends. A sliding window restarts with each repeat, so it accepts none while they are less than a window apart.',
-    source: sections.brokers,
   },
   'repeats.droppedPerDay': {
     label: 'repeated publishes dropped',
     unit: '1/day',
     expression: 'repeats.perDay - repeats.acceptedPerDay',
     note: 'Publishes that the broker acknowledges but does not store.',
-    source: sections.brokers,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, chosen, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
 import { bareIntervals, intervalOf, intervalPaths, readList } from './deliveries.ts';
@@ -114,13 +114,12 @@ const timeAttempts = (retries: string, attempt: string): string =>
   `(${retries} >= retry.unlimited ? retention.effective : atMost((${retries} + 1) * ${attempt}, retention.effective))`;
 
 /** Retries of a run that failed or was stopped. */
-export const errorFigures = {
+export const errorFigures = cite(sections.errors, {
   'retry.count': {
     label: 'retries of a failing message',
     unit: '1',
     expression: 'given(retry.limit) * shortest(retry.limit, floor(retention.effective / lease.ofTheDead))',
     note: 'The retry limit, or as many visibility timeouts as fit in the retention.',
-    source: sections.errors,
   },
   'retry.ceiling': {
     label: 'most repeats that the consumers can process',
@@ -128,48 +127,41 @@ export const errorFigures = {
     expression:
       'either(consumer.atWork, source.partitions * messagePerPartition) / consumer.meanWorkTime * secondsPerDay',
     note: 'Every handler is busy with repeats all day.',
-    source: sections.errors,
   },
   'error.failuresPerDay': {
     label: 'failing batches or messages',
     unit: '1/day',
     expression: 'traffic.perDay / retry.size * (1 - exp(retry.size / oneMessage * log(1 - consumer.errorRate)))',
     note: 'A batch fails if any of its messages does. Errors are assumed to be independent.',
-    source: sections.errors,
   },
   'error.repeated': {
     label: 'repeated by one retry, mean',
     unit: 'msg',
     expression: '(retry.size - oneMessage) / 2 + retry.ownEffect',
     note: 'The messages before the failed one, and that one too if its effect is not rolled back. This assumes one failing message per batch; with more, the first comes earlier.',
-    source: sections.errors,
   },
   'error.repeatedWorst': {
     label: 'repeated by one retry, worst',
     unit: 'msg',
     expression: 'retry.size - oneMessage + retry.ownEffect',
     note: 'The last message of the batch fails.',
-    source: sections.errors,
   },
   'duplicates.handlerError': {
     label: 'handler error',
     unit: 'msg/day',
     expression: countRepeats(perRetry),
     note: 'A failing message is assumed to fail on every retry.',
-    source: sections.errors,
   },
   'duplicates.handlerErrorWorst': {
     label: 'handler error, worst',
     unit: 'msg/day',
     expression: countRepeats('workload.peakFactor * error.failuresPerDay * error.repeatedWorst'),
     note: 'The last message of each failing batch fails, at the peak rate.',
-    source: sections.errors,
   },
   'retry.delay': {
     label: 'time until the last retry on a log',
     unit: 's',
     expression: `longest(run.blocksLog * ${timeAttempts('run.retries', 'run.attemptTime')}, error.blocksLog * ${timeAttempts('retry.count', 'retry.size / oneMessage * consumer.meanWorkTime')})`,
     note: 'A run that is late or fails is repeated up to the retry limit, or until its records expire.',
-    source: sections.errors,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

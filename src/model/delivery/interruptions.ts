@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** An interruption repeats only messages that have arrived, and the handlers must have time to run them. */
@@ -12,27 +12,24 @@ const countCrashRepeats = (each: string): string =>
   `source.deliveries < 2 ? noneLost : either(${countPerDay('consumer.crashRate', each)}, consumer.noCrashes)`;
 
 /** What a log's consumers replay when partitions change owner. */
-export const rebalances = {
+export const rebalances = cite(sections.rebalances, {
   'commit.every': {
     label: 'messages per partition between commits',
     unit: 'msg/partition',
     expression: 'shortest(commit.count, consumer.commitBytes / source.messageSize * messagePerPartition)',
     note: 'The commit count or byte limit of the client, whichever is reached first.',
-    source: sections.rebalances,
   },
   'commit.counted': {
     label: 'maximum uncommitted messages',
     unit: 'msg',
     expression: 'source.partitions * positive(commit.every - messagePerPartition)',
     note: 'The total over all partitions when the client commits by count.',
-    source: sections.rebalances,
   },
   'commit.countFrom': {
     label: 'rate above which the count triggers commits',
     unit: 'msg/s',
     expression: 'source.partitions * commit.every / commit.interval',
     note: 'Below this rate the commit interval elapses first.',
-    source: sections.rebalances,
   },
   'commit.fetched': {
     label: 'messages per fetch',
@@ -40,14 +37,12 @@ export const rebalances = {
     expression:
       'given(consumer.instanceRate) * given(consumer.acknowledgeTime) * given(consumer.utilisation) * given(commit.fetch) * shortest(commit.fetch, longest(oneMessage, consumer.instanceRate * consumer.acknowledgeTime / positive(1 - consumer.utilisation)))',
     note: 'The messages that arrive while the client processes and commits the previous fetch.',
-    source: sections.rebalances,
   },
   'commit.ofBacklog': {
     label: 'uncommitted messages during a backlog',
     unit: 'msg',
     expression: '(commit.fetch - oneMessage) / 2',
     note: 'Half of a full fetch on average, when the client commits after each fetch.',
-    source: sections.rebalances,
   },
   'commit.ofFetch': {
     label: 'uncommitted messages per instance',
@@ -55,7 +50,6 @@ export const rebalances = {
     expression:
       'either((1 - floor(capped(consumer.utilisation))) * (consumer.instanceRate * consumer.acknowledgeTime + consumer.utilisation * (commit.fetched - oneMessage) / 2) + floor(capped(consumer.utilisation)) * commit.ofBacklog, commit.ofBacklog)',
     note: 'The mean when the client commits after each fetch. During a backlog, or if the load is unknown, it is half of a full fetch.',
-    source: sections.rebalances,
   },
   'rebalance.replayMean': {
     label: 'replayed by one rebalance, mean',
@@ -63,7 +57,6 @@ export const rebalances = {
     expression:
       'either(commit.ofFetch, rebalance.movedShare * shortest(workload.throughput * commit.interval, commit.counted) / 2)',
     note: 'Messages redelivered by a rebalance without a final commit. On average it comes halfway between two commits.',
-    source: sections.rebalances,
   },
   'rebalance.replayWorst': {
     label: 'replayed by one rebalance, worst',
@@ -71,46 +64,40 @@ export const rebalances = {
     expression:
       'either(commit.fetch, rebalance.movedShareWorst * shortest(traffic.peakPerSecond * commit.interval, commit.counted))',
     note: 'The rebalance comes just before a commit, at the peak rate. Bursts can exceed this.',
-    source: sections.rebalances,
   },
   'rebalance.replayWhileCatchingUpMean': {
     label: 'replayed by one rebalance while catching up, mean',
     unit: 'msg',
     expression: 'rebalance.movedShare * commit.interval * shortest(drain.rate, commit.counted / commit.interval) / 2',
     note: 'A group with a backlog consumes at the drain rate, so more messages are uncommitted.',
-    source: sections.rebalances,
   },
   'rebalance.replayWhileCatchingUp': {
     label: 'replayed by one rebalance while catching up, worst',
     unit: 'msg',
     expression: 'rebalance.movedShareWorst * commit.interval * shortest(drain.rate, commit.counted / commit.interval)',
     note: 'The rebalance comes just before a commit, at the drain rate.',
-    source: sections.rebalances,
   },
   'duplicates.rebalance': {
     label: 'rebalance',
     unit: 'msg/day',
     expression: countPerDay(replayingRebalances, 'rebalance.replayMean'),
     note: 'Messages processed but not committed when a partition is reassigned. A member that stops gracefully commits its own offsets.',
-    source: sections.rebalances,
   },
   'duplicates.rebalanceWorst': {
     label: 'rebalance, worst',
     unit: 'msg/day',
     expression: countPerDay(replayingRebalances, 'rebalance.replayWorst'),
     note: 'Every rebalance comes just before a commit, at the peak rate.',
-    source: sections.rebalances,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** What a crash of a queue's consumer brings again, and how much of that was applied. */
-export const crashes = {
+export const crashes = cite(sections.crashes, {
   'crash.redeliveredAfter': {
     label: 'redelivery delay after a crash',
     unit: 's',
     expression: 'longest(lease.ofTheDead + source.leaseCheck, lease.ofTheDead)',
     note: 'The visibility timeout without renewal, plus the time until the broker detects its expiry.',
-    source: sections.crashes,
   },
   'crash.redelivered': {
     label: 'redelivered by one crash',
@@ -118,14 +105,12 @@ export const crashes = {
     expression:
       'given(consumer.utilisation) * shortest(consumer.buffer, total(consumer.instanceRate * consumer.meanWorkTime, crash.unsettled, floor(consumer.utilisation) * consumer.buffer))',
     note: 'All unacknowledged messages of the instance, processed or not. During a backlog this is its whole buffer.',
-    source: sections.crashes,
   },
   'crash.redeliveredWorst': {
     label: 'redelivered by one crash, worst',
     unit: 'msg',
     expression: 'consumer.buffer',
     note: 'A full prefetch buffer.',
-    source: sections.crashes,
   },
   'crash.unsettled': {
     label: 'processed messages awaiting a batch acknowledgement',
@@ -133,7 +118,6 @@ export const crashes = {
     expression:
       'either(consumer.instanceRate * consumer.acknowledgeInterval / 2, either(consumer.gatherers * shortest(consumer.utilisation, 1), 1) * (consumer.settledTogether - oneMessage) / 2)',
     note: 'On average, half of what one acknowledgement covers. Each busy handler has its own batch.',
-    source: sections.crashes,
   },
   'crash.running': {
     label: 'messages being processed per instance',
@@ -141,7 +125,6 @@ export const crashes = {
     expression:
       'atMost(crash.mostRunning, workload.throughput * consumer.meanWorkTime / either(consumer.instances, 1))',
     note: 'The rate of an instance times the processing time. If that is unknown, every handler is assumed to be busy.',
-    source: sections.crashes,
   },
   'crash.duplicates': {
     label: 'duplicates per crash',
@@ -149,7 +132,6 @@ export const crashes = {
     expression:
       'crash.repeatedShare * either(consumer.unacked / 2, crash.unsettled, consumer.instanceRate * consumer.settledAfter, crash.running)',
     note: 'Messages processed but not acknowledged, or else those being processed. Messages that were only prefetched are redelivered too, but processed once.',
-    source: sections.crashes,
   },
   'crash.duplicatesWorst': {
     label: 'duplicates per crash, worst',
@@ -157,20 +139,17 @@ export const crashes = {
     expression:
       'ceil(crash.repeatedShare) * either(consumer.unacked, given(traffic.peakPerSecond) * shortest(traffic.peakPerSecond, consumer.capacity) / consumer.instances * consumer.acknowledgeInterval, longest(consumer.gatherers, 1) * (consumer.settledTogether - oneMessage), crash.mostRunning)',
     note: 'The crash comes just before an acknowledgement, at the peak rate. With single acknowledgements this is one message per handler.',
-    source: sections.crashes,
   },
   'duplicates.consumerCrash': {
     label: 'consumer crash',
     unit: 'msg/day',
     expression: countCrashRepeats('crash.duplicates'),
     note: 'Queue messages in flight when a consumer crashes or is killed. With a single delivery there are none.',
-    source: sections.crashes,
   },
   'duplicates.consumerCrashWorst': {
     label: 'consumer crash, worst',
     unit: 'msg/day',
     expression: countCrashRepeats('crash.duplicatesWorst'),
     note: 'Every crash comes just before an acknowledgement.',
-    source: sections.crashes,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,22 +1,20 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** What the group of consumers can work off. */
-export const capacity = {
+export const capacity = cite(sections.capacity, {
   'consumer.meanWorkTime': {
     label: 'mean processing time',
     unit: 's',
     expression:
       'either((1 - consumer.slowShare) * consumer.workTime + consumer.slowShare * consumer.slowTime, consumer.workTime)',
     note: 'The weighted mean of normal and slow messages.',
-    source: sections.capacity,
   },
   'consumer.capacity': {
     label: 'consumer capacity',
     unit: 'msg/s',
     expression: 'consumer.atWork / consumer.meanWorkTime',
     note: 'The throughput with all handlers busy and no redeliveries.',
-    source: sections.capacity,
   },
   'consumer.busyTime': {
     label: 'processing time including redeliveries',
@@ -24,21 +22,18 @@ export const capacity = {
     expression:
       'either((1 - consumer.slowShare) * consumer.workTime * longest(lease.copiesOfWork, 1) + consumer.slowShare * consumer.slowTime * longest(lease.copies, 1), consumer.workTime * longest(lease.copiesOfWork, 1))',
     note: 'A message that exceeds its timeout occupies a handler once per delivery.',
-    source: sections.capacity,
   },
   'consumer.utilisation': {
     label: 'consumer utilization',
     unit: 'share',
     expression: 'workload.throughput * consumer.busyTime / consumer.atWork',
     note: 'The fraction of time that handlers are busy. At 100% or more the backlog never drains.',
-    source: sections.capacity,
   },
   'consumer.peakUtilisation': {
     label: 'peak consumer utilization',
     unit: 'share',
     expression: 'consumer.utilisation * workload.peakFactor',
     note: 'The fraction of time that handlers are busy at the peak rate.',
-    source: sections.capacity,
   },
   'consumer.handlersNeeded': {
     label: 'handlers needed',
@@ -46,40 +41,35 @@ export const capacity = {
     expression:
       'floor(workload.throughput * consumer.busyTime / oneMessage / either(provision.utilization, usualUtilization)) + 1',
     note: 'The smallest number of handlers, over all instances, that stays below the target utilization at the mean rate.',
-    source: sections.capacity,
   },
   'consumer.backlogPerHour': {
     label: 'backlog growth per hour',
     unit: 'msg',
     expression: 'positive(workload.throughput - workload.throughput / consumer.utilisation) * oneHour',
     note: 'The messages that consumers cannot process at the mean rate.',
-    source: sections.capacity,
   },
   'consumer.peakBacklogPerHour': {
     label: 'backlog growth per hour at peak',
     unit: 'msg',
     expression: 'positive(traffic.peakPerSecond - workload.throughput / consumer.utilisation) * oneHour',
     note: 'The messages that consumers cannot process at the peak rate.',
-    source: sections.capacity,
   },
   'consumer.instanceRate': {
     label: 'throughput per instance',
     unit: 'msg/s',
     expression: 'given(workload.throughput) * shortest(workload.throughput, consumer.capacity) / consumer.instances',
     note: 'An equal part of the traffic, limited by the capacity of the instance.',
-    source: sections.capacity,
   },
   'drain.rate': {
     label: 'drain rate',
     unit: 'msg/s',
     expression: 'either(consumer.drainRate, consumer.atWork / consumer.busyTime)',
     note: 'The consume rate while catching up. It defaults to the consumer capacity left after redeliveries.',
-    source: sections.capacity,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** Redeliveries after a timeout that is too short. */
-export const leases = {
+export const leases = cite(sections.timeouts, {
   'lease.held': {
     label: 'longest time from delivery to acknowledgement',
     unit: 's',
@@ -100,7 +90,6 @@ export const leases = {
     unit: '1',
     expression: 'lease.inBuffer / consumer.meanWorkTime + lease.beginsAtHandler',
     note: 'The timeout starts when the broker delivers a message, not when a handler takes it.',
-    source: sections.timeouts,
   },
   'lease.safePrefetch': {
     label: 'largest safe prefetch',
@@ -108,14 +97,12 @@ export const leases = {
     expression:
       'capped(floor(lease.firstInterval / consumer.meanWorkTime)) * (consumer.receivesWhole > 0 ? consumer.handlers * floor(lease.roundsInTime) : floor(consumer.handlers / oneMessage * lease.roundsInTime) * oneMessage)',
     note: 'With a larger buffer, the last messages time out before they are processed.',
-    source: sections.timeouts,
   },
   'lease.firstLateShare': {
     label: 'late fraction of the first buffer',
     unit: 'share',
     expression: 'positive(1 - lease.safePrefetch / consumer.buffer)',
     note: 'The fraction of a full buffer, received at once, that finishes after the timeout.',
-    source: sections.timeouts,
   },
   'lease.lateShare': {
     label: 'late fraction during a backlog',
@@ -123,7 +110,6 @@ export const leases = {
     expression:
       'longest((consumer.receivesWhole > 0 ? lease.firstLateShare : ceil(lease.firstLateShare)), capped(positive(ceil(consumer.settledTogether / oneMessage * consumer.meanWorkTime / lease.firstInterval) - 1)))',
     note: 'In a continuously refilled buffer either all messages are late or none. A batch with one acknowledgement is late as a whole.',
-    source: sections.timeouts,
   },
   'lease.leasesOfBuffer': {
     label: 'timeouts needed for a full buffer',
@@ -131,7 +117,6 @@ export const leases = {
     expression:
       '((consumer.receivesWhole > 0 ? ceil(consumer.buffer / consumer.handlers) : consumer.buffer / consumer.handlers) - lease.beginsAtHandler) * consumer.meanWorkTime / lease.inBuffer',
     note: 'The time to finish the last message of a full buffer, as a multiple of the timeout.',
-    source: sections.timeouts,
   },
   'lease.bufferCopies': {
     label: 'deliveries per message with a full buffer',
@@ -139,7 +124,6 @@ export const leases = {
     expression:
       'given(lease.leasesOfBuffer) * (lease.refusesLate * ceil(lease.leasesOfBuffer) > 1 ? source.deliveries : shortest(source.deliveries, longest(1, ceil(lease.leasesOfBuffer))))',
     note: 'Each expired timeout adds a delivery. If the broker rejects late acknowledgements, the delivery limit is reached.',
-    source: sections.timeouts,
   },
   'lease.bufferCopiesLeast': {
     label: 'deliveries per message at the refill threshold',
@@ -147,7 +131,6 @@ export const leases = {
     expression:
       'given(consumer.refillAt * lease.leasesOfBuffer) * shortest(lease.bufferCopies, longest(1, ceil(consumer.refillAt * lease.leasesOfBuffer)))',
     note: 'A lower bound for a client that refills its buffer only when it is partly empty.',
-    source: sections.timeouts,
   },
   'lease.bufferRepeats': {
     label: 'redeliveries per message with a full buffer',
@@ -155,7 +138,6 @@ export const leases = {
     expression:
       '(consumer.receivesWhole > 0 ? lease.wholeBufferRepeats / consumer.buffer : lease.lateShare * (lease.bufferCopies - 1))',
     note: 'The mean over the buffer. It is an upper bound, because another consumer must have room for them.',
-    source: sections.timeouts,
   },
   'duplicates.bufferExpiry': {
     label: 'timeouts in a full prefetch buffer',
@@ -163,7 +145,6 @@ export const leases = {
     expression:
       'atMost(capped(floor(consumer.utilisation * (1 + lease.bufferRepeats))) * lease.bufferRepeats * traffic.perDay, duplicates.ceiling)',
     note: 'Counted only if redeliveries saturate the consumers, so that a full buffer never drains.',
-    source: sections.timeouts,
   },
   'lease.backlog': {
     label: 'backlog that fills the buffers',
@@ -194,35 +175,30 @@ export const leases = {
     unit: 'msg',
     expression: 'workload.throughput * horizon.outage * lease.bufferRepeats',
     note: 'The buffer stays full until the backlog is drained.',
-    source: sections.timeouts,
   },
   'lease.copies': {
     label: 'deliveries of a slow message',
     unit: '1',
     expression: 'either(lease.copiesOfSlow, lease.copiesOfWork)',
     note: 'Includes the first delivery. Without consumer.slowTime the normal processing time is used.',
-    source: sections.timeouts,
   },
   'lease.atOnce': {
     label: 'concurrent deliveries of a message',
     unit: '1',
     expression: 'lease.mostAtOnce',
     note: 'How many consumers can process the same message at the same time.',
-    source: sections.timeouts,
   },
   'lease.overlap': {
     label: 'processing time beyond the timeout',
     unit: 's',
     expression: 'positive(either(lease.held, consumer.slowTime) - lease.firstInterval)',
     note: 'How long two consumers can process the same message at the same time.',
-    source: sections.timeouts,
   },
   'lease.slack': {
     label: 'longest pause that renewal tolerates',
     unit: 's',
     expression: 'lease.ofTheDead - lease.renewedEvery',
     note: 'A worker that pauses for longer misses its renewal, and the message is redelivered.',
-    source: sections.timeouts,
   },
   'lease.repeatsIfVaried': {
     label: 'redeliveries per message if processing time varies',
@@ -230,7 +206,6 @@ export const leases = {
     expression:
       'given(lease.meanOfVariedWork) * shortest(1 / (exp(lease.firstInterval / lease.meanOfVariedWork) - 1), source.deliveries - 1)',
     note: 'A high estimate for when only the mean is known. It assumes exponentially distributed processing times.',
-    source: sections.timeouts,
   },
   'duplicates.leaseExpiry': {
     label: 'timeout during processing',
@@ -238,7 +213,6 @@ export const leases = {
     expression:
       'atMost(given(lease.firstInterval) * traffic.perDay * total(either(consumer.slowShare * (lease.copies - 1), consumer.noSlowWork), lease.ordinaryShare * (lease.copiesOfWork - 1)), duplicates.ceiling)',
     note: 'Messages redelivered while they are still being processed. This is a lower bound: slow messages also delay the rest of the buffer.',
-    source: sections.timeouts,
   },
   'duplicates.leaseExpiryWorst': {
     label: 'timeout during processing, worst',
@@ -246,13 +220,11 @@ export const leases = {
     expression:
       'atMost(workload.peakFactor * longest(duplicates.leaseExpiry, traffic.perDay * lease.repeatsIfVaried), duplicates.ceiling)',
     note: 'Assumes the peak rate, and widely varying processing times if only the mean is known.',
-    source: sections.timeouts,
   },
   'lease.deadLetteredPerDay': {
     label: 'processed but dead-lettered',
     unit: 'msg/day',
     expression: 'traffic.perDay * lease.givenUpShare',
     note: 'Messages that reach the delivery limit before they finish. Each delivery applies the effect.',
-    source: sections.timeouts,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

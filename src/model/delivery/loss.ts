@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
 
@@ -39,21 +39,19 @@ export const lossInputs = {
 } as const satisfies Record<string, DerivedInput>;
 
 /** Messages whose failure outlasts the retries of their sender. No dedup design prevents this. */
-export const lossFigures = {
+export const lossFigures = cite(sections.loss, {
   'sender.retryTime': {
     label: 'time until the sender gives up',
     unit: 's',
     expression:
       'sender.drops * (source.deliveries < 2 ? noTime : either(longest(horizons.redelivery, redelivery.follows * lease.waits), horizon.producerRetry))',
     note: 'From the first delivery to the last. A sender that pushes uses up its retries while the consumer is down.',
-    source: sections.loss,
   },
   'loss.outage': {
     label: 'messages lost in an outage',
     unit: 'msg',
     expression: 'positive(horizons.outage - sender.retryTime) * workload.throughput',
     note: 'Messages whose last retry comes before the consumer returns.',
-    source: sections.loss,
   },
   'loss.notRetried': {
     label: 'messages lost without a retry',
@@ -61,6 +59,5 @@ export const lossFigures = {
     expression:
       'sender.deliversOnce * atMost(total(consumer.crashRate * crash.inProgress, traffic.perDay * total(consumer.errorRate, run.isInterrupted * run.lateShare)), traffic.perDay)',
     note: 'An upper bound: the messages in progress at a crash, and those whose handler fails or is stopped.',
-    source: sections.loss,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,55 +1,48 @@
-import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
+import { cite, type Declarations, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
-const relay = {
+const relay = cite(sections.outbox, {
   'outbox.relayCapacity': {
     label: 'outbox relay capacity',
     unit: 'msg/s',
     expression: '(outbox.publishesAlone > 0 ? 1 : either(outbox.relays, 1)) * oneMessage / outbox.publishTime',
     note: 'Each relay publishes one event at a time. Standby relays, and relays that do not claim rows, add no capacity.',
-    source: sections.outbox,
   },
   'outbox.backlogPerHour': {
     label: 'outbox growth per hour',
     unit: 'row',
     expression: 'positive(workload.throughput - outbox.relayCapacity) * oneHour * rowPerMessage',
     note: 'Unpublished rows that accumulate when the relays are slower than the mean rate.',
-    source: sections.outbox,
   },
   'outbox.replayMean': {
     label: 'republished after a relay crash, mean',
     unit: 'msg',
     expression: '(1 - outbox.exactlyOnce) * either(workload.throughput * outbox.flushInterval, outbox.repeated) / 2',
     note: 'Events published since the last mark or offset flush. On average this is half a batch or interval.',
-    source: sections.outbox,
   },
   'outbox.replayWorst': {
     label: 'republished after a relay crash, worst',
     unit: 'msg',
     expression: '(1 - outbox.exactlyOnce) * either(traffic.peakPerSecond * outbox.flushInterval, outbox.repeated)',
     note: 'The crash comes just before the mark, at the peak rate.',
-    source: sections.outbox,
   },
   'outbox.refusedSend': {
     label: 'republished after a rejected send, worst',
     unit: 'msg',
     expression: '(ceil(outbox.repeated / outbox.part) - 1) * outbox.part',
     note: 'If the last part of a batch is rejected, the earlier parts are sent again unless each was marked.',
-    source: sections.outbox,
   },
   'outbox.batchTime': {
     label: 'time to publish a batch',
     unit: 's',
     expression: 'outbox.batch / oneMessage * outbox.publishTime',
     note: 'What the claim of a relay must cover.',
-    source: sections.outbox,
   },
   'outbox.claimsABatch': {
     label: 'claim periods per batch',
     unit: '1',
     expression: 'ceil(outbox.batchTime / outbox.claimEnds)',
     note: 'Above 1, the claim expires before the batch is published and other relays take the same events.',
-    source: sections.outbox,
   },
   'outbox.copies': {
     label: 'publishes per event, worst',
@@ -57,16 +50,14 @@ const relay = {
     expression:
       'outbox.unclaimed > 0 ? outbox.relays : outbox.claimsABatch - positive(outbox.claimsABatch - outbox.relays)',
     note: 'Without claims every relay publishes the event. With claims, each expiry adds one relay.',
-    source: sections.outbox,
   },
   'outbox.copiedPerDay': {
     label: 'republished by other relays, at most',
     unit: 'msg/day',
     expression: 'positive(outbox.copies - 1) * traffic.perDay',
     note: 'The mean depends on how the relays poll and is not estimated.',
-    source: sections.outbox,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** The WAL that a replication slot retains for a connector. */
 const slot = {

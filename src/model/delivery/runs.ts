@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, type DerivedInput, flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
 import { commitPaths, commitRule } from './commits.ts';
@@ -270,13 +270,12 @@ const countRepeats = (share: string, traffic: string): string =>
   `${share} > 0 ? atMost(${share} * ${traffic} * run.started / run.size * run.retries, run.ceiling) : ${share} * traffic.perDay`;
 
 /** Runs of the handler that exceed their deadline. */
-export const runFigures = {
+export const runFigures = cite(sections.deadlines, {
   'run.time': {
     label: 'longest run of the handler',
     unit: 's',
     expression: 'run.longest',
     note: 'The time from the start of a full batch or poll to its acknowledgement.',
-    source: sections.deadlines,
   },
   'run.started': {
     label: 'messages processed in a late run',
@@ -284,14 +283,12 @@ export const runFigures = {
     expression:
       'run.isInterrupted > 0 ? shortest(run.size, ceil(run.deadline / consumer.meanWorkTime) * oneMessage) : run.size',
     note: 'The messages that start before the handler is stopped, or all of them if only the commit fails.',
-    source: sections.deadlines,
   },
   'run.attemptTime': {
     label: 'duration of a late run',
     unit: 's',
     expression: 'run.isInterrupted > 0 ? run.deadline : run.time',
     note: 'Until the handler is stopped, or until it finishes if only the commit fails.',
-    source: sections.deadlines,
   },
   'run.ceiling': {
     label: 'most repeats that late runs can cause',
@@ -299,27 +296,23 @@ export const runFigures = {
     expression:
       'either(consumer.atWork, source.partitions * messagePerPartition) * run.started / oneMessage / run.attemptTime * secondsPerDay',
     note: 'Every handler repeats a late run all day.',
-    source: sections.deadlines,
   },
   'run.retries': {
     label: 'repetitions of a late run',
     unit: '1',
     expression: 'given(run.size) * either(run.keepsProgress, (run.isInterrupted > 0 ? retry.count : retry.unlimited))',
     note: 'Each attempt is assumed to take as long as the first. A rejected commit counts towards the delivery limit, but not towards the retry limit.',
-    source: sections.deadlines,
   },
   'duplicates.lateRun': {
     label: 'batch or poll past its deadline',
     unit: 'msg/day',
     expression: countRepeats('run.lateShare', 'traffic.perDay'),
     note: 'Messages that are processed again because their run was stopped or could not commit.',
-    source: sections.deadlines,
   },
   'duplicates.lateRunWorst': {
     label: 'batch or poll past its deadline, worst',
     unit: 'msg/day',
     expression: countRepeats('run.lateShareWorst', 'traffic.perDay * workload.peakFactor'),
     note: 'Every batch or poll is full, at the peak rate.',
-    source: sections.deadlines,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

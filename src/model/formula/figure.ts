@@ -15,6 +15,12 @@ export interface FigureDeclaration {
 
 export type Declarations = Readonly<Record<string, FigureDeclaration>>;
 
+/** Gives a group of formulas their source. One that has its own keeps it. */
+export const cite = (
+  source: string,
+  formulas: Readonly<Record<string, Omit<FigureDeclaration, 'source'> & { readonly source?: string }>>,
+): Declarations => Object.fromEntries(Object.entries(formulas).map(([id, formula]) => [id, { source, ...formula }]));
+
 /** A formula that several tables share, with the id that each of its names stands for in one of them. */
 export interface ScopedDeclaration extends FigureDeclaration {
   readonly scope?: (name: string) => string;

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Column } from '../inputs/input.ts';
 import { contentLength, listKeyColumns, listValueColumns, sumOf, sumOverIndexes } from '../schema/layout.ts';
@@ -41,27 +41,24 @@ const derived = {
   },
 } as const satisfies Record<string, LayoutInput>;
 
-const bytes = {
+const bytes = cite(sections.otherStores, {
   'table.dynamodb.attributeBytes': {
     label: 'attribute bytes per item',
     unit: 'B/row',
     expression: 'dynamodbNameBytes + table.dynamodb.keyData + dynamodbTimeBytes + table.dynamodb.furtherData',
     note: 'The size of the attribute names and values.',
-    source: sections.otherStores,
   },
   'table.dynamodb.itemSize': {
     label: 'DynamoDB item size',
     unit: 'B/row',
     expression: 'table.itemSize',
     note: 'The stated row size, or the attribute names and values. Write units depend on it.',
-    source: sections.otherStores,
   },
   'table.freshHeapBytesPerRow': {
     label: 'bytes per item, fresh',
     unit: 'B/row',
     expression: 'dynamodbItemBytes + table.dynamodb.attributeBytes',
     note: 'Storage is billed with 100 bytes of overhead per item.',
-    source: sections.otherStores,
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'secondary index bytes per item, fresh',
@@ -69,23 +66,20 @@ const bytes = {
     expression:
       'table.dynamodb.indexes * (dynamodbItemBytes + dynamodbNameBytes + table.dynamodb.keyData) + table.dynamodb.indexData',
     note: 'Each projected item repeats the key.',
-    source: sections.otherStores,
   },
   'table.writeUnitsPerRow': {
     label: 'write units per put',
     unit: '1',
     expression: 'ceil(table.dynamodb.itemSize / dynamodbWriteUnit)',
     note: 'One unit per KB, rounded up. A failed condition costs the same, and a transactional put costs double.',
-    source: sections.otherStores,
   },
   'table.expiryLag': {
     label: 'TTL lag',
     unit: 's',
     expression: 'either(table.ttlLag, noTime)',
     note: 'DynamoDB typically removes expired items within two days, but guarantees no limit. Reads return them until then.',
-    source: sections.otherStores,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** DynamoDB: a put on the condition that the key is new, with a TTL. */
 export const dynamodb: Store = {

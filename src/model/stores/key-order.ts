@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Column } from '../inputs/input.ts';
 import { choice } from '../inputs/profile.ts';
@@ -61,78 +61,68 @@ export function pageReads({
   pageBytes,
   isRandom = 'table.hasRandomKeys',
 }: InsertTree): Record<string, FigureDeclaration> {
-  return {
+  return cite(sections.cache, {
     'table.treeBytesPerRow': {
       label: 'key index bytes per row',
       unit: 'B/row',
       expression: bytesPerRow,
       note: 'The size per row of the B-tree that each insert searches.',
-      source: sections.cache,
     },
     'table.leafPages': {
       label: 'leaf pages of the key index',
       unit: 'page',
       expression: `shortest(table.rows, table.insertsPerSecond * table.droppedPartition) * ${bytesPerRow} / ${pageBytes}`,
       note: 'The pages that a random key can land on. With partitions, only the current one counts.',
-      source: sections.cache,
     },
     'table.touchedPages': {
       label: 'leaf pages that inserts touch',
       unit: 'page',
       expression: `${isRandom} > 0 ? table.leafPages : shortest(table.leafPages, longest(1, either(table.key.streams, 1)) * onePage + either(table.key.jitter, 0 * oneRow) * ${bytesPerRow} / ${pageBytes})`,
       note: 'All leaf pages for random keys, or the last page of each stream for ascending keys.',
-      source: sections.cache,
     },
     'table.touchedBytes': {
       label: 'insert working set',
       unit: 'B',
       expression: `table.touchedPages * ${pageBytes}`,
       note: 'The part of the index that must be cached for inserts to avoid reads, over all shards.',
-      source: sections.cache,
     },
     'table.hotBytes': {
       label: 'RAM for the hot index',
       unit: 'B',
       expression: 'given(table.leafPages) * shortest(table.touchedBytes, table.maxBytes)',
       note: 'The insert working set. With a stated row size, it is at most the whole table.',
-      source: sections.cache,
     },
     'table.missShare': {
       label: 'cache miss rate of inserts',
       unit: 'share',
       expression: 'positive(1 - table.shards * table.memory / table.hotBytes)',
       note: 'The fraction of inserts that must read an index page first.',
-      source: sections.cache,
     },
     'table.pagesPerInsert': {
       label: 'page reads per insert',
       unit: 'page/row',
       expression: 'table.missShare * pagePerRow',
       note: 'Zero while the hot index fits in memory.',
-      source: sections.cache,
     },
     'table.readsPerSecond': {
       label: 'page reads',
       unit: 'page/s',
       expression: 'table.insertsPerSecond * table.pagesPerInsert',
       note: 'The random reads that inserts cause at the mean rate.',
-      source: sections.cache,
     },
     'table.insertLossLow': {
       label: 'insert rate lost, at least',
       unit: 'share',
       expression: slowed('bestUncachedRate'),
       note: 'Concurrent consumers hide most of the wait for a read, as long as the disk has the IOPS.',
-      source: sections.cache,
     },
     'table.insertLossHigh': {
       label: 'insert rate lost, at most',
       unit: 'share',
       expression: slowed('worstUncachedRate'),
       note: 'Measured with reads of 0.17 ms. Slower storage needs more concurrent consumers.',
-      source: sections.cache,
     },
-  };
+  });
 }
 
 /** A partition number and an offset. */
@@ -153,36 +143,33 @@ interface Formulas {
 }
 
 /** The size with an (int, bigint) key, for comparison with a key that interleaves streams. */
-export const integerKeyFigures = ({ heap, index, churn }: Formulas): Record<string, FigureDeclaration> => ({
-  'table.integerKey.heapBytesPerRow': {
-    label: 'heap bytes per row with an (int, bigint) key',
-    unit: 'B/row',
-    expression: heap(
-      '(align8((tupleHeaderBytes + table.postgres.integerKeyRowData) / oneByte) * oneByte + linePointerBytes)',
-    ),
-    note: 'The row size with a partition number and an offset as the key.',
-    source: sections.postgres,
-  },
-  'table.integerKey.indexBytesPerRow': {
-    label: 'index bytes per row with an (int, bigint) key',
-    unit: 'B/row',
-    expression: index('(indexTupleHeaderBytes + integerPairBytes + linePointerBytes)'),
-    note: 'With this key, interleaved streams fill index pages to 90%.',
-    source: sections.postgres,
-  },
-  'table.integerKey.savedPerRow': {
-    label: 'bytes per row saved by an (int, bigint) key',
-    unit: 'B/row',
-    expression:
-      'table.freshHeapBytesPerRow + table.freshUniqueIndexBytesPerRow - table.integerKey.heapBytesPerRow - table.integerKey.indexBytesPerRow',
-    note: 'The saving in the heap and the unique index, before any deletes.',
-    source: sections.postgres,
-  },
-  'table.integerKey.saved': {
-    label: 'storage saved by an (int, bigint) key',
-    unit: 'B',
-    expression: `table.rows * (table.heapBytesPerRow + table.uniqueIndexBytesPerRow - table.integerKey.heapBytesPerRow * table.heapBytesPerRow / table.freshHeapBytesPerRow - table.integerKey.indexBytesPerRow * (table.deletesRows > 0 ? ${churn} : 1))`,
-    note: 'The saving over all rows in the steady state.',
-    source: sections.postgres,
-  },
-});
+export const integerKeyFigures = ({ heap, index, churn }: Formulas): Record<string, FigureDeclaration> =>
+  cite(sections.postgres, {
+    'table.integerKey.heapBytesPerRow': {
+      label: 'heap bytes per row with an (int, bigint) key',
+      unit: 'B/row',
+      expression: heap(
+        '(align8((tupleHeaderBytes + table.postgres.integerKeyRowData) / oneByte) * oneByte + linePointerBytes)',
+      ),
+      note: 'The row size with a partition number and an offset as the key.',
+    },
+    'table.integerKey.indexBytesPerRow': {
+      label: 'index bytes per row with an (int, bigint) key',
+      unit: 'B/row',
+      expression: index('(indexTupleHeaderBytes + integerPairBytes + linePointerBytes)'),
+      note: 'With this key, interleaved streams fill index pages to 90%.',
+    },
+    'table.integerKey.savedPerRow': {
+      label: 'bytes per row saved by an (int, bigint) key',
+      unit: 'B/row',
+      expression:
+        'table.freshHeapBytesPerRow + table.freshUniqueIndexBytesPerRow - table.integerKey.heapBytesPerRow - table.integerKey.indexBytesPerRow',
+      note: 'The saving in the heap and the unique index, before any deletes.',
+    },
+    'table.integerKey.saved': {
+      label: 'storage saved by an (int, bigint) key',
+      unit: 'B',
+      expression: `table.rows * (table.heapBytesPerRow + table.uniqueIndexBytesPerRow - table.integerKey.heapBytesPerRow * table.heapBytesPerRow / table.freshHeapBytesPerRow - table.integerKey.indexBytesPerRow * (table.deletesRows > 0 ? ${churn} : 1))`,
+      note: 'The saving over all rows in the steady state.',
+    },
+  });

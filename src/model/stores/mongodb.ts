@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { layOutMongodb } from './mongodb-layout.ts';
 import { readLayout } from './key-order.ts';
@@ -50,64 +50,56 @@ const sizeKeyIndex = (growth: string): string =>
 const sizeSecondary = (growth: string): string =>
   `table.mongodb.orderedIndexData * mongodbBlocks + table.mongodb.randomIndexData * mongodbRandomBlocks${growth}`;
 
-const bytes = {
+const bytes = cite(source, {
   'table.freshHeapBytesPerRow': {
     label: 'bytes per document, fresh',
     unit: 'B/row',
     expression: `${content} + shortest(${content}, mongodbWideBytes) * (mongodbBlocks - 1)`,
     note: 'The size on disk with Snappy compression.',
-    source,
   },
   'table.freshUniqueIndexBytesPerRow': {
     label: '_id index bytes per document, fresh',
     unit: 'B/row',
     expression: sizeKeyIndex(''),
     note: 'The size on disk with prefix compression.',
-    source,
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'secondary index bytes per document, fresh',
     unit: 'B/row',
     expression: sizeSecondary(''),
     note: 'An entry does not repeat _id.',
-    source,
   },
   'table.mongodb.rewrittenShare': {
     label: 'pages of a random index that a checkpoint rewrites',
     unit: 'share',
     expression: 'either(1 - exp(-mongodbRewriteTime * table.insertsPerSecond / table.rows), 0)',
     note: 'The file holds the old and the new version of these pages.',
-    source,
   },
   'table.heapBytesPerRow': {
     label: 'bytes per document',
     unit: 'B/row',
     expression: 'table.freshHeapBytesPerRow',
     note: 'Documents are appended, and the blocks of deleted ones are reused.',
-    source,
   },
   'table.uniqueIndexBytesPerRow': {
     label: '_id index bytes per document',
     unit: 'B/row',
     expression: sizeKeyIndex(rewritten),
     note: 'Includes the blocks of the previous checkpoint.',
-    source,
   },
   'table.secondaryIndexBytesPerRow': {
     label: 'secondary index bytes per document',
     unit: 'B/row',
     expression: sizeSecondary(rewritten),
     note: 'Includes the blocks of the previous checkpoint.',
-    source,
   },
   'table.cleanupIndexBytesPerRow': {
     label: 'TTL index bytes per document',
     unit: 'B/row',
     expression: '(table.lacksTimeIndex + table.expires * table.mongodb.lacksTtlIndex) * mongodbTtlEntryBytes',
     note: 'The index on expires_at. A delete job needs it too.',
-    source,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** MongoDB with WiredTiger, as a member of a replica set. */
 export const mongodb: Store = {

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { text } from '../inputs/profile.ts';
 import { jitterFill, pageReads } from './key-order.ts';
 import { commitFigures } from './load.ts';
@@ -71,7 +71,7 @@ const unusedExtent = (inPages: string): string =>
 
 const withExtent = (inPages: string): string => `${inPages} + ${unusedExtent(inPages)}`;
 
-const bytes = {
+const bytes = cite(layout, {
   'table.mysql.reserved': {
     label: 'allocated ÷ used pages with unordered keys',
     unit: '1',
@@ -91,28 +91,24 @@ const bytes = {
     unit: 'B/row',
     expression: 'innodbRecordBytes + innodbSystemBytes + table.mysql.keyData + timeBytes + table.mysql.furtherData',
     note: 'The header and the columns.',
-    source: layout,
   },
   'table.mysql.offPageBytesPerRow': {
     label: 'bytes per row in overflow pages',
     unit: 'B/row',
     expression: 'ceil(table.mysql.offPageData * oneRow / innodbPageUsable / onePage) * innodbPageBytes * pagePerRow',
     note: 'Rows do not share overflow pages.',
-    source: layout,
   },
   'table.mysql.pageBytesPerRow': {
     label: 'bytes per row in primary key pages',
     unit: 'B/row',
     expression: `table.mysql.recordBytes / table.mysql.pageFill * (${page})`,
     note: 'The record, including its part of the free space in pages.',
-    source: layout,
   },
   'table.mysql.extentBytesPerRow': {
     label: 'bytes per row in the unused end of the last extent',
     unit: 'B/row',
     expression: unusedExtent('table.mysql.pageBytesPerRow'),
     note: 'Beyond 32 pages an index grows by whole extents, and the last one is half empty on average.',
-    source: layout,
   },
   'table.freshHeapBytesPerRow': {
     label: 'bytes per row: primary key and row, before deletes',
@@ -120,35 +116,30 @@ const bytes = {
     expression:
       'table.mysql.pageBytesPerRow + table.mysql.offPageBytesPerRow + either(table.mysql.extentBytesPerRow, 0 * oneByte)',
     note: 'InnoDB keeps the row in its primary key, which is the unique index as well.',
-    source: layout,
   },
   'table.mysql.timestampIndexBytesPerRow': {
     label: 'bytes per row: indexes on a timestamp, before deletes',
     unit: 'B/row',
     expression: `table.mysql.orderedIndexRecords / innodbFillSecondary * (${page})`,
     note: 'Each entry repeats the primary key.',
-    source: layout,
   },
   'table.mysql.otherIndexBytesPerRow': {
     label: 'bytes per row: indexes on another column, before deletes',
     unit: 'B/row',
     expression: `(table.mysql.otherIndexes * (innodbRecordBytes + table.mysql.keyData) + table.mysql.otherIndexData) / innodbFillRandom * table.mysql.reserved * (${page})`,
     note: 'Each entry repeats the primary key; their keys are assumed to be random.',
-    source: layout,
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'bytes per row: secondary indexes, before deletes',
     unit: 'B/row',
     expression: `${withExtent('table.mysql.timestampIndexBytesPerRow')} + ${withExtent('table.mysql.otherIndexBytesPerRow')}`,
     note: 'The entries of all secondary indexes, with half an extent each for the ordered and the random ones.',
-    source: layout,
   },
   'table.mysql.cleanupPageBytesPerRow': {
     label: 'bytes per row in cleanup index pages',
     unit: 'B/row',
     expression: `(innodbRecordBytes + table.mysql.cleanupIndexData + table.mysql.keyData) / innodbFillSecondary * (${page})`,
     note: 'Each entry repeats the primary key.',
-    source: layout,
   },
   'table.mysql.churn': {
     label: 'growth factor from deletes',
@@ -162,16 +153,14 @@ const bytes = {
     unit: 'B/row',
     expression: 'table.freshHeapBytesPerRow * table.mysql.churn',
     note: 'Includes the free space that deletes leave in pages.',
-    source: layout,
   },
   'table.secondaryIndexBytesPerRow': {
     label: 'bytes per row: secondary indexes',
     unit: 'B/row',
     expression: 'table.freshSecondaryIndexBytesPerRow * table.mysql.churn',
     note: 'Includes the free space that deletes leave in pages.',
-    source: layout,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 const model: SizeModel = {
   figures: {

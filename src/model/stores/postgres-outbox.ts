@@ -1,4 +1,4 @@
-import type { Declarations } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { countPages, countRows, declareLoad, declareLoadMetric, refineFormula } from './load.ts';
 import { checkpointFigures, postgresLoad } from './postgres-load.ts';
@@ -6,28 +6,25 @@ import { checkpointFigures, postgresLoad } from './postgres-load.ts';
 const appended = 'table.postgres.sequentialPages';
 const openFor = 'either(outbox.longestTransaction, effect.longestTransaction)';
 
-export const postgresOutbox: Declarations = {
+export const postgresOutbox = cite(sections.outbox, {
   'table.vacuumDelay': {
     label: 'time between <table> vacuums',
     unit: 's',
     expression:
       'longest(vacuumNaptime, (either(outbox.retention.vacuumThreshold, 0 * oneRow) + outbox.vacuumLag * outbox.rows) / (outbox.updatesPerSecond + outbox.deletesPerSecond))',
     note: 'Autovacuum checks once per minute and starts at the threshold plus the scale factor. PostgreSQL 18 also starts at 100 million dead rows.',
-    source: sections.outbox,
   },
   'table.deadRows': {
     label: 'dead <table> rows',
     unit: 'row',
     expression: `(outbox.updatesPerSecond + outbox.deletesPerSecond) * total(${openFor}, table.vacuumDelay)`,
     note: 'Updated and deleted row versions that wait for the longest transaction and the next vacuum.',
-    source: sections.outbox,
   },
   'table.deadEntries': {
     label: 'dead entries per <table> index',
     unit: 'row',
     expression: `((1 - outbox.heapOnlyUpdates) * outbox.updatesPerSecond + outbox.deletesPerSecond) * total(${openFor}, table.vacuumDelay)`,
     note: 'Deletes and non-HOT updates leave a dead entry in every index, including the primary key.',
-    source: sections.outbox,
   },
   'table.postgres.vacuumKeys': declareLoad(
     'events between two index vacuums',
@@ -69,7 +66,6 @@ export const postgresOutbox: Declarations = {
     unit: 'B/s',
     expression: 'outbox.slotted * total(table.walPerSecond, outbox.databaseWal)',
     note: 'A slot retains the WAL of the whole database, not only of the outbox.',
-    source: sections.outbox,
   },
   ...refineFormula(
     postgresLoad.byCache,
@@ -89,4 +85,4 @@ export const postgresOutbox: Declarations = {
     `${countRows('table.insertsPerSecond + table.updatesPerSecond + outbox.deletesAtOnce * table.deletesPerSecond')} * eventWriteCpuUnits + ${countRows('table.insertsPerSecond')} * table.postgres.toastChunks * chunkCpuUnits + outbox.pollsPerSecond * (1 + outbox.leasesRows) * transactionCpuUnits + either(${countPages('table.pageReadsPerSecond + table.pageWritesPerSecond')}, 0) * pageCpuUnits`,
     'The statements of the producer and the relay, the polls, and cleanup. One unit is a default pgbench transaction.',
   ),
-};
+});

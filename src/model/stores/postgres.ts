@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { listKeyColumns, listValueColumns } from '../schema/layout.ts';
 import { deletedShare, integerKeyFigures, integerPair, isIntegerPair, jitterFill, pageReads } from './key-order.ts';
@@ -85,46 +85,41 @@ const randomChurn = '(randomChurnBase + randomChurnSlope * (table.dueShare + tab
 const ascendingChurn = '(1 + ascendingChurnSlope * (table.dueShare + table.postgres.deadShare))';
 
 /** Dead rows wait for a vacuum, and for the end of every transaction that could still see them. */
-const dead = {
+const dead = cite(sections.postgres, {
   'table.postgres.deadUntilVacuum': {
     label: 'dead rows before a vacuum',
     unit: 'row',
     expression:
       'table.waitsForVacuum > 0 ? longest(table.deletesRows * (table.retention.vacuumThreshold + table.vacuumLag * table.sizedRows), table.deletesPerSecond * vacuumNaptime) : 0 * table.sizedRows',
     note: 'Autovacuum checks once per minute and starts when dead rows exceed the threshold plus the scale factor.',
-    source: sections.postgres,
   },
   'table.postgres.deadShare': {
     label: 'dead rows ÷ live rows',
     unit: 'share',
     expression: 'table.postgres.deadUntilVacuum / table.sizedRows',
     note: 'Exceeds the scale factor if the window is only a few minutes long.',
-    source: sections.postgres,
   },
   'table.deadRows': {
     label: 'dead rows',
     unit: 'row',
     expression: 'total(table.postgres.deadUntilVacuum, table.deletesPerSecond * effect.longestTransaction)',
     note: 'Deleted rows that wait for a vacuum or for the longest transaction to end.',
-    source: sections.postgres,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
-const bytes = {
+const bytes = cite(sections.postgres, {
   ...dead,
   'table.postgres.heapTuple': {
     label: 'heap tuple',
     unit: 'B/row',
     expression: 'align8((tupleHeaderBytes + table.postgres.rowData) / oneByte) * oneByte + linePointerBytes',
     note: 'The header, columns and line pointer of a row.',
-    source: sections.postgres,
   },
   'table.freshHeapBytesPerRow': {
     label: 'heap bytes per row, fresh',
     unit: 'B/row',
     expression: heap('table.postgres.heapTuple'),
     note: 'The page size divided by the whole rows that fit. Rows above 2 kB use TOAST storage.',
-    source: sections.postgres,
   },
   'table.postgres.interleavedFill': {
     label: 'leaf density with interleaved streams',
@@ -132,14 +127,12 @@ const bytes = {
     expression:
       'table.postgres.keepsStreamsApart > 0 ? fillAscending : longest(1, either(table.key.streams, 1)) * (fillAscending * fillSplit) / ((longest(1, either(table.key.streams, 1)) - 1) * fillAscending + fillSplit)',
     note: 'The last stream fills its pages to 90%. The others split pages in the middle and leave them half full.',
-    source: sections.postgres,
   },
   'table.postgres.jitterFill': {
     label: 'leaf density with jitter',
     unit: 'share',
     expression: jitterFill({ none: 'fillAscending', at200: '0.54', at5000: '0.73', at100000: 'fillRandom' }),
     note: 'Keys that arrive a page or more out of order split pages in the middle.',
-    source: sections.postgres,
   },
   'table.postgres.leafFill': {
     label: 'leaf density of the unique index',
@@ -147,21 +140,18 @@ const bytes = {
     expression:
       'table.hasRandomKeys > 0 ? fillRandom : shortest(table.postgres.interleavedFill, table.postgres.jitterFill)',
     note: 'How full the leaf pages are before any deletes. It depends on the key order.',
-    source: sections.postgres,
   },
   'table.postgres.indexTuple': {
     label: 'unique index tuple',
     unit: 'B/row',
     expression: 'align8((indexTupleHeaderBytes + table.postgres.keyData) / oneByte) * oneByte + linePointerBytes',
     note: 'The header, key columns and line pointer of an index entry.',
-    source: sections.postgres,
   },
   'table.freshUniqueIndexBytesPerRow': {
     label: 'unique index bytes per row, fresh',
     unit: 'B/row',
     expression: `table.postgres.uniqueIndexes * ${tree('table.postgres.indexTuple', 'table.postgres.leafFill')}`,
     note: 'Includes free space and inner pages.',
-    source: sections.postgres,
   },
   'table.postgres.timestampTuple': {
     label: 'timestamp index tuple',
@@ -169,14 +159,12 @@ const bytes = {
     expression:
       'either(table.messagesPerTransaction, 1) > 1 ? (align8((indexTupleHeaderBytes + timeBytes + shortest(table.messagesPerTransaction, 200) * tupleIdBytes) / oneByte) * oneByte + linePointerBytes) / shortest(table.messagesPerTransaction, 200) : indexTupleHeaderBytes + timeBytes + linePointerBytes',
     note: 'Up to about 200 rows of one transaction share an entry, because their received_at is equal.',
-    source: sections.postgres,
   },
   'table.postgres.timestampIndexBytesPerRow': {
     label: 'timestamp index bytes per row, fresh',
     unit: 'B/row',
     expression: `table.postgres.timestampIndexes * ${tree('table.postgres.timestampTuple', 'fillAscending')} + table.postgres.orderedIndexTuples / fillAscending * (heapPageBytes / indexPageUsable)`,
     note: 'Timestamps and surrogate keys ascend, so pages are filled to 90%.',
-    source: sections.postgres,
   },
   'table.postgres.otherIndexBytesPerRow': {
     label: 'other index bytes per row, fresh',
@@ -184,14 +172,12 @@ const bytes = {
     expression:
       'table.postgres.otherIndexTuples / fillRandom * (heapPageBytes / indexPageUsable) * (1 + 1 / longest(1, floor(innerFill * indexPageUsable * table.postgres.otherIndexes / table.postgres.otherIndexTuples / rowPerPage)))',
     note: 'The keys of these indexes are assumed to be random.',
-    source: sections.postgres,
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row, fresh',
     unit: 'B/row',
     expression: 'table.postgres.timestampIndexBytesPerRow + table.postgres.otherIndexBytesPerRow',
     note: 'The indexes in inbox.indexes, before any deletes.',
-    source: sections.postgres,
   },
   'table.heapBytesPerRow': {
     label: 'heap bytes per row',
@@ -199,23 +185,20 @@ const bytes = {
     expression:
       'table.freshHeapBytesPerRow * (table.deletesRows > 0 ? 1 + table.dueShare + table.postgres.deadShare : 1)',
     note: 'Includes expired rows and dead rows that have not been vacuumed.',
-    source: sections.postgres,
   },
   'table.uniqueIndexBytesPerRow': {
     label: 'unique index bytes per row',
     unit: 'B/row',
     expression: `table.freshUniqueIndexBytesPerRow * (table.deletesRows > 0 ? (table.hasRandomKeys > 0 ? ${randomChurn} : ${ascendingChurn}) : 1)`,
     note: 'Deletes leave free space in pages that new keys only partly reuse.',
-    source: sections.postgres,
   },
   'table.secondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row',
     unit: 'B/row',
     expression: `table.deletesRows > 0 ? table.postgres.timestampIndexBytesPerRow * ${ascendingChurn} + table.postgres.otherIndexBytesPerRow * ${randomChurn} : table.freshSecondaryIndexBytesPerRow`,
     note: 'The indexes in inbox.indexes, in the steady state.',
-    source: sections.postgres,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 const model: SizeModel = {
   figures: {

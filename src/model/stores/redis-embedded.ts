@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { allocated, stringSize } from './redis-allocator.ts';
 
 const source = 'measured on Redis 8.8, Valkey 9.0 and Valkey 9.1 with the bundled allocator';
@@ -11,21 +11,19 @@ function poissonTail(mean: string, count: number): string {
 }
 
 /** Redis 8.2+ and Valkey 8.1+ store the key, its expiry time and a short value in one allocation. */
-export const embeddedBytes = {
+export const embeddedBytes = cite(source, {
   'table.redis.objectSize': {
     label: 'object with embedded key, before rounding',
     unit: 'B/row',
     expression:
       'redisObjectBytes + oneByte + table.redis.keySize + (table.redis.keyLength >= 128 * oneByte ? 1 : table.expires) * 8 * oneByte',
     note: 'Redis 8.2+ and Valkey 8.1+: header, key and expiry time. Long keys always reserve space for the expiry time.',
-    source,
   },
   'table.redis.objectWithValueSize': {
     label: 'object with embedded key and value, before rounding',
     unit: 'B/row',
     expression: 'table.redis.objectSize + table.redis.valueLength + (4 - 8 * redis.reusesPointer) * oneByte',
     note: 'Adds the value with its string header and terminator.',
-    source,
   },
   'table.redis.embedsValue': {
     label: 'the value fits into the object',
@@ -33,28 +31,24 @@ export const embeddedBytes = {
     expression:
       'redis.usesBuckets > 0 ? (table.redis.objectWithValueSize <= (64 + 64 * redis.reusesPointer) * oneByte ? 1 : 0) : (table.redis.keyLength + table.redis.valueLength <= 41 * oneByte ? 1 : 0)',
     note: 'Valkey limits the object to 64 B, or 128 B from 9.1. Redis 8.2+ limits key and value to 41 characters together.',
-    source,
   },
   'table.redis.separateValueSize': {
     label: 'separate value string, before rounding',
     unit: 'B/row',
     expression: stringSize('table.redis.valueLength'),
     note: 'A value that does not fit into the object has its own allocation.',
-    source,
   },
   'table.redis.keyObject': {
     label: 'object with embedded key',
     unit: 'B/row',
     expression: allocated('table.redis.objectSize'),
     note: 'Rounded up to an allocator size class. An integer value needs no extra space.',
-    source,
   },
   'table.redis.embeddedBytes': {
     label: 'key and value, with embedded keys',
     unit: 'B/row',
     expression: `table.redis.valueLength > 0 * oneByte ? (table.redis.embedsValue > 0 ? ${allocated('table.redis.objectWithValueSize')} : table.redis.keyObject + ${allocated('table.redis.separateValueSize')}) : table.redis.keyObject`,
     note: 'All allocations of one key in Redis 8.2+ and Valkey 8.1+, excluding the hash tables.',
-    source,
   },
   'table.redis.loadFactor': {
     label: 'keys per hash table bucket',
@@ -62,7 +56,6 @@ export const embeddedBytes = {
     expression:
       'table.sizedRows / oneRow / powerOfTwoAbove(table.sizedRows / oneRow / (redis.usesBuckets > 0 ? 7 : 1))',
     note: 'A table doubles at one key per bucket, or at seven in Valkey 8.1+.',
-    source,
   },
   'table.redis.chainedTableBytes': {
     label: 'hash table bytes per key in Redis 8.2+',
@@ -70,13 +63,11 @@ export const embeddedBytes = {
     expression:
       'redisSlotBytes / table.redis.loadFactor + 2 * redisSlotBytes * (1 - (1 - 1 / exp(table.redis.loadFactor)) / table.redis.loadFactor)',
     note: 'One pointer per bucket, plus a two-pointer entry for each key that collides with an earlier one.',
-    source,
   },
   'table.redis.bucketTableBytes': {
     label: 'hash table bytes per key in Valkey 8.1+',
     unit: 'B/row',
     expression: `64 * oneByte * (1 + ${poissonTail('table.redis.loadFactor', 7)}) / table.redis.loadFactor`,
     note: 'A 64-byte bucket holds seven keys. The series is the Poisson probability that it needs an overflow bucket.',
-    source,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,4 +1,4 @@
-import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
+import { cite, type Declarations, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 type IndexPart = 'UniqueIndex' | 'SecondaryIndex';
@@ -18,130 +18,114 @@ export function rowBytes(
   itemSize = 'table.freshHeapBytesPerRow',
 ): Readonly<Record<string, FigureDeclaration>> {
   const modelled = ['table.steadyBytesPerRow', ...cleanupIndexes].join(' + ');
-  return {
+  return cite(sections.rowSize, {
     'table.freshBytesPerRow': {
       label: 'bytes per row, fresh',
       unit: 'B/row',
       expression: total(['table.freshHeapBytesPerRow', ...indexes.map(freshPart)]),
       note: 'One row and its index entries, before any deletes.',
-      source: sections.rowSize,
     },
     'table.steadyBytesPerRow': {
       label: 'bytes per row, steady state',
       unit: 'B/row',
       expression: total(['table.heapBytesPerRow', ...indexes.map(steadyPart)]),
       note: 'One row and its declared indexes, including bloat from deletes.',
-      source: sections.rowSize,
     },
     'table.bytesPerRow': {
       label: 'bytes per row',
       unit: 'B/row',
       expression: modelled,
       note: 'One row and all its index entries in the steady state, from the model of the store.',
-      source: sections.rowSize,
     },
     'table.undeclaredBytesPerRow': {
       label: 'bytes per row beyond the declared columns',
       unit: 'B/row',
       expression: `either(positive(table.bytesPerRow - (${modelled})) * table.freshHeapBytesPerRow / table.heapBytesPerRow, 0 * oneByte)`,
       note: 'What a stated or measured row size adds to the model, without bloat. It is written like one more column.',
-      source: sections.rowSize,
     },
     'table.itemSize': {
       label: 'item size',
       unit: 'B/row',
       expression: `${itemSize} + table.undeclaredBytesPerRow`,
       note: 'The size of one row without indexes or bloat.',
-      source: sections.rowSize,
     },
     'table.growthPerSecond': {
       label: 'growth while the window fills',
       unit: 'B/s',
       expression: 'table.insertsPerSecond * (table.freshBytesPerRow + table.undeclaredBytesPerRow)',
       note: 'No rows are removed until the first one expires.',
-      source: sections.rowSize,
     },
     ...(indexes.length > 0 && indexBytes(total([...indexes.map(steadyPart), ...cleanupIndexes]))),
     ...againstMeasured,
-  };
+  });
 }
 
 const indexBytes = (expression: string) =>
-  ({
+  cite(sections.rowSize, {
     'table.indexBytesPerRow': {
       label: 'index bytes per row',
       unit: 'B/row',
       expression,
       note: 'All indexes in the steady state, including the cleanup index.',
-      source: sections.rowSize,
     },
     'table.indexBytes': {
       label: 'index size',
       unit: 'B',
       expression: 'table.rows * table.indexBytesPerRow',
       note: 'All indexes in the steady state, including the cleanup index.',
-      source: sections.rowSize,
     },
     'table.measured.indexRatio': {
       label: 'measured ÷ estimated index bytes per row',
       unit: '1',
       expression: 'table.measured.indexBytesPerRow / table.indexBytesPerRow',
       note: 'A ratio well above 1 suggests an undeclared or bloated index.',
-      source: sections.rowSize,
     },
-  }) as const satisfies Record<string, FigureDeclaration>;
+  });
 
-const againstMeasured = {
+const againstMeasured = cite(sections.rowSize, {
   'table.steadyFactor': {
     label: 'steady state ÷ fresh',
     unit: '1',
     expression: 'table.steadyBytesPerRow / table.freshBytesPerRow',
     note: 'The growth caused by dead rows, expired rows and partly empty pages.',
-    source: sections.rowSize,
   },
   'table.heapBytes': {
     label: 'table size without indexes',
     unit: 'B',
     expression: 'table.rows * table.heapBytesPerRow',
     note: 'The size of the rows alone.',
-    source: sections.rowSize,
   },
   'table.measured.window': {
     label: 'window implied by the row count',
     unit: 's',
     expression: 'table.measured.rows / table.insertsPerSecond',
     note: 'The window that gives the measured rows at this throughput.',
-    source: sections.rowSize,
   },
   'table.measured.heapBytesPerRow': {
     label: 'measured bytes per row without indexes',
     unit: 'B/row',
     expression: '(table.measured.bytes - table.measured.indexBytes) / table.measured.rows',
     note: 'The size of a row in the running store, excluding index entries.',
-    source: sections.rowSize,
   },
   'table.measured.heapRatio': {
     label: 'measured ÷ estimated bytes per row without indexes',
     unit: '1',
     expression: 'table.measured.heapBytesPerRow / table.heapBytesPerRow',
     note: 'A ratio well above 1 suggests a stored payload or bloat.',
-    source: sections.rowSize,
   },
   'table.measured.excessBytesPerRow': {
     label: 'unexplained bytes per row',
     unit: 'B/row',
     expression: 'positive(table.measured.heapBytesPerRow - table.heapBytesPerRow)',
     note: 'The payload size that would explain the measurement.',
-    source: sections.rowSize,
   },
   'table.measured.spaceFactor': {
     label: 'measured size ÷ size limit',
     unit: '1',
     expression: 'table.measured.bytes / table.sizeLimit',
     note: 'Above 1 the store exceeds its limit, for example while a compaction holds old and new files.',
-    source: sections.rowSize,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** Zero if the profile declares a timestamp index, or if rows are not deleted. */
 export const cleanupIndex = (bytesPerRow: string): Record<string, FigureDeclaration> => ({

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Column } from '../inputs/input.ts';
 import { contentLength, listValueColumns, sumOf, sumOverIndexes } from '../schema/layout.ts';
@@ -47,50 +47,44 @@ const derived = {
 
 const page = 'sqlitePageBytes / sqlitePageUsable';
 
-const bytes = {
+const bytes = cite(sections.otherStores, {
   'table.sqlite.pageFill': {
     label: 'page fill',
     unit: 'share',
     expression: 'table.hasRandomKeys > 0 ? sqliteFillRandom : sqliteFillAscending',
     note: 'SQLite balances entries across neighbouring pages, so even random keys fill them well.',
-    source: sections.otherStores,
   },
   'table.freshHeapBytesPerRow': {
     label: 'bytes per row, WITHOUT ROWID, fresh',
     unit: 'B/row',
     expression: `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData) / table.sqlite.pageFill * (${page})`,
     note: 'The row is stored in the primary key index.',
-    source: sections.otherStores,
   },
   'table.sqlite.rowidBytesPerRow': {
     label: 'bytes per row in a rowid table, fresh',
     unit: 'B/row',
     expression: `(sqliteCellBytes + sqliteRowidBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData + (sqliteCellBytes + table.sqlite.keyData + sqliteRowidBytes) / table.sqlite.pageFill) * (${page})`,
     note: 'An ordinary rowid table stores the key twice.',
-    source: sections.otherStores,
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row, fresh',
     unit: 'B/row',
     expression: `(table.sqlite.indexes * (sqliteCellBytes + table.sqlite.keyData) + table.sqlite.indexData) / sqliteFillAscending * (${page})`,
     note: 'Each entry repeats the primary key.',
-    source: sections.otherStores,
   },
   'table.heapBytesPerRow': {
     label: 'bytes per row, WITHOUT ROWID',
     unit: 'B/row',
     expression: 'table.freshHeapBytesPerRow * (table.deletesRows > 0 ? 1 + table.dueShare : 1)',
     note: 'Includes expired rows that await cleanup.',
-    source: sections.otherStores,
   },
   'table.secondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row',
     unit: 'B/row',
     expression: 'table.freshSecondaryIndexBytesPerRow * (table.deletesRows > 0 ? 1 + table.dueShare : 1)',
     note: 'Includes expired rows that await cleanup.',
-    source: sections.otherStores,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 const model: SizeModel = {
   figures: {

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { deletedShare, readLayout } from './key-order.ts';
 import { cleanupIndex, rowBytes } from './row-bytes.ts';
 import { layOutSqlserver } from './sqlserver-layout.ts';
@@ -58,13 +58,12 @@ const sizeClustered = (fill: string): string =>
 const sizeSecondary = (churn: string): string =>
   `(table.sqlserver.orderedIndexData + table.sqlserver.randomIndexData / fillRandom${churn}) * ${page}`;
 
-const bytes = {
+const bytes = cite(source, {
   'table.sqlserver.rowsPerPage': {
     label: 'rows in a full page',
     unit: 'row/page',
     expression: 'floor(sqlserverPageUsable / table.sqlserver.rowData / rowPerPage) * rowPerPage',
     note: 'Rows do not span pages.',
-    source,
   },
   'table.sqlserver.pageFill': {
     label: 'page fill of the clustered index',
@@ -72,44 +71,38 @@ const bytes = {
     expression:
       'table.sqlserver.hasRandomKeys > 0 ? fillRandom : table.key.streams > 1 ? fillRandom : table.key.jitter > 10 * oneRow ? fillRandom : 1',
     note: 'Appended rows fill their pages. Any other order splits them.',
-    source,
   },
   'table.sqlserver.steadyFill': {
     label: 'page fill of the clustered index with deletes',
     unit: 'share',
     expression: `table.sqlserver.pageFill / (table.sqlserver.hasRandomKeys > 0 ? ${churned} : 1)`,
     note: 'Deletes of random keys leave pages emptier, because pages do not merge.',
-    source,
   },
   'table.freshHeapBytesPerRow': {
     label: 'bytes per row in the clustered index, fresh',
     unit: 'B/row',
     expression: sizeClustered('table.sqlserver.pageFill'),
     note: 'The leaf pages and the level above them.',
-    source,
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'nonclustered index bytes per row, fresh',
     unit: 'B/row',
     expression: sizeSecondary(''),
     note: 'The leaf pages.',
-    source,
   },
   'table.heapBytesPerRow': {
     label: 'bytes per row in the clustered index',
     unit: 'B/row',
     expression: `${sizeClustered('table.sqlserver.steadyFill')} * ${withExpired}`,
     note: 'Includes expired rows and the free space that deletes leave.',
-    source,
   },
   'table.secondaryIndexBytesPerRow': {
     label: 'nonclustered index bytes per row',
     unit: 'B/row',
     expression: `${sizeSecondary(` * ${churned}`)} * ${withExpired}`,
     note: 'Includes expired rows and the free space that deletes leave.',
-    source,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** SQL Server at its default fill factor, without compression or row versioning. */
 export const sqlserver: Store = {

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, chosen, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
 import { defineColumn, type Layout } from '../schema/layout.ts';
@@ -84,28 +84,25 @@ export const claimInputs = {
 } as const satisfies Record<string, DerivedInput>;
 
 /** How long a claim lasts, and the effects that it cannot keep from being repeated. */
-export const claimFigures = {
+export const claimFigures = cite(sections.claims, {
   'claim.expiry': {
     label: 'claim expiry',
     unit: 's',
     expression:
       'claim.applies * either(inbox.claim.expiry, longest(either((2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held), run.timeLimit), shortest(longest(oneMinute, 2 * lease.ofTheDead), lease.waits - either(lease.ofTheDead, lease.waits) / 2)))',
     note: 'inbox.claim.expiry, or else a minute and at least twice the visibility timeout, but ending half a timeout before the last delivery. It is never below twice the longest processing time, or else the time limit of the handler.',
-    source: sections.claims,
   },
   'claim.atOnce': {
     label: 'concurrent attempts after claim expiry',
     unit: '1',
     expression: 'given(inbox.claim.held) * shortest(ceil(inbox.claim.held / claim.expiry), source.deliveries)',
     note: 'Each time a claim expires during processing, another delivery can claim the message.',
-    source: sections.claims,
   },
   'claim.lastRetry': {
     label: 'time from first to last delivery',
     unit: 's',
     expression: 'claim.applies * lease.waits',
     note: 'The claim of a crashed worker must expire by then. Otherwise every retry is rejected and the message is dropped.',
-    source: sections.claims,
   },
   'claim.interruptedPerDay': {
     label: 'effects interrupted under a claim',
@@ -113,14 +110,12 @@ export const claimFigures = {
     expression:
       'claim.applies * either(1 - sender.deliversOnce, 1) * atMost(crash.inProgress * either(consumer.crashRate, consumer.rebalanceRate), traffic.perDay)',
     note: 'An upper bound. A worker that stops between the effect and the completion leaves a claim that another worker takes over, if the message is delivered again.',
-    source: sections.claims,
   },
   'claim.takenOverPerDay': {
     label: 'claims taken over from a running worker',
     unit: 'msg/day',
     expression: 'given(claim.atOnce) * (claim.atOnce > 1 ? duplicates.leaseExpiry : noneLost)',
     note: 'An upper bound: the redeliveries of messages that outlast their claim.',
-    source: sections.claims,
   },
   'claim.retriedPerDay': {
     label: 'effects retried under a claim',
@@ -128,7 +123,6 @@ export const claimFigures = {
     expression:
       'claim.applies * total(run.isInterrupted * duplicates.lateRun * oneMessage / run.started, duplicates.handlerError * retry.ownEffect / error.repeated)',
     note: 'An upper bound. The message at which a handler is stopped or fails has no completed claim, so each retry repeats its effect.',
-    source: sections.claims,
   },
   'claim.repeatedPerDay': {
     label: 'effects repeated despite claims',
@@ -136,6 +130,5 @@ export const claimFigures = {
     expression:
       'atMost(total(claim.takenOverPerDay, claim.retriedPerDay) > noneLost ? total(claim.interruptedPerDay, claim.takenOverPerDay, claim.retriedPerDay) : claim.interruptedPerDay, duplicates.ceiling)',
     note: 'An upper bound: interrupted and retried effects, and redeliveries that find the claim of a running worker expired.',
-    source: sections.claims,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,31 +1,28 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** Every generation is queried, and each can give a false positive. */
 const inEach = (errorRate: string): string => `capped(either(memory.generations, 1) * ${errorRate}) * traffic.perDay`;
 
 /** Probabilistic filters are small, but drop some new messages. */
-export const filters = {
+export const filters = cite(sections.filters, {
   'bloom.bitsPerItem': {
     label: 'Bloom filter bits per key',
     unit: '1',
     expression: '-log(inbox.bloom.errorRate) / (ln2 * ln2)',
     note: 'Independent of the key length.',
-    source: sections.filters,
   },
   'bloom.hashFunctions': {
     label: 'Bloom filter hash functions',
     unit: '1',
     expression: 'either(inbox.bloom.hashes, ceil(-log2(inbox.bloom.errorRate)))',
     note: 'The number of bits that each insert sets and each lookup reads.',
-    source: sections.filters,
   },
   'bloom.items': {
     label: 'keys per Bloom filter',
     unit: 'row',
     expression: 'either(inbox.rowsToday, memory.rows / either(memory.generations, 1)) * given(inbox.bloom.bytes)',
     note: 'The current key count, or the keys of one window or generation.',
-    source: sections.filters,
   },
   'bloom.errorRate': {
     label: 'Bloom filter false positive rate',
@@ -33,42 +30,36 @@ export const filters = {
     expression:
       'either(exp(bloom.hashFunctions * log(1 - exp(-bloom.hashFunctions * bloom.items * bitBytes / inbox.bloom.bytes))), inbox.bloom.errorRate)',
     note: 'The fraction of new messages mistaken for duplicates. It rises with the number of keys.',
-    source: sections.filters,
   },
   'bloom.bytes': {
     label: 'Bloom filter size',
     unit: 'B',
     expression: 'either(either(memory.generations, 1) * inbox.bloom.bytes, memory.rows * bloom.bitsPerItem * bitBytes)',
     note: 'Covers all retained keys. Keys cannot be removed, so expiry needs one filter per period.',
-    source: sections.filters,
   },
   'bloom.lostPerDay': {
     label: 'messages lost to Bloom filter false positives',
     unit: 'msg/day',
     expression: inEach('bloom.errorRate'),
     note: 'New messages that a full filter reports as seen. They are never processed.',
-    source: sections.filters,
   },
   'cuckoo.errorRate': {
     label: 'cuckoo filter false positive rate',
     unit: 'share',
     expression: 'capped(8 * exp(-ln2 * inbox.cuckoo.fingerprint))',
     note: 'An upper bound for two buckets of four fingerprints.',
-    source: sections.filters,
   },
   'cuckoo.bytes': {
     label: 'cuckoo filter size',
     unit: 'B',
     expression: 'memory.rows * inbox.cuckoo.fingerprint * bitBytes / cuckooFill',
     note: 'Covers all retained keys at a load factor of 95%.',
-    source: sections.filters,
   },
   'cuckoo.lostPerDay': {
     label: 'messages lost to cuckoo filter false positives',
     unit: 'msg/day',
     expression: inEach('cuckoo.errorRate'),
     note: 'New messages that the filter reports as seen. They are never processed.',
-    source: sections.filters,
   },
   'observed.falsePositiveRatio': {
     label: 'observed ÷ expected false positives',
@@ -76,6 +67,5 @@ export const filters = {
     expression:
       'observed.falsePositives / observed.unique / capped(either(memory.generations, 1) * either(bloom.errorRate, cuckoo.errorRate))',
     note: 'A ratio well above 1 suggests an overfilled filter or correlated hash functions.',
-    source: sections.filters,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,42 +1,37 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** One row per message and handler, in any layout. */
-export const inboxFigures = {
+export const inboxFigures = cite(sections.inbox, {
   'inbox.rows': {
     label: 'inbox rows',
     unit: 'row',
     expression: 'workload.throughput * window.requested * workload.handlers * rowPerMessage',
     note: 'One row per message and handler, retained for the dedup window.',
-    source: sections.inbox,
   },
   'inbox.dayRows': {
     label: 'inbox rows per day of retention',
     unit: 'row',
     expression: 'workload.throughput * oneDay * workload.handlers * rowPerMessage',
     note: 'The rows for a window of 24 h, and the daily growth until the window is full.',
-    source: sections.inbox,
   },
   'inbox.dayBytes': {
     label: 'inbox size per day of retention',
     unit: 'B',
     expression: 'inbox.dayRows * inbox.bytesPerRow',
     note: 'The size for a window of 24 h, and the daily growth until the window is full.',
-    source: sections.inbox,
   },
   'inbox.insertsPerSecond': {
     label: 'inbox inserts',
     unit: 'row/s',
     expression: 'workload.throughput * workload.handlers * rowPerMessage',
     note: 'One insert per message and handler.',
-    source: sections.inbox,
   },
   'inbox.peakInsertsPerSecond': {
     label: 'peak inbox inserts',
     unit: 'row/s',
     expression: 'inbox.insertsPerSecond * workload.peakFactor',
     note: 'Inserts at the peak rate.',
-    source: sections.inbox,
   },
   'inbox.straddlingDuplicates': {
     label: 'duplicates that cross a partition boundary',
@@ -44,28 +39,24 @@ export const inboxFigures = {
     expression:
       'total(capped(horizon.producerRetry / inbox.arrivalPartition) * duplicates.producerRetry, capped(horizon.upstream / inbox.arrivalPartition) * duplicates.upstreamResend, capped(horizon.outbox / inbox.arrivalPartition) * duplicates.outboxRelay, capped(either(horizon.redelivery, consumer.commitInterval) / inbox.arrivalPartition) * duplicates.hop2)',
     note: 'With partitions by arrival time, a duplicate in the next partition is accepted. This upper bound uses the maximum delay of each cause.',
-    source: sections.inbox,
   },
   'inbox.bytesToday': {
     label: 'current inbox size',
     unit: 'B',
     expression: 'inbox.rowsToday * inbox.bytesPerRow',
     note: 'The size of the rows in the table now.',
-    source: sections.inbox,
   },
   'inbox.impliedThroughput': {
     label: 'throughput implied by the row count',
     unit: 'msg/s',
     expression: 'either(inbox.measured.rows, inbox.rowsToday) / (window.requested * workload.handlers * rowPerMessage)',
     note: 'The rate that gives the counted rows with this window.',
-    source: sections.inbox,
   },
   'inbox.surplusRows': {
     label: 'counted rows beyond the window',
     unit: 'row',
     expression: 'positive(either(inbox.measured.rows, inbox.rowsToday) - inbox.rows)',
     note: 'A backlog to delete.',
-    source: sections.inbox,
   },
   'measured.bytesPerRow': {
     label: 'measured bytes per row',
@@ -81,4 +72,4 @@ export const inboxFigures = {
     note: 'The index size per row in the running store.',
     source: sections.rowSize,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { brokerRetention, logRetention, replayedBeyond, warehouseRetention } from '../delivery/broker-retention.ts';
 import { filters } from './filters.ts';
@@ -27,7 +27,7 @@ const missed = {
 const reached = 'memory.replayWithin';
 
 /** What comes after the window of the inbox, and what becomes of it. */
-const escapes = {
+const escapes = cite(sections.missed, {
   'escape.producerRetry': retries('producerRetry', 'producerRetry', 'producer retries'),
   'escape.upstream': retries('upstream', 'upstreamResend', 'upstream resends'),
   'escape.outbox': {
@@ -35,28 +35,24 @@ const escapes = {
     unit: 'msg/day',
     expression: `${applied} * duplicates.outboxRelay * given(horizon.outbox) * (horizon.outbox > window.effective ? 1 : 0)`,
     note: 'All republished events are delayed by the restart time.',
-    source: sections.missed,
   },
   'escape.redelivery': {
     label: 'missed redeliveries',
     unit: 'msg/day',
     expression: `${applied} * given(horizon.redelivery) * total((crash.redeliveredAfter > window.effective ? 1 : 0) * duplicates.consumerCrash, (horizon.redelivery > window.effective ? 1 - window.effective / horizon.redelivery : 0) * total(duplicates.rebalance, duplicates.leaseExpiry, duplicates.lateRun, duplicates.handlerError))`,
     note: 'Redeliveries that arrive after the window. After a crash the delay is one timeout; other delays are assumed to be uniform up to the maximum.',
-    source: sections.missed,
   },
   'outage.unsettled': {
     label: 'unacknowledged when an outage begins, worst',
     unit: 'msg',
     expression: 'given(horizons.outage) * either(rebalance.replayWorst, consumer.unacked)',
     note: 'Only these messages are repeated. The rest of the backlog is delivered for the first time.',
-    source: sections.missed,
   },
   'escape.outage': {
     label: 'applied twice after an outage',
     unit: 'msg',
     expression: `${applied} * (horizon.outage > window.effective ? 1 : 0) * outage.unsettled`,
     note: 'Processed but unacknowledged messages that are redelivered after the window.',
-    source: sections.missed,
   },
   'escape.delayedResend': {
     label: 'resends applied twice after an outage, at most',
@@ -64,58 +60,50 @@ const escapes = {
     expression:
       'duplicates.hop1 / secondsPerDay * capped(positive(horizon.delayedResend - window.effective) / broker.required) * broker.required',
     note: 'The resends of messages whose keys were written before the outage and expire before it is drained.',
-    source: sections.missed,
   },
   'escape.replay': {
     label: 'applied twice after a manual replay',
     unit: 'msg',
     expression: `${applied} * ${replayedBeyond('window.effective')}`,
     note: 'Messages whose keys expire before the replay reaches them. Without a drain rate this is a lower bound.',
-    source: sections.missed,
   },
   'memory.replayWithin': {
     label: 'part of a replay within the key TTL',
     unit: 's',
     expression: 'shortest(horizon.replay, window.configured * memory.expiresKeys)',
     note: 'Keys up to this age may still be present. Older keys have expired.',
-    source: sections.missed,
   },
   'escape.replayMean': {
     label: 'applied twice after a manual replay, mean',
     unit: 'msg',
     expression: `${applied} * workload.throughput * ((memory.leastKept <= 0 ? ${missed.evicted(reached)} : ${missed.cleared(reached)}) + horizon.replay - ${reached})`,
     note: 'For a store that clears or evicts keys, weighted by the probability that each key is gone.',
-    source: sections.missed,
   },
   'escape.deadLetter': {
     label: 'applied twice after a dead-letter redrive, at most',
     unit: 'msg',
     expression: `${applied} * (lease.copies >= source.deliveries ? 1 : 0) * consumer.slowShare * workload.throughput * positive(horizon.deadLetter - window.effective)`,
     note: 'Counts only messages that were dead-lettered because of timeouts. Messages that failed had no effect.',
-    source: sections.missed,
   },
   'refused.replayLeast': {
     label: 'rejected after a replay, at least',
     unit: 'msg',
     expression: 'workload.throughput * positive(horizon.replay - window.effective - inbox.refusingPartition)',
     note: 'Messages older than the oldest partition are rejected instead of being applied twice.',
-    source: sections.missed,
   },
   'refused.replayMost': {
     label: 'rejected after a replay, at most',
     unit: 'msg',
     expression: 'given(inbox.refusingPartition) * workload.throughput * positive(horizon.replay - window.effective)',
     note: 'The count just after a partition was dropped.',
-    source: sections.missed,
   },
   'window.escaping': {
     label: 'applied twice by one replay or outage, at most',
     unit: 'msg',
     expression: 'longest(escape.replay, escape.outage, escape.delayedResend, escape.deadLetter)',
     note: 'The largest single burst of missed duplicates.',
-    source: sections.missed,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 export const retentionFigures = {
   ...retentionLimits,

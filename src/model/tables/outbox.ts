@@ -1,5 +1,5 @@
 import { leasesRows, markedBy, markFrom } from '../delivery/relay.ts';
-import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
+import { cite, type Declarations } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, quantity } from '../inputs/profile.ts';
 import { findPayload } from '../schema/declared-table.ts';
@@ -14,34 +14,30 @@ const waits = 'longest(outbox.oldestUnpublished, outbox.restartTime, outbox.outa
 const openFor = 'either(outbox.longestTransaction, effect.longestTransaction)';
 
 /** The rows of the outbox. */
-export const outboxFigures = {
+export const outboxFigures = cite(sections.outbox, {
   'outbox.insertsPerSecond': {
     label: 'outbox inserts',
     unit: 'row/s',
     expression: 'outbox.present * workload.throughput * rowPerMessage',
     note: 'One row per event, written in the business transaction.',
-    source: sections.outbox,
   },
   'outbox.backlog': {
     label: 'unpublished events',
     unit: 'msg',
     expression: 'workload.throughput * outbox.oldestUnpublished',
     note: 'The events that the relay has yet to publish.',
-    source: sections.outbox,
   },
   'outbox.restartBacklog': {
     label: 'unpublished events after a relay restart',
     unit: 'msg',
     expression: 'workload.throughput * outbox.restartTime',
     note: 'The events written while the relay is down.',
-    source: sections.outbox,
   },
   'outbox.rows': {
     label: 'outbox rows',
     unit: 'row',
     expression: `workload.throughput * total(outbox.keptFor, either(${waits}, (outbox.deletesAtOnce > 0 ? 1 : 0 / 0) * usualPollInterval)) * rowPerMessage`,
     note: 'Retained published rows plus unpublished rows. A row that is deleted on publishing waits for at least one poll.',
-    source: sections.outbox,
   },
   'outbox.pollsPerSecond': {
     label: 'relay polls per second',
@@ -56,16 +52,14 @@ export const outboxFigures = {
     unit: 'B/row',
     expression: 'outbox.present * total(outbox.rowSize, outbox.payload)',
     note: 'One row, including its index entries and payload.',
-    source: sections.outbox,
   },
   'outbox.cleanup.rowsAfterRestart': {
     label: 'outbox: rows due after a relay restart',
     unit: 'row',
     expression: 'outbox.insertsPerSecond * total(outbox.retention.interval, outbox.restartTime)',
     note: 'The backlog is published at once, so it also expires in a single cleanup run.',
-    source: sections.outbox,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** For a store with a B-tree. */
 export const outboxCache: Declarations = {
@@ -155,7 +149,7 @@ export const outboxTable: TableSpec = {
     rows: 'outbox.rows',
     rowSize: 'outbox.statedBytesPerRow',
   },
-  figures: {
+  figures: cite(sections.outbox, {
     ...backlogFigures,
     ...declareLoadMetric(
       'commitsPerSecond',
@@ -167,28 +161,24 @@ export const outboxTable: TableSpec = {
       unit: 'row',
       expression: `(table.updatesPerSecond + table.deletesPerSecond) * ${openFor}`,
       note: 'Files do not shrink afterwards.',
-      source: sections.outbox,
     },
     'table.deadRows': {
       label: 'dead <table> rows',
       unit: 'row',
       expression: `(outbox.updatesPerSecond + outbox.deletesPerSecond) * ${openFor}`,
       note: 'Updated and deleted row versions that cannot be reclaimed while the longest transaction is open.',
-      source: sections.outbox,
     },
     'table.deadEntries': {
       label: 'dead entries per <table> index',
       unit: 'row',
       expression: `((1 - outbox.heapOnlyUpdates) * outbox.updatesPerSecond + outbox.deletesPerSecond) * ${openFor}`,
       note: 'Deletes and non-HOT updates leave a dead entry in every PostgreSQL index. InnoDB leaves them only in the affected secondary indexes.',
-      source: sections.outbox,
     },
     'table.slot.walPerSecond': {
       label: 'WAL rate behind the replication slot',
       unit: 'B/s',
       expression: 'outbox.slotted * outbox.databaseWal',
       note: 'A slot retains the WAL of the whole database, not only of the outbox.',
-      source: sections.outbox,
     },
-  },
+  }),
 };

@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
 
@@ -41,34 +41,30 @@ export const sharedKeys = {
 const ownAge = 'window.configured * memory.expiresKeys';
 
 /** The limits on the retention of a dedup store, each as a window. The shortest one applies. */
-export const retentionLimits = {
+export const retentionLimits = cite(sections.limits, {
   'window.byCount': {
     label: 'window allowed by the count limit',
     unit: 's',
     expression: 'either(memory.keptByClear, 1) * inbox.countLimit / traffic.peakPerSecond',
     note: 'The guaranteed retention at the peak rate. It is zero if the whole set is cleared at the limit.',
-    source: sections.limits,
   },
   'memory.period': {
     label: 'length of a generation',
     unit: 's',
     expression: 'either(inbox.generationPeriod, window.configured / memory.generations) * given(memory.generations)',
     note: 'After this time a new filter or set is started and the oldest is dropped.',
-    source: sections.limits,
   },
   'window.byGenerations': {
     label: 'window allowed by rotation',
     unit: 's',
     expression: '(memory.generations - 1) * memory.period',
     note: 'The last key added to a generation is retained for one period less than the full cycle.',
-    source: sections.limits,
   },
   'window.bySize': {
     label: 'window allowed by the size limit',
     unit: 's',
     expression: 'inbox.sizeLimit / (inbox.peakInsertsPerSecond * inbox.bytesPerRow)',
     note: 'The guaranteed retention at the peak rate.',
-    source: sections.limits,
   },
   'memory.fits': {
     label: 'time to reach the memory limit',
@@ -76,7 +72,6 @@ export const retentionLimits = {
     expression:
       'either(given(memory.leastKept), memory.refuses) * inbox.availableMemory / (inbox.insertsPerSecond * inbox.bytesPerRow)',
     note: 'How long the mean traffic takes to fill the available memory.',
-    source: sections.limits,
   },
   'memory.evictsAfter': {
     label: 'mean age of evicted keys',
@@ -85,35 +80,30 @@ export const retentionLimits = {
     expression:
       'given(memory.leastKept) * memory.fits * (memory.fits < window.requested * workload.peakFactor ? 1 : 0 / 0)',
     note: 'Absent if the whole window fits in memory at the peak rate.',
-    source: sections.limits,
   },
   'window.byEviction': {
     label: 'window allowed by eviction',
     unit: 's',
     expression: 'memory.leastKept * memory.evictsAfter / workload.peakFactor',
     note: 'Sampling policies also evict some newer keys. Random policies can evict any key.',
-    source: sections.limits,
   },
   'memory.refusedShare': {
     label: 'writes rejected at the memory limit',
     unit: 'share',
     expression: 'memory.refuses * positive(1 - memory.fits / window.requested)',
     note: 'Without eviction, a new key fits only after an old one expires.',
-    source: sections.limits,
   },
   'window.effective': {
     label: 'effective window',
     unit: 's',
     expression: `shortest(${ownAge}, inbox.rowRetention, window.byCount, window.byGenerations, window.bySize, window.byEviction, producer.keyLifetime)`,
     note: 'How long a key is guaranteed to be retained at the peak rate. It is the shortest of all store limits and the key lifetime of the sender.',
-    source: sections.limits,
   },
   'window.mean': {
     label: 'mean window',
     unit: 's',
     expression: `shortest(${ownAge}, inbox.rowRetention, (1 + either(memory.keptByClear, 1)) / 2 * inbox.countLimit / workload.throughput, (memory.generations - 0.5) * memory.period, inbox.sizeLimit / (inbox.insertsPerSecond * inbox.bytesPerRow), memory.evictsAfter, producer.keyLifetime)`,
     note: 'How long a key is retained on average, at the mean rate.',
-    source: sections.limits,
   },
   'memory.rows': {
     label: 'maximum keys retained',
@@ -121,14 +111,12 @@ export const retentionLimits = {
     expression:
       'shortest(inbox.insertsPerSecond * shortest(total(window.configured, inbox.lateness) * memory.expiresKeys, inbox.rowRetention, memory.generations * memory.period, memory.fits), inbox.countLimit * rowPerMessage, inbox.sizeLimit / inbox.bytesPerRow)',
     note: 'The key count at the mean rate, with allowed lateness and all generations full.',
-    source: sections.limits,
   },
   'memory.bytes': {
     label: 'maximum dedup store size',
     unit: 'B',
     expression: 'either(bloom.bytes, cuckoo.bytes, memory.rows * inbox.bytesPerRow)',
     note: 'The size of the retained keys, or of the filter, per replica.',
-    source: sections.limits,
   },
   'memory.surest': {
     label: 'minimum key lifetime',
@@ -136,7 +124,6 @@ export const retentionLimits = {
     expression:
       'either(window.byGenerations, memory.keptByClear * inbox.countLimit / workload.throughput, memory.leastKept * memory.evictsAfter)',
     note: 'The earliest age at which clearing, rotation or eviction removes a key, at the mean rate.',
-    source: sections.limits,
   },
   'memory.longest': {
     label: 'maximum key lifetime',
@@ -144,13 +131,11 @@ export const retentionLimits = {
     expression:
       'either(memory.generations * memory.period, given(memory.keptByClear) * inbox.countLimit / workload.throughput, (2 - memory.leastKept) * memory.evictsAfter)',
     note: 'The age by which clearing, rotation or eviction has removed a key.',
-    source: sections.limits,
   },
   'memory.missedShare': {
     label: 'miss rate at the longest delay',
     unit: 'share',
     expression: `window.required > ${ownAge} ? 1 : memory.leastKept <= 0 ? 1 - exp(-window.required / memory.evictsAfter) : capped(positive(window.required - memory.surest) / (memory.longest - memory.surest))`,
     note: 'The probability that the key is gone when a duplicate arrives after the required window.',
-    source: sections.limits,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});

@@ -1,6 +1,6 @@
 import { isRelayOutageUnknown } from '../delivery/relay.ts';
 import { assumesResendDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Lookup } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -15,14 +15,13 @@ import type { TableSpec } from './table.ts';
 const withMargin = (delay: string): string => `${delay} + longest(windowMargin * ${delay}, oneMinute)`;
 
 /** The table next to stored offsets that detects messages published twice. */
-export const shortWindowFigures = {
+export const shortWindowFigures = cite(sections.shortWindow, {
   'narrowCheck.relayDelay': {
     label: 'short-window dedup table: delay by a relay outage',
     unit: 's',
     expression:
       'given(source.partitions) * outbox.present * longest(horizon.outbox, total(either(outbox.outage, longest(horizons.outage, oneHour)), outbox.flushInterval))',
     note: 'A relay republishes when it returns. Without outbox.outage, it is assumed to be down for as long as a consumer, and at least one hour.',
-    source: sections.shortWindow,
   },
   'narrowCheck.transitDelay': {
     label: 'short-window dedup table: delay of any message',
@@ -30,35 +29,30 @@ export const shortWindowFigures = {
     expression:
       'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? either(horizon.producerRetry, assumedRetryDelay) : noTime) + total(noTime, narrowCheck.relayDelay, memory.hasTtl * either(outage.recoveryTime, memory.assumesOutage * oneHour)))',
     note: 'Retries without an idempotent producer, by default 2 min, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage and its drain, by default one hour.',
-    source: sections.shortWindow,
   },
   'narrowCheck.required': {
     label: 'short-window dedup table: longest delay',
     unit: 's',
     expression: 'narrowCheck.upstreamDelay + narrowCheck.transitDelay',
     note: 'The delays add up, because the last upstream resend can itself be delayed.',
-    source: sections.shortWindow,
   },
   'narrowCheck.safeWindow': {
     label: 'short-window dedup table: delay with margin',
     unit: 's',
     expression: withMargin('narrowCheck.required'),
     note: 'The longest delay plus 20%, and at least one minute more.',
-    source: sections.shortWindow,
   },
   'narrowCheck.window': {
     label: 'short-window dedup table: retention',
     unit: 's',
     expression: 'either(given(source.partitions) * inbox.shortWindow.length, narrowCheck.safeWindow)',
     note: 'The stated window, or the longest delay with its margin.',
-    source: sections.shortWindow,
   },
   'narrowCheck.otherWindow': {
     label: 'short-window dedup table: retention of other keys',
     unit: 's',
     expression: `given(source.partitions) * narrowCheck.checksAll * either(inbox.shortWindow.length, ${withMargin('narrowCheck.transitDelay')})`,
     note: 'For messages that upstream cannot resend, but that a client or relay can publish again.',
-    source: sections.shortWindow,
   },
   'narrowCheck.rows': {
     label: 'short-window dedup table: rows',
@@ -66,21 +60,18 @@ export const shortWindowFigures = {
     expression:
       'inbox.insertsPerSecond * (producer.upstreamShare * narrowCheck.window + (1 - producer.upstreamShare) * either(narrowCheck.otherWindow, noTime))',
     note: 'One key per handler for each message that can still be published again.',
-    source: sections.shortWindow,
   },
   'shortTable.sizedRows': {
     label: 'short-window dedup table: rows assumed for its row size',
     unit: 'row',
     expression: 'narrowCheck.rows > 0 * oneRow ? narrowCheck.rows : inbox.rows',
     note: 'The rows of the inbox stand in if the table is empty.',
-    source: sections.shortWindow,
   },
   'narrowCheck.bytesPerRow': {
     label: 'short-window dedup table: bytes per row',
     unit: 'B/row',
     expression: 'given(source.partitions) * shortTable.bytesPerRow',
     note: 'One row and its index entries.',
-    source: sections.shortWindow,
   },
   'narrowCheck.peakRows': {
     label: 'short-window dedup table: peak rows',
@@ -88,44 +79,38 @@ export const shortWindowFigures = {
     expression:
       'narrowCheck.rows + either(narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
     note: 'Includes keys that wait for TTL removal or for the cleanup, which runs ten times per window.',
-    source: sections.shortWindow,
   },
   'narrowCheck.backlogRows': {
     label: 'short-window dedup table: rows added by an outage',
     unit: 'row',
     expression: 'narrowCheck.insertsPerSecond * either(memory.hasTtl * horizons.outage, outage.recoveryTime)',
     note: 'Cleanup waits for the slowest partition, so keys accumulate until the backlog is drained. With a TTL, the keys of the backlog are inserted late and expire late.',
-    source: sections.shortWindow,
   },
   'narrowCheck.rowsPerMinute': {
     label: 'short-window dedup table: rows per minute of retention',
     unit: 'row',
     expression: 'narrowCheck.insertsPerSecond * oneMinute',
     note: 'The rows needed for each minute of the window.',
-    source: sections.shortWindow,
   },
   'narrowCheck.bytesPerMinute': {
     label: 'short-window dedup table: size per minute of retention',
     unit: 'B',
     expression: 'narrowCheck.rowsPerMinute * narrowCheck.bytesPerRow',
     note: 'The storage needed for each minute of the window.',
-    source: sections.shortWindow,
   },
   'narrowCheck.share': {
     label: 'short-window dedup table: messages checked',
     unit: 'share',
     expression: 'given(source.partitions) * either(narrowCheck.checksAll, producer.upstreamShare)',
     note: 'The messages that upstream can resend, or all messages if a client or relay can publish them again.',
-    source: sections.shortWindow,
   },
   'narrowCheck.insertsPerSecond': {
     label: 'short-window dedup table: inserts',
     unit: 'row/s',
     expression: 'inbox.insertsPerSecond * narrowCheck.share',
     note: 'One insert per checked message and handler.',
-    source: sections.shortWindow,
   },
-} as const satisfies Record<string, FigureDeclaration>;
+});
 
 /** The inputs for which the short window assumes a delay. */
 export function listAssumedDelays({

@@ -1,4 +1,4 @@
-import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
+import { cite, type Declarations, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 const compareWithMeasured = (estimate: string): Declarations => ({
@@ -12,41 +12,36 @@ const compareWithMeasured = (estimate: string): Declarations => ({
 });
 
 /** The formulas of any table in any store. */
-export const tableFigures: Declarations = {
+export const tableFigures = cite(sections.inbox, {
   'table.rows': {
     label: '<table> rows',
     unit: 'row',
     expression: 'table.insertsPerSecond * table.window',
     note: 'The rows within the retention.',
-    source: sections.inbox,
   },
   'table.bytes': {
     label: '<table> size',
     unit: 'B',
     expression: 'table.rows * table.bytesPerRow',
     note: 'The size in the steady state.',
-    source: sections.inbox,
   },
   'table.updatesPerSecond': {
     label: '<table> updates',
     unit: 'row/s',
     expression: 'table.updatesPerRow * table.insertsPerSecond',
     note: 'Updates that complete a claim, store a result, or lease or mark an event.',
-    source: sections.inbox,
   },
   'table.deletesPerSecond': {
     label: '<table> deletes',
     unit: 'row/s',
     expression: 'table.deletesRows * table.insertsPerSecond',
     note: 'One delete per insert, or none with partitions or TTL.',
-    source: sections.inbox,
   },
   'table.writesPerSecond': {
     label: '<table> writes',
     unit: 'row/s',
     expression: 'table.insertsPerSecond + table.updatesPerSecond + table.deletesPerSecond',
     note: 'Inserts, updates and deletes at the mean rate.',
-    source: sections.inbox,
   },
   'table.peakRows': {
     label: 'peak <table> rows',
@@ -54,21 +49,18 @@ export const tableFigures: Declarations = {
     expression:
       'table.rows + table.insertsPerSecond * either(table.droppedPartition, table.ttlLag, table.retention.interval, noTime)',
     note: 'Expired rows remain until their partition is dropped, the TTL removes them or cleanup runs.',
-    source: sections.inbox,
   },
   'table.peakBytes': {
     label: '<table> size before cleanup',
     unit: 'B',
     expression: '(table.rowSizeIncludesExpired > 0 ? table.rows : table.peakRows) * table.bytesPerRow',
     note: 'Expired rows are counted once: in the row size or in the row count.',
-    source: sections.inbox,
   },
   'table.maxBytes': {
     label: 'peak <table> size',
     unit: 'B',
     expression: 'table.peakBytes * table.spaceFactor',
     note: 'The storage that the table needs, including room for a rehash or compaction.',
-    source: sections.inbox,
   },
   'table.shortfallBytes': {
     label: 'storage added by covering every delay',
@@ -76,21 +68,18 @@ export const tableFigures: Declarations = {
     expression:
       'positive(window.required - table.window) * table.insertsPerSecond * table.bytesPerRow * table.spaceFactor',
     note: 'A table whose window is too short has to fit at the required window.',
-    source: sections.inbox,
   },
   'table.timeToFull': {
     label: 'time to a full disk',
     unit: 's',
     expression: 'table.freeDisk / table.growthPerSecond',
     note: 'The disk fills only if this is shorter than the window.',
-    source: sections.inbox,
   },
   'table.deadRows': {
     label: 'dead rows held by the longest transaction',
     unit: 'row',
     expression: 'table.deletesPerSecond * effect.longestTransaction',
     note: 'Deleted rows that cannot be reclaimed while the longest transaction is open.',
-    source: sections.inbox,
   },
   'table.cleanup.rowsPerRun': {
     label: 'rows due per run',
@@ -137,7 +126,7 @@ export const tableFigures: Declarations = {
     source: sections.cleanup,
   },
   ...compareWithMeasured('table.bytesPerRow'),
-};
+});
 
 /** For a table that grows by `table.backlogRows` while its cleanup is held up. */
 export const backlogFigures: Declarations = {
