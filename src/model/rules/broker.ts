@@ -1,7 +1,13 @@
-import { quantity } from '../inputs/profile.ts';
+import { flag, quantity, text } from '../inputs/profile.ts';
 import { softenIfCaught } from './consumer-dedup.ts';
 import { reportCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
+
+/** Scopes that are narrow enough for a resend to land in another one. */
+const narrowScope = /group|partition|session|producer/i;
+
+/** The session of a producer has a rule of its own. */
+const producerSession = /producer session|transactional id/i;
 
 export const brokerRules: readonly Rule[] = [
   {
@@ -51,4 +57,83 @@ export const brokerRules: readonly Rule[] = [
       advice: 'Process more messages per transaction (inbox.messagesPerTransaction), or add partitions.',
     }),
   }),
+  {
+    id: 'broker.window-too-short',
+    level: 'warning',
+    when: "A publish can be retried after the broker's dedup window ends.",
+    why: 'The broker stores the late retry as a new message, and the producer sees no error.',
+    check: (context) => {
+      const retained = context.value('broker.window');
+      const required = context.value('broker.required');
+      return retained !== undefined && required !== undefined && required > retained
+        ? softenIfCaught(context, required, {
+            message:
+              "The broker's dedup window is {broker.window}, but a publish can be retried for {broker.required}. Producer-side duplicates ({duplicates.hop1}) pass the broker if they arrive after that window.",
+            figures: ['broker.window', 'broker.required', 'duplicates.hop1'],
+            inputs: ['producer.brokerWindow', 'horizons.producerRetry'],
+            advice: 'Stop retrying within {broker.window}, lengthen the window, or deduplicate at the consumer.',
+          })
+        : undefined;
+    },
+  },
+  {
+    id: 'broker.count-limit-first',
+    level: 'warning',
+    when: 'The broker reaches its limit of tracked ids before its dedup window ends.',
+    why: 'At high throughput, a fixed number of ids covers very little time.',
+    applies: ({ profile, value }) => {
+      const rate = value('broker.countLimitRate');
+      const throughput = quantity(profile, 'workload.throughput');
+      return rate !== undefined && throughput !== undefined && throughput > rate;
+    },
+    message:
+      'The broker tracks at most {producer.brokerCountLimit}. At {traffic.peakPerSecond}, that shortens its dedup window from {producer.brokerWindow} to {broker.window}.',
+    figures: ['broker.window', 'broker.countLimitRate'],
+    advice:
+      'Raise the limit, or plan for a window of {broker.window}. The limit takes effect above {broker.countLimitRate}.',
+  },
+  {
+    id: 'broker.narrow-scope',
+    level: 'info',
+    when: 'The broker deduplicates within only part of the queue or stream.',
+    why: 'A retry with a different message group, partition key or producer name is stored as a new message.',
+    check: ({ profile, value }) => {
+      const scope = text(profile, 'producer.brokerWindowScope');
+      if (scope === undefined || !narrowScope.test(scope) || producerSession.test(scope)) return undefined;
+      const retained = value('broker.window') === undefined ? '' : ', for {broker.window}';
+      return {
+        message: `The broker deduplicates only within one "{producer.brokerWindowScope}"${retained}. A retry outside that scope is stored as a new message.`,
+        figures: retained === '' ? [] : ['broker.window'],
+        advice: 'Derive the scope from the business key, so that it is the same for every attempt.',
+      };
+    },
+  },
+  {
+    id: 'broker.fixed-window-accepts-again',
+    level: 'warning',
+    when: 'The same id is published periodically, and the dedup window is fixed.',
+    why: 'Duplicates do not extend a fixed window, so the broker accepts the id again when it ends.',
+    applies: ({ profile, value }) => {
+      const accepted = value('repeats.acceptedPerDay');
+      return accepted !== undefined && accepted > 0 && flag(profile, 'producer.windowSliding') === false;
+    },
+    message:
+      'The dedup window of {broker.window} starts at the first publish. For an id published every {producer.repeatPeriod}, the broker accepts {repeats.acceptedPerDay} out of {repeats.perDay}.',
+    figures: ['repeats.acceptedPerDay', 'repeats.perDay', 'broker.window'],
+    advice: 'Deduplicate at the consumer, or make the window cover the whole period in which an id is republished.',
+  },
+  {
+    id: 'broker.sliding-window-never-ends',
+    level: 'warning',
+    when: 'The same id is published periodically within a sliding dedup window.',
+    why: 'Each publish restarts the window, so even intended messages are dropped after the first.',
+    applies: ({ profile, value }) => {
+      const dropped = value('repeats.droppedPerDay');
+      return dropped !== undefined && dropped > 0 && flag(profile, 'producer.windowSliding') === true;
+    },
+    message:
+      'Each publish restarts the dedup window of {broker.window}. For an id published every {producer.repeatPeriod}, only the first message is accepted, and {repeats.droppedPerDay} are dropped.',
+    figures: ['repeats.droppedPerDay', 'broker.window'],
+    advice: 'Give each intended message its own id.',
+  },
 ];

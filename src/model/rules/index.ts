@@ -1,9 +1,6 @@
 import { atomicityRules } from './atomicity.ts';
 import { brokerSettingsRules } from './broker-settings.ts';
-import { brokerWindowRules } from './broker-window.ts';
 import { brokerRules } from './broker.ts';
-import { capacityRules } from './capacity.ts';
-import { cleanupRunRules } from './cleanup-runs.ts';
 import { clientSettingsRules } from './client-settings.ts';
 import { configurationRules } from './configuration.ts';
 import { consumerRules } from './consumers.ts';
@@ -58,14 +55,11 @@ export const rules: readonly Rule[] = [
   ...tableCapacityRules,
   ...loadRules,
   ...inboxRules,
-  ...cleanupRunRules,
   ...storeRules,
   ...brokerRules,
-  ...brokerWindowRules,
   ...retentionRules,
   ...leaseRules,
   ...consumerRules,
-  ...capacityRules,
   ...horizonRules,
   ...relianceRules,
   ...keyRules,
