@@ -1,6 +1,6 @@
 import { isOperatorNode, isParenthesisNode, isRelationalNode, isSymbolNode, type MathNode, parse } from 'mathjs/number';
 import { inputAt } from '../model/inputs.ts';
-import { listKnownFigures } from '../model/index.ts';
+import { listKnownFigures, listPublicIds } from '../model/index.ts';
 import type { Unit } from '../units/index.ts';
 import { formerUnits, migratePath } from '../profile/migration.ts';
 import { BudgetRefusal, refuse } from './problem.ts';
@@ -107,11 +107,16 @@ function operandOf({ kind, text }: ExpressionPiece, next: ExpressionPiece | unde
   const input = names === 'figures and inputs' ? inputAt(migratePath(text)) : undefined;
   if (input?.kind === 'quantity') return { kind: 'figure', text: migratePath(text), unit: input.unit };
   if (declaration === undefined) return unknownFigure(text);
+  if (declaration.isIntermediate === true) {
+    refuse(`"${text}" is an intermediate formula, which can change in any release`, {
+      expected: 'a metric that is computed from it',
+    });
+  }
   return { kind: 'figure', text, unit: declaration.unit };
 }
 
 function unknownFigure(text: string): never {
-  const meant = suggestId(text, [...listKnownFigures().keys()]);
+  const meant = suggestId(text, listPublicIds());
   const isInput = inputAt(migratePath(text)) !== undefined;
   return refuse(isInput ? `"${text}" is an input, not a metric` : `unknown metric "${text}"`, {
     expected: 'a metric id; search with `dedup-planner explain WORD`',

@@ -35,7 +35,7 @@ export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
 export { type Assumption, weighAssumptions } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
-export { listKnownFigures } from './plan/known-figures.ts';
+export { listKnownFigures, listPublicIds } from './plan/known-figures.ts';
 export { plan, planCorrected, type PlanOptions } from './plan/plan.ts';
 export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';

@@ -10,7 +10,7 @@ import { readSavedPlan } from '../../src/gate/index.ts';
 import * as library from '../../src/index.ts';
 import { inputAt } from '../../src/model/inputs/index.ts';
 import { rules } from '../../src/model/rules/index.ts';
-import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
+import { listPublicIds } from '../../src/model/plan/known-figures.ts';
 import { profileJsonSchema } from '../../src/profile/json-schema.ts';
 import { HEADINGS, sections } from '../../src/profile/keys.ts';
 import { migratePath } from '../../src/profile/migration.ts';
@@ -27,6 +27,7 @@ const surfaceSchema = v.object({
   rules: names,
   figures: names,
 });
+const publicIds = new Set(listPublicIds());
 const ajv = new Ajv2020({ strict: false });
 const validateProfile = ajv.compile(profileJsonSchema());
 const validatePlan = ajv.compile(library.planJsonSchema());
@@ -57,7 +58,7 @@ describe.each(releases)('release %s', (release) => {
       exports: surface.exports.filter((name) => !(name in library)),
       keys: surface.keys.filter((key) => !isHeading(key) && !sections.has(key) && !inputAt(migratePath(key))),
       rules: surface.rules.filter((id) => !rules.some((rule) => rule.id === id)),
-      figures: surface.figures.filter((id) => !listKnownFigures().has(id)),
+      figures: surface.figures.filter((id) => !publicIds.has(id)),
     }).toEqual({ exports: [], keys: [], rules: [], figures: [] });
   });
 

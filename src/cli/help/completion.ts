@@ -1,5 +1,5 @@
 import { inputAt, inputPaths } from '../../model/inputs.ts';
-import { listKnownFigures, ruleCatalogue } from '../../model/index.ts';
+import { listKnownFigures, listPublicIds, ruleCatalogue } from '../../model/index.ts';
 import { knownWords } from '../../profile/value.ts';
 import { systemIds } from '../../systems/index.ts';
 import type { Command, Flag, Positional } from '../command.ts';
@@ -70,7 +70,7 @@ function flagValues(
 ): readonly string[] {
   if (name === 'preset') return presetNames();
   if (name === 'set' || name === 'vary') return inputValues(current);
-  if (name === 'such-that' || name === 'budget') return figureIds();
+  if (name === 'such-that' || name === 'budget') return listPublicIds();
   if (words !== undefined || name === 'show' || name === 'of') {
     const before = current.slice(0, current.lastIndexOf(',') + 1);
     return (words ?? figureIds()).map((id) => `${before}${id}`);

@@ -1,4 +1,4 @@
-import type { Declarations } from '../formula/figure.ts';
+import { type Declarations, markIntermediate } from '../formula/figure.ts';
 import { countRows } from '../stores/load.ts';
 import {
   type Billing,
@@ -36,11 +36,13 @@ const serverFigures: Declarations = {
     'positive(price.instance - price.baseInstance)',
     'The chosen instance less the one that the effect needs anyway.',
   ),
-  'cost.addedCacheGiB': declareCost(
-    'added cache in GiB',
-    '1',
-    'positive(given(provision.memoryBytes) * shortest(provision.memoryBytes, provision.cacheBytes) - billing.usualCache) / billing.gibibyte',
-    'The part of the hot index that is in RAM, beyond the cache of the usual instance.',
+  'cost.addedCacheGiB': markIntermediate(
+    declareCost(
+      'added cache in GiB',
+      '1',
+      'positive(given(provision.memoryBytes) * shortest(provision.memoryBytes, provision.cacheBytes) - billing.usualCache) / billing.gibibyte',
+      'The part of the hot index that is in RAM, beyond the cache of the usual instance.',
+    ),
   ),
   'cost.totalInstance': declareCost(
     'whole instances per month',

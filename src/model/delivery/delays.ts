@@ -98,6 +98,7 @@ export const window = cite(sections.window, {
     unit: 's',
     expression: `longest(usualWindow, ceil(longest(${delays.map((delay) => `finite(${delay})`).join(', ')}) / oneDay) * oneDay)`,
     note: 'The longest bounded delay in whole days, and at least 7 d.',
+    isIntermediate: true,
   },
   'window.configured': {
     label: 'stated or chosen window',
@@ -105,6 +106,7 @@ export const window = cite(sections.window, {
     expression: 'either(memory.windowSaid * inbox.window, window.default)',
     note: 'inbox.window, or else the default window.',
     statedBy: 'memory.windowSaid',
+    isIntermediate: true,
   },
   'window.requested': {
     label: 'requested window',

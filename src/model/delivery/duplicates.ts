@@ -30,6 +30,7 @@ export const duplicates = cite(sections.duplicates, {
     unit: 'msg/day',
     expression: 'given(consumer.atWork) * longest(retry.ceiling, run.ceiling)',
     note: 'This limits each cause on the consumer side, and their sum.',
+    isIntermediate: true,
   },
   'duplicates.producerRetry': {
     label: 'producer retry after a lost acknowledgement',

@@ -125,6 +125,7 @@ export const crashes = cite(sections.crashes, {
     expression:
       'atMost(crash.mostRunning, workload.throughput * consumer.meanWorkTime / either(consumer.instances, 1))',
     note: 'The rate of an instance times the processing time. If that is unknown, every handler is assumed to be busy.',
+    isIntermediate: true,
   },
   'crash.duplicates': {
     label: 'duplicates per crash',

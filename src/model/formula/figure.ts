@@ -11,7 +11,14 @@ export interface FigureDeclaration {
   readonly source: string;
   /** While this input is present, none of the metrics in the expression counts. */
   readonly statedBy?: string;
+  /** A step towards other metrics. `explain` shows it, but its id is not public and can change in any release. */
+  readonly isIntermediate?: true;
 }
+
+export const markIntermediate = (formula: FigureDeclaration): FigureDeclaration => ({
+  ...formula,
+  isIntermediate: true,
+});
 
 export type Declarations = Readonly<Record<string, FigureDeclaration>>;
 

@@ -49,3 +49,7 @@ export function listKnownFigures(): ReadonlyMap<string, FigureDeclaration> {
   ]);
   return known;
 }
+
+/** The metric ids that later releases keep, and that a budget may therefore name. */
+export const listPublicIds = (): readonly string[] =>
+  [...listKnownFigures()].flatMap(([id, { isIntermediate }]) => (isIntermediate === true ? [] : id));

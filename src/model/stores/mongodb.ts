@@ -74,6 +74,7 @@ const bytes = cite(source, {
     unit: 'share',
     expression: 'either(1 - exp(-mongodbRewriteTime * table.insertsPerSecond / table.rows), 0)',
     note: 'The file holds the old and the new version of these pages.',
+    isIntermediate: true,
   },
   'table.heapBytesPerRow': {
     label: 'bytes per document',

@@ -1,4 +1,4 @@
-import type { Declarations } from '../formula/figure.ts';
+import { type Declarations, markIntermediate } from '../formula/figure.ts';
 import { countPages, countRows, declareLoad, declareLoadMetric, declareOffsetLoad, type LoadModel } from './load.ts';
 
 /** A constant that differs between the two servers, by its name without `mysql` or `mariadb`. */
@@ -12,23 +12,29 @@ const [inPage, offPage] = ['table.mysql.loggedInPage', 'table.mysql.loggedOffPag
 
 /** Formulas that do not depend on the cache. */
 export const innodbFigures: Declarations = {
-  'table.mysql.addedInPage': declareLoad(
-    'undeclared bytes per row in the primary key',
-    'B/row',
-    '(table.mysql.recordBytes + table.undeclaredBytesPerRow * table.mysql.pageFill <= innodbLongestRecord) * table.undeclaredBytesPerRow',
-    'They are in overflow pages if the record would exceed half a page.',
+  'table.mysql.addedInPage': markIntermediate(
+    declareLoad(
+      'undeclared bytes per row in the primary key',
+      'B/row',
+      '(table.mysql.recordBytes + table.undeclaredBytesPerRow * table.mysql.pageFill <= innodbLongestRecord) * table.undeclaredBytesPerRow',
+      'They are in overflow pages if the record would exceed half a page.',
+    ),
   ),
-  [inPage]: declareLoad(
-    'record with the undeclared bytes',
-    'B/row',
-    'table.mysql.recordBytes + table.mysql.addedInPage * table.mysql.pageFill',
-    'Without the free space of its page.',
+  [inPage]: markIntermediate(
+    declareLoad(
+      'record with the undeclared bytes',
+      'B/row',
+      'table.mysql.recordBytes + table.mysql.addedInPage * table.mysql.pageFill',
+      'Without the free space of its page.',
+    ),
   ),
-  [offPage]: declareLoad(
-    'off-page data with the undeclared bytes',
-    'B/row',
-    'table.mysql.offPageData + table.undeclaredBytesPerRow - table.mysql.addedInPage',
-    'It is logged once, because page splits do not move it.',
+  [offPage]: markIntermediate(
+    declareLoad(
+      'off-page data with the undeclared bytes',
+      'B/row',
+      'table.mysql.offPageData + table.undeclaredBytesPerRow - table.mysql.addedInPage',
+      'It is logged once, because page splits do not move it.',
+    ),
   ),
   'table.mysql.redoPerKey': declareLoad(
     'redo per key',

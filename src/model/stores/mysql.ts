@@ -91,12 +91,14 @@ const bytes = cite(layout, {
     unit: 'B/row',
     expression: 'innodbRecordBytes + innodbSystemBytes + table.mysql.keyData + timeBytes + table.mysql.furtherData',
     note: 'The header and the columns.',
+    isIntermediate: true,
   },
   'table.mysql.offPageBytesPerRow': {
     label: 'bytes per row in overflow pages',
     unit: 'B/row',
     expression: 'ceil(table.mysql.offPageData * oneRow / innodbPageUsable / onePage) * innodbPageBytes * pagePerRow',
     note: 'Rows do not share overflow pages.',
+    isIntermediate: true,
   },
   'table.mysql.pageBytesPerRow': {
     label: 'bytes per row in primary key pages',

@@ -1,4 +1,4 @@
-import type { Declarations } from '../formula/figure.ts';
+import { type Declarations, markIntermediate } from '../formula/figure.ts';
 import { countPages, countRows, declareLoad, declareLoadMetric, type LoadModel } from './load.ts';
 
 /** The keys that each index page receives, given a number of keys. */
@@ -32,11 +32,13 @@ export const checkpointFigures: Declarations = {
     '(table.freshHeapBytesPerRow + table.undeclaredBytesPerRow + longest(table.deletesRows * cleanupEntryBytes, table.postgres.timestampIndexBytesPerRow) + (1 - table.hasRandomKeys) * table.treeBytesPerRow) / heapPageBytes',
     'The heap and the indexes that are filled in order.',
   ),
-  [toastPages]: declareLoad(
-    'TOAST pages per key',
-    'page/row',
-    '(table.postgres.toastChunks > 0) * (table.freshHeapBytesPerRow + table.undeclaredBytesPerRow) / heapPageBytes',
-    'The first vacuum marks them visible, which logs and writes them once more.',
+  [toastPages]: markIntermediate(
+    declareLoad(
+      'TOAST pages per key',
+      'page/row',
+      '(table.postgres.toastChunks > 0) * (table.freshHeapBytesPerRow + table.undeclaredBytesPerRow) / heapPageBytes',
+      'The first vacuum marks them visible, which logs and writes them once more.',
+    ),
   ),
   [vacuumKeys]: declareLoad(
     'keys between two index vacuums',
@@ -121,11 +123,13 @@ const byCache: Declarations = {
     'capped(table.shards * table.cacheBytes / (table.postgres.trees * table.postgres.treePages * heapPageBytes))',
     'The fraction of inserts that need no read.',
   ),
-  [evicted]: declareLoad(
-    'cleanup reads its rows from disk',
-    '1',
-    'table.deletesRows * (table.bytes > table.shards * table.cacheBytes)',
-    'Rows have left the cache by the time they expire, unless it holds the whole table.',
+  [evicted]: markIntermediate(
+    declareLoad(
+      'cleanup reads its rows from disk',
+      '1',
+      'table.deletesRows * (table.bytes > table.shards * table.cacheBytes)',
+      'Rows have left the cache by the time they expire, unless it holds the whole table.',
+    ),
   ),
   [kept]: declareLoad(
     'index pages that stay dirty until the checkpoint',

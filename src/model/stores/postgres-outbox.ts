@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, markIntermediate } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { countPages, countRows, declareLoad, declareLoadMetric, refineFormula } from './load.ts';
 import { checkpointFigures, postgresLoad } from './postgres-load.ts';
@@ -32,11 +32,13 @@ export const postgresOutbox = cite(sections.outbox, {
     'given(table.rows) * longest(table.rows * longest(table.vacuumLag, indexVacuumShare) / longest(1, table.updatesPerRow + table.deletesRows), table.insertsPerSecond * vacuumNaptime, oneRow)',
     'Each update and each delete leaves a dead row.',
   ),
-  'table.postgres.versionBytes': declareLoad(
-    'row version that an update writes',
-    'B/row',
-    'table.postgres.toastChunks > 0 ? toastedEventBytes : table.postgres.heapTuple + table.undeclaredBytesPerRow',
-    'A payload in TOAST storage is not written again.',
+  'table.postgres.versionBytes': markIntermediate(
+    declareLoad(
+      'row version that an update writes',
+      'B/row',
+      'table.postgres.toastChunks > 0 ? toastedEventBytes : table.postgres.heapTuple + table.undeclaredBytesPerRow',
+      'A payload in TOAST storage is not written again.',
+    ),
   ),
   ...refineFormula(
     checkpointFigures,

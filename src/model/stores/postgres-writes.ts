@@ -9,6 +9,7 @@ export const writeAhead = cite(sections.wal, {
     unit: '1',
     expression: `${rowData} > toastThreshold ? ceil(${rowData} / toastThreshold) : 0`,
     note: 'Each chunk is a row with an index entry of its own. Values are assumed not to compress.',
+    isIntermediate: true,
   },
   'table.walPerInsert': {
     label: 'WAL per insert',

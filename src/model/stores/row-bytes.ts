@@ -42,6 +42,7 @@ export function rowBytes(
       unit: 'B/row',
       expression: `either(positive(table.bytesPerRow - (${modelled})) * table.freshHeapBytesPerRow / table.heapBytesPerRow, 0 * oneByte)`,
       note: 'What a stated or measured row size adds to the model, without bloat. It is written like one more column.',
+      isIntermediate: true,
     },
     'table.itemSize': {
       label: 'item size',

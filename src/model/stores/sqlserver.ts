@@ -64,6 +64,7 @@ const bytes = cite(source, {
     unit: 'row/page',
     expression: 'floor(sqlserverPageUsable / table.sqlserver.rowData / rowPerPage) * rowPerPage',
     note: 'Rows do not span pages.',
+    isIntermediate: true,
   },
   'table.sqlserver.pageFill': {
     label: 'page fill of the clustered index',
@@ -71,12 +72,14 @@ const bytes = cite(source, {
     expression:
       'table.sqlserver.hasRandomKeys > 0 ? fillRandom : table.key.streams > 1 ? fillRandom : table.key.jitter > 10 * oneRow ? fillRandom : 1',
     note: 'Appended rows fill their pages. Any other order splits them.',
+    isIntermediate: true,
   },
   'table.sqlserver.steadyFill': {
     label: 'page fill of the clustered index with deletes',
     unit: 'share',
     expression: `table.sqlserver.pageFill / (table.sqlserver.hasRandomKeys > 0 ? ${churned} : 1)`,
     note: 'Deletes of random keys leave pages emptier, because pages do not merge.',
+    isIntermediate: true,
   },
   'table.freshHeapBytesPerRow': {
     label: 'bytes per row in the clustered index, fresh',

@@ -57,6 +57,7 @@ export const inboxFigures = cite(sections.inbox, {
     unit: 'row',
     expression: 'positive(either(inbox.measured.rows, inbox.rowsToday) - inbox.rows)',
     note: 'A backlog to delete.',
+    isIntermediate: true,
   },
   'measured.bytesPerRow': {
     label: 'measured bytes per row',

@@ -32,6 +32,8 @@ const introduction = `# Formulas
 Every number in a plan is a metric defined on this page. A name in an expression refers to another metric, a profile input
 or a constant. \`dedup-planner explain METRIC\` shows a formula with its values and the origin of each input.
 
+An intermediate formula is a step towards other metrics. Its id can change in any release, so a budget cannot name it.
+
 A metric is absent if a value that it uses is absent, unless one of these functions handles it.
 
 | function | result |
@@ -144,8 +146,8 @@ function designTables(): readonly string[] {
 
 function table(figures: readonly Entry[]): string {
   const rows = figures.map(
-    ([id, { unit, expression, note, source }]) =>
-      `| ${codeSpan(id)} | ${unit} | ${codeSpan(expression)} | ${markdownText(note)} (${markdownText(source)}) |`,
+    ([id, { unit, expression, note, source, isIntermediate }]) =>
+      `| ${codeSpan(id)}${isIntermediate === true ? ' (intermediate)' : ''} | ${unit} | ${codeSpan(expression)} | ${markdownText(note)} (${markdownText(source)}) |`,
   );
   return ['| metric | unit | expression | meaning and source |', '| --- | --- | --- | --- |', ...rows].join('\n');
 }
