@@ -68,7 +68,7 @@ export type { DiffDocument } from './documents/diff.ts';
 export type { SettingsDocument } from './tools/settings/document.ts';
 export type { SolveDocument } from './documents/solve.ts';
 export type { SweepDocument } from './documents/sweep.ts';
-export type { FigureId } from './generated/ids.ts';
+export type { PublicFigureId as FigureId } from './generated/ids.ts';
 export { type BudgetDefinition, check, type CheckOptions, type CheckResult } from './library/check.ts';
 export { renderDdl, renderDdlFiles } from './library/ddl.ts';
 export { diff } from './library/diff.ts';

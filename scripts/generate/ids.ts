@@ -1,11 +1,15 @@
 import { derivedInputs } from '../../src/model/evaluation/derived.ts';
 import { inputPaths } from '../../src/model/inputs/index.ts';
-import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
+import { listKnownFigures, listPublicIds } from '../../src/model/plan/known-figures.ts';
 
 /** Union types of the ids. They cannot be inferred, because designs and stores compute the ids of their figures. */
 export function generateIds(): string {
+  const publicIds = listPublicIds();
   return `/** The id of a figure, such as \`inbox.bytes\`. */
-export type FigureId =${union([...listKnownFigures().keys()])};
+export type PublicFigureId =${union(publicIds)};
+
+/** A public id, or that of an intermediate formula. */
+export type FigureId = PublicFigureId${union([...listKnownFigures().keys()].filter((id) => !publicIds.includes(id)))};
 
 /** A figure id, an input path or a derived input: anything a formula or finding can refer to. */
 export type ValueId = FigureId${union([...inputPaths, ...Object.keys(derivedInputs)])};`;

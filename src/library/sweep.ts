@@ -1,7 +1,7 @@
 import type { SweepDocument } from '../documents/sweep.ts';
 import { InputError } from '../errors/input-error.ts';
 import { profileSources } from '../files/profile-files.ts';
-import type { FigureId } from '../generated/ids.ts';
+import type { PublicFigureId } from '../generated/ids.ts';
 import { applies, type Profile, type QuantityPath } from '../model/inputs.ts';
 import {
   mostCells,
@@ -33,7 +33,7 @@ export interface SweepOptions {
   /** One or two inputs. */
   readonly vary: readonly SweepRange[];
   /** Default: the headline metrics that change. */
-  readonly show?: readonly FigureId[];
+  readonly show?: readonly PublicFigureId[];
 }
 
 /**

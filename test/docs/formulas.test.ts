@@ -28,7 +28,10 @@ test('the formula page names every metric, and gives each table formula once', (
   const rows = new Set(
     formulas
       .flatMap((figures) => Object.entries(figures))
-      .map(([id, { unit, expression }]) => `| \`${id}\` | ${unit} | \`${expression}\` |`),
+      .map(
+        ([id, { unit, expression, isIntermediate }]) =>
+          `| \`${id}\`${isIntermediate ? ' (intermediate)' : ''} | ${unit} | \`${expression}\` |`,
+      ),
   );
   expect([...rows].filter((row) => text.split(row).length !== 2)).toEqual([]);
 });
