@@ -4,6 +4,7 @@ import { bufferOf } from '../delivery/deliveries.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import type { Change } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
@@ -143,8 +144,8 @@ const fifoQuota: Check = {
   ],
 };
 
-const isFifo = ({ systems }: Profile): boolean =>
-  [systems?.producer, systems?.source].some((system) => system?.id.endsWith('-fifo'));
+const isFifo = (profile: Profile): boolean =>
+  hasTrait(profile, 'producer', 'fifo-quota') || hasTrait(profile, 'source', 'fifo-quota');
 
 const drainRate: Check = {
   rule: 'consumer.drain-too-slow',

@@ -7,6 +7,7 @@ import { readerOf } from '../evaluation/input-values.ts';
 import type { QuantityPath } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { findNativeSetting, nameSetting, type SettingPath } from '../inputs/setting-names.ts';
+import { hasTrait } from '../inputs/system.ts';
 import { type Check, isExceeded } from './check.ts';
 
 /** A check of a timeout against the waiting and work that it spans. */
@@ -66,7 +67,7 @@ function describeHold(context: DesignContext): string {
 
 /** No input gives the version of the broker, so the cause says which versions it concerns. */
 const describeVersions = (profile: Profile): string =>
-  profile.systems?.source?.id === 'rabbitmq' && !isQuorumQueue(profile)
+  hasTrait(profile, 'source', 'amqp-queues') && !isQuorumQueue(profile)
     ? ' A classic queue has this timeout only before RabbitMQ 4.3.'
     : '';
 
@@ -186,7 +187,9 @@ function declareTimeLimit(profile: Profile, stop: Stop): Deadline {
     limit: 'lease.firstInterval',
     span: 'lease.heldAtMost',
     // The factor is the advice of AWS for a queue that triggers Lambda.
-    ...(isFunction && isFixed && (profile.systems?.source?.id ?? 'sqs').startsWith('sqs') && { advised }),
+    ...(isFunction &&
+      isFixed &&
+      (profile.systems?.source === undefined || hasTrait(profile, 'source', 'lambda-queue')) && { advised }),
     isAdvisory: (context) => !isLate(context),
     counts: ['duplicates.leaseExpiry', 'duplicates.leaseExpiryWorst'],
     problem: (context) => {

@@ -1,4 +1,5 @@
 import { choice, chosen, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 
 /** Tolerates floating-point error: 0.3 s is three times 0.1 s. */
 const rounding = 1e-9;
@@ -144,7 +145,7 @@ export function bufferOf(profile: Profile): number {
   const prefetch = quantity(profile, 'consumer.prefetch');
   const batch = isQueue(profile) ? quantity(profile, 'consumer.batch') : undefined;
   if (prefetch !== 0) return prefetch ?? concurrencyOf(profile) * (batch ?? Number.NaN);
-  if (profile.systems?.source?.id.startsWith('rabbitmq') !== true) return concurrencyOf(profile) * (batch ?? 1);
+  if (!hasTrait(profile, 'source', 'holds-until-disconnect')) return concurrencyOf(profile) * (batch ?? 1);
   return isQuorumQueue(profile) ? quorumQueuePrefetch : Infinity;
 }
 

@@ -1,4 +1,5 @@
 import { type DerivedInput, chosen, flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import {
   bareIntervals,
   bufferOf,
@@ -58,7 +59,7 @@ function leaseInBuffer(profile: Profile): number {
 }
 
 /** A broker that detects a lost connection redelivers its messages immediately. */
-const detectsDisconnects = (profile: Profile): boolean => profile.systems?.source?.id.startsWith('rabbitmq') === true;
+const detectsDisconnects = (profile: Profile): boolean => hasTrait(profile, 'source', 'holds-until-disconnect');
 
 /** Renewal that is switched off, or comes after the timeout, does not protect the message being processed. */
 const renewsFromHandler = (profile: Profile): boolean =>

@@ -1,14 +1,14 @@
 import { isInputPath } from '../inputs/ids.ts';
 import { type InputPath, inputPaths } from '../inputs/index.ts';
 import { type DerivedInput, chosen, type Profile, quantity } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 
 /** Whether the profile describes a producer alone, so that its only database is that of the outbox. */
 export const publishesOnly = ({ inputs }: Profile): boolean => inputs.get('effect.kind')?.value === 'none';
 
 /** Whether the producer has an outbox: the profile names one, or sets any of its inputs. */
 export function usesOutbox(profile: Profile): boolean {
-  const producer = profile.systems?.producer?.id;
-  if (producer === 'outbox-relay' || producer === 'debezium' || publishesOnly(profile)) return true;
+  if (hasTrait(profile, 'producer', 'relays-outbox') || publishesOnly(profile)) return true;
   if (chosen(profile, 'practices.publishes') === 'outbox') return true;
   return describingPaths.some((path) => {
     const input = profile.inputs.get(path);
@@ -23,7 +23,7 @@ export const isRelayOutageUnknown = (profile: Profile): boolean =>
 
 /** A connector that reads the WAL does not need to mark rows. */
 const isRead = (profile: Profile): boolean =>
-  profile.systems?.producer?.id === 'debezium' || quantity(profile, 'outbox.flushInterval') !== undefined;
+  hasTrait(profile, 'producer', 'reads-wal') || quantity(profile, 'outbox.flushInterval') !== undefined;
 
 /** How a published row is marked. By default, a connector marks nothing. */
 export const markedBy = (profile: Profile): 'update' | 'delete' | undefined =>

@@ -1,6 +1,7 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, type DerivedInput, flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import { commitPaths, commitRule } from './commits.ts';
 import {
   acknowledgesFirst,
@@ -51,7 +52,7 @@ const stops: readonly Stop[] = [
     spans: 'batch',
     // Measured: the broker closes the connection two to three timeouts after its last frame.
     factor: 2,
-    applies: (profile) => polls(profile) && !acknowledgesFirst(profile) && profile.systems?.source?.id === 'rabbitmq',
+    applies: (profile) => polls(profile) && !acknowledgesFirst(profile) && hasTrait(profile, 'source', 'amqp-queues'),
   },
   {
     input: 'producer.transactionTimeout',

@@ -1,11 +1,13 @@
 import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { because, practice, unless } from './condition.ts';
 import type { DesignContext } from './design.ts';
 
 /** A log that is not named is described in Kafka's terms. */
 export const readsKafka = (profile: Profile): boolean =>
-  choice(profile, 'source.kind') === 'log' && (profile.systems?.source?.id.includes('kafka') ?? true);
+  choice(profile, 'source.kind') === 'log' &&
+  (profile.systems?.source === undefined || hasTrait(profile, 'source', 'kafka-protocol'));
 
 /** The Kafka consumer settings that a design needs. The Java client's defaults meet none of them. */
 export function listClientSettings(context: DesignContext, storesOffsets: boolean): readonly Condition[] {

@@ -91,6 +91,32 @@ export interface NativeSetting {
 export const systemTraits = [
   /** A Kafka broker, or a client or runtime that talks to one. */
   'kafka-protocol',
+  /** An offset is a shard id and a long sequence number, not two integers. */
+  'shard-sequences',
+  /** A producer that publishes from an outbox. */
+  'relays-outbox',
+  /** A relay that follows the write-ahead log, and so marks no rows. */
+  'reads-wal',
+  /** Classic and quorum queues, on connections that end when heartbeats stop. */
+  'amqp-queues',
+  /** A connection holds its messages until it ends. With a prefetch of 0, it holds any number. */
+  'holds-until-disconnect',
+  /** Can trigger a Lambda function, for which AWS advises a longer visibility timeout and partial batch responses. */
+  'lambda-queue',
+  /** Its throughput quota is that of the normal FIFO mode. */
+  'fifo-quota',
+  /** Its dead-letter queue counts retention from the original enqueue time. */
+  'dead-letters-keep-age',
+  /** Rejects a lock duration above five minutes. */
+  'five-minute-lock',
+  /** Reads a bare duration in its JSON as nanoseconds. */
+  'nanosecond-durations',
+  /** Rejects a dedup window that is longer than the retention. */
+  'window-within-retention',
+  /** Exactly-once delivery, which needs a pull subscription and a long enough ack deadline. */
+  'exactly-once-pull',
+  /** A container commits after the listener returns, unless the client commits on a timer. */
+  'listener-container',
 ] as const;
 
 export type Trait = (typeof systemTraits)[number];
@@ -121,6 +147,11 @@ export interface NamedSystem {
 }
 
 export type NamedSystems = Readonly<Partial<Record<Role, NamedSystem>>>;
+
+/** False if the profile names no system in that role. */
+export function hasTrait({ systems }: { readonly systems?: NamedSystems }, role: Role, trait: Trait): boolean {
+  return systems?.[role]?.traits?.includes(trait) === true;
+}
 
 export const isAssumption = ({ grade }: Fact): boolean => grade === 'memory' || grade === 'derived';
 

@@ -1,5 +1,6 @@
 import { leaseOverFunction } from '../capacity/deadlines.ts';
-import { chosen, flag, nameOf, quantity, type ResolvedInput, subjectOf, text } from '../inputs/profile.ts';
+import { chosen, flag, nameOf, quantity, type ResolvedInput, subjectOf } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import type { SettingsRule } from './rule.ts';
 
 /** A session that survives two lost heartbeats. */
@@ -51,15 +52,10 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A function does not report partial batch failures.',
     why: 'One failed message causes the whole batch to be redelivered, including messages already processed.',
-    applies: ({ profile }) => {
-      const { value } = profile.inputs.get('source.system') ?? {};
-      const isQueue = typeof value === 'string' && value.startsWith('sqs');
-      return (
-        isQueue &&
-        chosen(profile, 'consumer.acknowledge') === 'batch' &&
-        (quantity(profile, 'consumer.batch') ?? 10) > 1
-      );
-    },
+    applies: ({ profile }) =>
+      hasTrait(profile, 'source', 'lambda-queue') &&
+      chosen(profile, 'consumer.acknowledge') === 'batch' &&
+      (quantity(profile, 'consumer.batch') ?? 10) > 1,
     message:
       '{subject consumer.acknowledge} does not enable partial batch responses. If one message fails, the whole batch is redelivered and processed again.',
     inputs: ['consumer.acknowledge', 'consumer.batch'],
@@ -188,7 +184,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     when: 'Auto-commit is enabled in a Spring Kafka listener container.',
     why: 'The client commits on a timer whether or not the listener succeeded, which bypasses the ack mode and error retries.',
     applies: ({ profile }) =>
-      text(profile, 'source.system') === 'spring-kafka' &&
+      hasTrait(profile, 'source', 'listener-container') &&
       chosen(profile, 'practices.progress') === 'auto-commit' &&
       isConfigured(profile.inputs.get('practices.progress')),
     message:

@@ -1,4 +1,5 @@
 import { flag, quantity, subjectOf, text } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import type { SettingsRule } from './rule.ts';
 
 const longestLock = 300;
@@ -97,7 +98,7 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
     when: 'The lock duration exceeds the Service Bus maximum of five minutes.',
     why: 'Creating the queue fails. Longer processing requires lock renewal.',
     applies: ({ profile }) =>
-      text(profile, 'source.system') === 'service-bus' && (quantity(profile, 'source.lease') ?? 0) > longestLock,
+      hasTrait(profile, 'source', 'five-minute-lock') && (quantity(profile, 'source.lease') ?? 0) > longestLock,
     message: '{subject source.lease} is {source.lease}, above the maximum of five minutes.',
     inputs: ['source.lease'],
     advice: 'Set the lock duration to five minutes or less, and renew the lock during processing.',
@@ -111,7 +112,10 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       const window = quantity(profile, 'producer.brokerWindow');
       const kept = quantity(profile, 'source.retention');
       return (
-        text(profile, 'source.system') === 'jetstream' && window !== undefined && kept !== undefined && window > kept
+        hasTrait(profile, 'source', 'window-within-retention') &&
+        window !== undefined &&
+        kept !== undefined &&
+        window > kept
       );
     },
     message:
@@ -128,7 +132,7 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
       const path = (['producer.brokerWindow', 'source.retention', 'source.lease'] as const).find(
         (each) => (quantity(profile, each) ?? shortestTime) < shortestTime,
       );
-      return text(profile, 'source.system') === 'jetstream' && path !== undefined
+      return hasTrait(profile, 'source', 'nanosecond-durations') && path !== undefined
         ? {
             message: `${subjectOf(profile, path)} is {${path}}. JetStream JSON durations are in nanoseconds.`,
             inputs: [path],

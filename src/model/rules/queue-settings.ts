@@ -1,5 +1,6 @@
 import type { InputPath } from '../inputs/index.ts';
-import { chosen, flag, type Profile, quantity, subjectOf, text } from '../inputs/profile.ts';
+import { chosen, flag, type Profile, quantity, subjectOf } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import type { SettingsRule } from './rule.ts';
 
 const shortestExactlyOnce = 60;
@@ -20,7 +21,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
       const kept = quantity(profile, 'source.deadLetterRetention');
       const source = quantity(profile, 'source.retention');
       return (
-        text(profile, 'source.system') === 'sqs-standard' &&
+        hasTrait(profile, 'source', 'dead-letters-keep-age') &&
         kept !== undefined &&
         source !== undefined &&
         kept <= source
@@ -38,9 +39,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     why: 'The broker rejects a late acknowledgement and redelivers the processed message.',
     applies: ({ profile }) => {
       const lease = quantity(profile, 'source.lease');
-      return (
-        text(profile, 'source.system') === 'pubsub-exactly-once' && lease !== undefined && lease < shortestExactlyOnce
-      );
+      return hasTrait(profile, 'source', 'exactly-once-pull') && lease !== undefined && lease < shortestExactlyOnce;
     },
     message:
       '{subject source.lease} is {source.lease} with exactly-once delivery ({name source.lateAcknowledgement}). A late acknowledgement is rejected, and the message is redelivered.',
@@ -53,7 +52,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     when: 'Exactly-once delivery is enabled on a push or export subscription.',
     why: 'Only pull subscriptions support exactly-once delivery.',
     applies: ({ profile }) =>
-      text(profile, 'source.system') === 'pubsub-exactly-once' && flag(profile, 'source.pushes') === true,
+      hasTrait(profile, 'source', 'exactly-once-pull') && flag(profile, 'source.pushes') === true,
     message:
       '{subject source.pushes} configures a push or export subscription, but exactly-once delivery requires pull.',
     inputs: ['source.pushes', 'source.lateAcknowledgement'],

@@ -2,6 +2,7 @@ import type { Unit } from '../../units/index.ts';
 import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import { defineColumn, type Layout, type LayoutColumn } from '../schema/layout.ts';
 import { defineInsertTime } from './stated-columns.ts';
 import type { TableContext, TableSpec } from './table.ts';
@@ -93,7 +94,7 @@ const defineName = (name: string, length: number, maxLength: number): LayoutColu
 
 /** The average lengths of the names are assumed. */
 function layOutOffsets({ profile }: TableContext): Layout {
-  const hasShards = profile.systems?.source?.id === 'kinesis';
+  const hasShards = hasTrait(profile, 'source', 'shard-sequences');
   const primaryKey = [
     defineName('consumer_group', 16, 200),
     defineName('topic', 12, 249),

@@ -459,6 +459,7 @@ systems:
       - { name: offset flush interval, value: 60 s, fact: offset-flush }
     costs: []
     window: { kind: none, scope: connector, sliding: false, onByDefault: false }
+    traits: [relays-outbox, reads-wal]
     designs: [at-least-once, idempotent-producer]
     facts:
       - official debezium:
@@ -629,7 +630,7 @@ systems:
       each: { onRevoke: true, fact: pending-on-revoke }
       timer: { onRevoke: true, fact: pending-on-revoke }
       count: { onRevoke: true, fact: pending-on-revoke }
-    traits: [kafka-protocol]
+    traits: [kafka-protocol, listener-container]
     settingNames: *java-names
     facts:
       - official springRebalance:

@@ -91,6 +91,7 @@ systems:
       - { name: message size, value: 1 MiB, fact: message-size }
     costs: []
     window: { kind: none, scope: queue, sliding: false, onByDefault: false }
+    traits: [lambda-queue, dead-letters-keep-age]
     designs: [at-least-once, keyed-inbox]
     family: sqs
     settingNames: *queue-names
@@ -166,6 +167,7 @@ systems:
       seconds: 300
       minimumSeconds: 300
       maximumSeconds: 300
+    traits: [lambda-queue, fifo-quota]
     designs: [broker-dedup, keyed-inbox]
     family: sqs
     settingNames: *queue-names
@@ -209,6 +211,7 @@ systems:
       seconds: 300
       minimumSeconds: 300
       maximumSeconds: 300
+    traits: [lambda-queue]
     designs: [broker-dedup, keyed-inbox]
     family: sqs
     settingNames: *queue-names
@@ -253,6 +256,7 @@ systems:
       - { name: bytes at topic scope, value: 20 MB/s, fact: scope }
     costs: []
     window: { kind: time, scope: topic, sliding: false, onByDefault: true, seconds: 300 }
+    traits: [fifo-quota]
     designs: [broker-dedup]
     facts:
       - official awsApi:
@@ -295,6 +299,7 @@ systems:
       - { name: failover time, value: 10 s, fact: failover }
     costs: []
     window: { kind: none, scope: stream, sliding: false, onByDefault: false }
+    traits: [shard-sequences]
     designs: [at-least-once, stored-position, keyed-inbox]
     settingNames: *stream-names
     options:

@@ -98,6 +98,7 @@ systems:
       - { name: retention maximum, value: 31 d, fact: retention }
     costs: []
     window: { kind: time, scope: subscription in one region, sliding: false, onByDefault: false }
+    traits: [exactly-once-pull]
     designs: [at-least-once, keyed-inbox]
     family: pubsub
     settingNames: *names

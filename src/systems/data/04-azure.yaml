@@ -41,6 +41,7 @@ systems:
       onByDefault: false
       minimumSeconds: 20
       maximumSeconds: 604800
+    traits: [five-minute-lock]
     designs: [broker-dedup, at-least-once, keyed-inbox]
     settingNames:
       consumer.functionTimeout: { name: functionTimeout }

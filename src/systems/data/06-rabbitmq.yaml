@@ -27,6 +27,7 @@ systems:
       - { name: consumer disconnected timeout, value: 60 s, fact: disconnected-timeout }
     costs: []
     window: { kind: none, scope: queue, sliding: false, onByDefault: false }
+    traits: [amqp-queues, holds-until-disconnect]
     designs: [at-most-once, at-least-once, keyed-inbox]
     settingNames:
       source.lease: { name: consumer_timeout, unit: ms }
@@ -99,6 +100,7 @@ systems:
       onByDefault: false
       countLimit: 255
       countOf: producer
+    traits: [holds-until-disconnect]
     designs: [broker-dedup, at-least-once, stored-position, keyed-inbox]
     family: rabbitmq
     facts:

@@ -12,6 +12,7 @@ systems:
     costs: []
     window: { kind: none, scope: outbox, sliding: false, onByDefault: false }
     # It publishes through the client of a broker, and can have what that has.
+    traits: [relays-outbox]
     designs: [at-least-once, idempotent-producer, broker-dedup]
     facts:
       - derived:

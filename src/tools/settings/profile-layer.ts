@@ -12,6 +12,7 @@ import {
 import { inputAt, type InputValue, type Origin, type Profile, type ResolvedInput } from '../../model/inputs.ts';
 import { printExact } from '../../units/index.ts';
 import type { SettingsValue } from '../../profile/index.ts';
+import { findSystem } from '../../systems/index.ts';
 import type { Alternative } from './alternatives.ts';
 import type { Merged } from './merge.ts';
 import type { Misspelled } from './misspelled.ts';
@@ -154,9 +155,11 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
   const own = settingsRules.filter(({ id }) => id !== misspelledRule);
   const asked: ResolvedInput[] = [];
   const profile = watched(layer, asked);
+  const source = findSystem(layer.get('source.system')?.written ?? '', 'source');
+  const context = { profile: { ...profile, ...(source && { systems: { source } }) } };
   return [...own, ...others.map(withoutFigures)].flatMap((rule): SettingsFinding[] => {
     asked.length = 0;
-    const found = runRule(rule, { profile });
+    const found = runRule(rule, context);
     if (found === undefined) return [];
     const named = (found.inputs ?? []).flatMap((path) => layer.get(path) ?? []);
     const deciding = [...named, ...asked].find(({ origin }) => origin.kind === 'setting');
@@ -207,7 +210,9 @@ export function emptyLayer(file: string): SettingsLayer {
 }
 
 function withoutFigures(rule: (typeof rules)[number]): SettingsRule {
-  const check = ({ profile }: { readonly profile: Profile }): Found | undefined => {
+  const check = ({ profile: { inputs } }: { readonly profile: Profile }): Found | undefined => {
+    // The defaults of the system are not filled in, so these rules must not rely on it.
+    const profile = { inputs };
     // The only metric that settings alone determine, and that one of these rules needs.
     const read = (id: string): number => (id === 'lease.heldAtMost' ? evaluateProfile(profile).read(id) : Number.NaN);
     return runRule(rule, createRuleContext(profile, read));

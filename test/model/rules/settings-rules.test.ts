@@ -11,13 +11,13 @@ import { settingsRuleCases } from './settings-cases.ts';
 function fromFile(given: Given): Profile {
   const said = { 'source.kind': 'queue', ...given };
   const declared = Object.fromEntries(Object.entries(said).filter(([path]) => inputAt(path) !== undefined));
-  const { inputs } = profileOf({ 'consumer.rebalanceRate': '1/day', ...declared });
+  const { inputs, systems } = profileOf({ 'consumer.rebalanceRate': '1/day', ...declared });
   const place = { kind: 'setting', setting: 'some.setting', file: 'app.conf', line: 7 } as const;
   const own = Object.entries(said).map(([path, text]): [string, ResolvedInput] => [
     path,
     { ...(inputs.get(path) ?? { path, value: text, written: text }), origin: place },
   ]);
-  return { inputs: new Map(own) };
+  return { inputs: new Map(own), ...(systems && { systems }) };
 }
 
 function run(id: string, profile: Profile) {
