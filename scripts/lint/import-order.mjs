@@ -4,7 +4,7 @@ import { posix } from 'node:path';
  * The folders of `src`. Each imports only from the rows above its own, so folders in one row are independent.
  * `model` stands for the entry points of the model.
  */
-export const importOrder = [
+const importOrder = [
   ['units'],
   ['errors'],
   ['model/formula'],
