@@ -86,11 +86,11 @@ export function runRule<Context extends Pick<RuleContext, 'profile'>>(
   );
   return {
     message,
-    advice,
     ...(figures && { figures }),
     ...(related && { related }),
     ...(inputs && { inputs }),
     ...(fix && { fix }),
+    advice,
   };
 }
 
