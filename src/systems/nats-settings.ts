@@ -1,4 +1,5 @@
 import {
+  citeDefaults,
   deadBeside,
   deliveriesUnlimited,
   forEver,
@@ -10,7 +11,7 @@ import {
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = (value: string) => [{ value, source: sources.nats, grade: 'official' as const }];
+const byDefault = citeDefaults(sources.nats);
 
 /** `time` is the unit of a bare number: the server counts in nanoseconds, tools for it in seconds. */
 const streamKind = (
@@ -29,7 +30,7 @@ const streamKind = (
     {
       ...plainly(['duplicate_window', 'duplicates'], time, 'producer.brokerWindow'),
       none: [0],
-      defaults: byDefault('2 min'),
+      defaults: [byDefault('2 min')],
     },
     plainly(['num_replicas', 'replicas'], 'count', 'source.replicas'),
     {
@@ -67,7 +68,7 @@ const consumerKind = (
       ...plainly('ack_wait', time, 'source.lease'),
       none: [0],
       dead: (view) => settledByDelivery(view) ?? deadBeside('backoff')(view),
-      defaults: byDefault('30 s'),
+      defaults: [byDefault('30 s')],
     },
     plainly('backoff', times, 'source.backoff'),
     {
@@ -77,13 +78,13 @@ const consumerKind = (
       dead: settledByDelivery,
       absent: (view) => (settledByDelivery(view) === undefined ? -1 : undefined),
       unlimited: deliveriesUnlimited,
-      defaults: byDefault('-1'),
+      defaults: [byDefault('-1')],
     },
     {
       ...plainly('max_ack_pending', 'count', 'consumer.prefetch'),
       none: [0, -1],
       dead: settledByDelivery,
-      defaults: byDefault('1000'),
+      defaults: [byDefault('1000')],
     },
     {
       names: ['ack_policy'],
@@ -92,7 +93,7 @@ const consumerKind = (
       reads: [{ input: 'practices.progress', as: words({ none: 'on-receipt' }) }],
       // Clients, and tools that manage consumers, may say explicit where nobody does; the server does not.
       absent: () => (about.identifyingKeys === undefined ? undefined : 'none'),
-      defaults: byDefault('none in raw JSON, explicit in most clients'),
+      defaults: [byDefault('none in raw JSON, explicit in most clients')],
     },
   ],
   fills: () => ({ 'source.system': 'jetstream', 'source.kind': 'queue' }),

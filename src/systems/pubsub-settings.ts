@@ -1,12 +1,7 @@
-import { deliveriesUnlimited, forEver, isForFailures, plainly, type SettingsKind } from './setting.ts';
+import { citeDefaults, deliveriesUnlimited, forEver, isForFailures, plainly, type SettingsKind } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = (value: string, of?: string) => ({
-  value,
-  ...(of && { of }),
-  source: sources.pubsub,
-  grade: 'official' as const,
-});
+const byDefault = citeDefaults(sources.pubsub);
 
 const pushed = (...names: readonly string[]) => ({
   names,

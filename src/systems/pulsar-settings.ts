@@ -1,7 +1,7 @@
-import { deadWhile, plainly, type SettingsKind } from './setting.ts';
+import { citeDefaults, deadWhile, plainly, type SettingsKind } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = (value: string) => [{ value, source: sources.pulsar, grade: 'official' as const }];
+const byDefault = citeDefaults(sources.pulsar);
 
 /** `broker.conf` and `standalone.conf`. */
 export const pulsarBrokerKind: SettingsKind = {
@@ -23,12 +23,12 @@ export const pulsarBrokerKind: SettingsKind = {
         value === false
           ? { input: 'producer.brokerWindow', why: 'disabled on the broker, but a namespace or topic can enable it' }
           : undefined,
-      defaults: byDefault('false'),
+      defaults: [byDefault('false')],
     },
     {
       ...plainly('brokerDeduplicationProducerInactivityTimeoutMinutes', 'min', 'producer.brokerWindow'),
       dead: deadWhile('brokerDeduplicationEnabled', false),
-      defaults: byDefault('360'),
+      defaults: [byDefault('360')],
     },
     { ...plainly('ttlDurationDefaultInSeconds', 's', 'source.retention'), none: [0] },
   ],

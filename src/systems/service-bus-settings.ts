@@ -1,12 +1,7 @@
-import { plainly, type SettingsKind, type SettingValue, timeSpan } from './setting.ts';
+import { citeDefaults, plainly, type SettingsKind, type SettingValue, timeSpan } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = (value: string, of?: string, source = sources.serviceBusTerraform) => ({
-  value,
-  ...(of && { of }),
-  source,
-  grade: 'official' as const,
-});
+const byDefault = citeDefaults(sources.serviceBusTerraform);
 
 /** The longest time that the broker can write means that messages do not expire. */
 const expiring = (value: SettingValue): SettingValue | undefined => (Number(value) > 1e9 ? undefined : value);
@@ -60,8 +55,8 @@ export const serviceBusKind: SettingsKind = {
           ? 'requires_duplicate_detection'
           : undefined,
       defaults: [
-        byDefault('PT10M', 'ARM and Terraform', sources.serviceBus),
-        byDefault('PT1M', '.NET client', sources.serviceBusSdk),
+        citeDefaults(sources.serviceBus)('PT10M', 'ARM and Terraform'),
+        citeDefaults(sources.serviceBusSdk)('PT1M', '.NET client'),
       ],
     },
     plainly(

@@ -66,6 +66,11 @@ export interface SettingDefault {
   readonly grade: Grade;
 }
 
+/** Returns a function that declares the defaults which one official source documents. */
+export const citeDefaults =
+  (source: string) =>
+  (value: string, of?: string): SettingDefault => ({ value, ...(of && { of }), source, grade: 'official' });
+
 /** What the file cannot say. */
 export interface SettingQuestion {
   readonly input: SettingInput;

@@ -1,4 +1,5 @@
 import {
+  citeDefaults,
   deliveriesUnlimited,
   forEver,
   isForFailures,
@@ -10,12 +11,7 @@ import {
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = (value: string, of?: string) => ({
-  value,
-  ...(of && { of }),
-  source: sources.awsApi,
-  grade: 'official' as const,
-});
+const byDefault = citeDefaults(sources.awsApi);
 
 const fourDays = 345_600;
 
