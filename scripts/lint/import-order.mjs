@@ -41,6 +41,18 @@ const importOrder = [
 /** @param {string} folder */
 const isModel = (folder) => folder.startsWith('model');
 
+/** Every plan loads the model, so it imports no other packages. */
+const modelPackages = new Map([
+  ['model/results', 'valibot'],
+  ['model/explore', 'quickselect'],
+]);
+
+/** @param {string} folder */
+function restrictPackages(folder) {
+  const allowed = ['./**', '../**', modelPackages.get(folder)].filter((glob) => glob !== undefined);
+  return { group: ['**', ...allowed.map((glob) => `!${glob}`)], message: 'The model does not import this package.' };
+}
+
 /**
  * What a folder must not import, whatever its place in the order.
  * @type {{ in: (folder: string) => boolean, regex: string, message: string, allowTypeImports?: true }[]}
@@ -54,11 +66,6 @@ const restrictions = [
   },
   { in: (folder) => folder !== 'tools/observe', regex: '^@duckdb/', message: 'DuckDB is imported only in observe.' },
   { in: (folder) => !isModel(folder), regex: '/model/[^/]+/', message: 'Import the model through an entry point.' },
-  {
-    in: (folder) => isModel(folder) && folder !== 'model/explore',
-    regex: '^[^.]',
-    message: 'Every plan loads the model, so it imports no package.',
-  },
   {
     in: (folder) => folder === 'systems',
     regex: '/model/',
@@ -93,6 +100,7 @@ function restrictImports(directory, folder) {
         message: `${folder} must not import from ${target}. See scripts/lint/import-order.mjs.`,
       })),
     ...restrictions.flatMap(({ in: appliesIn, ...pattern }) => (appliesIn(folder) ? [pattern] : [])),
+    ...(isModel(folder) ? [restrictPackages(folder)] : []),
   ];
   return { files: [posix.join('src', directory, '*')], rules: { 'no-restricted-imports': ['error', { patterns }] } };
 }

@@ -47,6 +47,8 @@ const forbidden = [
   ['src/model/cost/a.ts', value('../recommend/decide.ts')],
   ['src/model/rules/a.ts', value('../index.ts')],
   ['src/model/stores/a.ts', value('pg')],
+  ['src/model/rules/a.ts', value('valibot')],
+  ['src/model/results/a.ts', value('mathjs/number')],
   ['src/report/a.ts', value('../model/plan/plan.ts')],
   ['src/cli/a.ts', type('../model/results/plan.ts')],
 ];
@@ -66,6 +68,7 @@ const impure = [
 ];
 
 const allowed = [
+  ['src/model/results/a.ts', value('valibot')],
   ['src/model/a.ts', value('../units/index.ts')],
   ['src/model/designs/a.ts', value('../tables/table.ts')],
   ['src/systems/a.ts', type('../model/inputs.ts')],
