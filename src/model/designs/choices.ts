@@ -68,8 +68,8 @@ export const nameWithParts = ({ name, parts }: Pick<NamedDesign, 'name' | 'parts
   [name, ...parts.filter((part) => (part === 'outbox' || part === 'versions') && !name.includes(part))].join(' + ');
 
 /** The outbox is the producer's, whatever the consumer does, so a design is measured as its twin without one. */
-export function omitOutbox({ designs }: Plan, design: DesignVerdict): DesignVerdict {
+export function omitOutbox(plan: Plan, design: DesignVerdict): DesignVerdict {
   const parts = design.parts.filter((part) => part !== 'outbox');
   if (parts.length === design.parts.length) return design;
-  return designs.find((other) => other.id === design.id && other.parts.join() === parts.join()) ?? design;
+  return plan.designs.find((other) => other.id === design.id && other.parts.join() === parts.join()) ?? design;
 }
