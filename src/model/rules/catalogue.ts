@@ -26,6 +26,9 @@ export const baselineRules = [
 ] as const satisfies readonly RuleDescription[];
 
 /** Every rule that a finding can name and a profile can accept. */
-export const ruleCatalogue: readonly RuleDescription[] = [...rules, ...baselineRules];
+export const ruleCatalogue: readonly RuleDescription[] = [
+  ...rules.map(({ id, level, when, why }) => ({ id, level, when, ...(why !== undefined && { why }) })),
+  ...baselineRules,
+];
 
 export const isBaselineRule = (rule: string): boolean => baselineRules.some(({ id }) => id === rule);
