@@ -88,8 +88,9 @@ describe('a budget held against a plan', () => {
     expect(verdict).toMatchObject({ outcome: 'unknown', reason: expect.stringContaining('divides by zero') });
   });
 
-  it('of every figure accepts the value itself as it prints, and is broken just above', () => {
-    const figure = fc.constantFrom(...[...listKnownFigures()].map(([id, { unit }]) => ({ id, unit })));
+  it('of every public metric accepts the value itself as it prints, and is broken just above', () => {
+    const known = [...listKnownFigures()].filter(([, { isIntermediate }]) => !isIntermediate);
+    const figure = fc.constantFrom(...known.map(([id, { unit }]) => ({ id, unit })));
     const share = fc.double({ min: 1e-6, max: 0.9, noNaN: true });
     fc.assert(
       fc.property(figure, share, ({ id, unit }, part) => {
