@@ -8,7 +8,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /**
  * Runs stock Kafka consumers, one per thread, and prints every assignment and every processed record.
  *
- * Arguments: BROKER TOPIC COUNT MEMBER..., where a member is "group,name,protocol,commit,phase".
+ * Arguments: BROKER TOPIC COUNT FETCH MEMBER..., where a member is "group,name,protocol,commit,phase".
  * Standard input takes the commands "stagger" and "stop NAME".
  */
 public class GroupMembers {
@@ -18,8 +18,9 @@ public class GroupMembers {
   static volatile String stopped = "";
 
   public static void main(String[] args) {
-    for (String member : Arrays.copyOfRange(args, 3, args.length)) {
-      new Thread(new Member(args[0], args[1], Integer.parseInt(args[2]), member.split(","))).start();
+    int count = Integer.parseInt(args[2]), fetch = Integer.parseInt(args[3]);
+    for (String member : Arrays.copyOfRange(args, 4, args.length)) {
+      new Thread(new Member(args[0], args[1], count, fetch, member.split(","))).start();
     }
     for (Scanner input = new Scanner(System.in); input.hasNext(); ) {
       if (input.next().equals("stop")) stopped = input.next();
@@ -36,7 +37,7 @@ public class GroupMembers {
     final Map<TopicPartition, Integer> uncommitted = new HashMap<>();
     boolean hasProcessed, hasRebalanced, isStaggered;
 
-    Member(String broker, String topic, int count, String[] fields) {
+    Member(String broker, String topic, int count, int fetch, String[] fields) {
       this.count = count;
       group = fields[0];
       name = fields[1];
@@ -55,7 +56,7 @@ public class GroupMembers {
       if (fields[2].equals("cooperative")) {
         config.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
       }
-      if (commit.equals("fetch")) config.put("max.poll.records", count);
+      if (commit.equals("fetch")) config.put("max.poll.records", fetch);
       consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
       consumer.subscribe(List.of(topic), this);
     }

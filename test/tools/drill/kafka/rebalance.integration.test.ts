@@ -17,7 +17,11 @@ import { type JavaProgram, startJava } from './java.ts';
 const topic = `rebalances-${randomUUID()}`;
 const partitions = 6;
 const ratePerPartition = 1;
-const count = 12;
+// A surviving member of an eager group replays from the moment that it learns of the rebalance, at its next heartbeat:
+// up to 3 s later, at a time that the test cannot set. The commit cycle must be so long that its groups stay evenly
+// spread over it despite that delay. With 2 or 3 partitions, a member commits every 24 or 16 s, which 8 groups divide.
+const count = 48;
+const fetchSize = 12;
 const tickMilliseconds = 1000 / ratePerPartition;
 
 /** Milliseconds until the next records are due. The extra two cover a timer that fires early. */
@@ -34,7 +38,7 @@ const commits = {
   timer: { 'consumer.commitInterval': '10 s' },
   count: byCount,
   'count-and-revoke': { ...byCount, 'consumer.commitsOnRevoke': 'yes' },
-  fetch: { 'consumer.commitBy': 'fetch', 'consumer.fetch': `${count}` },
+  fetch: { 'consumer.commitBy': 'fetch', 'consumer.fetch': `${fetchSize}` },
 } satisfies Record<string, Given>;
 
 function defineCase(
@@ -69,7 +73,8 @@ function startMembers(isIncluded: (member: string) => boolean): JavaProgram {
   const members = allGroups.flatMap(({ id, exit, survivors, protocol, commit, phase }) =>
     [exit, ...survivors].filter(isIncluded).map((member) => [id, member, protocol, commit, phase].join(',')),
   );
-  const program = startJava('GroupMembers.java', [new URL(services.kafka).host, topic, String(count), ...members]);
+  const settings = [new URL(services.kafka).host, topic, String(count), String(fetchSize)];
+  const program = startJava('GroupMembers.java', [...settings, ...members]);
   const logs = new Map(allGroups.map(({ id, log }) => [id, log]));
   createInterface(program.child.stdout).on('line', (line) => {
     const [event = '', group = '', member = '', value = ''] = line.split(' ');
@@ -96,8 +101,8 @@ async function publish(broker: Broker, signal: AbortSignal): Promise<void> {
 async function removeMembers(victims: JavaProgram, others: JavaProgram): Promise<void> {
   await waitForGroups(({ log }) => log.hasAdvanced);
   victims.child.stdin.write('stagger\n');
-  // Staggering takes 23 s. After another interval, every timer has fired under steady load.
-  await sleep(34_000);
+  // By then every partition has been committed by count, and every timer has fired since the 23 s of staggering.
+  await sleep(count * tickMilliseconds);
   // Halfway between two records, the discrete load has the same mean as a continuous one.
   await sleep(findNextTick() + tickMilliseconds / 2);
   victims.child.kill('SIGKILL');
