@@ -7,7 +7,9 @@ import { runInMemory } from '../../cli/program.ts';
 const folder = mkdtempSync(join(tmpdir(), 'dedup-planner-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const sqlite = ['measure', '--store', 'sqlite:app.db', '--rows', '20k', '--order', 'ascending'];
+// A relative path would put the run's directory in the working directory of the process.
+const store = `sqlite:${join(folder, 'app.db')}`;
+const sqlite = ['measure', '--store', store, '--rows', '20k', '--order', 'ascending'];
 
 test('prints model beside measured', async () => {
   const { code, stdout, stderr } = await runInMemory(sqlite, { cwd: folder });
@@ -51,7 +53,7 @@ inbox:
     order: time-ordered
 `;
   writeFileSync(join(folder, 'service.yaml'), before);
-  const flags = ['measure', 'service.yaml', '--store', 'sqlite:app.db', '--rows', '20k', '--churn', '1'];
+  const flags = ['measure', 'service.yaml', '--store', store, '--rows', '20k', '--churn', '1'];
   const { code, stderr } = await runInMemory([...flags, '--write', 'service.yaml'], { cwd: folder });
   expect(code).toBe(0);
   expect(stderr).toMatch(
