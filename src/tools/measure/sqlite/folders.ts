@@ -10,6 +10,7 @@ import {
 } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { mayBeRunning, type RunOwner } from '../../connections/run-owner.ts';
 import { isSpaceName, markerText, type SpaceName } from '../../connections/scratch-name.ts';
 
 /** What a run may create in its folder: its marker, the database, and what SQLite puts beside one. */
@@ -28,7 +29,7 @@ export interface Folders {
 export function foldersBeside(file: string): Folders {
   const parent = dirname(resolve(file));
   const folder = (name: SpaceName): string => join(parent, name);
-  const markerOf = (name: SpaceName): Marker | undefined => readMarker(join(folder(name), 'marker.json'), name);
+  const markerOf = (name: SpaceName): RunOwner | undefined => readMarker(join(folder(name), 'marker.json'), name);
   return {
     database: (name) => join(folder(name), 'inbox.db'),
     create: (name) => {
@@ -46,7 +47,7 @@ export function foldersBeside(file: string): Folders {
         .toSorted(),
     isAlive: (name) => {
       const marker = markerOf(name);
-      return marker !== undefined && marker.process !== process.pid && isRunning(marker);
+      return marker !== undefined && marker.process !== process.pid && mayBeRunning(marker);
     },
     remove: (name) => {
       if (!existsSync(folder(name))) return;
@@ -60,12 +61,7 @@ export function foldersBeside(file: string): Folders {
   };
 }
 
-interface Marker {
-  readonly process: number;
-  readonly host: string;
-}
-
-function readMarker(path: string, name: SpaceName): Marker | undefined {
+function readMarker(path: string, name: SpaceName): RunOwner | undefined {
   let content: unknown;
   try {
     content = JSON.parse(readFileSync(path, 'utf8'));
@@ -79,14 +75,3 @@ function readMarker(path: string, name: SpaceName): Marker | undefined {
 
 /** A run that was killed before its marker stood: nothing is in the folder but the draft of it. */
 const isUnfinished = (folder: string): boolean => readdirSync(folder).every((entry) => entry === 'marker.json.draft');
-
-function isRunning({ process: id, host }: Marker): boolean {
-  // Of a process on another machine nothing can be told: its run is left alone.
-  if (host !== hostname()) return true;
-  try {
-    process.kill(id, 0);
-    return true;
-  } catch {
-    return false;
-  }
-}

@@ -12,6 +12,7 @@ import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { codeOf, StoreError } from '../../connections/driver.ts';
+import { mayBeRunning } from '../../connections/run-owner.ts';
 import { isSpaceName, newSpaceName } from '../../connections/scratch-name.ts';
 
 const marker = 'observe.json';
@@ -75,17 +76,8 @@ function isAbandoned(folder: string): boolean {
     if (!status.isDirectory() || status.uid !== process.getuid?.()) return false;
     const owner: unknown = JSON.parse(readFileSync(join(folder, marker), 'utf8'));
     if (typeof owner !== 'object' || owner === null || !('process' in owner) || !('host' in owner)) return false;
-    return owner.host === hostname() && !isRunning(Number(owner.process));
+    return !mayBeRunning({ process: Number(owner.process), host: String(owner.host) });
   } catch {
     return false;
-  }
-}
-
-function isRunning(id: number): boolean {
-  try {
-    process.kill(id, 0);
-    return true;
-  } catch (error) {
-    return error instanceof Error && 'code' in error && error.code === 'EPERM';
   }
 }
