@@ -104,7 +104,7 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
   AND column_name IN ${printList(markers)};`,
       failIf(
         `installed <> ${expected.length} OR matching <> installed`,
-        "'The tables are missing or have another layout. See Upgrade in docs/ddl.md.'",
+        "'The tables are missing or have another layout. See docs/upgrade.md.'",
       ),
       // With another length, a resend would get another partition column and pass as new.
       ...keys.flatMap(({ table, cleanup: by }) =>
@@ -113,7 +113,7 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
               `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}
     AND routine_name IN ('ensure_${table}_partition', 'add_${table}_partition')
     AND routine_definition LIKE '%/ ${by.lengthSeconds})%')`,
-              `'The partitions of ${table} are not ${by.lengthSeconds} s long. See Upgrade in docs/ddl.md.'`,
+              `'The partitions of ${table} are not ${by.lengthSeconds} s long. See docs/upgrade.md.'`,
             )
           : [],
       ),

@@ -159,7 +159,7 @@ describe.each(servers)('claims in $name', (server) => {
     await session.run("INSERT INTO inbox VALUES ('order-1')");
     const token = server.dialect === 'mysql' ? "unhex(repeat('0', 32))" : "repeat('0', 32)::uuid";
     await session.run(
-      readSqlBlock('ddl.md', 'Claimed keys')
+      readSqlBlock('upgrade.md', 'From an inbox to claims')
         .replaceAll(/\b(?:app|dedup)\./g, '')
         .replace('TOKEN', token),
     );

@@ -8,7 +8,7 @@ import { servers } from './servers.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-const readUpgrade = (heading: string): string => readSqlBlock('ddl.md', heading);
+const readUpgrade = (heading: string): string => readSqlBlock('upgrade.md', heading);
 
 const noon = Date.parse('2020-03-10T12:00:00Z');
 
