@@ -1,3 +1,4 @@
+import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Fault } from '../../errors/input-error.ts';
 import { nearest } from '../../units/index.ts';
 import type { Condition } from './row-filter.ts';
@@ -66,6 +67,6 @@ export function describeMissingField({ flag, path }: RequestedField, known: read
       others.length === 0
         ? 'a header line with column names'
         : `one of ${others.slice(0, maxListed).join(', ')}${more}`,
-    ...(meant !== undefined && { suggestion: `--${flag} ${meant}` }),
+    ...(meant !== undefined && { suggestion: `--${flag} ${quoteForShell(meant)}` }),
   };
 }
