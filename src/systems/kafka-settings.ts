@@ -41,6 +41,8 @@ export const kafkaBrokerKind: SettingsKind = {
     'offsets.topic.replication.factor',
     'transaction.state.log.replication.factor',
   ],
+  // Applications use these names for the topics that they create.
+  commonKeys: ['num.partitions', 'default.replication.factor'],
   prefixes: ['KAFKA_', 'KAFKA_CFG_'],
   groups: ['kafka.config', 'config'],
   settings: [

@@ -258,3 +258,15 @@ describe('Terraform locals nested 40 deep', () => {
     expect(valuesOf(await read({ 'main.tf': locals('') + queue('local.l40') }), 'source.lease')).toEqual([undefined]);
   });
 });
+
+test.each<Files>([
+  { 'app.yaml': 'topics:\n  orders:\n    numPartitions: 6\n' },
+  { 'application.yml': 'spring.application.name: a\napp:\n  numPartitions: 6\n  replicationFactor: 3\n' },
+])('the partition count of an application is no broker setting: %o', async (files) => {
+  expect((await read(files)).files.flatMap(({ kinds }) => kinds)).not.toContain('kafka-broker');
+});
+
+test('names a Markdown fence around YAML', async () => {
+  const { faults } = await read({ 'application.yml': '```yaml\nspring:\n  kafka:\n    consumer: {}\n```\n' });
+  expect(faults).toMatchObject([{ position: { line: 1 }, message: expect.stringContaining('Markdown code fence') }]);
+});

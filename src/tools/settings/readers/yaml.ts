@@ -10,6 +10,8 @@ import {
 } from 'yaml';
 import { NodeLimit, deepest, type SettingEntry, mapping, type Node, type Place, refuse, scalar } from '../tree.ts';
 
+const fenceMessage = 'contains a Markdown code fence; keep only the lines inside it';
+
 /** YAML: several documents, anchors and merges, and the tags that CloudFormation computes with. */
 export function readYaml(text: string, file: string): readonly Node[] {
   refuseDeep(text, file);
@@ -26,11 +28,14 @@ export function readYaml(text: string, file: string): readonly Node[] {
   return documents.flatMap((document): Node[] => {
     // `@project.version@` and its like are filled in by a build, and stand there as they are until then.
     const error = document.errors.find(({ code }) => code !== 'BAD_SCALAR_START');
-    if (error !== undefined)
+    if (error !== undefined) {
+      const fence = text.search(/^(?:```|~~~)/m);
+      if (fence >= 0) refuse({ file, line: lineCounter.linePos(fence).line }, fenceMessage);
       refuse(
         { file, line: lineCounter.linePos(error.pos[0]).line },
         error.code === 'TAB_AS_INDENT' ? 'is indented with a tab; YAML requires spaces' : 'is not valid YAML',
       );
+    }
     if (document.contents === null) return [];
     return [new TreeMaker(document, file, lineCounter, budget).nodeOf(document.contents, 0)];
   });
