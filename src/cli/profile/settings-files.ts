@@ -1,4 +1,3 @@
-import { isDatabaseUrl } from '../../tools/connections/database-url.ts';
 import { readSettingsSources, type SettingsSources } from '../../tools/settings/files/settings-sources.ts';
 import type { Profile } from '../../model/inputs.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
@@ -36,10 +35,7 @@ export async function readLayer(
 ): Promise<SettingsVariant> {
   const { reading, tableNotes, skipNotes } = await readOperands(operands, io, tables, store);
   for (const note of [...tableNotes, ...skipNotes]) io.stderr.write(`${note}\n`);
-  return selectVariant(
-    reading,
-    operands.filter((operand) => !isDatabaseUrl(operand)),
-  );
+  return selectVariant(reading);
 }
 
 /** Says which settings of a store were left out because nobody says that the keys are there. */

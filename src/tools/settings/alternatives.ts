@@ -2,70 +2,54 @@ import { isForFailures, type Part } from '../../systems/setting.ts';
 import type { SectionEvaluation, Links } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 import { countOf, identifySections, nameDistinctly } from './identity.ts';
+import { isDeadLetter, listPipelines, type Pipeline } from './pipelines.ts';
 
 /** One of the things between which a plan has to choose: a queue, a consumer, a producer. */
 export interface Alternative {
   readonly part: Part;
   readonly name: string;
+  /** The name of a source that it shares with other consumers. */
+  readonly sourceName?: string;
+  /** Whether the files declare a consumer of this source. */
+  readonly isConsumed?: boolean;
   readonly evaluations: readonly SectionEvaluation[];
 }
+
+const isNamedBy = ({ name, sourceName = name }: Alternative, names: ReadonlySet<string>): boolean =>
+  names.has(name) || names.has(sourceName);
 
 /** The parts of a plan that the files describe, each with everything that could take it. */
 export type Parts = ReadonlyMap<Part, readonly Alternative[]>;
 
 const planParts: readonly Part[] = ['broker', 'source', 'consumer', 'producer', 'outbox', 'worker', 'store'];
 
-/** A queue for what failed is no source, and neither is the subscription of a topic for it. */
-export function isDeadLetter(section: SettingsSection, links: Links): boolean {
-  if (links.linked(section, 'dead letter of') !== undefined) return true;
-  const topic = links.linked(section, 'topic');
-  return topic !== undefined && links.linked(topic, 'dead letter of') !== undefined;
-}
-
-/** Sorts what was read into parts. What belongs to a queue (its function, its dead-letter queue) goes with it. */
+/** Sorts what was read into parts. Sections that describe the same thing become one alternative. */
 export function partsOf(evaluations: readonly SectionEvaluation[], links: Links): Parts {
-  const owner = (section: SettingsSection, depth = 0): SettingsSection => {
-    const { part } = section.kind;
-    if (depth > 5) return section;
-    const relations =
-      part === 'source'
-        ? ['dead letter of', 'policy queue']
-        : ['queue', 'policy queue', 'function of', 'topic of', 'namespace of', 'dead letter of', 'queue of'];
-    if (part !== 'source' && part !== 'link' && part !== 'function') return section;
-    const other = relations.map((relation) => links.linked(section, relation)).find((found) => found !== undefined);
-    return other === undefined || other === section ? section : owner(other, depth + 1);
-  };
-  const parts = new Map<Part, Map<string, { readonly head: SettingsSection; readonly own: SectionEvaluation[] }>>();
-  const bySection = new Map(evaluations.map((evaluation) => [evaluation.section, evaluation]));
-  const ids = identifySections([...bySection.keys()], links);
+  const ids = identifySections(
+    evaluations.map(({ section }) => section),
+    links,
+  );
   const hasStreams = evaluations.some(({ section: { kind } }) => kind.part === 'source' && kind.system === 'jetstream');
+  const parts = new Map<Part, Map<string, Pipeline>>();
+  const add = (part: Part, pipeline: Pipeline): void => {
+    const groups = parts.get(part) ?? new Map<string, Pipeline>();
+    const id = [pipeline.source, pipeline.consumer].map((section) => section && ids.get(section)).join('\n');
+    const before = groups.get(id);
+    const all = new Set([...(before?.evaluations ?? []), ...pipeline.evaluations]);
+    parts.set(part, groups.set(id, { ...(before ?? pipeline), evaluations: [...all] }));
+  };
+  for (const pipeline of listPipelines(evaluations, links)) add('source', pipeline);
   for (const evaluation of evaluations) {
     const { section } = evaluation;
-    const head = owner(section);
-    const isAlone = head === section && (section.kind.part === 'link' || section.kind.part === 'function');
-    if (isAlone && evaluation.values.length === 0 && evaluation.questions.length === 0) continue;
+    if (section.kind.part === 'source') continue;
     // A consumer of an undeclared stream is an alternative to the declared streams.
-    const part =
-      head.kind.part === 'link' || head.kind.part === 'function' || (hasStreams && readsUndeclaredStream(head, links))
-        ? 'source'
-        : head.kind.part;
-    if (head === section && part === 'source' && isDeadLetter(section, links)) continue;
-    const id = ids.get(head) ?? '';
-    const named =
-      parts.get(part) ?? new Map<string, { readonly head: SettingsSection; readonly own: SectionEvaluation[] }>();
-    const group = named.get(id) ?? { head, own: [] };
-    // A function's timeout applies to each of its event sources.
-    const handler = links.linked(section, 'function');
-    for (const each of [evaluation, handler?.kind.part === 'function' ? bySection.get(handler) : undefined]) {
-      if (each !== undefined && !group.own.includes(each)) group.own.push(each);
-    }
-    named.set(id, group);
-    parts.set(part, named);
+    const part = hasStreams && readsUndeclaredStream(section, links) ? 'source' : section.kind.part;
+    add(part, { source: section, evaluations: [evaluation] });
   }
   return new Map(
     planParts.flatMap((part): [Part, readonly Alternative[]][] => {
-      const named = parts.get(part);
-      return named === undefined ? [] : [[part, alternativesOf(part, [...named.values()], links)]];
+      const groups = parts.get(part);
+      return groups === undefined ? [] : [[part, alternativesOf(part, [...groups.values()], links)]];
     }),
   );
 }
@@ -75,36 +59,47 @@ const readsUndeclaredStream = (section: SettingsSection, links: Links): boolean 
   section.lines.some(({ setting, node }) => setting?.refers === 'stream' && node.kind === 'scalar');
 
 /** Servers of different kinds stand side by side; of queues, clients and connectors a plan has one. */
-function alternativesOf(
-  part: Part,
-  groups: readonly { readonly head: SettingsSection; readonly own: readonly SectionEvaluation[] }[],
-  links: Links,
-): readonly Alternative[] {
-  const names = nameDistinctly(groups.map(({ head }) => head));
+function alternativesOf(part: Part, groups: readonly Pipeline[], links: Links): readonly Alternative[] {
+  const isShared = ({ source }: Pipeline): boolean => links.referrers(source, 'queue').length > 1;
+  const heads = groups.map((group) => (isShared(group) ? (group.consumer ?? group.source) : group.source));
+  const named = [...new Set([...heads, ...groups.map(({ source }) => source)])];
+  const names = new Map(nameDistinctly(named).map((name, index) => [named[index], name]));
   const all = withoutNameless(
-    groups.map(({ own }, index): Alternative => ({ part, name: names[index] ?? part, evaluations: own })),
+    groups.map((group, index): Alternative => ({
+      part,
+      name: names.get(heads[index]) ?? part,
+      ...(isShared(group) && { sourceName: names.get(group.source) ?? part }),
+      isConsumed: group.consumer !== undefined || links.linked(group.source, 'stream of') !== undefined,
+      evaluations: group.evaluations,
+    })),
   );
   if (part === 'broker' || part === 'worker' || part === 'store') {
     return [{ part, name: part, evaluations: all.flatMap(({ evaluations }) => evaluations) }];
   }
   // A queue that nobody refers to can still be one for what failed, by its name.
-  const read = all.filter(({ name }) => part !== 'source' || !isForFailures(name));
-  const relevant = (read.length > 0 ? read : all).filter(({ evaluations }) =>
-    evaluations.some(
-      ({ section, values, questions, dead }) =>
-        values.length + questions.length + dead.length > 0 ||
-        // A listener or connection with default settings can still be planned.
-        (section.lines.length === 0 && section.ids.length === 0) ||
-        links.linked(section, 'stream of') !== undefined,
-    ),
+  const read = all.filter(({ name, isConsumed }) => part !== 'source' || isConsumed === true || !isForFailures(name));
+  const relevant = (read.length > 0 ? read : all).filter(
+    ({ evaluations, isConsumed }) =>
+      isConsumed === true ||
+      evaluations.some(
+        ({ section, values, questions, dead }) =>
+          values.length + questions.length + dead.length > 0 ||
+          // A listener or connection with default settings can still be planned.
+          (section.lines.length === 0 && section.ids.length === 0),
+      ),
   );
-  return relevant.length > 0 ? relevant : all.slice(0, 1);
+  // The first is the one to suggest: a queue with a consumer, and a dead-letter queue only after the others.
+  const rank = ({ name, isConsumed, evaluations: [first] }: Alternative): number =>
+    isConsumed === true
+      ? Number(isForFailures(name) || (first !== undefined && isDeadLetter(first.section, links)))
+      : 2;
+  return relevant.length > 0 ? relevant.toSorted((left, right) => rank(left) - rank(right)) : all.slice(0, 1);
 }
 
 /** What has no name of its own belongs to the only thing of its kind that has one: variables to their application. */
 function withoutNameless(all: readonly Alternative[]): readonly Alternative[] {
   const isNamed = ({ evaluations }: Alternative): boolean =>
-    evaluations.some(({ section }) => section.name !== undefined);
+    evaluations.some(({ section }) => section.name !== undefined || section.ids.length > 0);
   const kindOf = ({ evaluations }: Alternative): string => evaluations[0]?.section.kind.id ?? '';
   const named = countOf(all.filter(isNamed).map(kindOf));
   const isAtHome = (alternative: Alternative): boolean => isNamed(alternative) || named.get(kindOf(alternative)) !== 1;
@@ -137,6 +132,12 @@ function reads(consumer: Alternative, others: readonly Alternative[], links: Lin
   });
 }
 
+/** The alternatives that the names select, or all. A consumer's name is more specific than that of its source. */
+export const narrow = (all: readonly Alternative[], names: ReadonlySet<string>): readonly Alternative[] =>
+  [all.filter(({ name }) => names.has(name)), all.filter((each) => isNamedBy(each, names))].find(
+    ({ length }) => length > 0,
+  ) ?? all;
+
 export function choose(parts: Parts, names: ReadonlySet<string>, links: Links): Choice {
   const chosen: Alternative[] = [];
   const open: { part: Part; among: readonly Alternative[] }[] = [];
@@ -144,15 +145,12 @@ export function choose(parts: Parts, names: ReadonlySet<string>, links: Links): 
   for (const [part, all] of parts) {
     const alternatives = all.filter((alternative) =>
       part === 'source'
-        ? names.has(alternative.name) || consumers.every((consumer) => reads(consumer, [alternative], links))
+        ? isNamedBy(alternative, names) || consumers.every((consumer) => reads(consumer, [alternative], links))
         : reads(alternative, chosen, links),
     );
-    const [first, ...others] = alternatives;
-    if (first === undefined) continue;
-    const wanted = alternatives.filter(({ name }) => names.has(name));
-    if (wanted.length === 1 && wanted[0] !== undefined) chosen.push(wanted[0]);
-    else if (others.length === 0) chosen.push(first);
-    else open.push({ part, among: alternatives });
+    const among = narrow(alternatives, names);
+    if (among.length > 1) open.push({ part, among });
+    else chosen.push(...among);
   }
   return { chosen, open };
 }

@@ -1,3 +1,4 @@
+import { inputAt, type InputValue } from '../../model/inputs.ts';
 import type { SettingQuestion, Setting, SettingInput, SettingValue, SectionView } from '../../systems/setting.ts';
 import { startsWithDays, valueOf } from './measure.ts';
 import type { Line, SettingsSection } from './section.ts';
@@ -39,12 +40,15 @@ export interface SectionEvaluation {
   readonly dead: readonly DeadSetting[];
   /** Inputs that are set to "no limit": there is no number, and no default either. */
   readonly unlimited: readonly OpenQuestion[];
+  /** Whether it is the dead-letter queue of the plan, and so says nothing about the source. */
+  readonly isDeadLetter?: true;
 }
 
 /** Sections by what refers to them, in both directions. */
 export interface Links {
   readonly linked: (section: SettingsSection, relation: string) => SettingsSection | undefined;
   readonly target: (section: SettingsSection, relation: string) => string | undefined;
+  readonly referrers: (section: SettingsSection, relation: string) => readonly SettingsSection[];
 }
 
 /** What a section looks like to the entries of its table. */
@@ -116,7 +120,34 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
   }
   const open = section.kind.asks?.(view);
   if (open !== undefined) questions.push(openQuestion({ label: section.kind.name, place: section.place }, open));
-  return { section, values, questions, dead, unlimited };
+  return withoutImpossible({ section, values, questions, dead, unlimited });
+}
+
+/** A value that no plan takes is a question: it would be refused where it is written. */
+function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluation {
+  const impossible = evaluation.values.filter(({ input, value }) => !isPossible(input, value));
+  return {
+    ...evaluation,
+    values: evaluation.values.filter((value) => !impossible.includes(value)),
+    questions: [
+      ...evaluation.questions,
+      ...impossible.map(({ input, setting, place }) => ({
+        input,
+        setting,
+        place,
+        why: 'outside the valid range for this input',
+      })),
+    ],
+  };
+}
+
+/** Whether a plan takes the value: a batch of 0 or a share above 1 is nothing to plan with. */
+export function isPossible(path: string, value: InputValue): boolean {
+  const declaration = inputAt(path);
+  if (declaration?.kind !== 'quantity' || typeof value !== 'number') return true;
+  if (!Number.isFinite(value) || value < 0) return false;
+  if (declaration.positive === true && value === 0) return false;
+  return !(declaration.unit === 'share' && value > 1);
 }
 
 const isUnknownWord = ({ measure, ignores }: Setting, value: SettingValue): boolean =>

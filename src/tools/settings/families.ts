@@ -1,5 +1,5 @@
 import type { Part } from '../../systems/setting.ts';
-import type { Alternative, Parts } from './alternatives.ts';
+import { type Alternative, narrow, type Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
 import { familyOf, filledBy } from './links.ts';
 
@@ -13,8 +13,7 @@ const familiesIn = ({ evaluations }: Alternative, links: Links): readonly string
 /** The brokers that the files have something to read of; those of the chosen names where there are any. */
 export function familiesOf(parts: Parts, names: ReadonlySet<string>, links: Links): readonly string[] {
   const all = readers.flatMap((part) => parts.get(part) ?? []);
-  const wanted = all.filter(({ name }) => names.has(name));
-  const families = new Set((wanted.length > 0 ? wanted : all).flatMap((each) => familiesIn(each, links)));
+  const families = new Set(narrow(all, names).flatMap((each) => familiesIn(each, links)));
   if (families.size > 0) return [...families];
   const kinds = kindsIn(all, links);
   const servers = (parts.get('broker') ?? []).flatMap(({ evaluations }) => evaluations);

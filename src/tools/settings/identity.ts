@@ -47,7 +47,10 @@ export function nameDistinctly(sections: readonly SettingsSection[]): readonly s
     ]),
   ]);
   const counts = countOf(candidates.flat());
-  return candidates.map((names) => names.find((name) => counts.get(name) === 1) ?? names.at(-1) ?? '');
+  // The instances of a for_each share their line.
+  return candidates.map(
+    (names, index) => names.find((name) => counts.get(name) === 1) ?? `${names.at(-1)}.${index + 1}`,
+  );
 }
 
 /** Names unnamed clients after their containers, if several containers run the same kind of client. */

@@ -1,30 +1,13 @@
-import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Fault } from '../../profile/index.ts';
 import type { SettingInput } from '../../systems/setting.ts';
-import {
-  type Alternative,
-  choose,
-  combinations,
-  isDeadLetter,
-  type Parts,
-  partsOf,
-  sectionsIn,
-} from './alternatives.ts';
+import { type Alternative, choose, combinations, narrow, type Parts, partsOf, sectionsIn } from './alternatives.ts';
 import { collect, type Collection, type OnRead } from './collect.ts';
-import {
-  type DeadSetting,
-  evaluate,
-  type SectionEvaluation,
-  type Links,
-  type OpenQuestion,
-  type ReadValue,
-} from './evaluate.ts';
+import { type DeadSetting, evaluate, type Links, type OpenQuestion, type ReadValue } from './evaluate.ts';
 import { besidesBrokers, familiesOf, readersIn, serversApart, withinFamily, withOwnNames } from './families.ts';
 import {
   emptyLayer,
   findingsOf,
   repeatFindings,
-  isPossible,
   layerOf,
   misspelledFindings,
   type SettingsFinding,
@@ -32,7 +15,8 @@ import {
 } from './profile-layer.ts';
 import { linksOf } from './links.ts';
 import { type Conflict, merge, type Merged } from './merge.ts';
-import { type Misspelled, misspelledIn } from './misspelled.ts';
+import { misspelledIn } from './misspelled.ts';
+import { suggestSelection } from './suggestion.ts';
 import type { SettingsFile } from './syntax.ts';
 import type { Place } from './tree.ts';
 
@@ -51,6 +35,8 @@ export interface ShownValue extends ReadValue {
 export interface ShownQuestion extends Omit<OpenQuestion, 'input'> {
   readonly input?: SettingInput;
   readonly among?: readonly string[];
+  /** The flags that make the choice. */
+  readonly example?: string;
 }
 
 /** Everything that settings files say, and everything that they leave open. */
@@ -86,41 +72,18 @@ const mostCombinations = 50;
 /**
  * Reads settings files. `names` chooses among several queues, consumers or producers of the files. The files may come
  * in any order: the reading is the same.
+ * @param paths the arguments that named the files, for suggestions
  */
 export async function readSettings(
   files: readonly SettingsFile[],
   names: readonly string[] = [],
   onRead?: OnRead,
+  paths: readonly string[] = files.map(({ name }) => name).toSorted(),
 ): Promise<SettingsReading> {
   const collection = await collect(files, names, onRead);
   const links = linksOf(collection.sections);
-  const misspelled = misspelledIn(collection.sections);
-  const evaluations = collection.sections.map((section) => withoutImpossible(evaluate(section, links)));
-  const counting = evaluations.filter(({ section }) => !isKeptForFailures(section, links));
-  const parts = withOwnNames(partsOf(counting, links), links);
-  return describe(collection, parts, links, new Set(names), misspelled);
-}
-
-/** The subscription of a dead-letter topic says nothing; a dead-letter queue says how long it keeps. */
-const isKeptForFailures = (section: SectionEvaluation['section'], links: Links): boolean =>
-  isDeadLetter(section, links) && links.linked(section, 'dead letter of') === undefined;
-
-/** A value that no plan takes is a question: it would be refused where it is written. */
-function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluation {
-  const impossible = evaluation.values.filter(({ input, value }) => !isPossible(input, value));
-  return {
-    ...evaluation,
-    values: evaluation.values.filter((value) => !impossible.includes(value)),
-    questions: [
-      ...evaluation.questions,
-      ...impossible.map(({ input, setting, place }) => ({
-        input,
-        setting,
-        place,
-        why: 'outside the valid range for this input',
-      })),
-    ],
-  };
+  const evaluations = collection.sections.map((section) => evaluate(section, links));
+  return describe(collection, withOwnNames(partsOf(evaluations, links), links), links, new Set(names), paths);
 }
 
 function describe(
@@ -128,8 +91,9 @@ function describe(
   parts: Parts,
   links: Links,
   names: ReadonlySet<string>,
-  misspelled: readonly Misspelled[],
+  paths: readonly string[],
 ): SettingsReading {
+  const misspelled = misspelledIn(collection.sections);
   const families = familiesOf(parts, names, links);
   const isOne = families.length < 2;
   const own = isOne ? withinFamily(parts, families[0], links) : besidesBrokers(parts);
@@ -147,10 +111,14 @@ function describe(
   ];
   const servers = apart.map(({ server }) => server);
   const evaluations = [...chosen, ...servers, ...between].flatMap((alternative) => alternative.evaluations);
-  const choices = new Map([...parts].map(([part]) => [part, choiceOf(part, parts, chosen)]));
+  const choices = new Map([...parts].map(([part]) => [part, choiceOf(part, parts, chosen, names)]));
   const together = (isOne ? [families[0]] : families).flatMap((family) =>
     combinations(withinFamily(choices, family, links), links, Math.ceil(mostCombinations / (families.length || 1))),
   );
+  const example = suggestSelection(together, between, {
+    paths,
+    names: [...names].filter((name) => !name.includes('+')),
+  });
   const [firstFile] = collection.scanned;
   const variants = together.map((all): SettingsVariant => {
     const mixed = merge(all);
@@ -171,11 +139,11 @@ function describe(
       ...collection.questions,
       ...merged.questions,
       ...apart.flatMap(({ said }) => said.questions),
-      ...several.flatMap((each) => each.merged.questions),
-      ...open.map(({ among }) => choiceQuestion(among)),
+      ...new Set(several.flatMap((each) => each.merged.questions)),
+      ...open.map(({ among }) => choiceQuestion(among, example)),
     ].toSorted(byPlace),
     dead: [
-      ...evaluations.flatMap(({ dead }) => dead),
+      ...new Set(evaluations.flatMap(({ dead }) => dead)),
       ...merged.overridden,
       ...several.flatMap((each) => each.merged.overridden),
     ].toSorted(byPlace),
@@ -187,7 +155,7 @@ function describe(
     ]),
     faults: collection.faults,
     names: [
-      ...new Set([...parts.values()].flatMap((alternatives) => alternatives.map(({ name }) => name))),
+      ...new Set([...parts.values()].flat().flatMap(({ name, sourceName = name }) => [name, sourceName])),
       ...collection.profiles,
     ],
     layer: layerOf(
@@ -202,23 +170,29 @@ function describe(
 
 const listValues = ({ values, repeats }: Merged): readonly ReadValue[] => [...values.values(), ...repeats];
 
-const choiceOf = (part: Alternative['part'], parts: Parts, chosen: readonly Alternative[]): readonly Alternative[] => {
+function choiceOf(
+  part: Alternative['part'],
+  parts: Parts,
+  chosen: readonly Alternative[],
+  names: ReadonlySet<string>,
+): readonly Alternative[] {
   const one = chosen.filter((alternative) => alternative.part === part);
-  return one.length > 0 ? one : (parts.get(part) ?? []);
-};
+  return one.length > 0 ? one : narrow(parts.get(part) ?? [], names);
+}
 
-function choiceQuestion(among: readonly Alternative[]): ShownQuestion {
+function choiceQuestion(among: readonly Alternative[], example: string): ShownQuestion {
   const names = among.map(({ name }) => name);
   const place = among[0]?.evaluations[0]?.section.place ?? { file: '', line: 1 };
   const what = { source: 'queues or topics', consumer: 'consumers', producer: 'producers', outbox: 'connectors' };
   const part = among[0]?.part ?? 'source';
-  const isMixed = among.some((each) => each.part !== part);
+  const isMixed = among.some((each) => each.part !== part || each.sourceName !== undefined);
   const word = isMixed ? 'queues and consumers' : Object.entries(what).find(([key]) => key === part)?.[1];
   return {
     setting: '(choice)',
     place,
-    why: `the files describe several ${word ?? 'components'}; select one, for example with --from ${quoteForShell(`${place.file}#${names[0] ?? ''}`)}`,
+    why: `the files describe several ${word ?? 'components'}; select one, for example with ${example}`,
     among: names,
+    example,
   };
 }
 

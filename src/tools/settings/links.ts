@@ -1,5 +1,6 @@
 import { type Links, viewOf } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
+import { folderOf } from './shapes/terraform-variables.ts';
 import type { Node } from './tree.ts';
 
 interface Link {
@@ -20,16 +21,22 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
     }),
   ]);
   const byName = namedSections(sections);
-  // An address names a queue or topic by the name that a file gives it.
-  const found = (id: string): SettingsSection | undefined => byId.get(id) ?? byName.get(id.split(/[:/]/).at(-1) ?? id);
-  const forward = new Map<SettingsSection, Map<string, string>>();
-  const backward = new Map<SettingsSection, Map<string, SettingsSection>>();
-  for (const { from, relation, to } of links) {
-    forward.set(from, (forward.get(from) ?? new Map<string, string>()).set(relation, to));
-    const other = found(to);
-    if (other !== undefined) {
-      backward.set(other, (backward.get(other) ?? new Map<string, SettingsSection>()).set(`${relation} of`, from));
-    }
+  // An address names a queue or topic by the name that a file gives it. A module is known only in its own folder.
+  const found = ({ from, relation, to }: Link): SettingsSection | undefined =>
+    byId.get(`${folderOf(from.place.file)}${to}`) ??
+    byId.get(to) ??
+    byName.get(keyOf(to.split(/[:/]/).at(-1) ?? to, relation === 'function'));
+  const forward = new Map<SettingsSection, Map<string, Link>>();
+  const backward = new Map<SettingsSection, Map<string, SettingsSection[]>>();
+  for (const link of links) {
+    const { from, relation } = link;
+    forward.set(from, (forward.get(from) ?? new Map<string, Link>()).set(relation, link));
+  }
+  for (const link of [...forward.values()].flatMap((own) => [...own.values()])) {
+    const other = found(link);
+    if (other === undefined) continue;
+    const own = backward.get(other) ?? new Map<string, SettingsSection[]>();
+    backward.set(other, own.set(`${link.relation} of`, [...(own.get(`${link.relation} of`) ?? []), link.from]));
   }
   // Whoever keeps one worker runs its connectors there, and reads what its only producer writes.
   const only = (part: string): SettingsSection | undefined => {
@@ -38,11 +45,13 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
   };
   const alone = { worker: only('worker'), producer: only('producer') };
   return {
-    target: (section, relation) => forward.get(section)?.get(relation),
+    target: (section, relation) => forward.get(section)?.get(relation)?.to,
+    referrers: (section, relation) => backward.get(section)?.get(`${relation} of`) ?? [],
     linked: (section, relation) => {
-      const id = forward.get(section)?.get(relation);
-      if (id !== undefined) return found(id);
-      return relation === 'worker' || relation === 'producer' ? alone[relation] : backward.get(section)?.get(relation);
+      const link = forward.get(section)?.get(relation);
+      if (link !== undefined) return found(link);
+      if (relation === 'worker' || relation === 'producer') return alone[relation];
+      return backward.get(section)?.get(relation)?.at(-1);
     },
   };
 }
@@ -57,15 +66,18 @@ function target(node: Node): string | undefined {
   return /<([^>]+)>/.exec(text)?.[1] ?? text;
 }
 
+/** A function often has the name of its queue. */
+const keyOf = (name: string, isFunction: boolean): string => (isFunction ? `function ${name}` : name);
+
 /** Sections by the name that they give themselves; the first one counts. */
 function namedSections(sections: readonly SettingsSection[]): ReadonlyMap<string, SettingsSection> {
   const named = new Map<string, SettingsSection>();
   for (const section of sections) {
-    for (const { name, node } of section.lines) {
-      const isName = /^(?:queue_?name|name|topic_?name|function_?name)$/i.test(name);
-      if (isName && node.kind === 'scalar' && typeof node.value === 'string' && !named.has(node.value)) {
-        named.set(node.value, section);
-      }
+    for (const { name, node, setting } of section.lines) {
+      const isName = /^(?:queue_?name|name|topic_?name|function_?name)$/i.test(name) && setting?.refers === undefined;
+      if (!isName || node.kind !== 'scalar' || typeof node.value !== 'string') continue;
+      const key = keyOf(node.value, section.kind.part === 'function');
+      if (!named.has(key)) named.set(key, section);
     }
   }
   return named;

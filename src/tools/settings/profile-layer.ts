@@ -16,7 +16,7 @@ import { findSystem } from '../../systems/index.ts';
 import type { Alternative } from './alternatives.ts';
 import type { Merged } from './merge.ts';
 import type { Misspelled } from './misspelled.ts';
-import { type Links, viewOf } from './evaluate.ts';
+import { isPossible, type Links, viewOf } from './evaluate.ts';
 
 /** What the chosen parts of a configuration say of a profile, by path. */
 export type SettingsLayer = ReadonlyMap<string, SettingsValue>;
@@ -58,9 +58,9 @@ export function layerOf(
   // A client says more of how messages are read than the broker or the queue beside it.
   const clients = chosen.filter(({ part }) => part === 'consumer');
   for (const { evaluations } of [...clients, ...chosen]) {
-    for (const { section } of evaluations) {
+    for (const { section, isDeadLetter } of evaluations) {
       // What failed is kept by other queues: they do not say what the source is.
-      if (links.linked(section, 'dead letter of') !== undefined) continue;
+      if (isDeadLetter === true) continue;
       for (const [path, word] of Object.entries(section.kind.fills?.(viewOf(section, links)) ?? {})) {
         if (layer.has(path) || word === undefined) continue;
         put(layer, path, word, { kind: 'setting', setting: section.kind.name, ...section.place });
@@ -69,7 +69,7 @@ export function layerOf(
   }
   const source = layer.get('source.system');
   const isDeclared = chosen.some(({ evaluations }) =>
-    evaluations.some(({ section }) => section.kind.part === 'source'),
+    evaluations.some(({ section, isDeadLetter }) => section.kind.part === 'source' && isDeadLetter !== true),
   );
   if (source !== undefined && !isDeclared) put(layer, 'practices.sourceRead', false, source.origin);
   return layer;
@@ -83,15 +83,6 @@ function put(
   condition: Pick<SettingsValue, 'onlyWhen'> = {},
 ): void {
   if (isPossible(path, value)) layer.set(path, { path, value, written: writtenAs(path, value), origin, ...condition });
-}
-
-/** Whether a plan takes the value: a batch of 0 or a share above 1 is nothing to plan with. */
-export function isPossible(path: string, value: InputValue): boolean {
-  const declaration = inputAt(path);
-  if (declaration?.kind !== 'quantity' || typeof value !== 'number') return true;
-  if (!Number.isFinite(value) || value < 0) return false;
-  if (declaration.positive === true && value === 0) return false;
-  return !(declaration.unit === 'share' && value > 1);
 }
 
 /** The value as a person writes it in a profile. */

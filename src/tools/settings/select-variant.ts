@@ -1,20 +1,14 @@
-import { quoteForShell } from '../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import type { Profile } from '../../model/inputs.ts';
-import type { Place, SettingsReading, SettingsVariant } from './index.ts';
+import type { SettingsReading, SettingsVariant, ShownQuestion } from './index.ts';
 
 /**
  * Returns the settings for a single plan.
- * @param paths What was read. Names depend on all of the files, so a suggestion must read the same ones.
  * @throws InputError if the files describe several queues or consumers and none is selected.
  */
-export function selectVariant(
-  { questions, variants: [variant] }: SettingsReading,
-  paths: readonly string[] = [],
-): SettingsVariant {
-  const choices = questions.flatMap(({ place, among }) => (among === undefined ? [] : [{ place, among }]));
-  if (choices.length > 0 || variant === undefined)
-    throw new InputError(choices.map((choice) => unchosen(choice, paths)));
+export function selectVariant({ questions, variants: [variant] }: SettingsReading): SettingsVariant {
+  const choices = questions.filter(({ among }) => among !== undefined);
+  if (choices.length > 0 || variant === undefined) throw new InputError(choices.map(unchosen));
   return variant;
 }
 
@@ -29,14 +23,11 @@ export function refuseConflicts({ conflicts }: SettingsVariant, { inputs }: Prof
   if (open.length > 0) throw new InputError(open.map(contradiction));
 }
 
-const unchosen = (
-  { place, among }: { readonly place: Place; readonly among: readonly string[] },
-  [first = place.file, ...others]: readonly string[],
-): Fault => ({
+const unchosen = ({ place, among = [], example }: ShownQuestion): Fault => ({
   place: `--from ${place.file}`,
   message: `describes several queues or clients: ${among.join(', ')}`,
   expected: 'one of these names, appended to the path as #NAME',
-  example: [`${first}#${among[0] ?? ''}`, ...others].map((path) => `--from ${quoteForShell(path)}`).join(' '),
+  ...(example !== undefined && { example }),
 });
 
 const contradiction = ({ input, places }: SettingsVariant['conflicts'][number]): Fault => ({

@@ -1,7 +1,6 @@
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { quoteForShell } from '../../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../../profile/index.ts';
 import { mostBytes, readSettings, type SettingsFile, type SettingsReading } from '../index.ts';
 import { isCodeMigration } from '../table/code-migrations.ts';
@@ -122,6 +121,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   }
   opened?.end();
   if (faults.length > 0) throw new InputError(faults);
+  const paths = operands.map((operand) => partsOf(operand, io.cwd).path);
   let progress: Progress | undefined;
   const reading = await readSettings(
     files.filter((file) => !isSql(file)),
@@ -130,6 +130,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
       progress ??= io.startProgress?.(total, 'settings files');
       progress?.at(done);
     },
+    paths,
   );
   progress?.end();
   const named = new Set([...found.values()].flatMap(({ path, isNamed }) => (isNamed ? displayName(path, io.cwd) : [])));
@@ -231,12 +232,10 @@ const nothingNamed = (operand: string): Fault => ({
 
 function unknownName(operand: string, name: string, names: readonly string[]): Fault {
   const meant = nearest(name, names);
-  const file = operand.slice(0, operand.lastIndexOf('#'));
   return {
     place: operand,
     message: `no queue, client or Spring profile is named "${name}"`,
     expected: names.length === 0 ? 'a file that describes a queue or a consumer' : `one of ${names.join(', ')}`,
-    ...(names[0] !== undefined && { example: `--from ${quoteForShell(`${file}#${names[0]}`)}` }),
     ...(meant !== undefined && { suggestion: meant }),
   };
 }

@@ -7,6 +7,7 @@ import { type Candidate, flagPlace } from './candidates.ts';
 const links: Links = {
   linked: (section, relation) => (relation === 'function of' ? section : undefined),
   target: () => undefined,
+  referrers: () => [],
 };
 
 /** The section of a candidate, with the other typed settings of its kind. */

@@ -22,7 +22,7 @@ export class TerraformScope {
   /** Files of variables that Terraform does not load by itself, by the folder of the configuration above them. */
   readonly #stages = new Map<string, TextDocument[]>();
   readonly #cache = new ResolutionCache();
-  /** Locals and variable declarations, by block type, folder and name. */
+  /** Locals, variables, outputs and module calls, by block type, folder and name. */
   readonly #declared = new Map<string, SettingEntry>();
   /** The arguments of local module calls, by the module's folder and the argument's name. */
   readonly #arguments = new Map<string, SettingEntry[]>();
@@ -45,7 +45,7 @@ export class TerraformScope {
   }
 
   #index(folder: string): void {
-    for (const block of ['locals', 'variable']) {
+    for (const block of ['locals', 'variable', 'output', 'module']) {
       for (const entry of this.#inFolder(folder, block).flatMap(entriesOf))
         this.#declared.set(`${block} ${folder}${entry.key}`, entry);
     }
@@ -130,6 +130,8 @@ export class TerraformScope {
         ? unresolved(`local.${name} is not defined in these files`, place, [`local.${name}`])
         : this.#standing(this.#inside(this.resolve(entry.value, folder, depth + 1), rest, place), entry.place, place);
     }
+    const output = root === 'module' ? this.#output(name, rest, folder, depth) : undefined;
+    if (output !== undefined) return this.#standing(output, output.place, place);
     if (['each', 'count', 'module', 'self', 'path', 'terraform'].includes(root)) {
       return unresolved(`${[root, name].join('.')} is resolved only when Terraform runs`, place, [
         [root, name].join('.'),
@@ -137,6 +139,19 @@ export class TerraformScope {
     }
     if (root === 'data') return { kind: 'resource', id: `${folder}data.${path.slice(1, 3).join('.')}`, place };
     return this.#attribute(path, place, folder, depth);
+  }
+
+  /** The folder of a called module, if its files were read. */
+  findModule(name: string, folder: string): string | undefined {
+    const target = moduleFolder(folder, textOf(at(this.#declared.get(`module ${folder}${name}`)?.value, 'source')));
+    return target !== undefined && this.#folders.has(target) ? target : undefined;
+  }
+
+  #output(module: string, [name]: readonly string[], folder: string, depth: number): Node | undefined {
+    const target = this.findModule(module, folder);
+    if (target === undefined) return undefined;
+    const value = at(this.#declared.get(`output ${target}${name}`)?.value, 'value');
+    return value && this.resolve(value, target, depth + 1);
   }
 
   /** An attribute of a resource that is itself a value (`aws_lambda_function.x.timeout`), else the resource. */

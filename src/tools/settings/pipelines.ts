@@ -1,0 +1,80 @@
+import type { SettingInput } from '../../systems/setting.ts';
+import { evaluate, type Links, type SectionEvaluation } from './evaluate.ts';
+import type { SettingsSection } from './section.ts';
+
+/** A source with what it refers to, and at most one of the functions that consume it. */
+export interface Pipeline {
+  /** The queue, or the event source if its queue was not read. */
+  readonly source: SettingsSection;
+  readonly consumer?: SettingsSection;
+  readonly evaluations: readonly SectionEvaluation[];
+}
+
+/** The other settings of a dead-letter queue apply to its own consumers. */
+const deadLetterInputs: ReadonlySet<SettingInput> = new Set(['source.deadLetterRetention', 'horizons.deadLetter']);
+
+const isOfDeadLetters = ({ input }: { readonly input: SettingInput }): boolean => deadLetterInputs.has(input);
+
+/** A dead-letter queue, or the subscription of a dead-letter topic. */
+export function isDeadLetter(section: SettingsSection, links: Links): boolean {
+  const topic = links.linked(section, 'topic');
+  return [section, topic].some((each) => each !== undefined && links.linked(each, 'dead letter of') !== undefined);
+}
+
+/**
+ * Follows references from each consumer to its source, and from there to the dead-letter queue. Whatever several of
+ * them refer to is part of each.
+ */
+export function listPipelines(all: readonly SectionEvaluation[], links: Links): readonly Pipeline[] {
+  const bySection = new Map(all.map((evaluation) => [evaluation.section, evaluation]));
+  const follow = (sections: readonly SettingsSection[], relation: string): SectionEvaluation[] =>
+    sections.flatMap((section) => {
+      const other = links.linked(section, relation);
+      return (other && bySection.get(other)) ?? [];
+    });
+  const gather = (source: SectionEvaluation, consumer?: SettingsSection): Pipeline => {
+    const { section } = source;
+    const own = [section, ...links.referrers(section, 'policy queue'), ...(consumer ? [consumer] : [])];
+    const topics = follow(own, 'topic');
+    const evaluations = new Set([
+      isDeadLetter(section, links) ? evaluateAsSource(section, links) : source,
+      ...own.slice(1).flatMap((each) => bySection.get(each) ?? []),
+      ...follow(own, 'function'),
+      ...topics,
+      ...follow([...own, ...topics.map((topic) => topic.section)], 'namespace'),
+      ...follow(own, 'dead letter').map(keepDeadLetterValues),
+    ]);
+    return { source: section, ...(consumer && { consumer }), evaluations: [...evaluations] };
+  };
+  return all.flatMap((evaluation): Pipeline[] => {
+    const { section, values, questions } = evaluation;
+    if (section.kind.part === 'source') {
+      const consumers = links.referrers(section, 'queue');
+      if (consumers.length > 0) return consumers.map((consumer) => gather(evaluation, consumer));
+      return isDeadLetter(section, links) ? [] : [gather(evaluation)];
+    }
+    if (section.kind.part !== 'link' || isAttached(section, links)) return [];
+    if (links.linked(section, 'function') !== undefined || links.target(section, 'queue') !== undefined)
+      return [gather(evaluation, section)];
+    return values.length + questions.length > 0 ? [gather(evaluation)] : [];
+  });
+}
+
+const isAttached = (section: SettingsSection, links: Links): boolean =>
+  ['queue', 'policy queue'].some((relation) => links.linked(section, relation)?.kind.part === 'source') ||
+  ['topic of', 'namespace of', 'dead letter of'].some((relation) => links.linked(section, relation) !== undefined);
+
+const keepDeadLetterValues = (evaluation: SectionEvaluation): SectionEvaluation => ({
+  ...evaluation,
+  values: evaluation.values.filter(isOfDeadLetters),
+  questions: evaluation.questions.filter(isOfDeadLetters),
+  unlimited: evaluation.unlimited.filter(isOfDeadLetters),
+  isDeadLetter: true,
+});
+
+/** To its own consumer, the retention of a dead-letter queue is that of the source. */
+const evaluateAsSource = (section: SettingsSection, links: Links): SectionEvaluation =>
+  evaluate(section, {
+    ...links,
+    linked: (from, relation) => (relation === 'dead letter of' ? undefined : links.linked(from, relation)),
+  });

@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+import { readSettings, type SettingsReading } from '../../../src/tools/settings/index.ts';
+import { folderWith } from '../../cli/folder.ts';
+import { runInMemory } from '../../cli/program.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const read = (files: Files, ...names: readonly string[]): Promise<SettingsReading> =>
+  readSettings(
+    Object.entries(files).map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) })),
+    names,
+  );
+const valuesOf = ({ variants }: SettingsReading, input: string): Record<string, unknown> =>
+  Object.fromEntries(variants.map(({ names, layer }) => [names.join('+'), layer.get(input)?.value]));
+
+const resource = (type: string, name: string, ...lines: readonly string[]): string =>
+  `resource "${type}" "${name}" {\n${lines.join('\n')}\n}\n`;
+const queue = (name: string, seconds: number, ...lines: readonly string[]): string =>
+  resource('aws_sqs_queue', name, `visibility_timeout_seconds = ${seconds}`, ...lines);
+const consumer = (name: string, source: string, batch: number): string =>
+  resource('aws_lambda_event_source_mapping', name, `event_source_arn = ${source}.arn`, `batch_size = ${batch}`);
+const redrive = 'redrive_policy = jsonencode({ deadLetterTargetArn = aws_sqs_queue.rest.arn, maxReceiveCount = 3 })';
+const rest = queue('rest', 5, 'message_retention_seconds = 864000');
+
+test('each consumer of a shared queue has its own values and those of the queue', async () => {
+  const files = {
+    'main.tf': queue('jobs', 40) + consumer('a', 'aws_sqs_queue.jobs', 2) + consumer('b', 'aws_sqs_queue.jobs', 7),
+  };
+  const reading = await read(files);
+  expect(reading.conflicts).toEqual([]);
+  expect(valuesOf(reading, 'consumer.batch')).toEqual({ a: 2, b: 7 });
+  expect(valuesOf(reading, 'source.lease')).toEqual({ a: 40, b: 40 });
+  expect(valuesOf(await read(files, 'jobs', 'b'), 'consumer.batch')).toEqual({ '': 7 });
+  const withOther = await read({ ...files, 'other.tf': queue('other', 9) }, 'jobs');
+  expect(withOther.questions).toMatchObject([{ among: ['a', 'b'] }]);
+});
+
+test('a shared dead-letter queue gives each source its retention, and nothing else', async () => {
+  const reading = await read({ 'main.tf': queue('a', 40, redrive) + queue('b', 50, redrive) + rest });
+  expect(valuesOf(reading, 'horizons.deadLetter')).toEqual({ a: 864_000, b: 864_000 });
+  expect(valuesOf(reading, 'source.lease')).toEqual({ a: 40, b: 50 });
+});
+
+test('the consumer of a dead-letter queue is planned separately', async () => {
+  const reading = await read({ 'main.tf': rest + consumer('x', 'aws_sqs_queue.rest', 1) + queue('a', 40, redrive) });
+  expect(valuesOf(reading, 'consumer.batch')).toEqual({ a: undefined, rest: 1 });
+  expect(valuesOf(reading, 'source.retention')).toEqual({ a: undefined, rest: 864_000 });
+});
+
+test('a queue whose name cannot be printed stays separate', async () => {
+  const reading = await read({ 'main.tf': queue('password_resets', 40) + queue('jobs', 50) });
+  expect(valuesOf(reading, 'source.lease')).toEqual({ 'sqs-queue': 40, jobs: 50 });
+});
+
+test('a consumer finds its queue through the output of a local module', async () => {
+  const reading = await read({
+    'main.tf': `module "q" {\nsource = "./queue"\n}\n${consumer('a', 'module.q', 2)}`,
+    'queue/main.tf': `${queue('this', 40)}output "arn" {\nvalue = aws_sqs_queue.this.arn\n}\n`,
+  });
+  expect(['source.lease', 'consumer.batch'].map((path) => reading.layer.get(path)?.value)).toEqual([40, 2]);
+});
+
+const topic = (name: string): string => resource('kafka_topic', name, 'partitions = 4');
+const client = (group: string): string => `group.id=${group}\nmax.poll.records=5\n`;
+
+test.each<[string, Files, string[], string]>([
+  [
+    'a queue with a consumer',
+    { 'q.tf': queue('idle', 9) + queue('jobs', 40), 'c.tf': consumer('a', 'aws_sqs_queue.jobs', 2) },
+    ['c.tf', 'q.tf'],
+    "--from 'c.tf#jobs' --from q.tf",
+  ],
+  [
+    'a name that topics and consumers share',
+    { 't.tf': topic('b') + topic('a'), 'a.properties': client('a'), 'b.properties': client('b') },
+    ['.'],
+    "--from '.#b'",
+  ],
+  [
+    'the rest of a partial choice',
+    { 't.tf': topic('x') + topic('y'), 'a.properties': client('a'), 'b.properties': client('b') },
+    ['.#y'],
+    "--from '.#y+a'",
+  ],
+])('suggests %s, and the suggestion works', async (_, files, paths, flags) => {
+  const cwd = folderWith(files);
+  expect((await runInMemory(['settings', ...paths, '--json'], { cwd })).stdout).toContain(flags);
+  const plan = (words: readonly string[]) => runInMemory(['plan', '--throughput', '5/s', ...words], { cwd });
+  expect((await plan(paths.flatMap((path) => ['--from', path]))).stderr).toContain(flags);
+  expect(await plan(flags.replaceAll("'", '').split(' '))).toMatchObject({ code: 0 });
+});
