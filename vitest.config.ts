@@ -17,6 +17,7 @@ const independent = [
   // Of the files that create the fixed DynamoDB tables, only this one may be listed.
   'ddl/conformance/servers',
   'ddl/{claims,exactly-once,invalid-keys,queries,shapes,stated-indexes,transactions,upgrade,upgrade-in-place}',
+  'ddl/health/*',
   'ddl/kafka/operations',
   'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
   'page/*',

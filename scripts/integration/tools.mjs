@@ -1,6 +1,15 @@
 // Finds and installs the programs of the integration tier. None of them is a dependency of the package.
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
@@ -23,6 +32,13 @@ const debianPackages = {
   'rabbitmq-server': 'rabbitmq-server',
   'redis-server': 'redis-server',
 };
+
+/** Installing these packages would start their services on all interfaces, so they are only unpacked. */
+const unpackedPackages = new Map([
+  ['prometheus', 'prometheus'],
+  ['promtool', 'prometheus'],
+  ['prometheus-sql-exporter', 'prometheus-sql-exporter'],
+]);
 
 /** Versions are pinned because the store models and the manual name these servers, and a linter gains rules. */
 const condaPackages = new Map([
@@ -48,6 +64,8 @@ export const chdbPrefix = join(cache, 'chdb');
 function findProgram(name) {
   const conda = condaPackages.get(name);
   if (conda !== undefined) return [join(cache, conda.name, 'bin', conda.program)].find(existsSync);
+  const unpacked = unpackedPackages.get(name);
+  if (unpacked !== undefined) return [join(cache, unpacked, 'usr/bin', name)].find(existsSync);
   // Debian keeps these servers off PATH, or puts a wrapper there that manages the system's own instance.
   const postgres = '/usr/lib/postgresql';
   return [
@@ -75,6 +93,7 @@ export function classPath(name) {
 /** Installs whatever is missing. */
 export function installTools() {
   installDebianPackages();
+  unpackDebianPackages();
   for (const [program, { name, version }] of condaPackages) {
     if (findProgram(program) !== undefined) continue;
     if (findProgram('micromamba') === undefined) throw new Error(`Install micromamba, which provides ${name}.`);
@@ -91,6 +110,19 @@ function installDebianPackages() {
   if (process.getuid?.() !== 0) throw new Error(`Run first: sudo apt-get install ${packages.join(' ')}`);
   run('apt-get', ['update', '-qq']);
   run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...packages]);
+}
+
+function unpackDebianPackages() {
+  const missing = new Set([...unpackedPackages].flatMap(([program, name]) => (findProgram(program) ? [] : [name])));
+  if (missing.size > 0 && process.getuid?.() === 0) run('apt-get', ['update', '-qq']);
+  mkdirSync(cache, { recursive: true });
+  for (const name of missing) {
+    const folder = mkdtempSync(join(cache, 'download-'));
+    run('apt-get', ['download', '-qq', name], folder);
+    run('dpkg', ['-x', ...readdirSync(folder), 'files'], folder);
+    renameSync(join(folder, 'files'), join(cache, name));
+    rmSync(folder, { recursive: true });
+  }
 }
 
 /** @param {string[]} artifacts */
@@ -126,8 +158,8 @@ function installChdb() {
   run('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts', '--prefix', chdbPrefix, 'chdb@3.4.0']);
 }
 
-/** @param {string} program @param {string[]} args */
-function run(program, args) {
+/** @param {string} program @param {string[]} args @param {string} [cwd] */
+function run(program, args, cwd) {
   console.log([program, ...args].join(' '));
-  execFileSync(program, args, { stdio: 'inherit', env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } });
+  execFileSync(program, args, { cwd, stdio: 'inherit', env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } });
 }

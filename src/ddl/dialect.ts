@@ -65,6 +65,20 @@ export interface KeyBatch {
   readonly insert: WrittenStatement;
 }
 
+/** What differs between databases in the health query. */
+export interface HealthSql {
+  /** A time in whole seconds since 1970. */
+  readonly epoch: (time: string) => string;
+  readonly forceIndex: (index: string) => string;
+  /** A derived table with a row per partition: `child`, and `starts` in seconds since 1970. */
+  readonly listPartitions: (table: string, by: PartitionedBy) => string;
+  /** The size of a table with its indexes and partitions. */
+  readonly measureBytes: (table: string, by: PartitionedBy | undefined) => string;
+  /** The rows ever inserted into a relation, if the database counts them. */
+  readonly countInserts?: (relation: string) => string;
+  readonly notes: readonly string[];
+}
+
 /** Everything that differs between databases. */
 export interface Dialect {
   readonly name: string;
@@ -128,6 +142,7 @@ export interface Dialect {
   /** Makes an INSERT replace only an older version. */
   readonly keepsNewest: { readonly sql: string; readonly note: string };
   readonly relay: RelaySql;
+  readonly health: HealthSql;
   readonly notes: Readonly<Record<'script' | 'keys' | 'insert' | 'offsets' | 'relay' | 'addCheck', readonly string[]>>;
 }
 

@@ -1,10 +1,14 @@
 import { InputError } from '../errors/input-error.ts';
 import type { Plan } from '../model/index.ts';
 import { listSides } from './design.ts';
-import { mysqlScript } from './mysql.ts';
-import { postgresScript } from './postgres.ts';
+import { buildScript } from './design-script.ts';
+import type { Dialect } from './dialect.ts';
+import { type Alert, listAlerts } from './health/alerts.ts';
+import { buildHealthQuery, printAlertRules } from './health/print.ts';
+import { createDialect as createMysql } from './mysql.ts';
+import { createDialect as createPostgres } from './postgres.ts';
 import { printQueries } from './queries.ts';
-import type { DdlOptions, ScriptOptions } from './schema.ts';
+import { type DdlOptions, quoteSchema, type ScriptOptions, type Side } from './schema.ts';
 import { type DdlScript, printScript } from './script.ts';
 import { printShortScript } from './short.ts';
 import { printSteps } from './steps.ts';
@@ -16,8 +20,8 @@ import { chooseTarget, type DdlTarget, isDialect } from './targets.ts';
 
 /** The databases whose SQL is known. */
 const dialects = {
-  postgres: { build: postgresScript, separator: undefined },
-  mysql: { build: mysqlScript, separator: '//' },
+  postgres: { create: createPostgres, quote: '"', separator: undefined },
+  mysql: { create: createMysql, quote: '`', separator: '//' },
 } as const;
 
 const stores = { redis: redisCode, mongodb: mongodbCode, dynamodb: dynamodbCode } as const;
@@ -30,8 +34,13 @@ export interface DdlFile {
   readonly text: string;
 }
 
+function createSql(dialect: DdlDialect, options: DdlOptions): Dialect {
+  const { create, quote } = dialects[dialect];
+  return create(quoteSchema(options, quote));
+}
+
 function buildSql(plan: Plan, dialect: DdlDialect, options: ScriptOptions, problems: readonly string[]): DdlScript {
-  const script = dialects[dialect].build(plan, options);
+  const script = buildScript(plan, createSql(dialect, options), options);
   return { ...script, notes: [...problems, ...script.notes] };
 }
 
@@ -68,16 +77,26 @@ export function renderDdl(
   return printStoreScript(plan, stores[target], options, problems);
 }
 
-function printSqlFiles(script: DdlScript, dialect: DdlDialect, { side, upgrade }: ScriptOptions): readonly DdlFile[] {
-  const parts = script.parts.filter(({ setup }) => setup.length > 0).map((part) => ({ ...part, application: [] }));
-  const schema = printScript({ ...script, parts }, dialects[dialect].separator);
-  return [
-    { name: `${side}.${upgrade === true ? 'upgrade' : 'schema'}.sql`, text: schema },
-    { name: `${side}.queries.sql`, text: printQueries(script) },
-  ];
+/** The files of one database, and the alerts that its health query feeds. */
+interface SideFiles {
+  readonly files: readonly DdlFile[];
+  readonly alerts?: readonly Alert[];
 }
 
-/** The same as files for each database: the consumer's, and the producer's if it has an outbox. */
+function printSqlFiles(plan: Plan, script: DdlScript, dialect: DdlDialect, side: Side, options: DdlOptions): SideFiles {
+  const parts = script.parts.filter(({ setup }) => setup.length > 0).map((part) => ({ ...part, application: [] }));
+  const schema = printScript({ ...script, parts }, dialects[dialect].separator);
+  const sql = createSql(dialect, options);
+  const alerts = listAlerts(plan, sql, side, script.tables);
+  const health = alerts.length === 0 ? [] : [buildHealthQuery(sql, alerts)];
+  const files = [
+    { name: `${side}.${options.upgrade === true ? 'upgrade' : 'schema'}.sql`, text: schema },
+    { name: `${side}.queries.sql`, text: printQueries({ ...script, parts: [...script.parts, ...health] }) },
+  ];
+  return { files, alerts };
+}
+
+/** The same as files for each database: the consumer's, and the producer's if it has an outbox. Alerts come last. */
 export function renderDdlFiles(
   plan: Plan,
   requested?: DdlTarget,
@@ -89,12 +108,15 @@ export function renderDdlFiles(
     sides.map((side) => chooseTarget(plan, requested, side)),
     options,
   );
-  return sides.flatMap((side) => {
+  const printed = sides.map((side): SideFiles => {
     const target = chooseTarget(plan, requested, side);
     if (isDialect(target)) {
       const script = buildSql(plan, target, { ...options, side }, problems);
-      if (script.parts.length > 0) return printSqlFiles(script, target, { ...options, side });
-    } else if (target !== 'steps') return printStoreFiles(plan, stores[target], options, problems);
-    return { name: `${side}.steps.txt`, text: printSteps(plan, [side], problems) };
+      if (script.parts.length > 0) return printSqlFiles(plan, script, target, side, options);
+    } else if (target !== 'steps') return { files: printStoreFiles(plan, stores[target], options, problems) };
+    return { files: [{ name: `${side}.steps.txt`, text: printSteps(plan, [side], problems) }] };
   });
+  const alerts = printed.flatMap((side) => side.alerts ?? []);
+  const rules = alerts.length === 0 ? [] : [{ name: 'alerts.yaml', text: printAlertRules(plan, alerts) }];
+  return [...printed.flatMap(({ files }) => files), ...rules];
 }

@@ -97,7 +97,8 @@ const roundToPartition = (time: string, { lengthSeconds }: PartitionedBy): strin
   `'1970-01-01' + INTERVAL floor(timestampdiff(SECOND, '1970-01-01', ${time}) / ${lengthSeconds}) * ${lengthSeconds} SECOND`;
 
 /** A partition is named after its lower bound, so names sort by time. */
-const nameFormat = ({ column }: PartitionedBy): string => (column === 'event_date' ? 'p%Y%m%d' : 'p%Y%m%d_%H%i%s');
+export const nameFormat = ({ column }: PartitionedBy): string =>
+  column === 'event_date' ? 'p%Y%m%d' : 'p%Y%m%d_%H%i%s';
 
 const execute = 'PREPARE dedup_ddl FROM @dedup_ddl; EXECUTE dedup_ddl; DEALLOCATE PREPARE dedup_ddl;';
 

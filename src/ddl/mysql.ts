@@ -2,9 +2,10 @@ import { contentLength, isVariable, sumOf } from '../model/inputs.ts';
 import { type LayoutColumn, mysql, type Plan } from '../model/index.ts';
 import { batchKeys } from './batch/mysql.ts';
 import { buildScript } from './design-script.ts';
-import type { Dialect, RelaySql } from './dialect.ts';
+import type { Dialect, HealthSql, RelaySql } from './dialect.ts';
 import { dayInSeconds } from './schedule.ts';
 import {
+  nameFormat,
   printAdd,
   printCleanup,
   printDeleteBatch,
@@ -67,6 +68,21 @@ JOIN (SELECT ${keys}, row_number() OVER (ORDER BY created_at, ${keys}) AS place 
 SET sequence_number = numbered.place`,
     `ALTER TABLE ${table} MODIFY sequence_number ${sequence}, ADD ${sequenceIndex}`,
   ],
+});
+
+const toEpoch = (time: string): string => `timestampdiff(SECOND, '1970-01-01', ${time})`;
+
+const createHealthSql = (schemaName: string): HealthSql => ({
+  epoch: toEpoch,
+  forceIndex: (index) => ` FORCE INDEX (${index})`,
+  listPartitions: (table, by) => `(
+      SELECT ${toEpoch(`str_to_date(partition_name, '${nameFormat(by)}')`)} AS starts
+      FROM information_schema.partitions
+      WHERE table_schema = ${schemaName} AND table_name = '${table}' AND partition_name <> 'p_none') children`,
+  measureBytes: (table) =>
+    `(SELECT coalesce(sum(data_length + index_length), 0) FROM information_schema.tables
+    WHERE table_schema = ${schemaName} AND table_name = '${table}')`,
+  notes: ['MySQL caches table sizes for a day unless the session sets information_schema_stats_expiry = 0.'],
 });
 
 const printDropRoutine = (create: string): string =>
@@ -161,6 +177,7 @@ export function createDialect(schema: string | undefined): Dialect {
       note: 'Keep state before version: assignments are evaluated from left to right.',
     },
     relay: createRelaySql(qualify('outbox'), schemaName),
+    health: createHealthSql(schemaName),
     notes: {
       script: [
         'Times are stored in UTC. A parameter named "epoch" takes seconds since 1970, because drivers convert a datetime to their own time zone.',

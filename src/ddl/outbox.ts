@@ -1,5 +1,5 @@
 import { printQuantity } from '../units/index.ts';
-import type { Dialect } from './dialect.ts';
+import type { Cleanup, Dialect } from './dialect.ts';
 import { buildRelay } from './relay.ts';
 import type { DdlPart } from './script.ts';
 import { addColumn, addRequiredColumn } from './upgrade.ts';
@@ -81,11 +81,18 @@ function describeTable({ spec, layout, context: { profile } }: SqlTable): readon
   return notes;
 }
 
-function buildCleanup(sql: Dialect, plan: Plan, { spec, context }: SqlTable): DdlPart {
-  const stated = readMetric(plan, spec, 'window');
-  const retentionSeconds = stated ?? dayInSeconds;
-  const by = deletes(context, readMetric(plan, spec, 'insertsPerSecond') ?? 0);
-  const timeColumn = context.steps.includes('mark-event') ? 'published_at' : 'created_at';
+export const scheduleOutbox = (plan: Plan, { table, spec, context }: SqlTable): Cleanup => ({
+  table,
+  timeColumn: context.steps.includes('mark-event') ? 'published_at' : 'created_at',
+  retentionSeconds: readMetric(plan, spec, 'window') ?? dayInSeconds,
+  by: deletes(context, readMetric(plan, spec, 'insertsPerSecond') ?? 0),
+  followsOffsets: false,
+});
+
+function buildCleanup(sql: Dialect, plan: Plan, outbox: SqlTable): DdlPart {
+  const stated = readMetric(plan, outbox.spec, 'window');
+  const cleanup = scheduleOutbox(plan, outbox);
+  const { retentionSeconds, by } = cleanup;
   return {
     title: 'Cleanup of outbox',
     notes: [
@@ -94,7 +101,7 @@ function buildCleanup(sql: Dialect, plan: Plan, { spec, context }: SqlTable): Dd
         ? ['This retention is an assumption, and the plan does not count those rows: set outbox.rowRetention.']
         : []),
     ],
-    setup: [sql.cleanup({ table: 'outbox', timeColumn, retentionSeconds, by, followsOffsets: false })],
+    setup: [sql.cleanup(cleanup)],
     application: sql.bind([
       {
         name: 'clean outbox',

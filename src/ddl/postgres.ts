@@ -1,7 +1,7 @@
 import { type LayoutColumn, type Plan, postgres, type TableContext } from '../model/index.ts';
 import { batchKeys } from './batch/postgres.ts';
 import { buildScript } from './design-script.ts';
-import type { Dialect, RelaySql } from './dialect.ts';
+import type { Dialect, HealthSql, RelaySql } from './dialect.ts';
 import {
   bindToSchema,
   printBlock,
@@ -43,6 +43,22 @@ WHERE outbox.ctid = numbered.row_id`,
     `ALTER TABLE ${table} ALTER sequence_number ADD GENERATED ALWAYS AS IDENTITY`,
     `PERFORM setval(pg_get_serial_sequence('${table}', 'sequence_number'), max(sequence_number)) FROM ${table}`,
   ],
+});
+
+const createHealthSql = (qualify: Dialect['qualify']): HealthSql => ({
+  epoch: (time) => `floor(extract(epoch FROM ${time}))::bigint`,
+  forceIndex: () => '',
+  // A name gives the start in UTC. The text of a bound would depend on the time zone and date style of the session.
+  listPartitions: (table) => `(
+      SELECT inhrelid AS child,
+        extract(epoch FROM replace(substring(inhrelid::regclass::text FROM '_([0-9]{8}[_0-9]*)$'), '_', 'T')::timestamp)::bigint AS starts
+      FROM pg_inherits WHERE inhparent = '${qualify(table)}'::regclass OFFSET 0) children`,
+  measureBytes: (table, by) =>
+    by === undefined
+      ? `pg_total_relation_size('${qualify(table)}')`
+      : `(SELECT coalesce(sum(pg_total_relation_size(inhrelid)), 0) FROM pg_inherits WHERE inhparent = '${qualify(table)}'::regclass)`,
+  countInserts: (relation) => `pg_stat_get_tuples_inserted(${relation})`,
+  notes: [],
 });
 
 function configureVacuum(table: string, { profile, section }: TableContext): ReturnType<Dialect['vacuum']> {
@@ -133,6 +149,7 @@ export function createDialect(schema: string | undefined): Dialect {
       note: '0 rows: this version or a newer one is already stored.',
     },
     relay: createRelaySql(qualify),
+    health: createHealthSql(qualify),
     notes: {
       script: [
         'If the database has a FOR ALL TABLES publication, create these tables on its subscribers first.',

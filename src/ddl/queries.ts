@@ -7,7 +7,7 @@ const isEffect = ({ name }: ApplicationStatement): boolean => name === 'effect';
 /** What a query returns, in the words of sqlc. */
 function classify({ sql, hasResult, hasRows }: ApplicationStatement): string {
   if (/^(?:INSERT|UPDATE|DELETE)\b/.test(sql)) return ':execrows';
-  if (hasRows === true || /\bLIMIT\b/.test(sql)) return ':many';
+  if (hasRows === true || (hasResult !== true && /\bLIMIT\b/.test(sql))) return ':many';
   return hasResult === true || /^SELECT\b.*\b(?:AS|FROM)\b/s.test(sql) ? ':one' : ':exec';
 }
 

@@ -53,13 +53,16 @@ const printKey = (columns: readonly LayoutColumn[]): string => `(${listNames(col
 /** The longest identifier in PostgreSQL. */
 const longestName = 63;
 
+/** @param at the place of the index in its layout */
+export const nameIndex = (table: string, { name }: LayoutIndex, at: number): string =>
+  `${table}_${table.length + name.length < longestName ? name : `index_${at + 1}`}`;
+
 export const createIndexes = (sql: Dialect, { table, layout }: SqlTable): readonly string[] =>
   layout.indexes.flatMap((index, at) => {
-    const name = `${table}_${table.length + index.name.length < longestName ? index.name : `index_${at + 1}`}`;
     const where = index.where === undefined ? '' : ` WHERE ${index.where}`;
     return isInline(sql, index)
       ? []
-      : `CREATE INDEX ${name} ON ${sql.qualify(table)} ${printKey(index.columns)}${where}`;
+      : `CREATE INDEX ${nameIndex(table, index, at)} ON ${sql.qualify(table)} ${printKey(index.columns)}${where}`;
   });
 
 /** The statements that create a table as it was sized: columns, indexes, partitioning and vacuum settings. */

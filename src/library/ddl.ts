@@ -39,7 +39,7 @@ export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = 
 }
 
 /**
- * Returns the files of `ddl --directory`: a schema and named queries for each database.
+ * Returns the files of `ddl --directory`: a schema and named queries for each database, and Prometheus alert rules.
  * @throws InputError like `renderDdl`.
  */
 export function renderDdlFiles(plan: Plan, target?: DdlTarget, options: DdlOptions = {}): readonly ddl.DdlFile[] {

@@ -1,5 +1,5 @@
 // The planner, for the other folders.
-export { declareDemand } from './capacity/demand-figures.ts';
+export { declareDemand, defaultHeadroom } from './capacity/demand-figures.ts';
 export { declareStoreLoad } from './capacity/load-figures.ts';
 export { holdsEffect } from './capacity/load.ts';
 export { statesDatabase } from './capacity/machines.ts';

@@ -12,8 +12,8 @@ const [schema, queries] = ['db/dedup/consumer.schema.sql', 'db/dedup/consumer.qu
 const listTables = (text: string) => text.match(/(?<=^CREATE TABLE )\w+/gm);
 
 test.each([
-  ['--preset payments-ledger', 'consumer.queries.sql consumer.schema.sql'],
-  ['--preset payments-ledger --upgrade', 'consumer.queries.sql consumer.upgrade.sql'],
+  ['--preset payments-ledger', 'alerts.yaml consumer.queries.sql consumer.schema.sql'],
+  ['--preset payments-ledger --upgrade', 'alerts.yaml consumer.queries.sql consumer.upgrade.sql'],
   ['--preset sqs-fifo-to-dynamodb', 'consumer.queries.mjs consumer.schema.mjs'],
   ['--preset small-webhooks --for redis', 'consumer.apply_once.lua'],
   ['--preset telemetry --for postgres', 'consumer.steps.txt'],
@@ -47,12 +47,13 @@ test('a query that several transactions use is listed once', async () => {
     'report_progress :execrows',
     'insert_dead_record :execrows',
     'delete_dead_record :execrows',
+    'health :one',
   ]);
 });
 
 test('it creates the directory, lists its files and replaces them, also after a change of line endings', async () => {
   const cwd = folderWith();
-  expect(await write(cwd)).toEqual({ code: 0, stdout: `${schema}\n${queries}\n`, stderr: '' });
+  expect(await write(cwd)).toEqual({ code: 0, stdout: `${schema}\n${queries}\ndb/dedup/alerts.yaml\n`, stderr: '' });
   writeFileSync(join(cwd, schema), readFileSync(join(cwd, schema), 'utf8').replaceAll('\n', '\r\n'));
   expect((await write(cwd, '--for', 'mysql')).code).toBe(0);
   expect(readFileSync(join(cwd, schema), 'utf8')).toContain('InnoDB');
@@ -66,6 +67,14 @@ test("someone else's file stops every write, even with --force", async () => {
   expect(stderr).toContain(`${queries}: exists and was not created by dedup-planner`);
   expect(readdirSync(join(cwd, 'db/dedup'))).toEqual(['consumer.queries.sql']);
   expect(readFileSync(join(cwd, queries), 'utf8')).toBe(own);
+});
+
+test('check does not take the alerts for a profile, unless they are not ours', async () => {
+  const cwd = folderWith({ 'db/service.yaml': 'extends: payments-ledger\n' });
+  await write(cwd);
+  expect(await runInMemory(['check', 'db'], { cwd })).toMatchObject({ code: 0, stderr: '' });
+  writeFileSync(join(cwd, 'db/dedup/alerts.yaml'), 'workload: { throughput: fast }\n');
+  expect((await runInMemory(['check', 'db'], { cwd })).code).toBe(2);
 });
 
 test('a link is not followed', async () => {

@@ -79,5 +79,11 @@ test('a finding is named in the script and given in full on standard error', asy
 test('its files have the query names of the full script', () => {
   const [schema, queries] = renderDdlFiles(planPreset('small-webhooks'), undefined, { short: true });
   expect(schema?.text.match(/^CREATE TABLE \w+/gm)).toEqual(['CREATE TABLE inbox']);
-  expect(queries?.text.match(/(?<=^-- name: )\w+/gm)).toEqual(['begin', 'insert_inbox_key', 'commit', 'clean_inbox']);
+  expect(queries?.text.match(/(?<=^-- name: )\w+/gm)).toEqual([
+    'begin',
+    'insert_inbox_key',
+    'commit',
+    'clean_inbox',
+    'health',
+  ]);
 });

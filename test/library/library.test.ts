@@ -144,7 +144,11 @@ describe('renderDdl', () => {
 
   it("defaults to the profile's store, as one script or as files", async () => {
     expect(renderDdl(week)).toBe(await runCli('ddl'));
-    expect(renderDdlFiles(week).map(({ name }) => name)).toEqual(['consumer.schema.sql', 'consumer.queries.sql']);
+    expect(renderDdlFiles(week).map(({ name }) => name)).toEqual([
+      'consumer.schema.sql',
+      'consumer.queries.sql',
+      'alerts.yaml',
+    ]);
   });
 });
 

@@ -1,5 +1,5 @@
-import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { type Fault, InputError, isProfile } from '../../profile/index.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
@@ -67,6 +67,15 @@ function membersOf(
   return filesBelow(cwd, operand, excluded, cwd).filter(unwritten);
 }
 
+/** `ddl --directory` often writes next to a profile. A file that cannot be read is reported when it is planned. */
+function isAlertFile(path: string): boolean {
+  try {
+    return basename(path) === 'alerts.yaml' && readFileSync(path, 'utf8').startsWith('# dedup-planner checksum ');
+  } catch {
+    return false;
+  }
+}
+
 function filesBelow(folder: string, pattern: string, excluded: readonly string[], cwd: string): FleetMember[] {
   const left = new Set(excluded.length === 0 ? [] : globSync(excluded, { cwd, absolute: true, dot: true }));
   const found = globSync(pattern, {
@@ -87,7 +96,7 @@ function filesBelow(folder: string, pattern: string, excluded: readonly string[]
     ]);
   }
   return found
-    .filter((path) => !left.has(path))
+    .filter((path) => !left.has(path) && !isAlertFile(path))
     .toSorted()
     .map((path) => ({ name: displayName(path, cwd), kind: 'file' }));
 }

@@ -61,7 +61,11 @@ describe('a producer alone', () => {
       expect(text).not.toMatch(
         /inbox table|stored offsets|rebalance|acknowledge the|auto\.offset\.reset|dedup window/i,
       );
-    expect(renderDdlFiles(alone).map(({ name }) => name)).toEqual(['producer.schema.sql', 'producer.queries.sql']);
+    expect(renderDdlFiles(alone).map(({ name }) => name)).toEqual([
+      'producer.schema.sql',
+      'producer.queries.sql',
+      'alerts.yaml',
+    ]);
   });
 
   test('lists what was stated about a consumer as ignored', () => {

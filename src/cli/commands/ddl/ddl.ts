@@ -25,7 +25,7 @@ export const ddl = command({
     directory: {
       type: 'string',
       group: 'Output',
-      describe: 'Write a schema and named queries for each database to this directory.',
+      describe: 'Write a schema and named queries for each database, and Prometheus alerts, to this directory.',
       example: 'dedup',
     },
     schema: {
@@ -52,7 +52,7 @@ export const ddl = command({
   examples: [
     ['ddl --for postgres --preset payments-ledger', 'print the SQL for stored offsets'],
     ['ddl --preset small-webhooks --short', 'print one table and its statements'],
-    ['ddl service.yaml --directory dedup', 'write schemas and named queries'],
+    ['ddl service.yaml --directory dedup', 'write schemas, named queries and alerts'],
     ['ddl service.yaml --for mysql --output inbox.sql', 'write a MySQL script to a file'],
     ['ddl service.yaml --for postgres --design inbox-table', 'choose the design yourself'],
   ],

@@ -8,8 +8,8 @@ import { onOneLine } from '../../../report/text/wrap.ts';
 import type { Io } from '../../io.ts';
 import { openOutput } from '../../output/output.ts';
 
-const commentMarks: Readonly<Record<string, string>> = { '.sql': '-- ', '.lua': '-- ', '.mjs': '// ' };
-const signature = /^(?:-- |\/\/ )?dedup-planner checksum (\w+)\n/;
+const commentMarks: Readonly<Record<string, string>> = { '.sql': '-- ', '.lua': '-- ', '.mjs': '// ', '.yaml': '# ' };
+const signature = /^(?:-- |\/\/ |# )?dedup-planner checksum (\w+)\n/;
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
@@ -48,7 +48,9 @@ export function writeDirectory(directory: string, files: readonly DdlFile[], io:
   });
   if (faults.length > 0) throw new InputError(faults);
   attempt(() => mkdirSync(resolve(io.cwd, directory), { recursive: true }));
-  const opened = targets.map((target) => ({ ...target, output: openOutput(target.path, io, { flag: '--directory' }) }));
+  // The checksums have shown that the existing files are ours.
+  const overwriting = { flag: '--directory', force: true } as const;
+  const opened = targets.map((target) => ({ ...target, output: openOutput(target.path, io, overwriting) }));
   for (const { output } of opened) output.check();
   for (const { path, text, output } of opened) {
     output.write(text);

@@ -1,0 +1,85 @@
+// The values at which production has left the plan. The summary and the alert rules print the same ones.
+import {
+  cleanupOf,
+  countShards,
+  defaultHeadroom,
+  markedBy,
+  type Plan,
+  publishesOnly,
+  type TableSpec,
+} from '../../model/index.ts';
+import { quantity } from '../../model/inputs.ts';
+import { listSpecs, readClaimSeconds } from '../design.ts';
+import { readMetric } from '../schedule.ts';
+
+/** A limit prints with three digits, and the rule must compare with the printed value. */
+const round = (value: number): number => Number(value.toPrecision(3));
+
+/** Without a margin, a service that runs exactly as planned would raise alerts. */
+const readHeadroom = ({ profile }: Plan): number =>
+  Math.max(0.1, quantity(profile, 'provision.headroom') ?? defaultHeadroom);
+
+export const countDatabases = ({ profile }: Plan, { role }: TableSpec): number =>
+  role === 'outbox' && !publishesOnly(profile) ? 1 : countShards(profile);
+
+/** Half of the outage that the plan allows for. */
+export function limitOutage({ profile }: Plan): number | undefined {
+  const outage = quantity(profile, 'horizons.outage') ?? 0;
+  return outage > 0 ? Math.ceil(outage / 2) : undefined;
+}
+
+const assumedLagSeconds = 900;
+/** Consumers report their progress as seldom as once per minute. */
+const leastLagSeconds = 120;
+
+/** Seconds. Only stored offsets with a dedup table record the progress of consumers. */
+export function limitLag(plan: Plan): number | undefined {
+  const roles = listSpecs(plan).map(({ role }) => role);
+  if (!roles.includes('offsets') || !roles.includes('short-window')) return undefined;
+  return Math.max(leastLagSeconds, limitOutage(plan) ?? assumedLagSeconds);
+}
+
+/** Below this, the size depends on pages and vacuum more than on rows, and it threatens no disk. */
+const leastBytes = 1e8;
+
+/** The printed SQL keeps published events in a way that the plan did not size. */
+const isUnsized = ({ profile }: Plan, spec: TableSpec): boolean =>
+  spec.role === 'outbox' &&
+  markedBy(profile) !== 'delete' &&
+  (!profile.inputs.has('outbox.rowRetention') || cleanupOf(profile, spec) === 'drop-partitions');
+
+/** Bytes per database: the size after the planned outage, and at least the usual peak with half of the headroom. */
+export function limitSize(plan: Plan, spec: TableSpec): number | undefined {
+  const [most, usual = 0, factor = 1] = ['maxBytes', 'peakBytes', 'spaceFactor'].map((name) =>
+    readMetric(plan, spec, name),
+  );
+  if (spec.role === 'offsets' || most === undefined || !Number.isFinite(most) || isUnsized(plan, spec))
+    return undefined;
+  const bytes = Math.max(most / factor, usual * (1 + readHeadroom(plan) / 2));
+  return round(Math.max(leastBytes, bytes / countDatabases(plan, spec)));
+}
+
+/** With fewer than 10,000 messages per day, chance alone moves the daily mean. */
+const leastRate = 10_000 / 86_400;
+
+/** A planned rate per second with its headroom. */
+export const limitRate = (plan: Plan, planned: number): number | undefined =>
+  planned < leastRate ? undefined : round(planned * (1 + readHeadroom(plan)));
+
+/** Seconds: twice the longest usual wait for a polling relay. A connector leaves no mark in the table. */
+export function limitOutboxAge(plan: Plan): number | undefined {
+  const { profile } = plan;
+  if (listSpecs(plan, 'producer').length === 0 || markedBy(profile) === undefined) return undefined;
+  const waits = (['outbox.restartTime', 'outbox.oldestUnpublished', 'outbox.claimLease'] as const).map(
+    (path) => quantity(profile, path) ?? 0,
+  );
+  return Math.ceil(2 * Math.max(60, ...waits));
+}
+
+/** Seconds until a claim has expired and the next delivery should have taken it over. */
+export function limitClaimAge(plan: Plan, spec: TableSpec): number | undefined {
+  const { profile } = plan;
+  if (!spec.steps(profile).includes('claim-key')) return undefined;
+  const expiry = spec.role === 'claims' ? readClaimSeconds(plan) : (quantity(profile, 'inbox.claim.expiry') ?? 0);
+  return Math.ceil(expiry + (quantity(profile, 'source.lease') ?? expiry));
+}

@@ -1,0 +1,45 @@
+import { markedBy, type Plan } from '../../model/index.ts';
+import { builders } from '../builders.ts';
+import { scheduleOutbox } from '../outbox.ts';
+import { type DeletedBy, type PartitionedBy, scheduleKeys, type SqlTable } from '../schedule.ts';
+import { findTimeColumn } from '../table.ts';
+
+/** A table that grows with every message. */
+export interface GrowingTable extends SqlTable {
+  /** Absent if rows are deleted as soon as they are used. */
+  readonly expiry?: Expiry;
+}
+
+export interface Expiry {
+  readonly timeColumn: string;
+  readonly windowSeconds: number;
+  readonly cleanup: PartitionedBy | DeletedBy;
+  /** Rows expire by the clock, by the progress that the cleanup job passes, or by the stored progress. */
+  readonly follows: 'clock' | 'passed-progress' | 'offsets';
+}
+
+/** The tables that a table of the design becomes in SQL, with the cleanup that the script prints for each. */
+export function listGrowingTables(plan: Plan, table: SqlTable): readonly GrowingTable[] {
+  const { role } = table.spec;
+  if (role === 'outbox') {
+    if (markedBy(plan.profile) === 'delete') return [table];
+    const { timeColumn, retentionSeconds, by } = scheduleOutbox(plan, table);
+    return [{ ...table, expiry: { timeColumn, windowSeconds: retentionSeconds, cleanup: by, follows: 'clock' } }];
+  }
+  if (role === 'call-results') {
+    const { windowSeconds, cleanup } = scheduleKeys(plan, table);
+    return [{ ...table, expiry: { timeColumn: 'answered_at', windowSeconds, cleanup, follows: 'clock' } }];
+  }
+  return (builders[role].schedule?.(plan, table) ?? []).map((keys) => ({
+    ...keys,
+    expiry: {
+      timeColumn: findTimeColumn(keys),
+      windowSeconds: keys.windowSeconds,
+      cleanup: keys.cleanup,
+      follows: keys.followsOffsets ? 'offsets' : 'passed-progress',
+    },
+  }));
+}
+
+export const findPartitioning = ({ expiry }: GrowingTable): PartitionedBy | undefined =>
+  expiry?.cleanup.kind === 'partitions' ? expiry.cleanup : undefined;

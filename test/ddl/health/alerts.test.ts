@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { runInMemory } from '../../cli/program.ts';
+import { writeFiles } from '../write-files.ts';
+import { readHealthQuery, readPage, readRules } from './files.ts';
+
+async function listRules(flags: string) {
+  const { names, read } = await writeFiles(flags);
+  return names.includes('alerts.yaml') ? readRules(read('alerts.yaml')) : [];
+}
+
+const queue = '--source sqs --database postgres --throughput 100/s';
+const growth = 'CleanupStalled TableTooLarge ThroughputAbovePlan DataMissing';
+
+const designs = [
+  ['--preset payments-ledger', `ConsumerBehind ${growth}`],
+  [`${queue} --design inbox-table`, growth],
+  [`${queue} --design inbox-table --short`, growth],
+  [`${queue} --design claim`, `ClaimStuck ${growth}`],
+  ['--preset pubsub-to-payment-api --for postgres', growth],
+  ['--preset sqs-to-postgres', 'CleanupStalled PartitionMissing TableTooLarge ThroughputAbovePlan DataMissing'],
+  ['--preset outbox-to-broker --for mysql', `ConsumerBehind ${growth} OutboxEventOld ${growth}`],
+  [
+    '--source sqs --database postgres --throughput 100/day --design inbox-table',
+    'CleanupStalled TableTooLarge DataMissing',
+  ],
+  ['--preset analytics-read-model --for postgres', ''],
+  ['--preset sqs-fifo-to-dynamodb', ''],
+] as const;
+
+test.each(designs)('%s gets the alerts that fit: %s', async (flags, alerts) => {
+  expect((await listRules(flags)).map(({ alert }) => alert.replace('Dedup', '')).join(' ')).toBe(alerts);
+});
+
+test.each(designs.filter(([, alerts]) => alerts !== ''))(
+  'the rules of %s read exactly the listed columns',
+  async (flags) => {
+    const { names, read } = await writeFiles(flags);
+    const queries = names.filter((name) => name.endsWith('.queries.sql')).map((name) => readHealthQuery(read(name)));
+    const used = new Set(read('alerts.yaml').match(/(?<=\bdedup_)\w+(?=\{)/g));
+    expect(queries.flatMap(({ columns }) => columns).toSorted()).toEqual([...used].toSorted());
+  },
+);
+
+test.each([
+  // Half of an outage of 2 h, and 2,000 msg/s with 20% of headroom.
+  ['--preset payments-ledger', 'DedupConsumerBehind', 3600],
+  ['--preset payments-ledger', 'DedupThroughputAbovePlan', 2400],
+  // The size after that outage, which test/model derives.
+  ['--preset payments-ledger', 'DedupTableTooLarge', 2.78e9],
+  ['--preset payments-ledger --set horizons.outage=none', 'DedupConsumerBehind', 900],
+  ['--preset payments-ledger --set provision.shards=4 --set provision.headroom=50%', 'DedupThroughputAbovePlan', 750],
+  // 8,640,000 rows of 100 B and half of the headroom, to three digits.
+  [`${queue} --design inbox-table --window 1d --row-size 100B`, 'DedupTableTooLarge', 950e6],
+  [`${queue} --design inbox-table --set workload.handlers=3`, 'DedupThroughputAbovePlan', 360],
+  // The window and ten runs at the default interval of 1 min.
+  [`${queue} --design inbox-table --window 1d`, 'DedupCleanupStalled', 87_000],
+  [`${queue} --design inbox-table --window 1d --set horizons.outage=4h`, 'DedupCleanupStalled', 93_600],
+  ['--preset outbox-to-broker --set outbox.restartTime=5min', 'DedupOutboxEventOld', 600],
+])('%s: %s fires above %d', async (flags, name, limit) => {
+  const rule = (await listRules(flags)).find(({ alert }) => alert === name);
+  expect(Number(/> (\S+)/.exec(rule?.expr ?? '')?.[1])).toBe(limit);
+});
+
+test('a connector gets no alert on the age of events, because it marks none', async () => {
+  const rules = await listRules(
+    '--source kafka --database postgres --throughput 100/s --set producer.system=debezium --set outbox.rowRetention=1d',
+  );
+  expect(rules.filter(({ labels }) => labels['table'] === 'outbox')).not.toEqual([]);
+  expect(rules.map(({ alert }) => alert)).not.toContain('DedupOutboxEventOld');
+});
+
+test('the manual and the runbook each have a row for every alert, and for no other', async () => {
+  const rules = [];
+  for (const [flags] of designs) rules.push(...(await listRules(flags)));
+  const names = [...new Set(rules.map(({ alert }) => alert))].toSorted();
+  expect(names).toHaveLength(8);
+  for (const page of ['monitoring.md', 'runbook.md'])
+    expect(
+      readPage(page)
+        .match(/(?<=^\| `)Dedup\w+/gm)
+        ?.toSorted(),
+    ).toEqual(names);
+});
+
+test.each([
+  ['--preset payments-ledger', ['Lag over 1 h; size over 2.78 GB; mean rate over 2,400 msg/s.']],
+  ['--preset small-webhooks', ['Size over 100 MB.']],
+  ['--preset analytics-read-model', []],
+  ['--source kafka --throughput 2/s --set max.poll.records=500 --set consumer.workTime=1s', []],
+])('the summary of %s watches %j', async (flags, lines) => {
+  const { stdout } = await runInMemory(['plan', ...flags.split(' ')]);
+  expect(stdout.match(/(?<=^Watch +)\S.*(?:\n .*)*/gm) ?? []).toEqual(lines);
+});
