@@ -19,6 +19,7 @@ import { type Answer, labelLine, type Part } from './parts.ts';
 import { listProblems } from './problems.ts';
 import { isKept, listRecommendations } from './recommendation.ts';
 import { summarizeSizes } from './sizes.ts';
+import { summarizeWatch } from './watch.ts';
 import { describeWorkload } from './workload.ts';
 
 const mostAssumed = 3;
@@ -70,6 +71,8 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
     !isSmall &&
     (problem === undefined || isHeavy(plan) || publishesOnly(plan.profile)) &&
     subject?.key === plan.assessment.key;
+  // Thresholds matter once the problems are fixed, and not for a load that needs no planning.
+  const isWatched = problem === undefined && !isSmall && subject?.key === plan.selected.key;
   const parts = present([
     ...listProblems(stated, plan),
     ...listRecommendations(stated, plan, assumedInputs),
@@ -91,6 +94,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
       assumed.map(({ text }) => text),
     ),
     ...listNotes(stated, plan, gate),
+    labelLine('watch', 'Watch', isWatched ? summarizeWatch(plan) : []),
   ]);
   return { name: stated.profile.name, workload: describeWorkload(stated), parts, plan, assumptions };
 }

@@ -19,6 +19,7 @@ const topics = [
   'load',
   'configure',
   'note',
+  'watch',
   'reason',
 ] as const;
 

@@ -20,6 +20,7 @@ import { shortWindowSection } from '../sections/short-window.ts';
 import { storesSection } from '../sections/storage.ts';
 import { inputsSection } from '../sections/inputs.ts';
 import { systemsSection } from '../sections/systems.ts';
+import { watchSection } from '../sections/watch.ts';
 import { windowSection } from '../sections/window.ts';
 import { present } from '../template.ts';
 import { costSection, servicesSection } from '../sections/cost.ts';
@@ -45,6 +46,7 @@ const conclusions: readonly Builder[] = [
   loadSection,
   utilizationSection,
   growthSection,
+  watchSection,
   costSection,
   servicesSection,
   rangesSection,

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
+import { renderDdlFiles } from '../../../src/index.ts';
 import { runInMemory } from '../../cli/program.ts';
+import { byEffort } from '../../effort.ts';
+import { tryPlan } from '../../model/soundness/properties.ts';
+import { drawService } from '../../model/soundness/services.ts';
+import { firstSeed } from '../../model/soundness/suite.ts';
 import { writeFiles } from '../write-files.ts';
 import { readHealthQuery, readPage, readRules } from './files.ts';
 
@@ -83,11 +88,32 @@ test('the manual and the runbook each have a row for every alert, and for no oth
 });
 
 test.each([
-  ['--preset payments-ledger', ['Lag over 1 h; size over 2.78 GB; mean rate over 2,400 msg/s.']],
-  ['--preset small-webhooks', ['Size over 100 MB.']],
+  ['--preset payments-ledger', ['Lag over 1 h; mean rate over 2,400 msg/s.']],
+  // 8,640,000 rows of 100 B, and an expiry of 2 min with a visibility timeout of 1 min.
+  [
+    '--source sqs --set inbox.store=postgres --set effect.kind=external-call --throughput 100/s --window 1d --row-size 100B --set inbox.claim.expiry=2min --set source.lease=1min --set source.retention=1d',
+    ['Open claims over 3 min; size over 950 MB; mean rate over 120 msg/s.'],
+  ],
+  ['--preset small-webhooks', []],
   ['--preset analytics-read-model', []],
   ['--source kafka --throughput 2/s --set max.poll.records=500 --set consumer.workTime=1s', []],
 ])('the summary of %s watches %j', async (flags, lines) => {
   const { stdout } = await runInMemory(['plan', ...flags.split(' ')]);
   expect(stdout.match(/(?<=^Watch +)\S.*(?:\n .*)*/gm) ?? []).toEqual(lines);
+});
+
+test('random services get finite thresholds, and a rule for every column', () => {
+  const printed = Array.from({ length: byEffort(40, 300) }, (_, index) => firstSeed + index).flatMap((seed) => {
+    const planned = tryPlan(drawService(seed).given);
+    const files = planned?.selected.possible === true ? renderDdlFiles(planned, seed % 2 ? 'mysql' : 'postgres') : [];
+    const rules = files.find(({ name }) => name === 'alerts.yaml')?.text;
+    return rules === undefined ? [] : { rules, queries: files.map(({ text }) => readHealthQuery(text)) };
+  });
+  expect(printed.length).toBeGreaterThan(20);
+  for (const { rules, queries } of printed) {
+    expect(rules + queries.map(({ sql }) => sql).join()).not.toMatch(
+      /NaN|Infinity|undefined|unknown|> 0\n +for|\[\d*\./,
+    );
+    for (const column of queries.flatMap(({ columns }) => columns)) expect(rules).toContain(`dedup_${column}{`);
+  }
 });

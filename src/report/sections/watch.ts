@@ -1,0 +1,40 @@
+import { listSpecs } from '../../ddl/design.ts';
+import {
+  countDatabases,
+  limitClaimAge,
+  limitLag,
+  limitOutboxAge,
+  limitRate,
+  limitSize,
+} from '../../ddl/health/limits.ts';
+import { readMetric } from '../../ddl/schedule.ts';
+import type { Plan } from '../../model/index.ts';
+import { quantity } from '../../model/inputs.ts';
+import { printQuantity, type Unit } from '../../units/index.ts';
+import type { Section } from '../content.ts';
+import { present } from '../template.ts';
+
+const describeLimit = (subject: string, value: number | undefined, unit: Unit, end = ''): string | undefined =>
+  value === undefined ? undefined : `${subject} over ${printQuantity(value, unit)}${end}`;
+
+/** The main alert thresholds of the selected design, the most urgent first. */
+export function listWatched(plan: Plan): readonly string[] {
+  const table = listSpecs(plan).find(({ role }) => role !== 'offsets');
+  if (table === undefined || readMetric(plan, table, 'insertsPerSecond') === undefined) return [];
+  const lag = limitLag(plan);
+  const perShard = countDatabases(plan, table) > 1 ? ' per shard' : '';
+  return present([
+    describeLimit('lag', lag, 's'),
+    describeLimit('outbox age', limitOutboxAge(plan), 's'),
+    describeLimit('open claims', limitClaimAge(plan, table), 's'),
+    // A table that expires by the progress grows with the lag, which shows first.
+    lag === undefined ? describeLimit('size', limitSize(plan, table), 'B', perShard) : undefined,
+    describeLimit('mean rate', limitRate(plan, quantity(plan.profile, 'workload.throughput') ?? 0), 'msg/s'),
+  ]);
+}
+
+export function watchSection(plan: Plan): Section | undefined {
+  const limits = listWatched(plan);
+  if (limits.length === 0) return undefined;
+  return { title: 'Watch', blocks: [{ kind: 'paragraph', text: `Alert on ${limits.join('; ')}.` }] };
+}
