@@ -1,4 +1,5 @@
 import { type Plan, rowSizeBasis, storeOf, type TableSpec } from '../../model/index.ts';
+import { quantity } from '../../model/inputs.ts';
 import { printQuantity } from '../../units/index.ts';
 import type { Dialect } from '../dialect.ts';
 import { dayInSeconds, readMetric, type SqlTable } from '../schedule.ts';
@@ -58,10 +59,7 @@ export function printDuration(seconds: number): string {
 function watchLag({ plan, sql, side }: Context): Alert | undefined {
   const limit = side === 'consumer' ? limitLag(plan) : undefined;
   if (limit === undefined) return undefined;
-  const basis =
-    limitOutage(plan) === undefined
-      ? 'The disk is sized for no outage (horizons.outage).'
-      : 'The disk is sized for an outage of twice that (horizons.outage).';
+  const outage = quantity(plan.profile, 'horizons.outage') ?? 0;
   return {
     name: 'DedupConsumerBehind',
     severity: 'critical',
@@ -69,7 +67,7 @@ function watchLag({ plan, sql, side }: Context): Alert | undefined {
     condition: (select) => `${select(selectProgressAge(sql))} > ${limit}`,
     forSeconds: 120,
     summary: `A partition is more than ${printTime(limit)} behind, or has not reported its progress.`,
-    description: `No key expires until it catches up. ${basis}`,
+    description: `No key expires until it catches up. The disk is sized for ${outage > 0 ? `an outage of ${printTime(outage)}` : 'no outage'} (horizons.outage).`,
   };
 }
 
@@ -164,7 +162,7 @@ function watchOutbox({ plan, sql }: Context, table: GrowingTable): Alert | undef
     forSeconds: 120,
     summary: `An event has waited in the outbox for more than ${printTime(limit)}.`,
     description:
-      'That is twice the time for a relay to restart. After a longer stop than outbox.outage, a republished event can be applied twice.',
+      'The relay has stopped or cannot keep up. If it stops for longer than outbox.outage, a republished event can be applied twice.',
   };
 }
 
