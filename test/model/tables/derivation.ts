@@ -30,7 +30,7 @@ export interface Sizing {
   readonly model?: StoreDerivation | undefined;
 }
 
-/** The metrics of any one table, by their names without `table.`, from docs/model.md and the notes. */
+/** The metrics of any one table, by their names without `table.`, from the manual and the notes. */
 export function deriveTable(of: Reader, role: TableRole, { basis, model }: Sizing): Inputs {
   const table = describeTable(of, role);
   const { rows, inserts, updates, deletes } = table;
