@@ -120,11 +120,11 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
   }
   const open = section.kind.asks?.(view);
   if (open !== undefined) questions.push(openQuestion({ label: section.kind.name, place: section.place }, open));
-  return withoutImpossible({ section, values, questions, dead, unlimited });
+  return { section, values, questions, dead, unlimited };
 }
 
 /** A value that no plan takes is a question: it would be refused where it is written. */
-function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluation {
+export function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluation {
   const impossible = evaluation.values.filter(({ input, value }) => !isPossible(input, value));
   return {
     ...evaluation,

@@ -2,7 +2,14 @@ import type { Fault } from '../../profile/index.ts';
 import type { SettingInput } from '../../systems/setting.ts';
 import { type Alternative, choose, combinations, narrow, type Parts, partsOf, sectionsIn } from './alternatives.ts';
 import { collect, type Collection, type OnRead } from './collect.ts';
-import { type DeadSetting, evaluate, type Links, type OpenQuestion, type ReadValue } from './evaluate.ts';
+import {
+  type DeadSetting,
+  evaluate,
+  type Links,
+  type OpenQuestion,
+  type ReadValue,
+  withoutImpossible,
+} from './evaluate.ts';
 import { besidesBrokers, familiesOf, readersIn, serversApart, withinFamily, withOwnNames } from './families.ts';
 import {
   emptyLayer,
@@ -21,7 +28,6 @@ import type { SettingsFile } from './syntax.ts';
 import type { Place } from './tree.ts';
 
 export { mostBytes } from './tree.ts';
-export type { Place } from './tree.ts';
 export type { SettingsFile } from './syntax.ts';
 export type { SettingsFinding } from './profile-layer.ts';
 export type { SettingsLayer } from './profile-layer.ts';
@@ -82,7 +88,7 @@ export async function readSettings(
 ): Promise<SettingsReading> {
   const collection = await collect(files, names, onRead);
   const links = linksOf(collection.sections);
-  const evaluations = collection.sections.map((section) => evaluate(section, links));
+  const evaluations = collection.sections.map((section) => withoutImpossible(evaluate(section, links)));
   return describe(collection, withOwnNames(partsOf(evaluations, links), links), links, new Set(names), paths);
 }
 

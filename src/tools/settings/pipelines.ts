@@ -1,5 +1,5 @@
 import type { SettingInput } from '../../systems/setting.ts';
-import { evaluate, type Links, type SectionEvaluation } from './evaluate.ts';
+import { evaluate, type Links, type SectionEvaluation, withoutImpossible } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 
 /** A source with what it refers to, and at most one of the functions that consume it. */
@@ -37,7 +37,7 @@ export function listPipelines(all: readonly SectionEvaluation[], links: Links): 
     const own = [section, ...links.referrers(section, 'policy queue'), ...(consumer ? [consumer] : [])];
     const topics = follow(own, 'topic');
     const evaluations = new Set([
-      isDeadLetter(section, links) ? evaluateAsSource(section, links) : source,
+      isDeadLetter(section, links) ? withoutImpossible(evaluateAsSource(section, links)) : source,
       ...own.slice(1).flatMap((each) => bySection.get(each) ?? []),
       ...follow(own, 'function'),
       ...topics,
