@@ -60,15 +60,19 @@ function lacksSource(profile: Profile): boolean {
 // A sweep asks for every point, and the origins of its inputs never change.
 const withoutSource = new WeakMap<Profile, boolean>();
 
-export function sourceIsALog({ profile }: DesignContext): Condition {
+export function isSourceUnknown(profile: Profile): boolean {
   const isUnknown = withoutSource.get(profile) ?? lacksSource(profile);
   withoutSource.set(profile, isUnknown);
+  return isUnknown;
+}
+
+export function sourceIsALog({ profile }: DesignContext): Condition {
   return {
     id: 'source-is-a-log',
     text: 'The source is a partitioned log.',
     ...unless(
       choice(profile, 'source.kind') === 'log' ? undefined : because('source.kind'),
-      isUnknown ? 'the files name no broker; set source.system' : undefined,
+      isSourceUnknown(profile) ? 'the files name no broker; set source.system' : undefined,
     ),
   };
 }

@@ -1,7 +1,7 @@
 import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
-import { because, practice, unless } from './condition.ts';
+import { because, isSourceUnknown, practice, unless } from './condition.ts';
 import type { DesignContext } from './design.ts';
 
 /** A log that is not named is described in Kafka's terms. */
@@ -12,7 +12,7 @@ export const readsKafka = (profile: Profile): boolean =>
 /** The Kafka consumer settings that a design needs. The Java client's defaults meet none of them. */
 export function listClientSettings(context: DesignContext, storesOffsets: boolean): readonly Condition[] {
   const { profile } = context;
-  if (!readsKafka(profile)) return [];
+  if (!readsKafka(profile) || isSourceUnknown(profile)) return [];
   const reset = `auto.offset.reset=none${storesOffsets ? '' : ' or earliest'}`;
   const isolation = practice(context, 'practices.readers', ['read-committed'], {
     id: 'reads-committed',

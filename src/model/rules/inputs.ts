@@ -1,3 +1,4 @@
+import { isSourceUnknown } from '../designs/condition.ts';
 import { causeFigures } from '../evaluation/causes.ts';
 import { commonFigures } from '../evaluation/sheet.ts';
 import { isInputPath } from '../inputs/ids.ts';
@@ -115,21 +116,41 @@ const resendsWithoutDelay = ({ profile, value }: RuleContext): Found | undefined
       }
     : undefined;
 
+const namingInputs: ReadonlySet<string> = new Set(['source.system', 'source.kind', 'practices.sourceRead']);
+
 export const inputRules: readonly Rule[] = [
   {
     id: 'settings.nothing-read',
     level: 'warning',
-    when: 'The files given with --from contain no relevant settings.',
+    when: 'The files given with --from contain no relevant settings, no broker, or only the name of the broker.',
     why: 'The plan then uses only defaults and your other inputs, and may assume the wrong kind of broker.',
-    applies: ({ profile }) =>
-      flag(profile, 'practices.settingsFound') === false &&
-      [...profile.inputs.values()].every(
-        ({ path, origin }) => origin.kind !== 'setting' || path === 'practices.settingsFound',
-      ),
-    message: 'No relevant settings were found in the files given with --from. Nothing in this plan comes from them.',
-    inputs: ['practices.settingsFound'],
-    advice:
-      'Check the path with the settings command. If the service is configured in code, set source.system yourself.',
+    check: ({ profile }) => {
+      const read = [...profile.inputs.values()].flatMap(({ path, origin }) => (origin.kind === 'setting' ? path : []));
+      const isEmpty = flag(profile, 'practices.settingsFound') === false;
+      if (isEmpty && read.every((path) => path === 'practices.settingsFound'))
+        return {
+          message:
+            'No relevant settings were found in the files given with --from. Nothing in this plan comes from them.',
+          inputs: ['practices.settingsFound'],
+          advice:
+            'Check the path with the settings command. If the service is configured in code, set source.system yourself.',
+        };
+      if (isSourceUnknown(profile))
+        return {
+          // Whoever passes only a table does not expect it to name a broker.
+          level: isEmpty ? 'warning' : 'info',
+          message: 'The files given with --from name no broker, so the plan assumes a partitioned log.',
+          advice: 'Set source.system.',
+        };
+      const isOnlyNamed = read.includes('source.system') && read.every((path) => namingInputs.has(path));
+      return isOnlyNamed && profile.inputs.get('source.retention')?.origin.kind === 'system'
+        ? {
+            message:
+              'The files given with --from only name the broker. Its retention and timeouts are assumed defaults.',
+            advice: 'Set source.retention, or add the files that configure the queue or topic and its consumer.',
+          }
+        : undefined;
+    },
   },
   {
     id: 'inputs.missing',

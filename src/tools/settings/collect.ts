@@ -3,11 +3,11 @@ import { entriesOf, type Node, type TextDocument } from './tree.ts';
 import type { SettingsSection } from './section.ts';
 import { embeddedDocuments } from './embedded.ts';
 import { azureSections, isAzure } from './shapes/azure.ts';
-import { isTerraform, terraformSections } from './shapes/terraform.ts';
+import { callsMessagingModule, isTerraform, reportUnreadModules, terraformSections } from './shapes/terraform.ts';
 import { isTemplate, parametersOf, templateSections } from './shapes/cloudformation.ts';
-import { nameContainers } from './identity.ts';
+import { countOf, nameContainers } from './identity.ts';
 import { connectionSections, mentionsBroker } from './shapes/connections.ts';
-import { applyEnvironments, findEnvironment, listEnvironments } from './shapes/dotnet-environments.ts';
+import { applyEnvironments, findEnvironment, findStage } from './environments.ts';
 import { withoutTemplates, withValues } from './shapes/helm.ts';
 import { Includes, type MissingInclude, supportsIncludes } from './shapes/includes.ts';
 import { flatSections } from './shapes/flat.ts';
@@ -26,17 +26,19 @@ import {
   syntaxOf,
   textOfFile,
 } from './syntax.ts';
-import { folderOf } from './shapes/terraform-variables.ts';
+import { folderOf, TerraformScope } from './shapes/terraform-variables.ts';
 
 /** What the files hold, and what could not be read of them. */
 export interface Collection {
   readonly files: readonly { readonly file: string; readonly syntax: string; readonly kinds: readonly string[] }[];
   readonly sections: readonly SettingsSection[];
   readonly faults: readonly Fault[];
+  /** What is valid, but is not read. */
+  readonly skipped: readonly Fault[];
   readonly questions: readonly MissingInclude[];
   /** The names of all files that were given, sorted. */
   readonly scanned: readonly string[];
-  /** Spring profiles and .NET environments, of which somebody may choose one. */
+  /** The environments and Spring profiles, of which somebody may choose one. */
   readonly profiles: readonly string[];
 }
 
@@ -71,13 +73,14 @@ export async function collect(
       if (syntax !== undefined) texts.set(file.name, { name: file.name, text, syntax });
     });
   }
+  const requested = [...names, ...findNamedEnvironment(files)];
   const parsed: TextDocument[] = [];
   const included = new Includes(contents);
   const relevant = wanted([...texts.values()]);
   for (const [index, text] of relevant.entries()) {
     onRead?.(index, relevant.length);
     try {
-      parsed.push(...(await documentsOf(text, texts)).map((document) => included.expand(document)));
+      parsed.push(...(await documentsOf(text, texts, requested)).map((document) => included.expand(document)));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       faults.push(...error.faults);
@@ -86,20 +89,23 @@ export async function collect(
   for (const [name, text] of contents) {
     if (!texts.has(name) && !included.files.has(name)) guarded(faults, () => refuseUnknown(name, text));
   }
-  const environments = listEnvironments(relevant.map(({ name }) => name));
-  const documents = applyEnvironments(
-    parsed.filter(({ file }) => !included.files.has(file)),
-    names.filter((name) => environments.includes(name)),
-  );
+  const own = parsed.filter(({ file }) => !included.files.has(file));
   const applications = inOneApplication(
-    documents.filter((document) => !isTerraform(document) && isSpring(document.node)),
-    documents,
+    own.filter((document) => !isTerraform(document) && isSpring(document.node)),
+    own,
   );
-  const profiles = springProfiles(applications);
-  const chosen = names.filter((name) => profiles.includes(name));
-  const running = chosen.length > 0 ? chosen : deployedProfiles(documents);
+  const layered = new Set(listLayered(own, new Set(applications)));
+  const applied = applyEnvironments([...layered], requested);
+  const documents = [...own.filter((document) => !layered.has(document)), ...applied.documents].toSorted(
+    (left, right) => Number(left.file > right.file) - Number(left.file < right.file),
+  );
+  const terraform = documents.filter(isTerraform);
+  const scope = new TerraformScope(terraform, requested);
+  const profiles = [...new Set([...springProfiles(applications), ...applied.names, ...scope.listEnvironments()])];
+  const chosen = requested.filter((name) => profiles.includes(name));
   const configured = nameContainers([
-    ...springSections(applications, running),
+    ...springSections(applications, chosen, deployedProfiles(documents)),
+    ...terraformSections(terraform, scope),
     ...(await sectionsOf(documents, texts, faults)),
   ]);
   const sections = [
@@ -109,15 +115,48 @@ export async function collect(
       configured,
     ),
   ];
+  const unused = [...applied.unused.filter((file) => holdsSettings(contents.get(file) ?? '')), ...scope.listUnused()];
   const scanned = files.map(({ name }) => name).toSorted();
   return {
     files: listFiles(parsed, sections),
     sections,
     faults,
-    profiles: [...profiles, ...environments],
+    skipped: [
+      ...reportUnreadModules(terraform, scope),
+      ...(chosen.length > 0 ? [] : unused.map(reportOtherEnvironment)),
+    ],
+    profiles,
     questions: [...included.missing.values()],
     scanned,
   };
+}
+
+/** Naming the file of one environment selects that environment. */
+function findNamedEnvironment(files: readonly SettingsFile[]): readonly string[] {
+  const named = files.flatMap(({ name, isNamed }) => {
+    if (isNamed !== true) return [];
+    return /(?<!terraform|\.auto)\.tfvars/.test(name) ? findStage(name) : (findEnvironment(name).name ?? []);
+  });
+  return new Set(named).size === 1 ? named.slice(0, 1) : [];
+}
+
+function reportOtherEnvironment(file: string): Fault {
+  const name = file.includes('.tfvars') ? findStage(file) : findEnvironment(file).name;
+  return { place: file, message: `is for another environment. To select it, append #${name} to the path` };
+}
+
+/** Plain values, which a file for an environment overrides. Spring and Terraform have their own order of loading. */
+function listLayered(documents: readonly TextDocument[], spring: ReadonlySet<TextDocument>): readonly TextDocument[] {
+  const counts = countOf(documents.flatMap(({ file, embedded }) => (embedded === undefined ? file : [])));
+  return documents.filter((document) => {
+    const { file, node, embedded } = document;
+    const isComplete =
+      [isTemplate, isServerless, isCompose, isKubernetes, isAzure, isOwnProfile].some((is) => is(node)) ||
+      parametersOf(node).length > 0;
+    return (
+      embedded === undefined && counts.get(file) === 1 && !isComplete && !isTerraform(document) && !spring.has(document)
+    );
+  });
 }
 
 function listFiles(documents: readonly TextDocument[], sections: readonly SettingsSection[]): Collection['files'] {
@@ -147,25 +186,35 @@ function guarded(faults: Fault[], work: () => void): void {
 /** The files that hold settings, and those beside them that hold their variables. */
 function wanted(texts: readonly Text[]): readonly Text[] {
   const relevant = new Set(
-    texts.filter(({ text, syntax }) => supportsIncludes(syntax) || holdsSettings(text) || mentionsBroker(text)),
+    texts.filter(
+      ({ text, syntax }) =>
+        supportsIncludes(syntax) ||
+        holdsSettings(text) ||
+        mentionsBroker(text) ||
+        (syntax === 'hcl' && callsMessagingModule(text)),
+    ),
   );
   const folders = new Set([...relevant].map(({ name }) => folderOf(name)));
-  const dotnetFolders = new Set(
-    [...relevant].flatMap(({ name }) => (findEnvironment(name) === undefined ? [] : folderOf(name))),
-  );
+  const bases = new Set([...relevant].map(({ name }) => findEnvironment(name).base));
+  const usesHelm = [...relevant].some(({ text }) => text.includes('.Values.'));
   const usesHcl = [...relevant].some(({ syntax }) => syntax === 'hcl');
   const isBeside = ({ name, text, syntax }: Text): boolean =>
     (usesHcl && (syntax === 'hcl' || name.endsWith('.tfvars.json'))) ||
-    (dotnetFolders.has(folderOf(name)) && findEnvironment(name) !== undefined) ||
+    (usesHelm && /(?:^|\/)values[^/]*\.ya?ml$/.test(name)) ||
+    bases.has(findEnvironment(name).base) ||
     (folders.has(folderOf(name)) &&
       (syntax === 'env' || (syntax === 'json' && /ParameterKey|"Parameters"|deploymentParameters\.json/.test(text))));
   return texts.filter((text) => relevant.has(text) || isBeside(text));
 }
 
-async function documentsOf({ name, text, syntax }: Text, texts: ReadonlyMap<string, Text>): Promise<TextDocument[]> {
+async function documentsOf(
+  { name, text, syntax }: Text,
+  texts: ReadonlyMap<string, Text>,
+  requested: readonly string[],
+): Promise<TextDocument[]> {
   const { text: plain, templates } = syntax === 'yaml' ? withoutTemplates(text) : { text, templates: [] };
   const nodes = await readSyntax(syntax, plain, name);
-  const values = templates.length === 0 ? [] : await chartValues(name, texts);
+  const values = templates.length === 0 ? [] : await chartValues(name, texts, requested);
   const documents = nodes.map((node): TextDocument => ({ file: name, syntax, node }));
   const embedded = syntax === 'yaml' || syntax === 'hcl' ? await embeddedDocuments(documents) : [];
   return [...documents, ...embedded].map((document) => ({
@@ -174,11 +223,23 @@ async function documentsOf({ name, text, syntax }: Text, texts: ReadonlyMap<stri
   }));
 }
 
-/** `values.yaml` of the chart that a template lies in: in the folder of the template or in one above it. */
-async function chartValues(name: string, texts: ReadonlyMap<string, Text>): Promise<readonly Node[]> {
+/** The values, in their environment, of the chart that a template lies in: in the folder of the template or in one above it. */
+async function chartValues(
+  name: string,
+  texts: ReadonlyMap<string, Text>,
+  requested: readonly string[],
+): Promise<readonly Node[]> {
   for (let folder = folderOf(name); ; folder = folderOf(folder.slice(0, -1))) {
     const found = texts.get(`${folder}values.yaml`) ?? texts.get(`${folder}values.yml`);
-    if (found !== undefined) return readSyntax('yaml', found.text, found.name);
+    if (found !== undefined) {
+      const documents: TextDocument[] = [];
+      for (const { name: file, text, syntax } of texts.values()) {
+        if (syntax !== 'yaml' || !file.startsWith(folder) || findEnvironment(file).base !== `/${folder}`) continue;
+        const nodes = await readSyntax(syntax, withoutTemplates(text).text, file);
+        documents.push(...nodes.map((node) => ({ file, syntax, node })));
+      }
+      return applyEnvironments(documents, requested).documents.map(({ node }) => node);
+    }
     if (folder === '' || folder === '/') return [];
   }
 }
@@ -188,9 +249,8 @@ async function sectionsOf(
   texts: ReadonlyMap<string, Text>,
   faults: Fault[],
 ): Promise<readonly SettingsSection[]> {
-  const terraform = documents.filter(isTerraform);
   const included = await includes(documents, texts, faults);
-  const sections = [...terraformSections(terraform)];
+  const sections: SettingsSection[] = [];
   const folders = byFolder(documents);
   for (const document of documents) {
     if (isTerraform(document)) continue;

@@ -54,7 +54,7 @@ export const settingsSchema = documentSchema(
     findings: v.array(v.object({ rule: text, level, ...setting, message: text, advice: text })),
     unread: described(
       v.array(v.object({ file: text, line: v.exactOptional(count), why: text })),
-      'Files in a directory that could not be read.',
+      'Files, stacks and modules that were skipped or could not be read.',
     ),
   },
 );

@@ -56,6 +56,7 @@ export interface SettingsReading {
   readonly conflicts: readonly Conflict[];
   readonly findings: readonly SettingsFinding[];
   readonly faults: readonly Fault[];
+  readonly skipped: Collection['skipped'];
   /** What there is to choose from, by name. */
   readonly names: readonly string[];
   /** What the files give a profile, once every choice is made. */
@@ -160,6 +161,7 @@ function describe(
       ...apart.flatMap(({ server, said }) => repeatFindings(findingsOf(layerOf(said, [server], links, [])), said)),
     ]),
     faults: collection.faults,
+    skipped: collection.skipped,
     names: [
       ...new Set([...parts.values()].flat().flatMap(({ name, sourceName = name }) => [name, sourceName])),
       ...collection.profiles,

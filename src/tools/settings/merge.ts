@@ -6,6 +6,8 @@ import type { Place } from './tree.ts';
 export interface Conflict {
   readonly input: string;
   readonly places: readonly Place[];
+  /** The store that the settings are of. */
+  readonly store?: string;
 }
 
 const ranks = { server: 0, application: 1, deployment: 2 };
@@ -65,7 +67,8 @@ export function merge(alternatives: readonly Alternative[]): Merged {
       repeats.push(
         ...counting.filter(({ place }) => place.file !== first.place.file || place.line !== first.place.line),
       );
-    } else conflicts.push({ input, places: placesOf(counting) });
+    } else
+      conflicts.push({ input, places: placesOf(counting), ...(first.store !== undefined && { store: first.store }) });
   }
   // A setting can fill several inputs, and has an effect if any of them is used.
   for (const { place } of values.values()) overridden.delete(place);

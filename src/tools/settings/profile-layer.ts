@@ -69,7 +69,10 @@ export function layerOf(
   }
   const source = layer.get('source.system');
   const isDeclared = chosen.some(({ evaluations }) =>
-    evaluations.some(({ section, isDeadLetter }) => section.kind.part === 'source' && isDeadLetter !== true),
+    evaluations.some(
+      ({ section, isDeadLetter }) =>
+        section.kind.part === 'source' && section.kind.settings.length > 0 && isDeadLetter !== true,
+    ),
   );
   if (source !== undefined && !isDeclared) put(layer, 'practices.sourceRead', false, source.origin);
   return layer;
@@ -156,18 +159,22 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
     const deciding = [...named, ...asked].find(({ origin }) => origin.kind === 'setting');
     if (deciding?.origin.kind !== 'setting') return [];
     const { setting, file, line, isDefault } = deciding.origin;
+    // A server in a repository is more often a cache. A plan that names the store reports the rule at its own level.
+    const isConditional = layer.get(deciding.path)?.onlyWhen !== undefined;
+    const advice = filled(found.advice, layer) ?? '';
+    // Other rules lower their level by what a profile says about the effect, which settings do not.
+    const level = alsoRules.has(rule.id) ? (found.level ?? rule.level) : rule.level;
     return [
       {
         rule: rule.id,
-        // Other rules lower their level by what a profile says about the effect, which settings do not.
-        level: alsoRules.has(rule.id) ? (found.level ?? rule.level) : rule.level,
+        level: isConditional ? 'info' : level,
         setting,
         file,
         line,
         message:
           filled(found.message, layer) ??
           `Setting ${setting} (${file}:${line})${isDefault === true ? ' is not set' : ''}: ${rule.when}`,
-        advice: filled(found.advice, layer) ?? '',
+        advice: isConditional ? `This applies only if the server is your dedup store, not a cache. ${advice}` : advice,
       },
     ];
   });

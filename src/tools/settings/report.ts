@@ -67,9 +67,18 @@ const plainValue = (value: SettingsReading['values'][number]['value']): Settings
 const mostRows = 200;
 
 /** A reading in one line: `4 files: 12 settings read, 2 questions, 1 without effect, 3 findings`. */
-export function settingsTitle({ files, values, questions, dead, conflicts, findings }: SettingsDocument): string {
+export function settingsTitle({
+  files,
+  values,
+  questions,
+  dead,
+  conflicts,
+  findings,
+  unread,
+}: SettingsDocument): string {
   const telling = files.filter(({ kinds }) => kinds.length > 0);
-  if (telling.length + questions.length === 0) return 'No relevant settings found';
+  const notRead = unread.length === 0 ? '' : `; ${counted(unread.length, 'source')} not read`;
+  if (telling.length + questions.length === 0) return `No relevant settings found${notRead}`;
   const parts = [
     `${counted(values.length, 'setting')} read`,
     ...(questions.length === 0 ? [] : [counted(questions.length, 'question')]),
@@ -77,7 +86,7 @@ export function settingsTitle({ files, values, questions, dead, conflicts, findi
     ...(conflicts.length === 0 ? [] : [counted(conflicts.length, 'conflict')]),
     findings.length === 0 ? 'no findings' : counted(findings.length, 'finding'),
   ];
-  return `${counted(telling.length, 'file')}: ${parts.join(', ')}`;
+  return `${counted(telling.length, 'file')}: ${parts.join(', ')}${notRead}`;
 }
 
 const counted = (count: number, word: string): string =>
@@ -94,7 +103,7 @@ const at = ({ file, line }: SourcePosition): string => (line === undefined ? fil
 export function settingsReview(document: SettingsDocument): Section[] {
   const { files, values, questions, dead, conflicts, findings, unread } = document;
   return present([
-    findings.length === 0 ? undefined : { title: 'Findings', blocks: groupByRule(findings) },
+    findings.length === 0 ? describeChecked(values.length) : { title: 'Findings', blocks: groupByRule(findings) },
     listSection(
       'Open questions',
       questions.map(({ setting, why, input, among, ...place }) => ({
@@ -117,12 +126,19 @@ export function settingsReview(document: SettingsDocument): Section[] {
       })),
     ),
     listSection(
-      'Unreadable files',
+      'Not read',
       unread.map(({ why, ...place }) => ({ about: at(place), text: why })),
     ),
     ...files.map((file) => fileSection(file, values)),
     otherFilesSection(document),
   ]);
+}
+
+/** The absence of findings says nothing about what was not read. */
+function describeChecked(count: number): Section | undefined {
+  if (count === 0) return undefined;
+  const text = `None in the ${counted(count, 'setting')} below. Application code was not read. Rules that need a message rate run in plan --from.`;
+  return { title: 'Findings', blocks: [{ kind: 'paragraph', text }] };
 }
 
 /** One block per rule, followed by the other places where the rule applies. */

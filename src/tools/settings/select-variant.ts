@@ -1,4 +1,5 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
+import { findStore } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import type { SettingsReading, SettingsVariant, ShownQuestion } from './index.ts';
 
@@ -19,7 +20,11 @@ export function selectVariant({ questions, variants: [variant] }: SettingsReadin
 export function refuseConflicts({ conflicts }: SettingsVariant, { inputs }: Profile): void {
   const isDecided = (input: string): boolean =>
     ['flag', 'file', 'program'].includes(inputs.get(input)?.origin.kind ?? '');
-  const open = conflicts.filter(({ input }) => !isDecided(input));
+  const used = findStore(String(inputs.get('inbox.store')?.written));
+  // Two caches can differ without affecting the plan.
+  const open = conflicts.filter(
+    ({ input, store }) => !isDecided(input) && (store === undefined || findStore(store) === used),
+  );
   if (open.length > 0) throw new InputError(open.map(contradiction));
 }
 

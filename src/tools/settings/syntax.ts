@@ -6,6 +6,8 @@ import { unicodeText } from '../../files/unicode.ts';
 export interface SettingsFile {
   readonly name: string;
   readonly bytes: Uint8Array;
+  /** Named itself, not found in a directory. */
+  readonly isNamed?: boolean;
 }
 
 /** The text of a file: Unicode, or whatever programs take that look at bytes. */

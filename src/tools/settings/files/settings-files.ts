@@ -4,6 +4,7 @@ import { globSync, isDynamicPattern } from 'tinyglobby';
 import { type Fault, InputError } from '../../../profile/index.ts';
 import { mostBytes, readSettings, type SettingsFile, type SettingsReading } from '../index.ts';
 import { isCodeMigration } from '../table/code-migrations.ts';
+import { leaveOut, marksProgram, reportProgram } from './left-out.ts';
 import { nearest } from '../../../units/index.ts';
 import { boundedBytes } from '../../../files/bounded-bytes.ts';
 import { boundedText, displayName, noteRead, reasonOf } from '../../../files/profile-files.ts';
@@ -67,12 +68,16 @@ interface Found {
   readonly path: string;
   /** Named itself, not found in a folder: then it has to be readable. */
   readonly isNamed: boolean;
+  /** The directory that was searched for it. */
+  readonly root?: string;
 }
 
 /** Settings read, and the files of folders that could not be. */
 export interface ReadOperands {
   readonly reading: SettingsReading;
   readonly unread: readonly Fault[];
+  /** What is valid, but was not read. */
+  readonly leftOut: readonly Fault[];
   /** Found with the others, and left to the table reader. */
   readonly sqlFiles: readonly (SettingsFile & { readonly isNamed: boolean })[];
   readonly declarations: readonly SettingsFile[];
@@ -89,6 +94,7 @@ export interface ReadOperands {
 export async function readSettingsFiles(operands: readonly string[], io: ReadContext): Promise<ReadOperands> {
   const faults: Fault[] = [];
   const unread: Fault[] = [];
+  const leftOut: Fault[] = [];
   const names = new Map<string, string>();
   const found = new Map<string, Found>();
   const files: SettingsFile[] = [];
@@ -106,14 +112,22 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
     for (const each of named) if (found.get(each.path)?.isNamed !== true) found.set(each.path, each);
   }
   const opened = io.startProgress?.(found.size, 'files');
-  for (const { path, isNamed } of found.values()) {
+  for (const { path, isNamed, root } of found.values()) {
     opened?.at(files.length);
+    if (marksProgram(path) && existsSync(path)) {
+      leftOut.push(...reportProgram(displayName(path, io.cwd)));
+      if (noSettings.test(path)) continue;
+    }
     if (isCodeMigration(displayName(path, io.cwd)) && existsSync(path)) {
       codeMigrations.push(displayName(path, io.cwd));
       if (noSettings.test(path)) continue;
     }
     try {
-      files.push({ name: displayName(path, io.cwd), bytes: boundedBytes(path, mostBytes) });
+      const file = { name: displayName(path, io.cwd), bytes: boundedBytes(path, mostBytes), isNamed };
+      const reasons = root === undefined ? undefined : leaveOut(file, relative(root, path));
+      leftOut.push(...(reasons ?? []));
+      // It still counts as examined, so that a plan from nothing else warns.
+      files.push(reasons === undefined ? file : { ...file, bytes: new Uint8Array() });
       noteRead(path, io.cwd, io.filesRead);
     } catch (error) {
       (isNamed ? faults : unread).push(unreadable(displayName(path, io.cwd), error));
@@ -147,6 +161,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
     sqlFiles,
     declarations: files.filter(isDeclaration),
     codeMigrations,
+    leftOut: [...leftOut, ...reading.skipped],
     unread: unread.filter(({ place, position }) => couldConfigure.test(position?.file ?? place)),
   };
 }
@@ -170,8 +185,9 @@ function filesOf(operand: string, cwd: string): readonly Found[] {
       '**/*',
       [...neverBelow, ...copies],
       (file) =>
-        (!noSettings.test(file) || isCodeMigration(displayName(file, cwd))) && !isTestFile(relative(path, file)),
-    ).map(found);
+        (!noSettings.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
+        !isTestFile(relative(path, file)),
+    ).map((file) => ({ ...found(file), root: path }));
   }
   if (status !== undefined || !isDynamicPattern(operand)) return [{ path, isNamed: true }];
   return below(cwd, operand, neverBelow).map(found);
@@ -234,7 +250,7 @@ function unknownName(operand: string, name: string, names: readonly string[]): F
   const meant = nearest(name, names);
   return {
     place: operand,
-    message: `no queue, client or Spring profile is named "${name}"`,
+    message: `no queue, client or environment is named "${name}"`,
     expected: names.length === 0 ? 'a file that describes a queue or a consumer' : `one of ${names.join(', ')}`,
     ...(meant !== undefined && { suggestion: meant }),
   };

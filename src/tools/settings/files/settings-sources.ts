@@ -61,6 +61,15 @@ async function findTables(
 const noteSkipped = (kind: string, faults: readonly Fault[]): readonly string[] =>
   faults.length === 0 ? [] : [`Skipped ${kind} (1 of ${faults.length}): ${new InputError(faults.slice(-1)).message}`];
 
+const mostNoted = 5;
+
+const noteLeftOut = (faults: readonly Fault[]): readonly string[] => [
+  ...faults.slice(0, mostNoted).map((fault) => `Not read: ${new InputError([fault]).message}`),
+  ...(faults.length > mostNoted
+    ? [`Not read: ${faults.length - mostNoted} more. The settings command lists them.`]
+    : []),
+];
+
 /** Reads configuration files, SQL migrations and at most one database, which takes precedence over migrations. */
 export async function readSettingsSources(
   operands: readonly string[],
@@ -88,13 +97,14 @@ export async function readSettingsSources(
       (reading, [role, source]) => addTable(reading, role, source, isRequested),
       files.reading,
     ),
-    unread: [...files.unread, ...skipped, ...inCode],
+    unread: [...files.unread, ...files.leftOut, ...skipped, ...inCode],
     tableNotes: [...readings].flatMap(([role, source]) => [
       `Found the ${role} table ${sanitizeName(qualifyName(source.table))} in ${source.table.place.file.replaceAll(/\p{C}/gu, '_')}`,
       ...listNotes(source),
     ]),
     skipNotes: [
       ...noteSkipped('configuration', files.unread),
+      ...noteLeftOut(files.leftOut),
       ...inCode.map((fault) => new InputError([fault]).message),
       ...noteSkipped('SQL', skipped),
     ],

@@ -25,13 +25,14 @@ const connections: readonly (readonly [RegExp, SettingsKind])[] = [
   [/^(?:spring.)?cloud.aws.sqs|=https:\/\/sqs\.|=sqs:\/\//i, connection('sqs-standard', 'SQS', 'queue')],
   [/^spring.cloud.gcp.pubsub/i, connection('pubsub', 'Pub/Sub', 'queue')],
   [/^spring.pulsar|=pulsar(?:\+ssl)?:\/\//i, connection('pulsar', 'Pulsar', 'queue')],
+  [/=nats:\/\//i, connection('jetstream', 'NATS', 'queue')],
   [/bootstrap.?servers=|=smallrye-kafka/i, connection('kafka', 'Kafka', 'log')],
   [/celery.broker.url=/i, { ...connection('celery', 'Celery', 'queue'), fills: () => ({ 'source.kind': 'queue' }) }],
 ];
 
 /** A quick test of whether a file is worth parsing for connection settings. */
 export const mentionsBroker = (text: string): boolean =>
-  /rabbit.?mq|amqps?:|=sb:|pulsar[:+]|bootstrap.?servers|smallrye-/i.test(text);
+  /rabbit.?mq|amqps?:|=sb:|pulsar[:+]|nats:\/\/|bootstrap.?servers|smallrye-/i.test(text);
 
 /** Identifies brokers from connection settings, unless a queue, consumer or broker was found. Addresses are not kept. */
 export function connectionSections(

@@ -39,6 +39,7 @@ export function withValues(node: Node, templates: readonly string[], values: rea
   for (const root of values) {
     const entry = entriesOf(at(root, ...path.slice(0, -1))).findLast(({ key }) => key === path.at(-1));
     if (entry?.value.kind === 'scalar') return scalar(entry.value.value, node.place, entry.place);
+    if (entry?.value.kind === 'unresolved') return { ...entry.value, place: node.place };
   }
   const fallback = /\|\s*default\s+"?([\w.-]+)"?/.exec(template)?.[1];
   if (fallback !== undefined) return scalar(fallback, node.place);

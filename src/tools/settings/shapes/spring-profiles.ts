@@ -1,14 +1,5 @@
-import {
-  at,
-  entriesOf,
-  itemsOf,
-  mappings,
-  type Node,
-  type SettingEntry,
-  type TextDocument,
-  textOf,
-  unresolved,
-} from '../tree.ts';
+import { at, entriesOf, itemsOf, mappings, type Node, type SettingEntry, type TextDocument, textOf } from '../tree.ts';
+import { chooseEnvironment, isForDevelopment, leaveOpen } from '../environments.ts';
 import { springText } from './placeholders.ts';
 
 /** One document of an application, with its keys in one form. */
@@ -21,23 +12,20 @@ export interface SpringDocument {
   readonly profile: string | undefined;
 }
 
-const isForDevelopment = (profile: string): boolean =>
-  /^(?:dev|devel|development|local|localhost|tests?|testing|it|integration|ci|default)(?:$|[-_.])/i.test(profile);
-
 /** Containers of a Compose file run at home as often as anywhere else, and say so in their profile. */
 const isAtHome = (profile: string): boolean =>
   isForDevelopment(profile) || /^(?:docker|compose|container)/i.test(profile);
-
-const isProduction = (profile: string): boolean => /^(?:prod|prd|production|live)$/i.test(profile);
 
 /**
  * What holds where the application runs. A file may say `dev` for whoever starts the application at home, and what it
  * is deployed with stands elsewhere: a setting that another profile says otherwise is open until one is known.
  *
- * @param deployed profiles that containers are started with, or that somebody chose
+ * @param requested the environments that somebody chose
+ * @param deployed profiles that containers are started with
  */
 export function valuesInEffect(
   documents: readonly SpringDocument[],
+  requested: readonly string[],
   deployed: readonly string[],
 ): ReadonlyMap<string, SettingEntry> {
   const always = documents.filter((document) => document.profile === undefined && conditionOf(document) === undefined);
@@ -45,20 +33,22 @@ export function valuesInEffect(
   const own = withGroups('spring.profiles.active', always);
   const included = withGroups('spring.profiles.include', always);
   const given = deployed.filter((profile) => known.has(profile) || hasGroup(profile, always));
-  const production = [...known].filter(isProduction);
-  const said = own.some((profile) => !isForDevelopment(profile)) ? own : production;
-  const active = given.length > 0 ? given : said;
+  const said = own.some((profile) => !isForDevelopment(profile)) ? own : [];
+  const available = [...known, ...requested.filter((profile) => hasGroup(profile, always))];
+  const { active, possible } = chooseEnvironment(available, requested, given.length > 0 ? given : said);
   if (active.length > 0) {
     const all = [...active, ...groupsOf(active, always), ...included];
     return new Map(documents.filter((document) => counts(document, all)).flatMap(({ values }) => [...values]));
   }
   const counting = documents.filter((document) => counts(document, [...withDefault(always), ...included]));
   const others = documents.filter((document) => !counting.includes(document));
-  const deployable = others.filter((document) => !profileNamesOf(document).every(isForDevelopment));
+  const deployable = others.filter((document) => profileNamesOf(document).some((name) => possible.includes(name)));
   const merged = withOthers(new Map(counting.flatMap(({ values }) => [...values])), deployable);
   // What only developers are given is better than nothing, and the place of each value says where it is from.
   const spare =
-    deployable.length > 0 ? [] : others.filter((document) => counting.length === 0 || counts(document, own));
+    deployable.length > 0 || requested.length > 0
+      ? []
+      : others.filter((document) => counting.length === 0 || counts(document, own));
   return new Map([...spare.flatMap(({ values }) => [...values]), ...merged]);
 }
 
@@ -82,13 +72,9 @@ function withOthers(
       const before = values.get(key);
       // A profile file that is given without its base file was chosen deliberately.
       if (before === undefined && merged.size === 0) values.set(key, entry);
-      else if (before === undefined) {
-        const why = `set only in a profile that no file activates; append #${profile} to the path to select it`;
-        values.set(key, { ...entry, value: unresolved(why, entry.place) });
-      } else if (before.value.kind !== 'unresolved' && !isSame(before.value, entry.value)) {
-        const { file, line } = entry.place;
-        const why = `the profile ${profile} sets a different value (${file}:${line}), and the active profile is unknown; append #${profile} to the path to select it`;
-        values.set(key, { ...before, value: unresolved(why, before.place) });
+      else if (before === undefined || (before.value.kind !== 'unresolved' && !isSame(before.value, entry.value))) {
+        const shown = before ?? entry;
+        values.set(key, { ...shown, value: leaveOpen(profile, entry.place, shown.place) });
       }
     }
   }

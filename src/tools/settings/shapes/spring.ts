@@ -30,10 +30,11 @@ export const isSpring = (document: Node): boolean =>
  */
 export function springSections(
   documents: readonly TextDocument[],
+  requested: readonly string[],
   profiles: readonly string[],
 ): readonly SettingsSection[] {
   return applicationsIn(documents).flatMap(({ documents: own, isDeployed, name }) => {
-    const values = valuesInEffect(own, profiles);
+    const values = valuesInEffect(own, requested, profiles);
     const repeated = own.flatMap((document) =>
       document.repeated.filter(({ key }) => document.values.get(key) === values.get(key)),
     );

@@ -11,6 +11,7 @@ import {
   textOf,
   unresolved,
 } from '../tree.ts';
+import { chooseEnvironment, describeValue, findStage, leaveOpen } from '../environments.ts';
 import { ResolutionCache } from './resolution-cache.ts';
 import { calculated, template } from './terraform-operations.ts';
 
@@ -27,7 +28,10 @@ export class TerraformScope {
   /** The arguments of local module calls, by the module's folder and the argument's name. */
   readonly #arguments = new Map<string, SettingEntry[]>();
 
-  constructor(documents: readonly TextDocument[]) {
+  readonly #requested: readonly string[];
+
+  constructor(documents: readonly TextDocument[], requested: readonly string[]) {
+    this.#requested = requested;
     for (const document of documents) {
       const folder = folderOf(document.file);
       this.#folders.set(folder, [...(this.#folders.get(folder) ?? []), document]);
@@ -42,6 +46,27 @@ export class TerraformScope {
       if (above === undefined || (above === folder && isLoaded(document.file))) continue;
       this.#stages.set(above, [...(this.#stages.get(above) ?? []), document]);
     }
+  }
+
+  /** The environments that have a file of variables. */
+  listEnvironments(): readonly string[] {
+    return [...this.#stages.values()].flat().map(({ file }) => findStage(file));
+  }
+
+  /** The files of variables for other environments. */
+  listUnused(): readonly string[] {
+    return [...this.#stages.values()].flatMap((stages) => {
+      const used = this.#chooseStages(stages);
+      return stages.flatMap(({ file }) => (used.includes(findStage(file)) ? [] : file));
+    });
+  }
+
+  #chooseStages(stages: readonly TextDocument[]): readonly string[] {
+    const { active, possible } = chooseEnvironment(
+      [...new Set(stages.map(({ file }) => findStage(file)))],
+      this.#requested,
+    );
+    return [...active, ...possible];
   }
 
   #index(folder: string): void {
@@ -188,19 +213,25 @@ export class TerraformScope {
     return entryNamed(files, name);
   }
 
-  /**
-   * A file of variables that somebody names to Terraform wins over everything else. Of files for a stage each nobody
-   * knows which one is named: where they differ, the variable is open.
-   */
+  /** The file of the environment wins over everything else. If the environment is unknown, what differs is open. */
   #chosen(name: string, folder: string, usual: SettingEntry | undefined): SettingEntry | undefined {
     const stages = this.#stages.get(folder) ?? [];
-    const said = stages.flatMap((file) => entryNamed([file], name) ?? []);
-    const [first] = said;
-    const possible = usual === undefined || said.length === stages.length ? said : [...said, usual];
-    if (first === undefined || possible.every(({ value }) => saidBy(value) === saidBy(first.value))) return first;
-    const places = possible.map(({ place }) => `${place.file}:${place.line}`).join(', ');
-    const why = `var.${name} differs between ${places}; pass the .tfvars file of one environment instead of its directory`;
-    return { ...first, value: unresolved(why, first.place, [`var.${name}`]) };
+    // Terraform is usually run with one of these files, so the defaults are no environment of their own.
+    const candidates = this.#chooseStages(stages);
+    const said = candidates.map(
+      (stage) =>
+        entryNamed(
+          stages.filter(({ file }) => findStage(file) === stage),
+          name,
+        ) ?? usual,
+    );
+    const first = said.find((entry) => entry !== undefined);
+    if (
+      first === undefined ||
+      said.every((entry) => entry === undefined || describeValue(entry.value) === describeValue(first.value))
+    )
+      return first;
+    return { ...first, value: leaveOpen(candidates[0] ?? '', first.place, first.place) };
   }
 
   /** The argument of the one module call that uses this folder. */
@@ -276,10 +307,6 @@ const isVariables = (file: string): boolean =>
 
 const entryNamed = (files: readonly TextDocument[], name: string): SettingEntry | undefined =>
   files.flatMap(({ node }) => entriesOf(node)).findLast(({ key }) => key === name);
-
-/** A value without its places, to compare it with another one. */
-const saidBy = (node: Node): string =>
-  JSON.stringify(node, (key, value: unknown) => (key === 'place' ? undefined : value));
 
 const isLoaded = (file: string): boolean => /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
 

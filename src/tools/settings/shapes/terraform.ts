@@ -1,3 +1,4 @@
+import type { Fault } from '../../../errors/input-error.ts';
 import { kindOfResource, type SettingsSection, sectionOf } from '../section.ts';
 import {
   at,
@@ -10,15 +11,17 @@ import {
   textOf,
 } from '../tree.ts';
 import { sectionsOfVariables } from './container-variables.ts';
-import { folderOf, TerraformScope, withEach } from './terraform-variables.ts';
+import { folderOf, type TerraformScope, withEach } from './terraform-variables.ts';
 
 /** Whether a document is one of Terraform's: HCL, or JSON with its blocks. */
 export const isTerraform = ({ file, syntax }: TextDocument): boolean =>
   syntax === 'hcl' || /\.(?:tf|tfvars)\.json$/.test(file);
 
 /** The resources and modules of a kind that somebody knows, with their variables filled in. */
-export function terraformSections(documents: readonly TextDocument[]): readonly SettingsSection[] {
-  const scope = new TerraformScope(documents);
+export function terraformSections(
+  documents: readonly TextDocument[],
+  scope: TerraformScope,
+): readonly SettingsSection[] {
   return documents.flatMap(({ file, node }): readonly SettingsSection[] => {
     const folder = folderOf(file);
     const started = [...resourcesOf(node).map(({ entry }) => entry), ...blocks(node, 'module'), ...blocks(node, 'job')];
@@ -44,6 +47,28 @@ export function terraformSections(documents: readonly TextDocument[]): readonly 
     return [...resources, ...variables];
   });
 }
+
+const messagingWords =
+  /sqs|queue|topic|kafka|msk|kinesis|pub_?-?sub|service_?-?bus|rabbit|jetstream|pulsar|event_?-?source|visibility_timeout/i;
+
+/** A quick test of whether a file is worth parsing for such calls. */
+export const callsMessagingModule = (text: string): boolean => /^module\s/m.test(text) && messagingWords.test(text);
+
+/** Calls of modules that seem to declare messaging resources, and whose source is not among the files. */
+export const reportUnreadModules = (documents: readonly TextDocument[], scope: TerraformScope): readonly Fault[] =>
+  documents.flatMap(({ file, node }) =>
+    blocks(node, 'module').flatMap(({ key, value, place }): Fault[] => {
+      const source = textOf(at(value, 'source')) ?? '';
+      const isKnown = modulesOf(node).some(
+        ({ id, type }) => `${id}.`.startsWith(`module.${key}.`) && kindOfResource(type) !== undefined,
+      );
+      const words = [key, source, ...entriesOf(value).map((entry) => entry.key)].join(' ');
+      if (isKnown || !messagingWords.test(words) || scope.findModule(key, folderOf(file)) !== undefined) return [];
+      // The source is not printed, because a URL can contain a token.
+      const message = `the source of the Terraform module "${key}" is not among the files. Set its values in a profile or with --set`;
+      return [{ place: `${file}:${place.line}`, position: place, message }];
+    }),
+  );
 
 /** More of one resource than anybody plans one by one. */
 const mostTurns = 100;

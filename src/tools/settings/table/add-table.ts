@@ -76,7 +76,7 @@ export function addTable(
   });
   const extend = <Part extends Pick<SettingsVariant, 'layer' | 'findings'>>(part: Part): Part => ({
     ...part,
-    layer: new Map([...part.layer, ...layer].filter(([path]) => path !== 'practices.settingsFound')),
+    layer: new Map([...part.layer, ...layer]),
     findings: [...part.findings, ...findings],
   });
   const kinds = [...(reading.files.find(({ file }) => file === place.file)?.kinds ?? []), `${role} table`];

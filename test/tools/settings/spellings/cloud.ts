@@ -618,8 +618,8 @@ resource "aws_sqs_queue" "jobs" {
   redrive_policy             = jsonencode({ maxReceiveCount = 5 })
 }
 `,
-      'infra/stages/prod.tfvars': 'lease = 300\nkeep  = 345600\n',
-      'infra/stages/test.tfvars': 'lease = 300\nkeep  = 3600\n',
+      'infra/stages/eu.tfvars': 'lease = 300\nkeep  = 345600\n',
+      'infra/stages/us.tfvars': 'lease = 300\nkeep  = 3600\n',
       'infra/example.tfvars': 'lease = 1\n',
     },
     values: { 'source.lease': [300, 8], 'source.deliveries': [5, 10] },

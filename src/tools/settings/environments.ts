@@ -1,0 +1,197 @@
+import { itemsOf, type Node, type Place, type SettingEntry, type TextDocument, unresolved } from './tree.ts';
+
+const production = 'prod|prd|production|live';
+const development = 'dev|devel|development|local|localhost|tests?|testing|it|integration|ci';
+const stages = `${production}|${development}|stage|staging|stg|qa|uat|preprod|sandbox|demo`;
+
+const regionalStages = `(?:${stages})(?:[-_](?:eu|us|uk|ap|ca|sa|east|west|north|south|\\d+)(?:[-_][^/.]+)?)?`;
+
+const startsWithWord = (words: string, name: string): boolean => new RegExp(`^(?:${words})(?:$|[-_.])`, 'i').test(name);
+
+export const isForDevelopment = (name: string): boolean =>
+  startsWithWord(`${development}|default|example|sample|template|dist`, name);
+
+const isStage = (name: string): boolean => startsWithWord(stages, name);
+
+const isProduction = (name: string): boolean => new RegExp(`^(?:${production})$`, 'i').test(name);
+
+const isSame = (one: string, other: string): boolean =>
+  one.toLowerCase() === other.toLowerCase() || (isProduction(one) && isProduction(other));
+
+/** The environments whose files override the base, or else those of which the deployed one is unknown. */
+export interface EnvironmentChoice {
+  readonly active: readonly string[];
+  readonly possible: readonly string[];
+}
+
+/**
+ * The rule for all formats: the requested environment, else the one that the files declare, else production. Without
+ * any of them, every environment that is not for development is possible.
+ */
+export function chooseEnvironment(
+  available: readonly string[],
+  requested: readonly string[],
+  declared: readonly string[] = [],
+): EnvironmentChoice {
+  const among = (names: readonly string[]): string[] =>
+    names.flatMap((name) => available.filter((each) => isSame(each, name)));
+  // An application without a file for the requested stage runs on its base, never on the values of another stage.
+  if (among(requested).length > 0 || requested.some(isStage)) return { active: among(requested), possible: [] };
+  if (declared.length > 0) return { active: declared, possible: [] };
+  const active = available.filter(isProduction);
+  return { active, possible: active.length > 0 ? [] : available.filter((name) => !isForDevelopment(name)) };
+}
+
+/** Stands in for a value that depends on an environment that nobody selected. */
+export const leaveOpen = (environment: string, { file, line }: Place, place: Place): Node =>
+  unresolved(
+    `depends on the environment (${file}:${line}); append #${environment} or another environment to the path`,
+    place,
+  );
+
+/** A value without its places, to compare it with another one. */
+export const describeValue = (node: Node): string =>
+  JSON.stringify(node, (key, value: unknown) => (key === 'place' || key === 'from' ? undefined : value));
+
+/** The first group is the base file without its extension, and the second the environment. */
+const fileNames: readonly RegExp[] = [
+  /^(.*\/(?:appsettings|application|values|\.env))[-._]([^/]+?)(?:\.(?:json|ya?ml|properties))?$/i,
+  new RegExp(`^(.*/[^/]+?)[-._](${regionalStages})\\.\\w+$`, 'i'),
+  new RegExp(`^(.*/)(${regionalStages})(?:[-._]values)?\\.\\w+$`, 'i'),
+];
+
+/** The environment that the name of a file shows, and what it shares with the files that it overrides. */
+export function findEnvironment(file: string): { readonly base: string; readonly name?: string } {
+  const path = `/${file}`;
+  const isBase = /\/(?:appsettings|application|values)\.\w+$/i.test(path);
+  const [, base = path.replace(/(?<=[^/])\.\w+$/, ''), name] =
+    (isBase ? undefined : fileNames.map((pattern) => pattern.exec(path)).find(Boolean)) ?? [];
+  // `prod.yaml` overrides the general file of its folder.
+  return {
+    base: base.replace(/(?<=\/)(?:values|default|base|common|\.env)$/, ''),
+    ...(name !== undefined && { name }),
+  };
+}
+
+/** The environment of a `.tfvars` file that Terraform does not load by itself: its name, or that of its folder. */
+export const findStage = (file: string): string =>
+  findEnvironment(file).name ?? /([^/]+?)(?:\/terraform)?\.tfvars(?:\.json)?$/.exec(file)?.[1] ?? file;
+
+interface Applied {
+  readonly documents: readonly TextDocument[];
+  /** The files of other environments. */
+  readonly unused: readonly string[];
+}
+
+/** The documents after each base file is overridden by its environment, and the names that can be selected. */
+export function applyEnvironments(
+  documents: readonly TextDocument[],
+  requested: readonly string[],
+): Applied & { readonly names: readonly string[] } {
+  const groups = new Map<string, TextDocument[]>();
+  for (const document of documents) {
+    const key = `${findEnvironment(document.file).base}\n${document.syntax}`;
+    groups.set(key, [...(groups.get(key) ?? []), document]);
+  }
+  const names = [...groups.values()].flatMap((group) => [...listEnvironments(group), ...listDeclared(group)]);
+  const applied = [...groups.values()].map((group) => applyToGroup(group, requested));
+  return {
+    documents: applied.flatMap((each) => each.documents),
+    unused: applied.flatMap(({ unused }) => unused),
+    names,
+  };
+}
+
+const nameOf = ({ file }: TextDocument): string | undefined => findEnvironment(file).name;
+
+const listEnvironments = (group: readonly TextDocument[]): readonly string[] =>
+  group.flatMap((each) => nameOf(each) ?? []);
+
+const isDotnet = ({ file }: TextDocument): boolean => /(?:^|\/)appsettings[^/]*$/i.test(file);
+
+/** .NET runs as Production unless told otherwise, with or without a file for it. */
+const listDeclared = (group: readonly TextDocument[]): readonly string[] =>
+  group.some(isDotnet) ? ['Production'] : [];
+
+function applyToGroup(group: readonly TextDocument[], requested: readonly string[]): Applied {
+  const available = listEnvironments(group);
+  const bases = group.filter((each) => nameOf(each) === undefined);
+  // One file without a base was given deliberately, and `values-kafka.yaml` without one is no environment.
+  const areUnrelated = bases.length === 0 && !available.some(isStage);
+  if (available.length === 0 || areUnrelated || (group.length === 1 && !requested.some(isStage)))
+    return { documents: group, unused: [] };
+  const { active, possible } = chooseEnvironment(available, requested, listDeclared(group));
+  const filesOf = (names: readonly string[]): TextDocument[] =>
+    group.filter((each) => names.some((name) => isSame(nameOf(each) ?? '', name)));
+  const layers = [...bases, ...filesOf(active)];
+  const used = [...layers, ...filesOf(possible)];
+  const unused = group.flatMap((each) => (used.includes(each) ? [] : each.file));
+  const [first] = used;
+  if (first === undefined) return { documents: [], unused };
+  const combine = (all: readonly TextDocument[]): Node =>
+    all.map(({ node }) => node).reduce((base, own) => override(base, own, isDotnet(first)));
+  if (possible.length === 0) return { documents: [{ ...first, node: combine(layers) }], unused };
+  const outcomes = [
+    ...(layers.length > 0 ? [{ name: undefined, node: combine(layers) }] : []),
+    ...filesOf(possible).map((each) => ({ name: nameOf(each), node: combine([...layers, each]) })),
+  ];
+  return { documents: [{ ...first, node: keepAgreed(outcomes) ?? first.node }], unused };
+}
+
+/** .NET compares keys without case, and merges lists by index. Elsewhere a list replaces the list of the base. */
+function override(base: Node, own: Node | undefined, isLoose: boolean): Node {
+  if (isLoose && base.kind === 'list' && own?.kind === 'list') {
+    const items = base.items.map((item, index) => override(item, own.items[index], isLoose));
+    return { ...base, items: [...items, ...own.items.slice(items.length)] };
+  }
+  if (base.kind !== 'mapping' || own?.kind !== 'mapping') return own ?? base;
+  const keyOf = ({ key }: SettingEntry): string => (isLoose ? key.toLowerCase() : key);
+  const replacements = new Map(own.entries.map((entry) => [keyOf(entry), entry]));
+  const keys = new Set(base.entries.map(keyOf));
+  const entries = base.entries.map((entry) => {
+    const replacement = replacements.get(keyOf(entry));
+    if (replacement === undefined) return entry;
+    const value = override(entry.value, replacement.value, isLoose);
+    return { ...entry, value, place: value === replacement.value ? replacement.place : entry.place };
+  });
+  return { ...base, entries: [...entries, ...own.entries.filter((entry) => !keys.has(keyOf(entry)))] };
+}
+
+interface Outcome {
+  readonly name: string | undefined;
+  readonly node: Node | undefined;
+}
+
+/** What is the same in every possible environment. The rest is left open. */
+function keepAgreed(outcomes: readonly Outcome[]): Node | undefined {
+  const nodes = outcomes.flatMap(({ node }) => node ?? []);
+  const [first] = nodes;
+  if (first === undefined) return undefined;
+  if (first.kind === 'mapping') {
+    const lists = outcomes.map(({ node }) => (node?.kind === 'mapping' ? node.entries : []));
+    const byKey = lists.map((list) => new Map(list.map((entry) => [entry.key, entry.value])));
+    const firsts = new Map(lists.toReversed().flatMap((list) => list.map((entry) => [entry.key, entry] as const)));
+    const entries = [...firsts.values()].map((entry) => {
+      const value = keepAgreed(outcomes.map(({ name }, index) => ({ name, node: byKey[index]?.get(entry.key) })));
+      // The name of a variable stays readable, so that its value becomes a question.
+      const isLabel = entry.key === 'name' && value?.kind === 'unresolved';
+      return isLabel || value === undefined ? entry : { ...entry, value };
+    });
+    return { ...first, entries };
+  }
+  if (
+    first.kind === 'list' &&
+    nodes.every((node) => node.kind === 'list' && node.items.some(({ kind }) => kind === 'mapping'))
+  ) {
+    const length = Math.max(...nodes.map((node) => itemsOf(node).length));
+    const items = Array.from({ length }, (_, index) =>
+      keepAgreed(outcomes.map(({ name, node }) => ({ name, node: itemsOf(node)[index] }))),
+    );
+    return { ...first, items: items.flatMap((item) => item ?? []) };
+  }
+  const differs = ({ node }: Outcome): boolean => node === undefined || describeValue(node) !== describeValue(first);
+  if (!outcomes.some(differs)) return first;
+  const named = outcomes.filter(({ name, node }) => name !== undefined && node !== undefined);
+  const other = named.find(differs) ?? named[0];
+  return leaveOpen(other?.name ?? '', other?.node?.place ?? first.place, first.place);
+}

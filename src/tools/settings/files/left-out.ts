@@ -1,0 +1,61 @@
+import type { Fault } from '../../../errors/input-error.ts';
+import { mentionsBroker } from '../shapes/connections.ts';
+import { holdsSettings, type SettingsFile } from '../syntax.ts';
+
+/** Paths are relative to the directory that was searched, so that naming `.github` reads it. */
+const notDeployed: readonly (readonly [what: string, path: RegExp])[] = [
+  [
+    'CI',
+    /\/(?:\.github|\.gitlab|\.gitea|\.forgejo|\.circleci|\.buildkite|\.woodpecker|\.devcontainer|\.?ci)\/|\/(?:\.gitlab-ci|\.travis|\.drone|\.woodpecker|\.?appveyor|azure-pipelines|bitbucket-pipelines|buildspec|cloudbuild)[^/]*\.ya?ml$/,
+  ],
+  ['Compose', /\/(?:[^/]*[-._])?(?:docker-)?compose(?:[-._][^/]*)?\.ya?ml$/],
+  [
+    'test',
+    /\/(?:fixtures?|__fixtures__|test[-_]?(?:data|resources|fixtures))\/|\/test[-_][^/]*\.(?:ya?ml|json|properties|conf)$/,
+  ],
+];
+
+/** Programs that declare infrastructure, by the file that marks their project, and how each gives something readable. */
+const programs: readonly (readonly [tool: string, marker: RegExp, advice: string])[] = [
+  ['AWS CDK', /\/cdk\.json$/, 'Run cdk synth, and pass the templates in cdk.out'],
+  ['CDK for Terraform', /\/cdktf\.json$/, 'Run cdktf synth, and pass the cdk.tf.json files in cdktf.out'],
+  ['cdk8s', /\/cdk8s\.yaml$/, 'Run cdk8s synth, and pass the manifests'],
+  ['Pulumi', /\/Pulumi\.ya?ml$/, 'Set their values in a profile or with --set'],
+  ['SST', /\/sst\.config\.[jt]s$/, 'Set their values in a profile or with --set'],
+  ['Serverless Framework', /\/serverless\.[cm]?[jt]s$/, 'Pass the output of serverless print'],
+];
+
+const findProgram = (path: string): (typeof programs)[number] | undefined =>
+  programs.find(([, marker]) => marker.test(`/${path.replaceAll('\\', '/')}`));
+
+export const marksProgram = (path: string): boolean => findProgram(path) !== undefined;
+
+export function reportProgram(name: string): Fault[] {
+  const [tool, , advice] = findProgram(name) ?? [];
+  return tool === undefined
+    ? []
+    : [{ place: name, message: `${tool} resources declared in code are not read. ${advice}` }];
+}
+
+/** A Compose file can have any name. Helm values can have the same keys. */
+const looksLikeCompose = (path: string, text: string): boolean =>
+  /\.ya?ml$/.test(path) &&
+  !/values[^/]*$/.test(path) &&
+  /^services:/m.test(text) &&
+  /^[ \t]+(?:image:[ \t]*[^\s#]|build:)/m.test(text);
+
+/**
+ * Whether a file that was found in a directory describes no deployment.
+ * @returns undefined if the file is to be read, and no fault if it has nothing relevant anyway
+ */
+export function leaveOut({ name, bytes }: SettingsFile, relativePath: string): Fault[] | undefined {
+  if (/\.(?:sql|ddl|tf|tfvars)$/i.test(name)) return undefined;
+  const path = `/${relativePath.replaceAll('\\', '/')}`;
+  const text = new TextDecoder().decode(bytes);
+  const what =
+    notDeployed.find(([, pattern]) => pattern.test(path))?.[0] ??
+    (looksLikeCompose(path, text) ? 'Compose' : undefined);
+  if (what === undefined) return undefined;
+  const message = `a ${what} file may not describe production. To read it, pass its path`;
+  return holdsSettings(text) || mentionsBroker(text) ? [{ place: name, message }] : [];
+}

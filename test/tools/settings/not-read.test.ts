@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { readSettings } from '../../../src/library/settings.ts';
+import { folderWith } from '../../cli/folder.ts';
+import { runInMemory } from '../../cli/program.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+async function run(files: Files, ...words: readonly string[]) {
+  const { code, stdout, stderr } = await runInMemory(words, { cwd: folderWith(files) });
+  return { code, text: (stdout + stderr).replaceAll(/\s+/g, ' ') };
+}
+const plan = (files: Files, ...words: readonly string[]) =>
+  run(files, 'plan', '--from', '.', '--throughput', '5/s', ...words);
+
+const broker = 'services:\n  mq:\n    image: kafka\n    environment:\n      KAFKA_LOG_RETENTION_HOURS: 2\n';
+
+test.each(['.gitlab-ci.yml', '.github/workflows/a.yml', 'docker-compose.override.yml', 'stack.yml', 'fixtures/a.yml'])(
+  '%s is listed as not read, unless it is named',
+  async (file) => {
+    const cwd = folderWith({ [file]: broker });
+    expect((await readSettings('.', { cwd })).document).toMatchObject({ values: [], unread: [{ file }] });
+    expect((await readSettings(['.', file], { cwd })).document).toMatchObject({
+      values: [{ value: 7200 }],
+      unread: [],
+    });
+    expect((await plan({ [file]: broker })).text).toContain('No relevant settings');
+  },
+);
+
+test.each<[Files, string]>([
+  [{ 'infra/cdk.json': '{}' }, 'cdk synth'],
+  [{ 'Pulumi.yaml': 'name: a' }, 'Pulumi resources'],
+  [{ 'serverless.ts': '' }, 'serverless print'],
+  [{ 'main.tf': 'module "jobs" {\n source = "acme/queue/aws"\n}\n' }, 'module "jobs" is not among the files'],
+  [{ 'values-prod.yaml': 'a: 1', 'values-qa.yaml': 'max.poll.records: 1' }, 'append #qa'],
+])('both commands name what they did not read in %o', async (files, text) => {
+  const all = { ...files, 'c.properties': 'group.id=a\nmax.poll.records=5\n' };
+  const { text: report } = await run(all, 'settings', '.');
+  expect(report).toContain(text);
+  expect(report).toContain('no findings; 1 source not read Findings None in the 1 setting below');
+  expect((await plan(all)).text).toContain(text);
+});
+
+test('a module without messaging resources is not listed', async () => {
+  const cwd = folderWith({ 'main.tf': 'module "vpc" {\n source = "a/vpc/aws"\n}\nresource "aws_sqs_queue" "a" {}\n' });
+  expect((await readSettings('.', { cwd })).document.unread).toEqual([]);
+});
+
+test('a plan warns about an unknown broker, and gives no Kafka settings', async () => {
+  const { text } = await plan({ 'a.sql': 'CREATE TABLE inbox (message_id uuid PRIMARY KEY);', 'app.json': '{}' });
+  expect(text).toContain('name no broker');
+  expect(text).not.toContain('auto.offset.reset');
+});
+
+test('a plan says when only the name of the broker was read', async () => {
+  expect((await plan({ '.env': 'KAFKA_BOOTSTRAP_SERVERS=mq:9092' })).text).toContain('only name the broker');
+  expect((await plan({ '.env': 'BUS=nats://mq:4222' })).text).toContain('JetStream');
+});
+
+test('a Redis server fails only as the dedup store', async () => {
+  const cache = { 'a/redis.conf': 'maxmemory 1gb\nmaxmemory-policy allkeys-lfu\n' };
+  expect(await run(cache, 'settings', '.', '--fail-on', 'warning')).toMatchObject({ code: 0 });
+  expect((await plan(cache, '--set', 'inbox.store=redis', '--full')).text).toContain('warning inbox.evicts-keys');
+  const two = { ...cache, 'b/redis.conf': 'maxmemory 2gb\n' };
+  expect(await plan(two)).toMatchObject({ code: 0 });
+  expect(await plan(two, '--set', 'inbox.store=redis')).toMatchObject({ code: 2 });
+});
