@@ -50,7 +50,7 @@ export const commands = {
   settings: {
     line: 'settings [PATH..]',
     group: 'Collect inputs',
-    summary: 'Read and check broker, client and infrastructure settings',
+    summary: 'Lint broker and client settings, and import tables',
     exitCodes: { 1: 'A finding reached the --fail-on level' },
     load: async () => (await import('./settings.ts')).settings,
   },

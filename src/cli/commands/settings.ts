@@ -21,7 +21,7 @@ export const settings = command({
     PATH: {
       type: 'string',
       array: true,
-      describe: 'Files, directories, globs, or - for standard input. FILE#NAME selects a queue or client.',
+      describe: 'Files, directories, globs, or - for standard input. FILE#NAME selects a queue, client or environment.',
     },
   },
   flags: {
@@ -42,6 +42,8 @@ export const settings = command({
     ['settings . --format sarif --fail-on failure', 'report to code scanning, and exit with 1 on failures'],
   ],
   epilogue:
+    'A linter for configuration files and an importer of SQL tables. It does not read application code or stacks in code. ' +
+    'CI, test and Compose files are read only if you name them. ' +
     `Supported formats: ${syntaxTitles.join(', ')}. Supported systems: ` +
     'Kafka clients, brokers, topics and connectors, Spring Boot, SQS, Lambda, Kinesis, Pub/Sub, Service Bus, JetStream, RabbitMQ, ' +
     'Pulsar, Flink, Redis, PostgreSQL, Celery, MassTransit and NServiceBus. `dedup-planner systems show kafka` lists the settings of a system. ' +
