@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
+import { version } from '../../src/version.ts';
 import { type Outcome, runInMemory } from '../cli/program.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -12,6 +13,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const pages = [
   'README.md',
   'docs/answer.md',
+  'docs/designs.md',
   'docs/duplicates.md',
   'docs/profiles.md',
   'docs/settings.md',
@@ -27,7 +29,8 @@ const project = mkdtempSync(join(tmpdir(), 'readme-'));
 mkdirSync(join(project, 'node_modules', '.bin'), { recursive: true });
 symlinkSync(root, join(project, 'node_modules', 'dedup-planner'));
 symlinkSync(join(root, 'bin/dedup-planner.js'), join(project, 'node_modules', '.bin', 'dedup-planner'));
-for (const text of blocks('yaml')) writeFileSync(join(project, 'service.yaml'), text);
+for (const text of blocks('yaml'))
+  writeFileSync(join(project, /^# ([\w-]+\.yaml)\n/.exec(text)?.[1] ?? 'service.yaml'), text);
 mkdirSync(join(project, 'events'));
 writeFileSync(
   join(project, 'events', 'day.csv'),
@@ -77,9 +80,22 @@ test('continuous integration runs the second command as written, and the first i
   expect(readFileSync(join(root, '.ci/run'), 'utf8')).toContain(`\n(${installs[1] ?? 'no second command'})\n`);
 });
 
-test('the command that puts the program on the PATH does so', () => {
-  const linking = commands.filter((command) => command.startsWith('npm ') && !command.startsWith(installing));
-  expect(linking).toEqual(['npm link']);
+// test/project/install.integration.test.ts runs these commands.
+test('the README installs the tarball of this version', () => {
+  const packing = commands.filter((command) => command.startsWith('npm ') && !command.startsWith(installing));
+  expect(packing).toEqual(['npm pack', `npm install --global ./dedup-planner-${version}.tgz`]);
+});
+
+test('the files that the README names are those that its ddl command writes', async () => {
+  const readme = readFileSync(join(root, 'README.md'), 'utf8');
+  const { stdout, stderr } = await runExample(/^dedup-planner ddl .+$/m.exec(readme)?.[0] ?? '');
+  const listFiles = (text: string): readonly string[] => text.match(/\bdedup\/[\w.]+\w/g)?.toSorted() ?? [];
+  expect(listFiles(readme)).toContain('dedup/alerts.yaml');
+  expect(listFiles(readme)).toEqual(listFiles(stdout + stderr));
+});
+
+test('the command that puts the clone on the PATH does so', () => {
+  expect(readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8')).toContain('`npm link`');
   const prefix = join(project, 'global');
   mkdirSync(prefix);
   // What is built already is not built again below the tests that use it.
