@@ -48,15 +48,22 @@ function expectPage(name: string, blocks: string[]) {
   expect(readFileSync(file, 'utf8')).toBe(text);
 }
 
-function renderCommonInputs() {
+const describeDefault = (input: InputDeclaration): string => ('default' in input ? code(input.default) : '');
+
+/** The first sentence of the note is enough, unless the rest says when the default applies. */
+function summarizeInput(input: InputDeclaration): readonly [meaning: string, byDefault: string] {
+  if (input.defaultVaries === true) return [prose(input.note), 'varies'];
+  return [prose(input.note.split(/(?<=\.) /)[0] ?? input.note), describeDefault(input)];
+}
+
+function renderCommonInputs(): string {
   const flags = Object.entries<Flag>({ ...workloadFlags, ...systemFlags });
   return renderTable(
-    ['Input', 'Flag', 'Values', 'Meaning'],
+    ['Input', 'Flag', 'Meaning', 'Default'],
     commonInputs.map((path) => [
       code(path),
       flags.flatMap(([name, flag]) => (flag.path === path ? code(`--${name}`) : [])).join(', '),
-      describeValues(inputs[path]),
-      describeInput(inputs[path]),
+      ...summarizeInput(inputs[path]),
     ]),
   );
 }
@@ -66,14 +73,14 @@ test('docs/inputs.md matches the declared inputs', () => {
     '# Input reference',
     'Set an input in a [profile](profiles.md) or with `--set PATH=VALUE`. A named system can replace a default. A profile also accepts `name`, `description` and `extends`.',
     '## Common inputs',
-    `Most services need only some of these ${commonInputs.length}. The sections below list every input with its default.`,
+    `Most services need only some of these ${commonInputs.length}. The planner [chooses or assumes](answer.md#chosen-values) some that have no default. The sections below describe every input in full.`,
     renderCommonInputs(),
     ...renderSections(
       ['Input', 'Values', 'Default', 'Meaning'],
       Object.entries<InputDeclaration>(inputs).map(([path, input]) => [
         path,
         describeValues(input),
-        'default' in input ? code(input.default) : '',
+        describeDefault(input),
         describeInput(input),
       ]),
     ),
@@ -88,6 +95,17 @@ test('docs/inputs.md matches the declared inputs', () => {
       ]),
     ),
   ]);
+});
+
+test('docs/inputs.md starts with the 20 common inputs, each with its flag and default', () => {
+  const [, first = ''] = readFileSync(new URL('../../docs/inputs.md', import.meta.url), 'utf8').split('\n## ');
+  const rows = first.split('\n').filter((line) => line.startsWith('| `'));
+  expect(first).toContain('| Input | Flag | Meaning | Default |');
+  expect(rows).toHaveLength(20);
+  expect(rows.find((row) => row.startsWith('| `inbox.window`'))).toMatch(/at least 7 d\. \| varies \|$/);
+  expect(rows).toContain(
+    '| `consumer.commitInterval` | `--commit-interval` | Time between offset commits; 0 commits after each fetch. | `5 s` |',
+  );
 });
 
 test('docs/rules.md matches the rules that the CLI lists', async () => {
