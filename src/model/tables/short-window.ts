@@ -78,7 +78,7 @@ export const shortWindowFigures = cite(sections.shortWindow, {
     unit: 'row',
     expression:
       'narrowCheck.rows + either(narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
-    note: 'Includes keys that wait for TTL removal or for the cleanup, which runs ten times per window.',
+    note: 'Includes keys that wait for TTL removal, or for a progress report and a cleanup run: a tenth of the window.',
   },
   'narrowCheck.backlogRows': {
     label: 'short-window dedup table: rows added by an outage',

@@ -48,6 +48,10 @@ export const ddl = command({
     ...systemFlags,
     ...profileFlags,
     ...outputFlags,
+    force: {
+      ...outputFlags.force,
+      describe: 'Overwrite any file with --output, or a file that you edited with --directory.',
+    },
   },
   examples: [
     ['ddl --for postgres --preset payments-ledger', 'print the SQL for stored offsets'],
