@@ -41,6 +41,7 @@ export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
 export { configure } from './recommend/configuration.ts';
 export { guarantees } from './recommend/guarantee.ts';
+export { describeKeyCondition } from './recommend/review.ts';
 export type * from './results/check.ts';
 export type * from './results/cost.ts';
 export { resourceNames } from './results/cost.ts';

@@ -1,8 +1,10 @@
 import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
 import { nameDesign } from '../designs/choices.ts';
-import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import type { Profile } from '../inputs/profile.ts';
 import type { Finding } from '../results/finding.ts';
 import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
+import { findUnconfirmedKey } from '../schema/declared-table.ts';
 import { storeName } from '../stores/index.ts';
 import type { StatedDesign } from './choice.ts';
 import { explainCondition } from './criteria.ts';
@@ -14,6 +16,13 @@ export const compareWith = (context: DesignContext, design: Design, recommended:
   design === recommended
     ? undefined
     : rejectionOf(context, candidateOf(context, design), rankDesign(context, recommended));
+
+/** A template: what must hold for the user's table to detect duplicates, if its definition does not show it. */
+export function describeKeyCondition(profile: Profile, design: Design): string | undefined {
+  const column = findKeyTable(design) && findUnconfirmedKey(profile);
+  // Braces in a user's names must not become placeholders.
+  return column && `only if ${column.name.replaceAll(/[{}]/g, '')} is the same in every delivery of a message`;
+}
 
 /** Takes the user's design through the same steps as every candidate. */
 export function reviewDesign(
@@ -59,7 +68,11 @@ function verdictOf(
     const headline = `This design gives a weaker guarantee: keys in ${storeName(profile)} do not commit with the effect.`;
     return { verdict: 'weaker', headline };
   }
-  return rejection === undefined
-    ? { verdict: 'recommended', headline: 'This is the recommended design.' }
-    : { verdict: 'acceptable', headline: `This design is correct, but is not the first choice. ${rejection.reason}` };
+  const condition = describeKeyCondition(profile, design);
+  if (rejection === undefined) {
+    const caveat = condition === undefined ? '' : ` It is correct ${condition}.`;
+    return { verdict: 'recommended', headline: `This is the recommended design.${caveat}` };
+  }
+  const claim = condition === undefined ? 'correct, but is' : `correct ${condition}. It is`;
+  return { verdict: 'acceptable', headline: `This design is ${claim} not the first choice. ${rejection.reason}` };
 }

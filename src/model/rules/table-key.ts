@@ -1,4 +1,5 @@
 import { chosen } from '../inputs/profile.ts';
+import { findUnconfirmedKey } from '../schema/declared-table.ts';
 import { findPosition, isArrivalTime } from '../schema/message-key.ts';
 import { nameWithPlace, type SchemaRule } from './schema-rule.ts';
 
@@ -107,14 +108,23 @@ export const tableKeyRules: readonly SchemaRule[] = [
     level: 'info',
     when: 'The inbox table has a unique constraint on the columns that were taken as the message key.',
     why: 'SQL does not say which columns identify a message, so the choice needs a check.',
-    inspect: ({ table: { keyIndex }, role }) => {
+    inspect: ({ table: { keyIndex }, role, profile }) => {
       if (role !== 'inbox' || keyIndex === undefined) return undefined;
+      const columns = keyIndex.columns.map(({ name }) => name).join(', ');
+      const open = findUnconfirmedKey(profile)?.name;
+      if (open !== undefined) {
+        return {
+          at: keyIndex.at,
+          message: `The unique key is (${columns}). Check that the consumer takes ${open} from the message: a value that it generates never conflicts.`,
+          advice: `If it does, set inbox.table.key to ${open}. Otherwise add a unique constraint on the message id.`,
+        };
+      }
       const caveat = findPosition(keyIndex)
         ? ' A key made of an offset detects redeliveries, but not producer resends.'
         : '';
       return {
         at: keyIndex.at,
-        message: `A message is identified by (${keyIndex.columns.map(({ name }) => name).join(', ')}).${caveat}`,
+        message: `A message is identified by (${columns}).${caveat}`,
         advice: 'If another column identifies a message, name it in inbox.table.key.',
       };
     },

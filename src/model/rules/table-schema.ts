@@ -137,7 +137,7 @@ export const schemaRules: readonly SchemaRule[] = [
   },
   {
     id: 'table.assumed-width',
-    level: 'warning',
+    level: 'info',
     when: 'The average width of a variable-length column is not set.',
     why: 'A payload column can change the size of a table many times over.',
     inspect: inspectAssumptions,

@@ -6,6 +6,7 @@ const conventions = {
   externalKey: /(?:^|_)(?:message|msg|event|delivery|request|webhook|external|idempotency)_(?:id|key|uuid)$/,
   partition: /(?:^|_)(?:partition|shard|stream)(?:_(?:id|no|num|number|name))?$/,
   identifier: /(?:^|_|message|event)(?:id|key|uuid|guid|token)$/,
+  rowId: /^_?(?:id|uuid|guid|pk|row_?id)$/,
   uuid: /uuid|guid/,
   category:
     /(?:^|_)(?:status|state|type|kind|handler|consumer|subscriber|processor|listener|group|topic|queue|region|method|version|retries|attempts|count)(?:_?(?:id|name|code))?$/,

@@ -2,7 +2,7 @@ import { parseQuantity, type Unit } from '../../units/index.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { type InputValue, memoize, precedenceOf, type Profile, type TableSection } from '../inputs/profile.ts';
 import { isNamedLike } from './column-names.ts';
-import { findMessageKey } from './message-key.ts';
+import { findMessageKey, findPosition } from './message-key.ts';
 import {
   columnDefaults,
   type DeclaredTable,
@@ -117,6 +117,17 @@ export const findDeclaredTable = (profile: Profile, section: TableSection = 'inb
   profile.inputs.has(section === 'inbox' ? 'inbox.table.columns' : 'outbox.table.columns')
     ? readers[section](profile)
     : undefined;
+
+/**
+ * A column of the unique key of the inbox that may get a new value in every delivery, such as a bare `id`.
+ * Only its name or `inbox.table.key` can say that the value comes from the message.
+ */
+export function findUnconfirmedKey(profile: Profile): TableColumn | undefined {
+  const { key, keyIndex } = findDeclaredTable(profile) ?? {};
+  if (key === undefined || keyIndex === undefined || profile.inputs.has('inbox.table.key')) return undefined;
+  const isNamed = isNamedLike('key', key) || isNamedLike('externalKey', key) || findPosition(keyIndex) !== undefined;
+  return keyIndex.columns.find((column) => isNamedLike('rowId', column)) ?? (isNamed ? undefined : key);
+}
 
 export const findPayload = ({ columns }: DeclaredTable): TableColumn | undefined =>
   columns.find((column) => isVariable(column) && isNamedLike('payload', column) && !/meta/i.test(column.name));

@@ -13,8 +13,13 @@ import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
 
-/** Notes that answer what a user asks about their own table: its message key, its window and its cleanup. */
-const tableNotes: readonly string[] = ['table.message-key', 'table.window-measured', 'table.cleanup-keeps-up'];
+/** Notes that answer what a user asks about their own table: its message key, widths, window and cleanup. */
+const tableNotes: readonly string[] = [
+  'table.message-key',
+  'table.assumed-width',
+  'table.window-measured',
+  'table.cleanup-keeps-up',
+];
 
 const quoteNotes = (plan: Plan, rules: readonly string[]): readonly Text[] =>
   plan.findings

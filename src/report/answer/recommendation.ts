@@ -1,4 +1,4 @@
-import { designOf, type DesignReview, findKeyTable, type Plan } from '../../model/index.ts';
+import { describeKeyCondition, designOf, type DesignReview, findKeyTable, type Plan } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { asksForDelay, findProblem } from '../sections/problem.ts';
@@ -30,8 +30,10 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
   // A design that the fix names is not the user's.
   if (stated.corrected?.changes.some(({ input }) => input === 'design') === true) return undefined;
   const yours = `${stated === plan ? 'Your' : 'With the fix, your'} design (${review.name})`;
-  if (review.verdict === 'recommended') return `${yours} is the recommended one.`;
-  if (review.verdict === 'acceptable') return `${yours} is correct.`;
+  const condition = describeKeyCondition(plan.profile, designOf(review));
+  if (review.verdict === 'recommended')
+    return `${yours} is the recommended one.${condition === undefined ? '' : ` It is correct ${condition}.`}`;
+  if (review.verdict === 'acceptable') return `${yours} is ${present(['correct', condition]).join(' ')}.`;
   const isReported =
     findProblem(stated)?.concerns?.role === 'reviewed' || findProblem(stated)?.inputs?.[0] === 'design';
   return isReported ? undefined : review.headline.replace('This design', yours);
@@ -45,7 +47,9 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
 export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlySet<string>): readonly Statement[] {
   const { recommendation, review } = plan;
   const hasProblem = findProblem(stated) !== undefined;
-  const isSound = stated.findings.every((finding) => finding.level === 'info' || asksForDelay(finding));
+  const condition = describeKeyCondition(plan.profile, designOf(review ?? recommendation));
+  const isSound =
+    condition === undefined && stated.findings.every((finding) => finding.level === 'info' || asksForDelay(finding));
   const say = (templates: readonly (string | undefined)[]): readonly Text[] =>
     present(templates).flatMap((template) => (template === '' ? [] : [templateText(template, plan)]));
   const state = (isVerdict: boolean, ...templates: readonly (string | undefined)[]): Statement => ({
@@ -57,7 +61,7 @@ export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlyS
   const retention = describeRetention(plan, designOf(recommendation), assumed);
   const scale = listScale(plan, !hasProblem);
   const details = [countHandlers(plan), ...scale];
-  const verdict = review && describeReview(stated, plan, review);
+  const verdict = review ? describeReview(stated, plan, review) : condition && `Your table is correct ${condition}.`;
   const labelled = `Recommended: ${recommendation.instruction}`;
   const reasons: readonly Statement[] =
     hasProblem || scale.length > 0 || recommendation.reason === undefined

@@ -85,6 +85,38 @@ test('the summary names the message key, and a stated key may have a default', a
   expect(renderText(plan)).toContain('identified by (n, id)');
 });
 
+const withKey = (items: string): Record<string, string> => ({
+  'a.sql': `create table inbox (${items}, received_at timestamptz not null); create index on inbox (received_at)`,
+});
+
+test.each([
+  ['id uuid primary key', [], 'id'],
+  ['entry_ref uuid primary key', [], 'entry_ref'],
+  ['id uuid, message_id uuid, primary key (message_id, id)', [], 'id'],
+  ['id uuid primary key', ['inbox.table.key=id'], undefined],
+  ['id uuid primary key, message_id uuid not null unique', [], undefined],
+  ['stripe_event_id uuid primary key', [], undefined],
+])('the verdict on (%s) with %j depends on the column %s', async (items, set, column) => {
+  const { plan } = await planTable(withKey(items), set);
+  const text = renderText(plan).replaceAll(/\s+/g, ' ');
+  const condition = /correct only if (\w+) is the same in every delivery/;
+  expect(condition.exec(text)?.[1]).toBe(column);
+  expect(condition.exec(plan.review?.headline ?? '')?.[1]).toBe(column);
+  expect(/Check that the consumer takes (\w+) from the message/.exec(text)?.[1]).toBe(column);
+  expect(text.includes('✓ Your design')).toBe(column === undefined);
+});
+
+test('the verdict is conditional even if the table is the recommended design', async () => {
+  const { plan } = await planTable(withKey('id uuid primary key'), ['workload.throughput=1/s']);
+  expect(renderText(plan)).toContain('→ Your table is correct only if id is the same');
+});
+
+test('assumed widths are a note, and the summary still gives them', async () => {
+  const { plan } = await planTable(withKey('message_id uuid primary key, payload jsonb not null'));
+  expect(plan.findings.find(({ rule }) => rule === 'table.assumed-width')?.level).toBe('info');
+  expect(renderText(plan).replaceAll(/\s+/g, ' ')).toMatch(/Your table .*assumed column widths: payload 200 B/);
+});
+
 test.each([
   ['6 h', [], '✗ The window of 6 h is too short'],
   ['6.998 d', [], 'Keep keys for 7 d, because a manual replay can come that late'],
