@@ -61,6 +61,7 @@ export const settings = command({
               ? undefined
               : openOutput(args.write, io, { force: args.force, edits: profile !== undefined, flag: '--write' });
           const read = await readOperands(args.PATH, io, args.table);
+          for (const note of read.absenceNotes) io.stderr.write(`${note}\n`);
           target?.write(profile === undefined ? writtenProfile(read.reading) : updatedProfile(profile, read.reading));
           return { ...read, isUpdated: profile !== undefined };
         },

@@ -33,8 +33,8 @@ export async function readLayer(
   tables?: readonly string[],
   store?: string,
 ): Promise<SettingsVariant> {
-  const { reading, tableNotes, skipNotes } = await readOperands(operands, io, tables, store);
-  for (const note of [...tableNotes, ...skipNotes]) io.stderr.write(`${note}\n`);
+  const { reading, tableNotes, absenceNotes, skipNotes } = await readOperands(operands, io, tables, store);
+  for (const note of [...tableNotes, ...absenceNotes, ...skipNotes]) io.stderr.write(`${note}\n`);
   return selectVariant(reading);
 }
 

@@ -2,12 +2,12 @@ import { dirname } from 'node:path';
 import { isDatabaseUrl } from '../../connections/database-url.ts';
 import { parseStore } from '../../connections/store-url.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
-import type { TableSection } from '../../../model/inputs.ts';
-import { addTable, listNotes } from '../table/add-table.ts';
+import { addTable, listFiles, listNotes } from '../table/add-table.ts';
 import { reportCodeMigrations } from '../table/code-migrations.ts';
-import { qualifyName, type TableReading } from '../table/definition.ts';
+import { qualifyName } from '../table/definition.ts';
 import { sanitizeName } from '../table/table-inputs.ts';
 import { type ReadContext, type ReadOperands, readSettingsFiles } from './settings-files.ts';
+import type { FoundTables } from './sql-files.ts';
 
 interface SourceContext extends ReadContext {
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -17,14 +17,11 @@ interface SourceContext extends ReadContext {
   readonly store?: string | undefined;
 }
 
-interface FoundTables {
-  readonly readings: ReadonlyMap<TableSection, TableReading>;
-  readonly skipped: readonly Fault[];
-}
-
 export interface SettingsSources extends ReadOperands {
   /** Which tables were read, and what was missing. */
   readonly tableNotes: readonly string[];
+  /** Says that the SQL has no inbox. */
+  readonly absenceNotes: readonly string[];
   /** Which files could not be read. */
   readonly skipNotes: readonly string[];
 }
@@ -82,7 +79,7 @@ export async function readSettingsSources(
     operands.filter((operand) => operand !== url),
     context,
   );
-  const { readings, skipped } = await findTables(url, files, context);
+  const { readings, skipped, absence } = await findTables(url, files, context);
   // Once a table is found, only code among its own migrations can have changed it.
   const inCode = reportCodeMigrations(
     files.codeMigrations.filter(
@@ -99,9 +96,10 @@ export async function readSettingsSources(
     ),
     unread: [...files.unread, ...files.leftOut, ...skipped, ...inCode],
     tableNotes: [...readings].flatMap(([role, source]) => [
-      `Found the ${role} table ${sanitizeName(qualifyName(source.table))} in ${source.table.place.file.replaceAll(/\p{C}/gu, '_')}`,
+      `Found the ${role} table ${sanitizeName(qualifyName(source.table))} in ${listFiles(source)}`,
       ...listNotes(source),
     ]),
+    absenceNotes: absence === undefined ? [] : [new InputError([absence]).message],
     skipNotes: [
       ...noteSkipped('configuration', files.unread),
       ...noteLeftOut(files.leftOut),

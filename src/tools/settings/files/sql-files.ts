@@ -3,9 +3,10 @@ import type { TableSection } from '../../../model/inputs.ts';
 import type { SettingsFile } from '../index.ts';
 import type { TableDefinition, TableReading } from '../table/definition.ts';
 import { dialectTitles, findDatabase } from '../table/dialect.ts';
+import { describePath } from '../table/histories.ts';
 import type { SqlFile } from '../table/migration-order.ts';
 import { type History, readMigrations } from '../table/migrations.ts';
-import { findPrintedDesign, guessRole, selectTables } from '../table/select-tables.ts';
+import { findPrintedDesign, reportNoInbox, selectTables } from '../table/select-tables.ts';
 import { listInputs } from '../table/table-inputs.ts';
 import { mostBytes } from '../tree.ts';
 import { unicodeText } from '../../../files/unicode.ts';
@@ -21,7 +22,18 @@ interface SqlRequest {
   readonly declarations: readonly SettingsFile[];
 }
 
-type Candidate = TableDefinition & { readonly path: string; readonly history: History };
+export interface FoundTables {
+  readonly readings: ReadonlyMap<TableSection, TableReading>;
+  readonly skipped: readonly Fault[];
+  /** Present if the files define tables, but neither an inbox nor an outbox. */
+  readonly absence?: Fault;
+}
+
+type Candidate = TableDefinition & {
+  readonly path: string;
+  readonly history: History;
+  readonly copies: TableDefinition[];
+};
 
 /** Dumps may contain binary or Latin-1 data between the definitions. */
 const decode = ({ name, bytes }: SettingsFile): SqlFile => ({
@@ -46,13 +58,15 @@ function listCandidates(histories: readonly History[], dialect: string | undefin
   const all = histories.flatMap((history) =>
     history.tables
       .filter(({ columns }) => columns.length > 0)
-      .map((table) => ({ ...table, path: history.path, history })),
+      .map((table): Candidate => ({ ...table, path: history.path, history, copies: [] })),
   );
   const preferred = new Set(all.filter(({ store }) => store === dialect).map(({ name }) => name));
   const shapes = new Map<string, Candidate>();
   for (const table of all.filter(({ store, name }) => store === dialect || !preferred.has(name))) {
     const shape = describeShape(table);
-    if (!shapes.has(shape)) shapes.set(shape, table);
+    const first = shapes.get(shape);
+    if (first === undefined) shapes.set(shape, table);
+    else if (first.place.file !== table.place.file) first.copies.push(table);
   }
   return [...shapes.values()];
 }
@@ -64,7 +78,7 @@ function listCandidates(histories: readonly History[], dialect: string | undefin
 export async function readSqlFiles(
   files: readonly SettingsFile[],
   { tables: requests, isRequired, store, declarations }: SqlRequest,
-): Promise<{ readings: ReadonlyMap<TableSection, TableReading>; skipped: readonly Fault[] }> {
+): Promise<FoundTables> {
   const oversized = files
     .filter(({ bytes }) => bytes.length > mostBytes)
     .map(({ name }): Fault => ({
@@ -73,11 +87,8 @@ export async function readSqlFiles(
       expected: 'a dump without data: pg_dump --schema-only or mysqldump --no-data',
     }));
   const dialect = findDatabase(store)?.dialect;
-  const histories = await readMigrations(
-    files.filter(({ bytes }) => bytes.length <= mostBytes).map(decode),
-    declarations.map(decode),
-    dialect,
-  );
+  const scripts = files.filter(({ bytes }) => bytes.length <= mostBytes).map(decode);
+  const histories = await readMigrations(scripts, declarations.map(decode), dialect);
   const unread = histories.flatMap((history) => history.unread);
   const unsupported = histories.flatMap((history) => history.unsupported ?? []);
   const skipped = [...oversized, ...unsupported, ...unread.flatMap(({ faults }) => faults)];
@@ -87,10 +98,12 @@ export async function readSqlFiles(
     selected = [...selectTables(tables, requests)];
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const listing = tables.length === 0 && (skipped.length > 0 || !isRequired) ? [] : error.faults;
-    if (isRequired || tables.some((table) => guessRole(table, tables) !== undefined))
-      throw new InputError([...skipped.slice(0, 5), ...listing]);
-    return { readings: new Map(), skipped: [...skipped, ...listing] };
+    throw new InputError([...skipped.slice(0, 5), ...(tables.length === 0 && skipped.length > 0 ? [] : error.faults)]);
+  }
+  if (selected.length === 0) {
+    const absence = reportNoInbox(describePath(scripts, scripts));
+    if (!isRequired) return { readings: new Map(), skipped, ...(tables.length > 0 && { absence }) };
+    throw new InputError([...skipped.slice(0, 5), ...(tables.length === 0 && skipped.length > 0 ? [] : [absence])]);
   }
   const readings = selected.map(([role, table]): [TableSection, TableReading] => {
     // An error in another definition of the table does not affect this one, but SQL that defines none might.
@@ -103,7 +116,7 @@ export async function readSqlFiles(
     const notes = relevant.map(({ faults }) => `The table may differ: ${new InputError(faults).message}.`);
     if (dialect !== undefined && dialect !== table.store)
       notes.push(`The SQL is not written for ${dialectTitles[dialect]}, so it is read in its own dialect.`);
-    return [role, { table, notes, design: findPrintedDesign(table, table.history.tables) }];
+    return [role, { table, copies: table.copies, notes, design: findPrintedDesign(table, table.history.tables) }];
   });
   return { readings: new Map(readings), skipped };
 }

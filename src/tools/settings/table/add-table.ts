@@ -10,6 +10,7 @@ import { schemaRules } from '../../../model/index.ts';
 import type { SettingsValue } from '../../../profile/index.ts';
 import { printExact } from '../../../units/index.ts';
 import type { SettingsFinding, SettingsReading, SettingsVariant } from '../index.ts';
+import type { Place } from '../tree.ts';
 import { qualifyName, type TableReading } from './definition.ts';
 import { interpretTable, listInputs, sanitizeName } from './table-inputs.ts';
 
@@ -32,6 +33,10 @@ export const listNotes = ({ table, notes = [] }: TableReading): string[] => [
   ),
 ];
 
+/** The files that define the table. */
+export const listFiles = ({ table, copies = [] }: TableReading): string =>
+  [table, ...copies].map(({ place }) => place.file.replaceAll(/\p{C}/gu, '_')).join(', ');
+
 const findModule = (file: string): string | undefined => /^(.+)\/src\//.exec(file)?.[1];
 
 /** In a repository of several services, a table does not belong to one that is configured in another module. */
@@ -43,13 +48,13 @@ function isOtherModule({ layer }: SettingsVariant, file: string): boolean {
   return own !== undefined && modules.length > 0 && !modules.includes(own);
 }
 
-/** Adds the inputs and findings of a table to what configuration files say. */
-export function addTable(
-  reading: SettingsReading,
-  role: TableSection,
-  source: TableReading,
-  isRequested: boolean,
-): SettingsReading {
+/** What one definition of a table adds to a reading. */
+interface TablePart extends Pick<SettingsReading, 'layer' | 'findings' | 'values'> {
+  readonly setting: string;
+  readonly place: Place;
+}
+
+function inspectTable(role: TableSection, source: TableReading): TablePart {
   const { place } = source.table;
   const setting = `table ${sanitizeName(qualifyName(source.table))}`;
   const inputs = listInputs(role, source);
@@ -74,30 +79,47 @@ export function addTable(
     const [, file = place.file, line = place.line] = /^(.*):(\d+)$/.exec(at) ?? [];
     return [{ rule: id, level, setting, file, line: Number(line), ...problem }];
   });
-  const extend = <Part extends Pick<SettingsVariant, 'layer' | 'findings'>>(part: Part): Part => ({
-    ...part,
-    layer: new Map([...part.layer, ...layer]),
-    findings: [...part.findings, ...findings],
-  });
-  const kinds = [...(reading.files.find(({ file }) => file === place.file)?.kinds ?? []), `${role} table`];
+  const values = inputs.map(([input, value]) => ({
+    input,
+    value: typeof value === 'object' ? summarize(value) : value,
+    setting,
+    place,
+  }));
+  return { setting, place, layer, findings, values };
+}
+
+const extend = <Base extends Pick<SettingsVariant, 'layer' | 'findings'>>(
+  base: Base,
+  { layer, findings }: Pick<TablePart, 'layer' | 'findings'>,
+): Base => ({
+  ...base,
+  layer: new Map([...base.layer, ...layer]),
+  findings: [...base.findings, ...findings],
+});
+
+/** Adds the inputs and findings of a table to what configuration files say. */
+export function addTable(
+  reading: SettingsReading,
+  role: TableSection,
+  source: TableReading,
+  isRequested: boolean,
+): SettingsReading {
+  const first = inspectTable(role, source);
+  const { setting, place, layer } = first;
+  const parts = [first, ...(source.copies ?? []).map((table) => inspectTable(role, { ...source, table }))];
+  const files = parts.map(({ place: { file } }): SettingsReading['files'][number] => ({
+    file,
+    syntax: source.statistics ? 'database' : 'sql',
+    kinds: [...(reading.files.find((each) => each.file === file)?.kinds ?? []), `${role} table`],
+  }));
   return {
-    ...extend(reading),
-    variants: reading.variants.map((variant) =>
-      !isRequested && reading.names.length > 1 && isOtherModule(variant, place.file) ? variant : extend(variant),
-    ),
-    files: [
-      ...reading.files.filter(({ file }) => file !== place.file),
-      { file: place.file, syntax: source.statistics ? 'database' : 'sql', kinds },
-    ],
-    values: [
-      ...reading.values,
-      ...inputs.map(([input, value]) => ({
-        input,
-        value: typeof value === 'object' ? summarize(value) : value,
-        setting,
-        place,
-      })),
-    ],
+    ...extend(reading, { layer, findings: parts.flatMap(({ findings }) => findings) }),
+    variants: reading.variants.map((variant) => {
+      const own = parts.find((part) => !isOtherModule(variant, part.place.file));
+      return own === undefined && !isRequested && reading.names.length > 1 ? variant : extend(variant, own ?? first);
+    }),
+    files: [...reading.files.filter(({ file }) => files.every((each) => each.file !== file)), ...files],
+    values: [...reading.values, ...first.values],
     questions: [...reading.questions, ...listNotes(source).map((why) => ({ setting, place, why }))],
   };
 }

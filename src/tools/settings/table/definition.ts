@@ -78,6 +78,8 @@ export type TableStatistics = Partial<
 
 export interface TableReading {
   readonly table: TableDefinition;
+  /** Equal definitions in other places, as in other services or a snapshot. */
+  readonly copies?: readonly TableDefinition[];
   readonly statistics?: TableStatistics;
   readonly statisticsState?: 'stale' | 'missing' | undefined;
   /** The design that `ddl` prints this table for, unless it is an inbox. */

@@ -1,5 +1,5 @@
 import { quoteForShell } from '../../../errors/shell-word.ts';
-import { InputError } from '../../../errors/input-error.ts';
+import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { type TableSection, toSnakeCase } from '../../../model/inputs.ts';
 import { nearest } from '../../../units/index.ts';
 import type { Place } from '../tree.ts';
@@ -34,19 +34,26 @@ function suggestArguments([first, ...others]: readonly Candidate[]): string | un
   return `${path}--table ${quoteForShell(name ?? qualifyName(first))}`;
 }
 
-function reject(message: string, candidates: readonly Candidate[], suggestion?: string): InputError {
-  const example = suggestArguments(candidates);
+function reject(
+  message: string,
+  candidates: readonly Candidate[],
+  hint: Pick<Fault, 'example' | 'suggestion'>,
+): InputError {
   const names = candidates.map((table) => `${qualifyName(table)}${table.place ? ` (${table.place.file})` : ''}`);
   const list = `${names.slice(0, 8).join(', ')}${names.length > 8 ? ` and ${names.length - 8} more` : ''}`;
-  return new InputError([
-    {
-      place: '--table',
-      message: `${message}: ${list || 'none'}`,
-      ...(example !== undefined && { example }),
-      ...(suggestion !== undefined && { suggestion }),
-    },
-  ]);
+  return new InputError([{ place: '--table', message: `${message}: ${list || 'none'}`, ...hint }]);
 }
+
+function rejectChoice(message: string, candidates: readonly Candidate[]): InputError {
+  const example = suggestArguments(candidates);
+  return reject(message, candidates, example === undefined ? {} : { example });
+}
+
+/** @param place the files or the database that were searched */
+export const reportNoInbox = (place: string): Fault => ({
+  place,
+  message: 'no inbox table was found. If you have one, name it with --table',
+});
 
 function findRequested<Table extends Candidate>(tables: readonly Table[], request: string): [TableSection, Table] {
   const name = request.replace(/^(?:in|out)box=/, '').replaceAll(/["`]/g, '');
@@ -54,23 +61,21 @@ function findRequested<Table extends Candidate>(tables: readonly Table[], reques
     tables.filter((table) => listSpellings(table).map(fold).includes(fold(name)));
   const exact = match(String);
   const [table, ...others] = exact.length > 0 ? exact : match((text) => text.toLowerCase());
-  if (table === undefined)
-    throw reject(
-      `there is no table "${name}". Tables found`,
-      tables,
-      nearest(
-        name,
-        tables.map((each) => each.name),
-      ),
+  if (table === undefined) {
+    const suggestion = nearest(
+      name,
+      tables.map((each) => each.name),
     );
+    throw reject(`there is no table "${name}". Tables found`, tables, suggestion === undefined ? {} : { suggestion });
+  }
   if (others.length > 0)
-    throw reject(`"${name}" is ambiguous. Add the schema or read only one directory`, [table, ...others]);
+    throw rejectChoice(`"${name}" is ambiguous. Add the schema or read only one directory`, [table, ...others]);
   const stated = (['inbox', 'outbox'] as const).find((role) => request.startsWith(`${role}=`));
   return [stated ?? guessRole(table, tables) ?? 'inbox', table];
 }
 
 /**
- * Selects the inbox and the outbox: the requested tables, or else the only ones with such a name.
+ * Selects the inbox and the outbox: the requested tables, or else the only ones with such a name, if any.
  * @throws InputError that lists the candidates.
  */
 export function selectTables<Table extends Candidate>(
@@ -80,7 +85,7 @@ export function selectTables<Table extends Candidate>(
   const requested = requests.map((request) => findRequested(tables, request));
   const selected = new Map(requested);
   if (selected.size < requested.length) {
-    throw reject(
+    throw rejectChoice(
       'a plan has one inbox and one outbox. Mark the outbox as outbox=NAME',
       requested.map(([, table]) => table),
     );
@@ -92,9 +97,11 @@ export function selectTables<Table extends Candidate>(
     if (selected.has(role) || candidates[0] === undefined) continue;
     if (candidates.length === 1) selected.set(role, candidates[0]);
     else if (requests.length === 0)
-      throw reject(`several tables could be the ${role}. Select one with --table, or read only its files`, candidates);
+      throw rejectChoice(
+        `several tables could be the ${role}. Select one with --table, or read only its files`,
+        candidates,
+      );
   }
-  if (selected.size === 0) throw reject('no table is named like an inbox or an outbox. Tables found', tables);
   return selected;
 }
 

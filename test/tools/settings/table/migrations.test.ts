@@ -92,7 +92,7 @@ test('an outbox table fills the outbox, and outbox.payload its payload', async (
 
 test.each([
   ['create table inbox (a int); create table idempotency_keys (a int)', /several tables.*inbox.*idempotency_keys/],
-  ['create table orders (a int)', /no table is named like.*orders/],
+  ['create table orders (a int)', /^a.sql: no inbox table was found[^\n]*$/],
   ['create table inbox (\na int,\nb int,,)', /a.sql:3: syntax error/],
   ['create table inbox (a int);\ncreate index on inbox (b)', /a.sql:2: table inbox has no column b/],
   ["create table inbox (a int);\nselect '", /a.sql:2: a quote or comment is not closed/],

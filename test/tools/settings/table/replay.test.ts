@@ -111,9 +111,42 @@ test.each([
   expect(stdout + stderr).toMatch(new RegExp(`${file}.*${advice}`, 's'));
 });
 
-test('tables with other names are listed next to configuration', async () => {
-  const files = { 'a.sql': 'create table orders (k int)', 'c.properties': 'group.id=a\nmax.poll.records=9' };
-  expect((await run(files, 'settings . --width 400')).stdout).toContain('Tables found: orders');
+test.each(['settings .', 'plan --from . --throughput 1/s'])(
+  '%s says in one line that there is no inbox',
+  async (words) => {
+    const files = { 'a.sql': 'create table orders (k int)', 'c.properties': 'group.id=a\nmax.poll.records=9' };
+    const { code, stdout, stderr } = await run(files, words);
+    expect([code, stderr]).toEqual([0, 'a.sql: no inbox table was found. If you have one, name it with --table\n']);
+    expect(stdout).not.toMatch(/Unreadable|orders/);
+  },
+);
+
+test('a table that does not exist is not replaced by the first one', async () => {
+  const { stderr } = await run({ 'a.sql': 'create table orders (k int)' }, 'settings . --table receipts');
+  expect(stderr).toBe('--table: there is no table "receipts". Tables found: orders (a.sql)\n');
+});
+
+describe('services with the same table', () => {
+  const services = ['billing', 'mail', 'search'];
+  const files = Object.fromEntries(
+    services.flatMap((name) => [
+      [`${name}/src/main/resources/db/migration/V1__inbox.sql`, keyless],
+      [`${name}/src/main/resources/application.properties`, `spring.kafka.consumer.group-id=${name}`],
+    ]),
+  );
+
+  test('each has the findings at its own file', async () => {
+    const { reading, notes } = await planTable(files);
+    const found = reading.findings.filter(({ rule }) => rule === 'table.no-unique-key');
+    expect(found.map(({ file }) => file.split('/')[0])).toEqual(services);
+    expect(notes).toMatch(/^Found the inbox table inbox in billing\S+, mail\S+, search\S+$/m);
+  });
+
+  test('each is planned with its own copy', async () => {
+    const { variants } = (await planTable(files)).reading;
+    const owners = variants.map(({ findings }) => findings.find(({ rule }) => rule === 'table.no-unique-key')?.file);
+    expect(owners.map((file) => file?.split('/')[0])).toEqual(services);
+  });
 });
 
 test('a replica count alone is not a JetStream stream', async () => {

@@ -2,9 +2,10 @@ import { defaultLimits } from '../../../connections/driver.ts';
 import { connectMysql } from '../../../connections/mysql.ts';
 import { connectPostgres } from '../../../connections/postgres.ts';
 import type { StoreAddress } from '../../../connections/store-url.ts';
+import { InputError } from '../../../../errors/input-error.ts';
 import type { TableSection } from '../../../../model/inputs.ts';
 import type { TableReading } from '../definition.ts';
-import { findPrintedDesign, selectTables } from '../select-tables.ts';
+import { findPrintedDesign, reportNoInbox, selectTables } from '../select-tables.ts';
 import { readText, timeoutMilliseconds } from './catalog.ts';
 import { mysqlCatalog } from './mysql.ts';
 import { postgresCatalog } from './postgres.ts';
@@ -31,6 +32,7 @@ export async function readDatabase(
             design: findPrintedDesign(name, names),
           });
         }
+        if (readings.size === 0) throw new InputError([reportNoInbox(address.label)]);
         return readings;
       },
       { readOnly: true },
