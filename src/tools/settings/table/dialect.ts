@@ -44,7 +44,7 @@ const databases: readonly Database[] = [
     names: 'mysql|mariadb',
     dialect: 'mysql',
     syntax:
-      /`|^delimiter |\)\s*engine\b ?=|\b(?:auto_increment|int(?:eger)?(?: ?\(\d+\))? unsigned|(?:long|medium|tiny)(?:text|blob|int)\b|(?:var)?binary ?\(|unique key\b|modify column\b)|(?:[(,]|\badd(?: column)?)\s*\w+[ \t]+(?:datetime|blob)\b|(?:,|\badd)\s*(?:key|index)\b ?(?:\w+ ?)?\(\s*[a-z_]/im,
+      /`|^delimiter |\)\s*engine\b ?=|\b(?:auto_increment|int(?:eger)?(?: ?\(\d+\))? unsigned|(?:long|medium|tiny)(?:text|blob|int)\b|(?:var)?binary ?\(|unique key\b|modify column\b|system versioning\b)|(?:[(,]|\badd(?: column)?)\s*\w+[ \t]+(?:datetime|blob)\b|(?:,|\badd)\s*(?:key|index)\b ?(?:\w+ ?)?\(\s*[a-z_]/im,
   },
 ];
 

@@ -5,10 +5,10 @@ import type { SqlDialect, TableDefinition } from './definition.ts';
 import { dialectTitles, findDatabaseInPath, rankDialects } from './dialect.ts';
 import { describePath, listHistories } from './histories.ts';
 import { orderMigrations, type SqlFile } from './migration-order.ts';
-import { rewriteMysql } from './mysql-syntax.ts';
-import { Schema, UnknownObjectError } from './schema.ts';
+import { rewriteMysql, UnclearError } from './mysql-syntax.ts';
+import { Schema } from './schema.ts';
 import { ScriptSteps, type Step } from './script-steps.ts';
-import { sqlError, type Token } from './statements.ts';
+import { sqlError, type Token, UnreadError } from './statements.ts';
 
 /** SQL that could not be read. It matters only if it concerns the selected table. */
 export interface UnreadSql {
@@ -17,6 +17,8 @@ export interface UnreadSql {
   readonly words: ReadonlySet<string>;
   /** Otherwise the SQL may be valid, and the table is read without it. */
   readonly isInvalid: boolean;
+  /** Its syntax was not understood, which speaks against the dialect. */
+  readonly isForeign?: boolean;
 }
 
 /** What the migrations of one database build. */
@@ -29,10 +31,12 @@ export interface History {
   readonly unsupported?: Fault;
 }
 
-function applyStatement(schema: Schema, tokens: readonly Token[], start: Place): void {
+/** @param isVerbatim whether the server gets this very text, so that the parser can tell that it is invalid */
+function applyStatement(schema: Schema, tokens: readonly Token[], start: Place, isVerbatim: boolean): void {
   // A Flyway placeholder is read as part of a name.
   const texts = tokens.map(
-    ({ text }) => `${text.replaceAll(/\$\{([\w.:-]+)\}/g, (_all, name: string) => name.replaceAll(/\W/g, '_'))} `,
+    ({ text, gap = ' ' }) =>
+      gap + text.replaceAll(/\$\{([\w.:-]+)\}/g, (_all, name: string) => name.replaceAll(/\W/g, '_')),
   );
   const sql = texts.join('');
   if (sql.trim() === '') return;
@@ -50,11 +54,10 @@ function applyStatement(schema: Schema, tokens: readonly Token[], start: Place):
     }
   } catch (error) {
     if (!hasSqlDetails(error)) throw error;
+    const place = locate(error.sqlDetails?.cursorPosition ?? 0);
+    if (!isVerbatim) throw sqlError(place, 'this statement was not read. Use a schema dump or a database URL');
     // A string literal may be a secret.
-    throw sqlError(
-      locate(error.sqlDetails?.cursorPosition ?? 0),
-      error.message.replace(/ at or near "\w?'.*/s, ' at a string'),
-    );
+    throw sqlError(place, error.message.replace(/ at or near "(?:\w?'|\$\w*\$).*/s, ' at a string'));
   }
 }
 
@@ -63,25 +66,45 @@ const listWords = (text: string): ReadonlySet<string> => new Set(text.toLowerCas
 /** A definition names its table before its first parenthesis or query. Other text may name it anywhere. */
 function listSubjects({ tokens, problem }: Step): ReadonlySet<string> {
   const text = tokens.map((token) => token.text).join(' ');
-  return listWords(problem === undefined ? (text.split(/ (?:\(|as|like|select|add) /i, 1)[0] ?? '') : text);
+  return listWords(
+    problem === undefined && /^(?:create|alter|drop|rename) /i.test(text)
+      ? (text.split(/ (?:\(|as|like|select|add) /i, 1)[0] ?? '')
+      : text,
+  );
 }
 
-function applyStep(schema: Schema, step: Step, dialect: SqlDialect): UnreadSql[] {
+/** psql, PostgreSQL's extensions and migration tools replace these before the server sees them. */
+const placeholder = /^[:{@%]$|\$\{/;
+
+/** @param doubted the subjects of SQL that was not read, and may have added a column that this step refers to */
+function applyStep(schema: Schema, step: Step, dialect: SqlDialect, doubted: ReadonlySet<string>): UnreadSql[] {
   const { tokens, file, problem, isUncertain } = step;
   const start = { file, line: tokens[0]?.line ?? 1 };
   // The parser takes a NUL for the end of its input.
   const damaged = tokens.find(({ text }) => text.includes('\0'));
+  const isVerbatim = dialect === 'postgres' && !isUncertain && !tokens.some(({ text }) => placeholder.test(text));
   try {
     if (damaged !== undefined)
       throw sqlError({ file, line: damaged.line }, 'contains a NUL byte. Remove it, or save the file as UTF-8');
     if (problem !== undefined) throw sqlError(start, problem);
-    applyStatement(schema, dialect === 'mysql' ? rewriteMysql(tokens) : tokens, start);
-    return [];
+    const rewritten = dialect === 'mysql' ? rewriteMysql(tokens) : tokens;
+    applyStatement(schema, rewritten, start, isVerbatim);
+    const faults = rewritten.flatMap(({ line, unread }) => (unread ? sqlError({ file, line }, unread).faults : []));
+    const words = faults.length === 0 ? new Set<string>() : listSubjects(step);
+    // A statement counts once against its dialect, as it does if the parser rejects it.
+    return faults.map((fault, at) => ({ faults: [fault], words, isInvalid: false, isForeign: at === 0 }));
   } catch (error) {
-    const cause = error instanceof SyntaxError || error instanceof RangeError ? sqlError(start, error.message) : error;
-    if (!(cause instanceof InputError)) throw error;
-    const isInvalid = !isUncertain && !(error instanceof UnknownObjectError);
-    return [{ faults: cause.faults, words: listSubjects(step), isInvalid }];
+    const words = listSubjects(step);
+    if (error instanceof InputError) {
+      const isInvalid = isVerbatim || (!isUncertain && (problem !== undefined || damaged !== undefined));
+      return [{ faults: error.faults, words, isInvalid, isForeign: !isUncertain }];
+    }
+    if (!(error instanceof UnreadError || error instanceof SyntaxError || error instanceof RangeError)) throw error;
+    const { faults } = sqlError(start, error.message);
+    if (error instanceof UnreadError)
+      return [{ faults, words, isInvalid: false, isForeign: error instanceof UnclearError }];
+    const isExcused = isUncertain || [...words].some((word) => doubted.has(word) && schema.hasTable(word));
+    return [{ faults, words, isInvalid: !isExcused, isForeign: !isUncertain }];
   }
 }
 
@@ -98,20 +121,38 @@ function checkDumpEnd({ name: file, text }: SqlFile, isAlone: boolean): UnreadSq
 
 function replay(files: readonly SqlFile[], dialect: SqlDialect): Pick<History, 'tables' | 'unread'> {
   const [schema, steps] = [new Schema(dialect), new ScriptSteps(dialect)];
-  const unread = files.flatMap((file) => {
-    const found = checkDumpEnd(file, files.length === 1);
+  const unread: UnreadSql[] = [];
+  const doubted = new Set<string>();
+  for (const file of files) {
+    unread.push(...checkDumpEnd(file, files.length === 1));
     try {
-      for (const step of steps.list(file.text, file.name)) found.push(...applyStep(schema, step, dialect));
+      for (const step of steps.list(file.text, file.name)) {
+        if ('names' in step) for (const name of step.names) schema.declare(name);
+        else {
+          const found = applyStep(schema, step, dialect, doubted);
+          unread.push(...found);
+          for (const word of found[0]?.words ?? []) doubted.add(word);
+        }
+      }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      found.push({ faults: error.faults, words: listWords(file.text), isInvalid: true });
+      unread.push({ faults: error.faults, words: listWords(file.text), isInvalid: true });
     }
-    return found;
-  });
+  }
   return { unread, tables: schema.listTables() };
 }
 
-const countErrors = ({ unread }: Pick<History, 'unread'>): number => unread.filter(({ isInvalid }) => isInvalid).length;
+const countErrors = ({ unread }: Pick<History, 'unread'>): number =>
+  unread.filter(({ isInvalid, isForeign }) => isInvalid || isForeign).length;
+
+/** Without a sign of the dialect, what PostgreSQL rejects may be MySQL that is not understood. */
+function noteAssumedDialect(unread: UnreadSql): UnreadSql {
+  const expected = 'PostgreSQL, which is assumed unless the path or --database names MySQL';
+  const faults = unread.faults.map((fault) =>
+    fault.message.startsWith('syntax error') ? { ...fault, expected } : fault,
+  );
+  return { ...unread, faults };
+}
 
 /**
  * Replays migrations in memory. Nothing is executed.
@@ -137,6 +178,8 @@ export async function readMigrations(
     const [likeliest = 'postgres', other] = ranking.dialects;
     const first = replay(history, likeliest);
     const second = other === undefined || countErrors(first) === 0 ? first : replay(history, other);
-    return { path, ...(countErrors(second) < countErrors(first) ? second : first) };
+    if (countErrors(second) < countErrors(first)) return { path, ...second };
+    const isAssumed = other !== undefined && stated === undefined;
+    return { path, ...first, ...(isAssumed && { unread: first.unread.map(noteAssumedDialect) }) };
   });
 }

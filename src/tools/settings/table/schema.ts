@@ -11,6 +11,7 @@ import type {
 } from 'libpg-query';
 import { findNamed, type SqlDialect, type TableDefinition } from './definition.ts';
 import { applySequenceOptions, findHighestValue } from './sequences.ts';
+import { UnreadError } from './statements.ts';
 import {
   addConstraint,
   addIndex,
@@ -28,11 +29,12 @@ import { classifyEngine } from './table-traits.ts';
 /** CREATE_TABLE_LIKE_INDEXES in PostgreSQL's parsenodes.h. */
 const likeIndexes = 1 << 6;
 
-/** A statement refers to something that the files do not define. The server may still have it. */
-export class UnknownObjectError extends SyntaxError {}
+/** The server may still have what the files do not define. */
+const reportUnknown = (what: string, name = ''): UnreadError =>
+  new UnreadError(`${what} ${name} is not defined in these files, so this statement is not applied`);
 
-const reportUnknown = (what: string, name = ''): UnknownObjectError =>
-  new UnknownObjectError(`${what} ${name} is not defined in these files, so this statement is not applied`);
+const reportUnread = (name: string | undefined, why: string): UnreadError =>
+  new UnreadError(`table ${name ?? ''} was not read: ${why}`);
 
 /** PostgreSQL runs the clauses of one ALTER TABLE in passes: drops, then columns, then the rest. */
 const findPass = ({ subtype = 'AT_AddConstraint' }: AlterTableCmd): number =>
@@ -47,11 +49,26 @@ export class Schema {
   readonly #enums = new Set<string>();
   /** The highest value of each sequence. It does not follow the type of its column. */
   readonly #sequences = new Map<string, number | undefined>();
-  /** Statements about a partition do not change its table. */
-  readonly #partitions = new Set<string | undefined>();
+  /**
+   * Everything that the files create, in lower case. Those that are not recorded, such as views, partitions and their
+   * indexes, affect no plan, so statements about them are passed over.
+   */
+  readonly #created = new Set<string>();
 
   constructor(dialect: SqlDialect) {
     this.#dialect = dialect;
+  }
+
+  declare(name = ''): void {
+    this.#created.add(name.toLowerCase());
+  }
+
+  hasTable(name: string): boolean {
+    return this.#find({ relname: name }) !== undefined;
+  }
+
+  #isCreated(name = ''): boolean {
+    return this.#created.has(name.toLowerCase());
   }
 
   listTables(): TableDefinition[] {
@@ -72,15 +89,20 @@ export class Schema {
     else if ('CreateSeqStmt' in node) this.#setSequence(node.CreateSeqStmt);
     else if ('AlterSeqStmt' in node) this.#setSequence(node.AlterSeqStmt);
     else if ('CreateEnumStmt' in node) this.#enums.add(readStrings(node.CreateEnumStmt.typeName).at(-1) ?? '');
-    else if ('CreateTableAsStmt' in node) throw new SyntaxError('CREATE TABLE AS does not declare column types');
+    else if ('CreateTableAsStmt' in node)
+      throw reportUnread(node.CreateTableAsStmt.into?.rel?.relname, 'a query defines its columns');
+    else if ('CreateSchemaStmt' in node)
+      for (const each of node.CreateSchemaStmt.schemaElts ?? []) this.apply(each, locate);
     else if ('AlterObjectSchemaStmt' in node) {
       const table = this.#remove(node.AlterObjectSchemaStmt.relation);
       if (table !== undefined) this.#put(Object.assign(table, { schema: node.AlterObjectSchemaStmt.newschema }));
     } else if ('IndexStmt' in node) {
       const table = this.#require(node.IndexStmt.relation);
-      if (table === undefined) return;
-      createIndex(table, node.IndexStmt, locate());
-      this.#put(table);
+      if (table === undefined) this.declare(node.IndexStmt.idxname);
+      else {
+        createIndex(table, node.IndexStmt, locate());
+        this.#put(table);
+      }
     }
   }
 
@@ -95,10 +117,10 @@ export class Schema {
     );
   }
 
-  /** Returns nothing for a partition. */
+  /** Returns nothing for a relation that is not recorded. */
   #require(relation: RangeVar | undefined): TableDefinition | undefined {
     const table = this.#find(relation);
-    if (table === undefined && !this.#partitions.has(relation?.relname))
+    if (table === undefined && !this.#isCreated(relation?.relname) && !this.#findIndexOwner(relation))
       throw reportUnknown('table', relation?.relname);
     return table;
   }
@@ -131,17 +153,25 @@ export class Schema {
   }
 
   #create(
-    { relation = {}, tableElts = [], inhRelations, partspec, accessMethod, if_not_exists: isConditional }: CreateStmt,
+    {
+      relation = {},
+      tableElts = [],
+      inhRelations,
+      ofTypename,
+      partspec,
+      accessMethod,
+      if_not_exists: isConditional,
+    }: CreateStmt,
     locate: Locate,
   ): void {
     const storage =
       relation.relpersistence === 'u' ? 'unlogged' : classifyEngine(this.#dialect === 'mysql' ? accessMethod : '');
+    if (ofTypename !== undefined) throw reportUnread(relation.relname, 'a type defines its columns');
     if (inhRelations !== undefined) {
       const [parent] = inhRelations.flatMap((node) => ('RangeVar' in node ? (this.#find(node.RangeVar) ?? []) : []));
       if (parent !== undefined) parent.storage ??= storage;
-      this.#partitions.add(relation.relname);
       if (tableElts.some((element) => 'ColumnDef' in element && element.ColumnDef.typeName !== undefined))
-        throw new SyntaxError(`table ${relation.relname ?? ''} adds columns to inherited ones, which is not supported`);
+        throw reportUnread(relation.relname, 'it adds columns to inherited ones');
       return;
     }
     const existing = isConditional === true ? this.#find(relation) : undefined;
@@ -168,7 +198,7 @@ export class Schema {
 
   #copy(table: TableDefinition, { relation, options = 0 }: TableLikeClause): void {
     const original = structuredClone(this.#find(relation));
-    if (original === undefined) throw new SyntaxError(`table ${relation?.relname ?? ''} is not defined`);
+    if (original === undefined) throw reportUnread(table.name, `the columns of ${relation?.relname ?? ''} are unknown`);
     if (original.columns.some(({ name }) => findNamed(table.columns, name) !== undefined))
       throw new SyntaxError('LIKE repeats a column');
     table.columns.push(...original.columns);
@@ -195,16 +225,24 @@ export class Schema {
       const { def, subtype, name = '', missing_ok: mayBeMissing } = command;
       // pg_dump creates each partition as a table of its own and attaches it later.
       if (def !== undefined && 'PartitionCmd' in def) {
-        this.#partitions.add(def.PartitionCmd.name?.relname);
+        this.declare(def.PartitionCmd.name?.relname);
         this.#remove(def.PartitionCmd.name);
         continue;
       }
+      if (def !== undefined && 'ColumnDef' in def && this.#skipsColumn(table, isConditional, def.ColumnDef.colname))
+        continue;
       // Checks and foreign keys are not recorded, so only the name tells that a key was meant.
       const dropsKey = subtype === 'AT_DropConstraint' && mayBeMissing !== true && /_p?key\d*$/.test(name);
-      if (dropsKey && findNamed(table.indexes, name) === undefined) throw reportUnknown('constraint', name);
+      if (dropsKey && findNamed(table.indexes, name) === undefined && !this.#isCreated(name))
+        throw reportUnknown('constraint', name);
       alterTable(table, command, locate);
     }
     this.#put(table);
+  }
+
+  /** MariaDB's IF EXISTS on a column arrives as that of its table. */
+  #skipsColumn(table: TableDefinition, isConditional: boolean | undefined, column: string | undefined): boolean {
+    return this.#dialect === 'mysql' && isConditional === true && findNamed(table.columns, column) === undefined;
   }
 
   #drop({ objects = [], removeType, missing_ok: isConditional }: DropStmt): void {
@@ -217,7 +255,8 @@ export class Schema {
           if (type.includes('serial')) this.#sequences.delete(sequence);
       const owner = removeType === 'OBJECT_INDEX' ? this.#findIndexOwner(relation) : undefined;
       if (owner !== undefined) dropIndex(owner, relname);
-      else if (removeType === 'OBJECT_INDEX' && isConditional !== true) throw reportUnknown('index', relname);
+      else if (removeType === 'OBJECT_INDEX' && isConditional !== true && !this.#isCreated(relname))
+        throw reportUnknown('index', relname);
     }
   }
 
@@ -231,12 +270,18 @@ export class Schema {
       return;
     }
     if (renameType !== 'OBJECT_INDEX' && isConditional !== true) this.#require(relation);
-    const table = renameType === 'OBJECT_INDEX' ? this.#findIndexOwner(relation) : this.#remove(relation);
-    if (table === undefined) return;
+    const renamed = renameType === 'OBJECT_INDEX' ? undefined : this.#remove(relation);
+    // ALTER TABLE renames an index too.
+    const table = renamed ?? this.#findIndexOwner(relation);
+    if (table === undefined) {
+      if (subname === undefined && this.#isCreated(previous)) this.declare(newname);
+      return;
+    }
     try {
-      if (renameType === 'OBJECT_TABLE') table.name = newname;
-      else if (renameType === 'OBJECT_COLUMN') requireColumn(table, subname).name = newname;
-      else Object.assign(findNamed(table.indexes, subname ?? relation?.relname) ?? {}, { name: newname });
+      if (renameType === 'OBJECT_TABLE' && table === renamed) table.name = newname;
+      else if (renameType === 'OBJECT_COLUMN') {
+        if (!this.#skipsColumn(table, isConditional, subname)) requireColumn(table, subname).name = newname;
+      } else Object.assign(findNamed(table.indexes, subname ?? relation?.relname) ?? {}, { name: newname });
     } finally {
       this.#put(table);
     }

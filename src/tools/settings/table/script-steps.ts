@@ -1,3 +1,4 @@
+import { findSelectTarget, listCreatedNames } from './created-names.ts';
 import type { SqlDialect } from './definition.ts';
 import { readKeywords, readRoutineName, splitStatements, type Token } from './statements.ts';
 
@@ -14,19 +15,26 @@ export interface Step {
   readonly isUncertain: boolean;
 }
 
+/** Names that later statements may refer to. */
+export interface Declaration {
+  readonly names: readonly string[];
+}
+
 const tableChange =
   '(?:CREATE(?: OR REPLACE)?(?: UNLOGGED| UNIQUE| FULLTEXT| SPATIAL)? (?:TABLE|INDEX)|(?:ALTER(?: ONLINE)?(?: IGNORE)?|DROP|RENAME) TABLES?)(?: |$)';
 /** These words cannot be a clause of another statement, as DROP INDEX can. */
 const statementStart = new RegExp(`^${tableChange}`);
 const definition = new RegExp(`^(?:${tableChange}|(?:ALTER|DROP) INDEX )`);
-const postgresDefinition = new RegExp(`${definition.source}|^(?:CREATE TYPE|(?:CREATE|ALTER) SEQUENCE|DROP SCHEMA) `);
+const postgresDefinition = new RegExp(
+  `${definition.source}|^(?:CREATE TYPE|(?:CREATE|ALTER) SEQUENCE|(?:CREATE|DROP) SCHEMA) `,
+);
 const otherStatement =
-  /^(?:\(|(?:ABORT|ANALY[SZ]E|BEGIN|CALL|CHANGE|CHECK|CHECKPOINT|CLOSE|CLUSTER|COMMENT|COMMIT|COPY|DEALLOCATE|DECLARE|DELETE|DESC|DESCRIBE|DISCARD|DO|END|EXECUTE|EXPLAIN|FETCH|FLUSH|GRANT|IMPORT|INSERT|INSTALL|KILL|LISTEN|LOAD|LOCK|MERGE|MOVE|NOTIFY|OPTIMIZE|PREPARE|REASSIGN|REFRESH|REINDEX|RELEASE|REPAIR|REPLACE|RESET|REVOKE|ROLLBACK|SAVEPOINT|SECURITY|SELECT|SET|SHOW|START|TABLE|TRUNCATE|UNLISTEN|UNLOCK|UPDATE|USE|VACUUM|VALUES|WITH|XA)(?: |$))/;
+  /^(?:\(|(?:ABORT|ANALY[SZ]E|BEGIN|CALL|CHANGE|CHECK|CHECKPOINT|CHECKSUM|CLOSE|CLUSTER|COMMENT|COMMIT|COPY|DEALLOCATE|DECLARE|DELETE|DESC|DESCRIBE|DISCARD|DO|END|EXECUTE|EXPLAIN|FETCH|FLUSH|GRANT|IMPORT|INSERT|INSTALL|KILL|LISTEN|LOAD|LOCK|MERGE|MOVE|NOTIFY|OPTIMIZE|PREPARE|REASSIGN|REFRESH|REINDEX|RELEASE|REPAIR|REPLACE|RESET|REVOKE|ROLLBACK|SAVEPOINT|SECURITY|SELECT|SET|SHOW|START|TABLE|TRUNCATE|UNLISTEN|UNLOCK|UPDATE|USE|VACUUM|VALUES|WITH|XA)(?: |$))/;
 const otherObject =
   /^(?:CREATE|ALTER|DROP|RENAME) (?:(?:OR|REPLACE|GLOBAL|LOCAL|MATERIALIZED|RECURSIVE|CONSTRAINT|DEFAULT|UNLOGGED|TRUSTED|PROCEDURAL) )*(?:ACCESS|AGGREGATE|ALGORITHM|CAST|COLLATION|CONVERSION|DATABASE|DEFINER|DOMAIN|EVENT|EXTENSION|FOREIGN|FUNCTION|GROUP|LANGUAGE|LARGE|OPERATOR|OWNED|POLICY|PREPARE|PRIVILEGES|PROCEDURE|PUBLICATION|ROLE|ROUTINE|RULE|SCHEMA|SEQUENCE|SERVER|SQL|STATISTICS|SUBSCRIPTION|SYSTEM|TABLESPACE|TEMP|TEMPORARY|TEXT|TRANSFORM|TRIGGER|TYPE|USER|VIEW)\b/;
-const mentionsDefinitions = /^(?:GRANT|REVOKE|SHOW|EXPLAIN|ALTER (?:PUBLICATION|EXTENSION)) /;
+const mentionsDefinitions = /^(?:GRANT|REVOKE|SHOW|EXPLAIN|CREATE SCHEMA|ALTER (?:PUBLICATION|EXTENSION|EVENT)) /;
 const caller = /^(?:call|select|perform|:)$/i;
-const mysqlBlock = /^(?:BEGIN NOT ATOMIC|IF) /;
+const mysqlBlock = /^(?:BEGIN NOT ATOMIC|IF|CASE|WHILE|REPEAT|FOR) /;
 /** Partitions have the columns and indexes of their table. */
 const partitionChange = /\bPARTITION OF\b|\b(?:ADD|DROP|ATTACH|DETACH|REORGANIZE|TRUNCATE) PARTITION\b/i;
 /** Bounds the work for routines that call each other. */
@@ -71,14 +79,14 @@ export class ScriptSteps {
     this.#definition = dialect === 'postgres' ? postgresDefinition : definition;
   }
 
-  *list(text: string, file: string): Generator<Step> {
+  *list(text: string, file: string): Generator<Step | Declaration> {
     for (const tokens of splitStatements(text, { file, line: 1 }, this.#dialect)) {
       this.#calls = 0;
       yield* this.#listStatement(tokens, file);
     }
   }
 
-  *#listStatement(tokens: Tokens, file: string): Generator<Step> {
+  *#listStatement(tokens: Tokens, file: string): Generator<Step | Declaration> {
     const keywords = readKeywords(tokens);
     const routine = readRoutineName(tokens);
     if (routine !== undefined) this.#routines.set(routine, { tokens, file });
@@ -86,14 +94,23 @@ export class ScriptSteps {
       yield* this.#listBody(tokens, file);
     else if (keywords === '\\I')
       yield { tokens, file, isUncertain: true, problem: 'the included file is not read here. Add it to the paths' };
+    else if (keywords.startsWith('SET STATEMENT ') && tokens.slice(0, 20).some(({ text }) => /^for$/i.test(text)))
+      yield* this.#listStatement(tokens.slice(tokens.findIndex(({ text }) => /^for$/i.test(text)) + 1), file);
     else {
+      const target = this.#dialect === 'postgres' ? findSelectTarget(tokens) : undefined;
+      yield { names: [...listCreatedNames(tokens), ...(target ? [target.name] : [])] };
       const isDefinition = this.#definition.test(keywords);
       const hidden = mentionsDefinitions.test(keywords) ? -1 : findStart(tokens, statementStart, 1);
+      // The parser judges a statement of an unknown kind.
       if (!isDefinition && !otherStatement.test(keywords) && !otherObject.test(keywords)) {
-        const word = tokens[/^(?:CREATE|ALTER|DROP) /.test(keywords) ? 1 : 0]?.text ?? '';
-        // A string literal may be a secret.
-        const where = word.includes("'") ? 'a string' : `or near "${word.slice(0, 40)}"`;
-        yield { tokens, file, isUncertain: false, problem: `syntax error at ${where}` };
+        yield { tokens, file, isUncertain: false };
+      } else if (target?.isTemporary === false) {
+        yield {
+          tokens,
+          file,
+          isUncertain: true,
+          problem: `table ${target.name} was not read: a query defines its columns`,
+        };
       } else if (hidden > 0) {
         const problem = 'the previous statement has no terminating semicolon';
         yield { tokens: [...tokens.slice(hidden), ...tokens.slice(0, hidden)], file, isUncertain: false, problem };
@@ -103,7 +120,7 @@ export class ScriptSteps {
   }
 
   /** Conditions usually only make a migration repeatable, and are not evaluated. */
-  *#listBody(tokens: Tokens, file: string): Generator<Step> {
+  *#listBody(tokens: Tokens, file: string): Generator<Step | Declaration> {
     const quoted =
       this.#dialect === 'postgres'
         ? tokens.find(({ text }, at) => /^[$']/.test(text) && /^(?:as|do|plpgsql)$/i.test(tokens[at - 1]?.text ?? ''))
@@ -113,6 +130,7 @@ export class ScriptSteps {
         ? splitAtSemicolons(tokens)
         : splitStatements(unquote(quoted) ?? '', { file, line: quoted.line }, this.#dialect);
     for (const inner of statements) {
+      yield { names: listCreatedNames(inner) };
       const start = findStart(inner, this.#definition);
       if (start >= 0) yield { tokens: inner.slice(start), file, isUncertain: true };
       else if (!inner.some(({ text }) => /^(?:raise|signal|comment)$/i.test(text)))
@@ -120,7 +138,7 @@ export class ScriptSteps {
     }
   }
 
-  *#listIndirect(tokens: Tokens, file: string): Generator<Step> {
+  *#listIndirect(tokens: Tokens, file: string): Generator<Step | Declaration> {
     const isWhole = !tokens.some(({ text }) => /^(?:\|\||\w*concat\w*|format|replace)$/i.test(text));
     for (const token of tokens) {
       const sql = unquote(token) ?? '';
@@ -149,7 +167,7 @@ export class ScriptSteps {
     }
   }
 
-  *#listPrepared(execution: Tokens): Generator<Step> {
+  *#listPrepared(execution: Tokens): Generator<Step | Declaration> {
     const prepared = this.#prepared.filter(({ sql }) => !partitionChange.test(sql));
     this.#prepared = [];
     for (const { token, file, sql, isWhole } of prepared) {

@@ -12,7 +12,7 @@ type Candidate = TableName & {
 };
 
 /** The role that a table's name suggests. */
-export function guessRole(table: TableName, all: readonly TableName[]): TableSection | undefined {
+function guessRole(table: TableName, all: readonly TableName[]): TableSection | undefined {
   if (findPrintedDesign(table, all) !== undefined) return 'inbox';
   const words = toSnakeCase(table.name);
   if (/_(?:archive|history|old|backup|locks?|seq|watermark|partitions?)$|outbox_state/.test(words)) return undefined;

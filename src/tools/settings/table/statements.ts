@@ -5,7 +5,14 @@ import type { SqlDialect } from './definition.ts';
 export interface Token {
   readonly text: string;
   readonly line: number;
+  /** What separates it from the previous token. PostgreSQL's parser must see `1e-3` or `<->` as it was written. */
+  readonly gap?: string;
+  /** Stands for SQL that was left out, and says which. */
+  readonly unread?: string;
 }
+
+/** SQL that a server may accept, but that cannot be applied here. */
+export class UnreadError extends Error {}
 
 /** As many as the values of one configuration file. */
 const mostTokens = 100_000;
@@ -39,7 +46,7 @@ const boundary = /^(?:--\s*(?:changeset\s|> statement-breakpoint|\+\w+ Statement
 const include = /^(?:\\(?:ir?|include(?:_relative)?)|source)[ \t]/i;
 
 const simpleToken =
-  /[\s\u200b]+|[eEbBxXnN]?'|\$(?:[A-Za-z_]\w*)?\$|\d+\.\d+|(?:(?![\s\u200b])[\w\u0080-\uffff]|\$\{[\w.:-]{1,100}\})+|--|\/\*|\*\/|::|->>?|#>>?|[<>!]=|<>|\|\||&&|@>|<@|!?~~?\*?|=>|[^]/y;
+  /[\s\u200b]+|[eEbBxXnN]?'|\$(?:[A-Za-z_]\w*)?\$|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?(?![\w$])|(?:\$\{[\w.:-]{1,100}\}|(?![\s\u200b])[\w$\u0080-\uffff])+|--|\/\*|\*\/|::|#>>?|\|\||[^]/y;
 
 function findQuoteEnd(text: string, start: number, quote: string, hasEscapes: boolean): number {
   for (let at = start; at < text.length; at += 1) {
@@ -66,14 +73,20 @@ function findAfter(text: string, mark: string, start: number, otherwise = -1): n
 }
 
 /** The end of the token at `start` (-1 if it is not closed), and whether it is SQL rather than a comment. */
-function scanToken(text: string, start: number, isMysql: boolean): readonly [end: number, isSql: boolean] {
+function scanToken(
+  text: string,
+  start: number,
+  isMysql: boolean,
+  isInside: boolean,
+): readonly [end: number, isSql: boolean] {
   simpleToken.lastIndex = start;
   const head = simpleToken.exec(text)?.[0] ?? '';
   const end = start + head.length;
   if (head === '--' || head.startsWith(isMysql ? '#' : '\\')) return [findAfter(text, '\n', end, text.length), false];
   if (head === '/*') {
-    // MySQL runs version comments. mysqldump puts the partitioning of a table into one.
-    const version = /^M?!\d* ?(?=PARTITION|ALTER TABLE|CREATE (?:UNIQUE )?INDEX)/i.exec(text.slice(end, end + 30))?.[0];
+    // MySQL runs version comments. mysqldump puts attributes and the partitioning of a table into them.
+    const pattern = isMysql && isInside ? /^M?!\d*/ : /^M?!\d* ?(?=PARTITION|ALTER TABLE|CREATE (?:UNIQUE )?INDEX)/i;
+    const version = pattern.exec(text.slice(end, end + 30))?.[0];
     return [version === undefined ? findCommentEnd(text, end, !isMysql) : end + version.length, false];
   }
   if (/['"`]$/.test(head)) {
@@ -90,38 +103,49 @@ function scanToken(text: string, start: number, isMysql: boolean): readonly [end
 export function* splitStatements(text: string, start: Place, dialect: SqlDialect): Generator<readonly Token[]> {
   let [at, line, depth, blocks, delimiter] = [0, start.line, 0, 0, ';'];
   let tokens: Token[] = [];
+  let previous = { end: 0, line };
+  const commands = dialect === 'mysql' ? ['\\g', '\\G'] : ['\\;'];
   const fail = (message: string): InputError => sqlError({ file: start.file, line }, message);
   const advance = (end: number): void => {
     for (; at < end; at += 1) if (text[at] === '\n') line += 1;
   };
   while (at < text.length) {
     const command = tokens.length === 0 ? /^delimiter[ \t]+(\S+)/i.exec(text.slice(at, at + 40)) : null;
+    const terminator = [delimiter, ...commands].find((each) => text.startsWith(each, at));
     if (command !== null) {
       delimiter = command[1] ?? ';';
       advance(at + command[0].length);
     } else if (tokens.length === 0 && include.test(text.slice(at, at + 20))) {
       yield [{ text: '\\i', line }];
       advance(findAfter(text, '\n', at, text.length));
+    } else if (tokens.length === 0 && /^use[ \t]+[\w`]+[ \t]*\n/i.test(text.slice(at, at + 80))) {
+      advance(findAfter(text, '\n', at));
     } else if (
-      text.startsWith(delimiter, at) &&
-      !(delimiter === ';' && blocks > 0 && readRoutineName(tokens) !== undefined)
+      terminator !== undefined &&
+      !(terminator === ';' && blocks > 0 && readRoutineName(tokens) !== undefined)
     ) {
       const hasData = readKeywords(tokens).startsWith('COPY ') && tokens.some((token) => /^stdin$/i.test(token.text));
-      const end = hasData ? findAfter(text, '\n\\.', at) : at + delimiter.length;
+      const end = hasData ? findAfter(text, '\n\\.', at) : at + terminator.length;
       if (end < 0) throw fail('the COPY data has no end; the file may be truncated');
       advance(end);
       if (tokens.length > 0) yield tokens;
       [tokens, depth, blocks] = [[], 0, 0];
     } else {
-      const [end, isSql] = scanToken(text, at, dialect === 'mysql');
-      if (end < 0) throw fail('a quote or comment is not closed');
-      const token = text.slice(at, end);
+      const isInside = /^(?:create|alter)$/i.test(tokens[0]?.text ?? '');
+      const [last, isSql] = scanToken(text, at, dialect === 'mysql', isInside);
+      if (last < 0) throw fail('a quote or comment is not closed');
+      const scanned = text.slice(at, last);
+      // A name may contain a dollar sign, but END$$ ends with the delimiter.
+      const isCut = delimiter.startsWith('$') && /^\w[\w$]*$/.test(scanned);
+      const token = (isCut ? scanned.split(delimiter)[0] : undefined) ?? scanned;
+      const end = /^\\copy .* from stdin/i.test(token) ? findAfter(text, '\n\\.', at, text.length) : at + token.length;
       depth += Number(token === '(' || token === '[') - Number(token === ')' || token === ']');
       if (depth > deepest) throw fail(`nests deeper than ${deepest} levels`);
       const isData = tokens.length === 1 && /^(?:insert|replace)$/i.test(tokens[0]?.text ?? '');
       if (isSql && (!isData || /^(?:create|alter|drop)$/i.test(token))) {
         blocks += countBlocks(token, tokens.at(-1)?.text);
-        tokens.push({ text: token, line });
+        tokens.push({ text: token, line, gap: previous.end === at ? '' : previous.line === line ? ' ' : '\n' });
+        previous = { end, line };
       } else if (!isSql && boundary.test(token)) {
         if (tokens.length > 0) yield token.startsWith('\\gexec') ? [...tokens, { text: '\\gexec', line }] : tokens;
         [tokens, depth, blocks] = [[], 0, 0];

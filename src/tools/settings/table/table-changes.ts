@@ -96,8 +96,13 @@ export function requireColumn(table: TableDefinition, name = ''): ColumnDefiniti
 }
 
 /** The name that the server gives an index, by which a later migration drops it. */
-function nameIndex(table: TableDefinition, { kind, parts, included = [] }: IndexDefinition, suffix: string): string {
-  const names = [...parts.map(({ column }) => column), ...included].map(({ name }) => name);
+function nameIndex(
+  table: TableDefinition,
+  { kind, parts, included = [] }: IndexDefinition,
+  suffix: string,
+  labels?: readonly string[],
+): string {
+  const names = [...(labels ?? parts.map(({ column }) => column.name)), ...included.map(({ name }) => name)];
   const isPostgres = table.store === 'postgres';
   if (kind === 'primary') return isPostgres ? generateName(table.name, [], 'pkey') : 'PRIMARY';
   for (let count = 0; ; count += 1) {
@@ -113,10 +118,15 @@ function forbidNullsInPrimaryKey({ kind, parts }: IndexDefinition): void {
   if (kind === 'primary') for (const { column } of parts) column.isNullable = false;
 }
 
-export function addIndex(table: TableDefinition, index: IndexDefinition, suffix = 'key'): void {
+export function addIndex(
+  table: TableDefinition,
+  index: IndexDefinition,
+  suffix = 'key',
+  labels?: readonly string[],
+): void {
   if (table.indexes.length >= mostItems)
     throw new SyntaxError(`table ${table.name} has more than ${mostItems} indexes`);
-  index.name ||= nameIndex(table, index, suffix);
+  index.name ||= nameIndex(table, index, suffix, labels);
   forbidNullsInPrimaryKey(index);
   if (findNamed(table.indexes, index.name) === undefined) table.indexes.push(index);
 }
@@ -133,6 +143,19 @@ export function addConstraint(
   column?: ColumnDefinition,
 ): void {
   const { contype, conname, keys, including, indexname, location } = constraint;
+  if (contype === 'CONSTR_EXCLUSION') {
+    const elements = (constraint.exclusions ?? []).flatMap((pair) =>
+      'List' in pair ? (pair.List.items?.[0] ?? []) : [],
+    );
+    const assumption = 'is an exclusion constraint. It is sized as a plain B-tree, and was not read as a unique key';
+    const parts = readParts(table, elements);
+    addIndex(
+      table,
+      { name: conname ?? '', kind: 'index', parts, assumption, place: locate(location) },
+      'excl',
+      elements.map(labelPart),
+    );
+  }
   if (contype !== 'CONSTR_PRIMARY' && contype !== 'CONSTR_UNIQUE') return;
   const kind = contype === 'CONSTR_PRIMARY' ? 'primary' : 'unique';
   const existing = findNamed(table.indexes, indexname);
@@ -169,7 +192,10 @@ export function defineColumn(table: TableDefinition, definition: ColumnDef, loca
     ...(serial.test(type) && { sequence: generateName(table.name, [definition.colname ?? ''], 'seq') }),
     place: locate(definition.location),
   };
-  const existing = findNamed(table.columns, column.name);
+  const existing =
+    table.store === 'postgres'
+      ? table.columns.find(({ name }) => name === column.name)
+      : findNamed(table.columns, column.name);
   if (existing === undefined) table.columns.push(column);
   else {
     Object.assign(existing, column);
@@ -185,6 +211,13 @@ function readParts(table: TableDefinition, nodes: readonly Node[] = []): IndexDe
     const prefix = 'FuncCall' in expr ? readInteger(expr.FuncCall.args?.[0]) : undefined;
     return listColumnsIn(table, expr).map((column) => ({ column, prefix }));
   });
+}
+
+/** What an index element contributes to a name that PostgreSQL generates. */
+function labelPart(node: Node): string {
+  const { name, expr } = 'IndexElem' in node ? node.IndexElem : {};
+  const isCall = expr !== undefined && ('FuncCall' in expr || 'CoalesceExpr' in expr);
+  return name ?? (isCall ? listCalls(expr)[0]?.replace('()', '') : undefined) ?? 'expr';
 }
 
 export function createIndex(table: TableDefinition, statement: IndexStmt, place: Place): void {
@@ -216,7 +249,7 @@ export function createIndex(table: TableDefinition, statement: IndexStmt, place:
     assumption: coverage ?? (isApproximate ? 'is sized as a plain B-tree on its columns' : undefined),
     place,
   };
-  addIndex(table, index, 'idx');
+  addIndex(table, index, 'idx', table.store === 'postgres' ? indexParams.map(labelPart) : undefined);
 }
 
 /** PostgreSQL drops every index on the column. MySQL removes the column from them. */

@@ -11,10 +11,11 @@ const run = (files: Record<string, string>, words: string) => runInMemory(words.
 test.each([
   ...postgresScripts.map((script) => ['postgres', ...script] as const),
   ...mysqlScripts.map((script) => ['mysql', ...script] as const),
-])('%s: %s', async (store, _name, statements, indexes) => {
+])('%s: %s', async (store, name, statements, indexes) => {
   const { value, notes } = await planTable({ 'a.sql': statements.join(';\n') }, [], [], store);
   expect([value('inbox.store'), value('inbox.table.indexes') ?? []]).toEqual([store, indexes]);
   expect(notes).not.toContain('may differ');
+  expect(notes.includes('Skipped')).toBe(name === 'a copy changes nothing');
 });
 
 describe('dialects', () => {
@@ -57,7 +58,16 @@ describe('dialects', () => {
 test.each([
   ['stray text', `${keyless}TODO\nalter table inbox add unique (k)`, /a.sql:2: syntax error at or near "TODO"/],
   ['a misspelled object', `${keyless}create uniqe index i on inbox (k)`, /a.sql:2: syntax error/],
-  ['a misspelled attribute', 'create table `inbox` (k int primry key)', /a.sql:1: syntax error/],
+  [
+    'a misspelled attribute',
+    'create table inbox (k int primry key)',
+    /a.sql:1: syntax error.*\n.*PostgreSQL, which is assumed/,
+  ],
+  [
+    'a missing comma in MySQL',
+    'create table `inbox` (k int primary key at timestamp)',
+    /a.sql:1: .*not read: a comma may be missing/,
+  ],
   ['a missing comma', 'create table inbox (k int primary key at timestamp)', /a.sql:1: syntax error/],
   ['an open INSERT', `${keyless}insert into t values (1)\nalter table inbox add unique (k)`, /a.sql:3: .*semicolon/],
   ['an open table', 'create table `inbox` (k int)\ncreate unique index u on inbox (k)', /a.sql:2: .*semicolon/],

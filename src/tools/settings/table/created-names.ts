@@ -1,0 +1,28 @@
+import type { Token } from './statements.ts';
+
+const name = String.raw`(?:\S+ \. )?(\S+)`;
+const patterns = [
+  String.raw`(?:^| )create (?:(?!table |index |on |as )\S+ ){0,16}?(?:table|view|sequence) (?:if not exists )?${name}`,
+  String.raw`(?:^| )alter (?:materialized view|view|foreign table) .{1,200} rename to (\S+)`,
+  String.raw` constraint (\S+) (?:check|foreign|references) `,
+].map((source) => new RegExp(source, 'g'));
+const selectInto = new RegExp(
+  String.raw`(?<! insert| merge) into (?:global |local )?(temp |temporary )?(?:unlogged )?(?:table )?${name}`,
+);
+
+/** In lower case, without strings and the quotes around names. */
+const spell = (tokens: readonly Token[]): string =>
+  tokens.map(({ text }) => (/^\w?['$]/.test(text) ? '?' : text.toLowerCase().replaceAll(/["`]/g, ''))).join(' ');
+
+/** The relations, checks and foreign keys that a statement creates, whether or not it can be applied. */
+export function listCreatedNames(tokens: readonly Token[]): string[] {
+  const text = spell(tokens);
+  return patterns.flatMap((pattern) => [...text.matchAll(pattern)].flatMap(([, created]) => created ?? []));
+}
+
+/** The table that PostgreSQL's SELECT INTO creates. */
+export function findSelectTarget(tokens: readonly Token[]): { name: string; isTemporary: boolean } | undefined {
+  if (!/^(?:select|with)$/i.test(tokens[0]?.text ?? '')) return undefined;
+  const [, temporary, target] = selectInto.exec(spell(tokens)) ?? [];
+  return target === undefined ? undefined : { name: target, isTemporary: temporary !== undefined };
+}
