@@ -36,7 +36,7 @@ function defineDeadline(deadline: Omit<Deadline, 'needed' | 'available' | 'raise
     const time = Math.max(read(span), advised?.(context.profile) ?? 0);
     return isShorter(read(limit), time) ? time : Math.min(time, read(limit));
   };
-  return { ...deadline, needed, reads: [span], available: limit, raisedBy: [] };
+  return { needed, reads: [span], available: limit, raisedBy: [], ...deadline };
 }
 
 const outlasts = (context: DesignContext, span: string): boolean =>

@@ -37,7 +37,7 @@ export function bareIntervals(profile: Profile): readonly number[] {
 
 export function readList({ inputs }: Profile, path: 'source.backoff' | 'source.retryDelays'): readonly number[] {
   const value = inputs.get(path)?.value;
-  return [value].flat().filter((item) => typeof item === 'number');
+  return value === undefined ? [] : [value].flat().filter((item) => typeof item === 'number');
 }
 
 /** The entry for one delivery, counted from 1. The last entry repeats. */

@@ -42,7 +42,8 @@ export function practice<Path extends ChoicePath>(
 ): Condition {
   const said = chosen(profile, path);
   const holds = said === undefined ? undefined : good.includes(said);
-  const condition = { ...words, holds, isPractice: true } as const;
+  // Node.js 20 is slow to add fields after a leading spread, and this runs for every design in every decision.
+  const condition = { holds, isPractice: true, ...words } as const;
   return holds === false ? { ...condition, instead: because(path) } : condition;
 }
 

@@ -25,9 +25,11 @@ function listReaders(path: string): readonly string[] {
 }
 
 /** These profile keys and every input derived from them. */
-export const withDerivedInputs = (paths: readonly string[]): readonly string[] => [
-  ...new Set([...paths, ...paths.flatMap(listReaders)]),
-];
+export function withDerivedInputs(paths: readonly string[]): readonly string[] {
+  const names = new Set(paths);
+  for (const path of paths) for (const name of listReaders(path)) names.add(name);
+  return [...names];
+}
 
 /** The number through which alone these profile keys reach a derived input, if there is one. */
 export function findIntermediate(name: string, paths: readonly string[]): Intermediate | undefined {

@@ -107,11 +107,17 @@ export function labelFor({ key, label }: TableSpec, words: string): string {
 export function declareTable(table: TableSpec, store: Store, basis: SizeBasis): Map<string, ScopedDeclaration> {
   const formulas = listTableFormulas(table, store, basis);
   const declared = new Map<string, ScopedDeclaration>();
-  const scope = (name: string): string => resolveName(table, name);
+  // A name is resolved for every formula that reads it.
+  const ids = new Map<string, string>();
+  const scope = (name: string): string => {
+    const id = ids.get(name) ?? resolveName(table, name);
+    ids.set(name, id);
+    return id;
+  };
   const declare = (name: string): void => {
     const formula = formulas[name];
     if (formula === undefined || name.slice(prefix.length) in table.bindings || declared.has(scope(name))) return;
-    declared.set(scope(name), { ...formula, label: labelFor(table, formula.label), scope });
+    declared.set(scope(name), { scope, ...formula, label: labelFor(table, formula.label) });
     for (const read of listReads(formula)) declare(read);
   };
   for (const name of results[table.role]) declare(prefix + name);

@@ -160,12 +160,12 @@ export function listTableInputs(table: TableSpec): readonly (readonly [string, D
   for (const [name, input] of Object.entries(tableInputs)) {
     const value = (profile: Profile): number => input.value(placeTable(profile, table), table);
     if (!table.figures?.[name])
-      add(name, { ...input, from: [...own, ...toPaths(input.keys), ...(input.paths ?? [])], value });
+      add(name, { from: [...own, ...toPaths(input.keys), ...(input.paths ?? [])], ...input, value });
   }
   for (const [name, input] of Object.entries(layoutInputs)) {
     add(name, {
-      ...input,
       from: ofLayout,
+      ...input,
       value: (profile) => input.value(layOut(profile), profile, section),
     });
   }
