@@ -2,6 +2,7 @@
 // `npm run build` adds the type declarations.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { build } from 'esbuild';
 import { coreChunk } from './build/core-chunk.mjs';
 import { listBundledFiles, renderNotices } from './build/notices.mjs';
@@ -35,6 +36,9 @@ const program = {
   legalComments: 'linked',
   // The UMD entry of jsonc-parser cannot be bundled.
   mainFields: ['module', 'main'],
+  // The newer copies under yargs build an emoji pattern and an Intl.Segmenter on import, in a tenth of a plan's time.
+  // yargs measures only the help text, for which the copy that cli-table3 uses gives the same widths.
+  alias: { 'string-width': createRequire(import.meta.resolve('cli-table3')).resolve('string-width') },
   // Drivers are optional, and the two parsers load WebAssembly files from their own packages.
   external: [...Object.keys(peerDependencies), 'web-tree-sitter', 'libpg-query'],
   // CommonJS dependencies call require() for Node's built-in modules. yargs imports createRequire under its own name.

@@ -22,9 +22,9 @@ ${entries.map(({ name, text }) => `  ['${name}', ${JSON.stringify(text)}],`).joi
 ]);`;
   const trees = `import type { Tree } from '../profile/tree.ts';
 
-// Functions, so that only the presets in use are allocated.
+// JSON texts, so that only the presets in use are parsed.
 export const presetTrees: ReadonlyMap<string, () => Tree> = new Map<string, () => Tree>([
-${entries.map(({ name, tree }) => `  ['${name}', () => (${JSON.stringify(tree)})],`).join('\n')}
+${entries.map(({ name, tree }) => `  ['${name}', () => JSON.parse(${JSON.stringify(JSON.stringify(tree))})],`).join('\n')}
 ]);`;
   return { texts, trees };
 }
