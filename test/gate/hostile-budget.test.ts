@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { judgeBudgets, noBaseline, readBudget } from '../../src/gate/index.ts';
+import { readCpuTime } from '../cpu-time.ts';
 import { figures } from './figures.ts';
 import { problemOf } from './reading.ts';
 
@@ -57,10 +58,10 @@ describe('an expression that is not meant well', () => {
     ['digits and dots', `inbox.rows < ${'1.'.repeat(140)}`],
     ['digits and spaces', `inbox.rows < ${'1 000 '.repeat(45)}`],
   ])('of %s takes no time', (_, text) => {
-    const before = performance.now();
+    const before = readCpuTime();
     readBudget({ expression: text, origin });
     readBudget({ expression: 'inbox.rows', baseline: text, origin });
-    expect(performance.now() - before).toBeLessThan(1000);
+    expect(readCpuTime() - before).toBeLessThan(1000);
   });
 
   it('never throws, whatever the text', () => {

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseQuantity } from '../../src/units/index.ts';
+import { readCpuTime } from '../cpu-time.ts';
 import { fragments, UNITS } from './quantities.ts';
 
 describe('no text makes the parser fail', () => {
@@ -43,8 +44,8 @@ describe('no text makes the parser fail', () => {
     '%'.repeat(1_000_000),
     `5 ${'s'.repeat(1_000_000)}`,
   ])('hostile text %# takes no noticeable time', (text) => {
-    const started = performance.now();
+    const started = readCpuTime();
     for (const unit of UNITS) parseQuantity(text, unit);
-    expect(performance.now() - started).toBeLessThan(500);
+    expect(readCpuTime() - started).toBeLessThan(500);
   });
 });

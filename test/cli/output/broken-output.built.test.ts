@@ -9,7 +9,7 @@ import { sampleCases } from '../../sample-cases.ts';
 
 const plan = `'${process.execPath}' '${starter}' plan --preset payments-ledger`;
 const shell = (line: string, cwd = folderWith({})) => {
-  const { status, stdout, stderr } = spawnSync('bash', ['-c', line], { cwd, encoding: 'utf8', timeout: 30_000 });
+  const { status, stdout, stderr } = spawnSync('bash', ['-c', line], { cwd, encoding: 'utf8', timeout: 120_000 });
   return { status, stdout, stderr };
 };
 

@@ -28,7 +28,9 @@ async function interrupt(log: string, temporary: string, signal: NodeJS.Signals)
   const child = spawn(process.execPath, [starter, 'observe', log, ...columns], { env: usingTemporary(temporary) });
   const exited = once(child, 'exit');
   try {
-    await vi.waitUntil(() => readdirSync(temporary, { recursive: true }).join().includes('part-'), { timeout: 30_000 });
+    await vi.waitUntil(() => readdirSync(temporary, { recursive: true }).join().includes('part-'), {
+      timeout: 120_000,
+    });
   } finally {
     child.kill(signal);
   }

@@ -4,19 +4,20 @@ import { expect, test } from 'vitest';
 import { readSettings } from '../../../src/tools/settings/index.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
+import { readCpuTime } from '../../cpu-time.ts';
 import { printable } from './read-files.ts';
 import { sampleCases } from '../../sample-cases.ts';
 
 const read = (name: string, text: string | Uint8Array) =>
   readSettings([{ name, bytes: typeof text === 'string' ? new TextEncoder().encode(text) : text }]);
 
-/** What a hostile file may cost at most; a fair one takes milliseconds. The machine of the tests may be busy. */
+/** What a hostile file may cost at most; a fair one takes milliseconds. */
 const mostSeconds = 40;
 
 async function faultOf(name: string, text: string | Uint8Array): Promise<string> {
-  const start = performance.now();
+  const start = readCpuTime();
   const { faults } = await read(name, text);
-  expect((performance.now() - start) / 1000).toBeLessThan(mostSeconds);
+  expect((readCpuTime() - start) / 1000).toBeLessThan(mostSeconds);
   return faults.map(({ place, message }) => `${place} ${message}`).join('\n');
 }
 
@@ -206,8 +207,8 @@ test('an export of 5,000 queues takes seconds and not minutes', async () => {
     name: `orders-${index}`,
     arguments: { 'x-queue-type': 'quorum', 'x-delivery-limit': 5 },
   }));
-  const start = performance.now();
+  const start = readCpuTime();
   const { names } = await read('definitions.json', JSON.stringify({ rabbit_version: '4.0.0', queues, policies: [] }));
   expect(names).toHaveLength(5000);
-  expect((performance.now() - start) / 1000).toBeLessThan(mostSeconds);
+  expect((readCpuTime() - start) / 1000).toBeLessThan(mostSeconds);
 });
