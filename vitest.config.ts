@@ -11,7 +11,7 @@ const build = 'test/build-when-stale.ts';
 
 /**
  * Integration files that use no server, or only schemas, databases, keys and topics that no other file in this list
- * uses. All others run alone, because they read or change server-wide state, or because CPU load changes their results.
+ * uses. All others run one at a time, because they use server-wide state or need a core at short notice.
  */
 const independent = [
   // Of the files that create the fixed DynamoDB tables, only this one may be listed.

@@ -74,15 +74,16 @@ test('the pages show the commands that this test knows how to find', () => {
   expect(blocks('console').length).toBeGreaterThan(0);
 });
 
-test('continuous integration runs the second command as written, and the first installs in the same way', () => {
-  const installs = commands.filter((command) => command.startsWith(installing));
-  expect(installs).toHaveLength(2);
-  expect(readFileSync(join(root, '.ci/run'), 'utf8')).toContain(`\n(${installs[1] ?? 'no second command'})\n`);
+test('continuous integration installs and tests with the commands of the README', () => {
+  const [first, second] = commands;
+  const script = readFileSync(join(root, '.ci/run'), 'utf8');
+  expect(script).toContain(`\n${first?.split(' && ')[0] ?? 'no first command'}\n`);
+  expect(script).toContain(` ${second ?? 'no second command'}\n`);
 });
 
 // test/project/install.integration.test.ts runs these commands.
 test('the README installs the tarball of this version', () => {
-  const packing = commands.filter((command) => command.startsWith('npm ') && !command.startsWith(installing));
+  const packing = commands.slice(2).filter((command) => command.startsWith('npm '));
   expect(packing).toEqual(['npm pack', `npm install --global ./dedup-planner-${version}.tgz`]);
 });
 
