@@ -211,7 +211,7 @@ export const lambdaMappingKind: SettingsKind = {
   ],
   asks: (view) =>
     readsQueue(view) && view.linked('queue')?.client !== 'sqs-queue'
-      ? { input: 'source.lease', why: 'the queue is declared elsewhere, so its visibility timeout is unknown' }
+      ? { input: 'source.lease', why: 'the queue was not read, so its visibility timeout is unknown' }
       : undefined,
   fills: (view) => {
     // A declared queue or stream identifies its own system.

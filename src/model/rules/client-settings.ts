@@ -38,12 +38,21 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     check: ({ profile }) => {
       const timeout = quantity(profile, 'consumer.functionTimeout');
       const isUnread = flag(profile, 'practices.sourceRead') === false && chosen(profile, 'source.kind') === 'queue';
-      if (timeout === undefined || !isUnread || profile.inputs.has('source.lease')) return undefined;
+      if (!isUnread || profile.inputs.has('source.lease')) return undefined;
+      const message = 'The queue was not read, so its visibility timeout (source.lease) is unknown.';
+      const advice =
+        profile.inputs.has('source.retention') && profile.inputs.get('source.retention')?.origin.kind !== 'system'
+          ? 'Set source.lease, or add the file that declares the queue.'
+          : 'Set source.lease and source.retention, or add the file that declares the queue. Until then, the default retention is assumed.';
+      if (timeout === undefined) {
+        const isAsked = [profile.inputs.get('practices.unknown')?.value].flat().includes('source.lease');
+        return isAsked && profile.systems?.source?.id.startsWith('sqs') === true ? { message, advice } : undefined;
+      }
       const least = leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0);
       return {
-        message: `The queue is declared elsewhere, so its visibility timeout (source.lease) is unknown. It should be at least ${least} s for a function timeout of {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')}).`,
+        message: `${message} It should be at least ${least} s for a function timeout of {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')}).`,
         inputs: ['consumer.functionTimeout'],
-        advice: 'Set source.lease, or add the file that declares the queue.',
+        advice,
       };
     },
   },

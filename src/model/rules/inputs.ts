@@ -116,7 +116,12 @@ const resendsWithoutDelay = ({ profile, value }: RuleContext): Found | undefined
       }
     : undefined;
 
-const namingInputs: ReadonlySet<string> = new Set(['source.system', 'source.kind', 'practices.sourceRead']);
+const namingInputs: ReadonlySet<string> = new Set([
+  'source.system',
+  'source.kind',
+  'practices.sourceRead',
+  'practices.unknown',
+]);
 
 export const inputRules: readonly Rule[] = [
   {

@@ -103,7 +103,7 @@ const at = ({ file, line }: SourcePosition): string => (line === undefined ? fil
 export function settingsReview(document: SettingsDocument): Section[] {
   const { files, values, questions, dead, conflicts, findings, unread } = document;
   return present([
-    findings.length === 0 ? describeChecked(values.length) : { title: 'Findings', blocks: groupByRule(findings) },
+    findings.length === 0 ? describeChecked(document) : { title: 'Findings', blocks: groupByRule(findings) },
     listSection(
       'Open questions',
       questions.map(({ setting, why, input, among, ...place }) => ({
@@ -135,9 +135,12 @@ export function settingsReview(document: SettingsDocument): Section[] {
 }
 
 /** The absence of findings says nothing about what was not read. */
-function describeChecked(count: number): Section | undefined {
-  if (count === 0) return undefined;
-  const text = `None in the ${counted(count, 'setting')} below. Application code was not read. Rules that need a message rate run in plan --from.`;
+function describeChecked({ values, questions, conflicts }: SettingsDocument): Section | undefined {
+  if (values.length + questions.length + conflicts.length === 0) return undefined;
+  const text =
+    values.length === 0
+      ? 'No value could be read, so none was checked.'
+      : `None in the ${counted(values.length, 'setting')} below. Application code was not read. Rules that need a message rate run in plan --from.`;
   return { title: 'Findings', blocks: [{ kind: 'paragraph', text }] };
 }
 

@@ -128,7 +128,7 @@ test.each<[string, Files, string[]]>([
     {
       'serverless.yml': `${serverless}functions: {f: {events: [{sqs: {batchSize: 4, functionResponseTypes: [ReportBatchItemFailures]}}]}}`,
     },
-    ['consumer.batch-comes-back-whole:3', 'settings.misspelled:3'],
+    ['consumer.batch-comes-back-whole:3', 'lease.not-read:3', 'settings.misspelled:3'],
   ],
   [
     'idempotence disabled explicitly',

@@ -61,3 +61,15 @@ test('a failure that rests on no default still fails', async () => {
     code: 1,
   });
 });
+
+test('an unread queue is reported for a function without a timeout', async () => {
+  const files = { 'serverless.yml': serverless.replace('    timeout: 20\n', '') };
+  expect((await check(files)).stdout).toContain('The queue was not read');
+  expect((await check(files, 'source.lease=2min')).stdout).not.toContain('The queue was not read');
+});
+
+test('an unresolved value does not count as read', async () => {
+  const files = { 'consumer.properties': 'group.id=mail\nmax.poll.records=${BATCH}\n' };
+  expect((await check(files)).stdout).toContain('only name the broker');
+  expect((await runInMemory(['settings', '.'], { cwd: folderWith(files) })).stdout).toContain('none was checked');
+});
