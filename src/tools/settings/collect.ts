@@ -115,7 +115,10 @@ export async function collect(
       configured,
     ),
   ];
-  const unused = [...applied.unused.filter((file) => holdsSettings(contents.get(file) ?? '')), ...scope.listUnused()];
+  const unused = [
+    ...applied.unused.filter(({ file }) => holdsSettings(contents.get(file) ?? '')),
+    ...scope.listUnused().map((file) => ({ file, name: findStage(file) })),
+  ];
   const scanned = files.map(({ name }) => name).toSorted();
   return {
     files: listFiles(parsed, sections),
@@ -140,8 +143,7 @@ function findNamedEnvironment(files: readonly SettingsFile[]): readonly string[]
   return new Set(named).size === 1 ? named.slice(0, 1) : [];
 }
 
-function reportOtherEnvironment(file: string): Fault {
-  const name = file.includes('.tfvars') ? findStage(file) : findEnvironment(file).name;
+function reportOtherEnvironment({ file, name }: { readonly file: string; readonly name: string }): Fault {
   return { place: file, message: `is for another environment. To select it, append #${name} to the path` };
 }
 

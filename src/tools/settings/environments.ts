@@ -60,8 +60,21 @@ const fileNames: readonly RegExp[] = [
   new RegExp(`^(.*/)(${regionalStages})(?:[-._]values)?\\.\\w+$`, 'i'),
 ];
 
+interface FileEnvironment {
+  readonly base: string;
+  readonly name?: string;
+}
+
+const stageFolder = new RegExp(`^(.*/)(${regionalStages})/([^/]+)$`, 'i');
+
+/** `config/prod/app.yaml` overrides `config/app.yaml`. */
+function findFolderEnvironment(file: string): FileEnvironment {
+  const [, parent, name, rest] = stageFolder.exec(`/${file}`) ?? [];
+  return name === undefined ? { base: `/${file}` } : { base: `${parent}${rest}`, name };
+}
+
 /** The environment that the name of a file shows, and what it shares with the files that it overrides. */
-export function findEnvironment(file: string): { readonly base: string; readonly name?: string } {
+export function findEnvironment(file: string): FileEnvironment {
   const path = `/${file}`;
   const isBase = /\/(?:appsettings|application|values)\.\w+$/i.test(path);
   const [, base = path.replace(/(?<=[^/])\.\w+$/, ''), name] =
@@ -80,32 +93,40 @@ export const findStage = (file: string): string =>
 interface Applied {
   readonly documents: readonly TextDocument[];
   /** The files of other environments. */
-  readonly unused: readonly string[];
+  readonly unused: readonly { readonly file: string; readonly name: string }[];
+  /** The environments that can be selected. */
+  readonly names: readonly string[];
 }
 
-/** The documents after each base file is overridden by its environment, and the names that can be selected. */
-export function applyEnvironments(
-  documents: readonly TextDocument[],
-  requested: readonly string[],
-): Applied & { readonly names: readonly string[] } {
-  const groups = new Map<string, TextDocument[]>();
-  for (const document of documents) {
-    const key = `${findEnvironment(document.file).base}\n${document.syntax}`;
-    groups.set(key, [...(groups.get(key) ?? []), document]);
-  }
-  const names = [...groups.values()].flatMap((group) => [...listEnvironments(group), ...listDeclared(group)]);
-  const applied = [...groups.values()].map((group) => applyToGroup(group, requested));
+/** The documents after each base file is overridden by its environment. */
+export function applyEnvironments(documents: readonly TextDocument[], requested: readonly string[]): Applied {
+  const byName = groupByBase(documents, findEnvironment).map((group) =>
+    applyToGroup(group, requested, findEnvironment),
+  );
+  const byFolder = groupByBase(
+    byName.flatMap((each) => each.documents),
+    findFolderEnvironment,
+  ).map((group): Applied =>
+    // Without a counterpart, a folder named `demo` or `dev` may be the project itself.
+    group.length === 1
+      ? { documents: group, unused: [], names: [] }
+      : applyToGroup(group, requested, findFolderEnvironment),
+  );
   return {
-    documents: applied.flatMap((each) => each.documents),
-    unused: applied.flatMap(({ unused }) => unused),
-    names,
+    documents: byFolder.flatMap((each) => each.documents),
+    unused: [...byName, ...byFolder].flatMap(({ unused }) => unused),
+    names: [...byName, ...byFolder].flatMap(({ names }) => names),
   };
 }
 
-const nameOf = ({ file }: TextDocument): string | undefined => findEnvironment(file).name;
-
-const listEnvironments = (group: readonly TextDocument[]): readonly string[] =>
-  group.flatMap((each) => nameOf(each) ?? []);
+function groupByBase(documents: readonly TextDocument[], find: typeof findEnvironment): TextDocument[][] {
+  const groups = new Map<string, TextDocument[]>();
+  for (const document of documents) {
+    const key = `${find(document.file).base}\n${document.syntax}`;
+    groups.set(key, [...(groups.get(key) ?? []), document]);
+  }
+  return [...groups.values()];
+}
 
 const isDotnet = ({ file }: TextDocument): boolean => /(?:^|\/)appsettings[^/]*$/i.test(file);
 
@@ -113,29 +134,35 @@ const isDotnet = ({ file }: TextDocument): boolean => /(?:^|\/)appsettings[^/]*$
 const listDeclared = (group: readonly TextDocument[]): readonly string[] =>
   group.some(isDotnet) ? ['Production'] : [];
 
-function applyToGroup(group: readonly TextDocument[], requested: readonly string[]): Applied {
-  const available = listEnvironments(group);
+function applyToGroup(
+  group: readonly TextDocument[],
+  requested: readonly string[],
+  find: typeof findEnvironment,
+): Applied {
+  const nameOf = ({ file }: TextDocument): string | undefined => find(file).name;
+  const available = group.flatMap((each) => nameOf(each) ?? []);
+  const names = [...available, ...listDeclared(group)];
   const bases = group.filter((each) => nameOf(each) === undefined);
   // One file without a base was given deliberately, and `values-kafka.yaml` without one is no environment.
   const areUnrelated = bases.length === 0 && !available.some(isStage);
   if (available.length === 0 || areUnrelated || (group.length === 1 && !requested.some(isStage)))
-    return { documents: group, unused: [] };
+    return { documents: group, unused: [], names };
   const { active, possible } = chooseEnvironment(available, requested, listDeclared(group));
-  const filesOf = (names: readonly string[]): TextDocument[] =>
-    group.filter((each) => names.some((name) => isSame(nameOf(each) ?? '', name)));
+  const filesOf = (wanted: readonly string[]): TextDocument[] =>
+    group.filter((each) => wanted.some((name) => isSame(nameOf(each) ?? '', name)));
   const layers = [...bases, ...filesOf(active)];
   const used = [...layers, ...filesOf(possible)];
-  const unused = group.flatMap((each) => (used.includes(each) ? [] : each.file));
+  const unused = group.flatMap((each) => (used.includes(each) ? [] : { file: each.file, name: nameOf(each) ?? '' }));
   const [first] = used;
-  if (first === undefined) return { documents: [], unused };
+  if (first === undefined) return { documents: [], unused, names };
   const combine = (all: readonly TextDocument[]): Node =>
     all.map(({ node }) => node).reduce((base, own) => override(base, own, isDotnet(first)));
-  if (possible.length === 0) return { documents: [{ ...first, node: combine(layers) }], unused };
+  if (possible.length === 0) return { documents: [{ ...first, node: combine(layers) }], unused, names };
   const outcomes = [
     ...(layers.length > 0 ? [{ name: undefined, node: combine(layers) }] : []),
     ...filesOf(possible).map((each) => ({ name: nameOf(each), node: combine([...layers, each]) })),
   ];
-  return { documents: [{ ...first, node: keepAgreed(outcomes) ?? first.node }], unused };
+  return { documents: [{ ...first, node: keepAgreed(outcomes) ?? first.node }], unused, names };
 }
 
 /** .NET compares keys without case, and merges lists by index. Elsewhere a list replaces the list of the base. */

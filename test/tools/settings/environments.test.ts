@@ -48,3 +48,17 @@ describe.each<[string, Format]>([
     expect(questions).toMatchObject([{ why: expect.stringContaining('#prod-eu') }]);
   });
 });
+
+test('folders are environments if they hold the same file', async () => {
+  const cwd = folderWith({
+    'config/consumer.properties': 'max.poll.records=1',
+    'config/prod/consumer.properties': 'max.poll.records=2',
+    'config/qa/consumer.properties': 'max.poll.records=3',
+  });
+  expect((await readSettings('.', { cwd })).document).toMatchObject({
+    values: [{ value: 2 }],
+    unread: [{ why: expect.stringContaining('#qa') }],
+  });
+  for (const path of ['.#qa', 'config/qa'])
+    expect((await readSettings(path, { cwd })).document.values).toMatchObject([{ value: 3 }]);
+});
