@@ -65,3 +65,13 @@ test('a Redis server fails only as the dedup store', async () => {
   expect(await plan(two)).toMatchObject({ code: 0 });
   expect(await plan(two, '--set', 'inbox.store=redis')).toMatchObject({ code: 2 });
 });
+
+test.each([
+  ['application-test.yml', 'spring.kafka.consumer.max-poll-records: 7', '.#test'],
+  ['.env.ci', 'SPRING_KAFKA_CONSUMER_MAX_POLL_RECORDS=7', '.env.ci'],
+  ['test/fixtures/a.tf', 'resource "aws_kinesis_stream" "a" {\n shard_count = 7\n}\n', 'test/fixtures'],
+])('%s gives no values even if it is the only file', async (file, text, named) => {
+  const cwd = folderWith({ [file]: text });
+  expect((await readSettings('.', { cwd })).document).toMatchObject({ values: [], unread: [{ file }] });
+  expect((await readSettings(named, { cwd })).document.values).toMatchObject([{ value: 7 }]);
+});

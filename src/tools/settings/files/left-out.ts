@@ -1,6 +1,9 @@
 import type { Fault } from '../../../errors/input-error.ts';
+import { findEnvironment } from '../environments.ts';
 import { mentionsBroker } from '../shapes/connections.ts';
 import { holdsSettings, type SettingsFile } from '../syntax.ts';
+
+const fixtures = /\/(?:fixtures?|__fixtures__|test[-_]?(?:data|resources|fixtures))\//;
 
 /** Paths are relative to the directory that was searched, so that naming `.github` reads it. */
 const notDeployed: readonly (readonly [what: string, path: RegExp])[] = [
@@ -9,10 +12,8 @@ const notDeployed: readonly (readonly [what: string, path: RegExp])[] = [
     /\/(?:\.github|\.gitlab|\.gitea|\.forgejo|\.circleci|\.buildkite|\.woodpecker|\.devcontainer|\.?ci)\/|\/(?:\.gitlab-ci|\.travis|\.drone|\.woodpecker|\.?appveyor|azure-pipelines|bitbucket-pipelines|buildspec|cloudbuild)[^/]*\.ya?ml$/,
   ],
   ['Compose', /\/(?:[^/]*[-._])?(?:docker-)?compose(?:[-._][^/]*)?\.ya?ml$/],
-  [
-    'test',
-    /\/(?:fixtures?|__fixtures__|test[-_]?(?:data|resources|fixtures))\/|\/test[-_][^/]*\.(?:ya?ml|json|properties|conf)$/,
-  ],
+  ['test', fixtures],
+  ['test', /\/test[-_][^/]*\.(?:ya?ml|json|properties|conf)$/],
 ];
 
 /** Programs that declare infrastructure, by the file that marks their project, and how each gives something readable. */
@@ -44,17 +45,31 @@ const looksLikeCompose = (path: string, text: string): boolean =>
   /^services:/m.test(text) &&
   /^[ \t]+(?:image:[ \t]*[^\s#]|build:)/m.test(text);
 
+/** Files of a test environment that nobody selected. Next to a base file, the choice of environment excludes them. */
+export function findTestEnvironments(paths: readonly string[], requested: readonly string[]): ReadonlySet<string> {
+  const files = paths.map((path) => ({ path, ...findEnvironment(path.replaceAll('\\', '/')) }));
+  const tests = new Set(
+    files.filter(({ name = '' }) => /^(?:tests?|testing|ci)$/i.test(name) && !requested.includes(name)),
+  );
+  const bases = new Set(files.flatMap((file) => (tests.has(file) ? [] : file.base)));
+  return new Set([...tests].flatMap(({ path, base }) => (bases.has(base) ? [] : path)));
+}
+
 /**
  * Whether a file that was found in a directory describes no deployment.
  * @returns undefined if the file is to be read, and no fault if it has nothing relevant anyway
  */
-export function leaveOut({ name, bytes }: SettingsFile, relativePath: string): Fault[] | undefined {
-  if (/\.(?:sql|ddl|tf|tfvars)$/i.test(name)) return undefined;
+export function leaveOut(
+  { name, bytes }: SettingsFile,
+  relativePath: string,
+  isForTests: boolean,
+): Fault[] | undefined {
   const path = `/${relativePath.replaceAll('\\', '/')}`;
+  if (/\.(?:sql|ddl)$/i.test(name) || (/\.tf(?:vars)?$/i.test(name) && !fixtures.test(path))) return undefined;
   const text = new TextDecoder().decode(bytes);
   const what =
     notDeployed.find(([, pattern]) => pattern.test(path))?.[0] ??
-    (looksLikeCompose(path, text) ? 'Compose' : undefined);
+    (looksLikeCompose(path, text) ? 'Compose' : isForTests ? 'test' : undefined);
   if (what === undefined) return undefined;
   const message = `a ${what} file may not describe production. To read it, pass its path`;
   return holdsSettings(text) || mentionsBroker(text) ? [{ place: name, message }] : [];

@@ -4,7 +4,7 @@ import { globSync, isDynamicPattern } from 'tinyglobby';
 import { type Fault, InputError } from '../../../profile/index.ts';
 import { mostBytes, readSettings, type SettingsFile, type SettingsReading } from '../index.ts';
 import { isCodeMigration } from '../table/code-migrations.ts';
-import { leaveOut, marksProgram, reportProgram } from './left-out.ts';
+import { findTestEnvironments, leaveOut, marksProgram, reportProgram } from './left-out.ts';
 import { nearest } from '../../../units/index.ts';
 import { boundedBytes } from '../../../files/bounded-bytes.ts';
 import { boundedText, displayName, noteRead, reasonOf } from '../../../files/profile-files.ts';
@@ -111,6 +111,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
     if (named.length === 0) faults.push(nothingNamed(operand));
     for (const each of named) if (found.get(each.path)?.isNamed !== true) found.set(each.path, each);
   }
+  const forTests = findTestEnvironments([...found.keys()], [...names.keys()].flatMap(splitNames));
   const opened = io.startProgress?.(found.size, 'files');
   for (const { path, isNamed, root } of found.values()) {
     opened?.at(files.length);
@@ -124,7 +125,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
     }
     try {
       const file = { name: displayName(path, io.cwd), bytes: boundedBytes(path, mostBytes), isNamed };
-      const reasons = root === undefined ? undefined : leaveOut(file, relative(root, path));
+      const reasons = root === undefined ? undefined : leaveOut(file, relative(root, path), forTests.has(path));
       leftOut.push(...(reasons ?? []));
       // It still counts as examined, so that a plan from nothing else warns.
       files.push(reasons === undefined ? file : { ...file, bytes: new Uint8Array() });
