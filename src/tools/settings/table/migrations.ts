@@ -31,6 +31,13 @@ export interface History {
   readonly unsupported?: Fault;
 }
 
+/** Keywords to the parser that are ordinary names in PostgreSQL 12. */
+const newerKeyword =
+  /^(?:system_user|merge_action|normalize|json_(?:array(?:agg)?|object(?:agg)?|exists|query|scalar|serialize|table|value))$/i;
+
+const quoteNewerKeyword = (token: Token): Token =>
+  newerKeyword.test(token.text) ? { ...token, text: `"${token.text.toLowerCase()}"` } : token;
+
 /** @param isVerbatim whether the server gets this very text, so that the parser can tell that it is invalid */
 function applyStatement(schema: Schema, tokens: readonly Token[], start: Place, isVerbatim: boolean): void {
   // A Flyway placeholder is read as part of a name.
@@ -54,6 +61,10 @@ function applyStatement(schema: Schema, tokens: readonly Token[], start: Place, 
     }
   } catch (error) {
     if (!hasSqlDetails(error)) throw error;
+    if (tokens.some(({ text }) => newerKeyword.test(text))) {
+      applyStatement(schema, tokens.map(quoteNewerKeyword), start, isVerbatim);
+      return;
+    }
     const place = locate(error.sqlDetails?.cursorPosition ?? 0);
     if (!isVerbatim) throw sqlError(place, 'this statement was not read. Use a schema dump or a database URL');
     // A string literal may be a secret.

@@ -59,3 +59,8 @@ test('NOT NULL inside a MySQL check does not make the column required', async ()
   const sql = 'create table `inbox` (message_id int, n int check (n is not null or true), unique (n, message_id))';
   expect((await planTable({ 'a.sql': sql })).findings['table.nullable-key']).toContain('n (a.sql:1) is NULL');
 });
+
+test('a name that a later PostgreSQL reserves is read', async () => {
+  const { value } = await planTable({ 'a.sql': `${postgres}alter table inbox add SYSTEM_USER int` });
+  expect(value('inbox.table.columns')).toContain('system_user int');
+});
