@@ -41,12 +41,12 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       if (!isUnread || profile.inputs.has('source.lease')) return undefined;
       const message = 'The queue was not read, so its visibility timeout (source.lease) is unknown.';
       const advice =
-        profile.inputs.has('source.retention') && profile.inputs.get('source.retention')?.origin.kind !== 'system'
-          ? 'Set source.lease, or add the file that declares the queue.'
-          : 'Set source.lease and source.retention, or add the file that declares the queue. Until then, the default retention is assumed.';
+        profile.inputs.get('source.retention')?.origin.kind === 'system'
+          ? 'Set source.lease and source.retention, or add the file that declares the queue. Until then, the default retention is assumed.'
+          : 'Set source.lease, or add the file that declares the queue.';
       if (timeout === undefined) {
         const isAsked = [profile.inputs.get('practices.unknown')?.value].flat().includes('source.lease');
-        return isAsked && profile.systems?.source?.id.startsWith('sqs') === true ? { message, advice } : undefined;
+        return isAsked && hasTrait(profile, 'source', 'lambda-queue') ? { message, advice } : undefined;
       }
       const least = leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0);
       return {
