@@ -4,7 +4,8 @@ import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, hasTabl
 import type { Profile } from '../inputs/profile.ts';
 import type { Finding } from '../results/finding.ts';
 import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
-import { findUnconfirmedKey } from '../schema/declared-table.ts';
+import { findDeclaredTable, findUnconfirmedKey } from '../schema/declared-table.ts';
+import { findPosition } from '../schema/message-key.ts';
 import { storeName } from '../stores/index.ts';
 import type { StatedDesign } from './choice.ts';
 import { explainCondition } from './criteria.ts';
@@ -19,7 +20,11 @@ export const compareWith = (context: DesignContext, design: Design, recommended:
 
 /** A template: what must hold for the user's table to detect duplicates, if its definition does not show it. */
 export function describeKeyCondition(profile: Profile, design: Design): string | undefined {
-  const column = findKeyTable(design) && findUnconfirmedKey(profile);
+  if (findKeyTable(design) === undefined) return undefined;
+  const column = findUnconfirmedKey(profile);
+  const keyIndex = findDeclaredTable(profile)?.keyIndex;
+  // A resend gets a new offset.
+  if (column === undefined && keyIndex && findPosition(keyIndex)) return 'only if no message is published twice';
   // Braces in a user's names must not become placeholders.
   return column && `only if ${column.name.replaceAll(/[{}]/g, '')} is the same in every delivery of a message`;
 }

@@ -111,6 +111,13 @@ test('the verdict is conditional even if the table is the recommended design', a
   expect(renderText(plan)).toContain('→ Your table is correct only if id is the same');
 });
 
+test('the verdict on a key made of an offset depends on resends', async () => {
+  const { plan } = await planTable(
+    withKey('topic text, partition int, "offset" bigint, primary key (topic, partition, "offset")'),
+  );
+  expect(renderText(plan).replaceAll(/\s+/g, ' ')).toContain('correct only if no message is published twice');
+});
+
 test('assumed widths are a note, and the summary still gives them', async () => {
   const { plan } = await planTable(withKey('message_id uuid primary key, payload jsonb not null'));
   expect(plan.findings.find(({ rule }) => rule === 'table.assumed-width')?.level).toBe('info');
