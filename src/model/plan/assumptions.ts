@@ -1,4 +1,5 @@
 import { publishesOnly } from '../delivery/relay.ts';
+import { isSourceUnknown } from '../designs/condition.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
@@ -118,6 +119,9 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
   const kind = profile.inputs.get('effect.kind');
   const isAppended = kind?.value === 'append' && kind.origin.kind === 'system' && design.id !== 'at-least-once';
   return [
+    ...(isSourceUnknown(profile)
+      ? [{ input: 'source.system', text: 'The source is a partitioned log', weight: 5 }]
+      : []),
     ...(isAppended ? [{ input: 'effect.kind', text: 'Rows are appended, not merged by key', weight: 3 } as const] : []),
     ...((isKindOpen && design.id !== 'at-least-once') || (isHarmOpen && hasState) ? [effect] : []),
     ...(retries ? [{ input: 'consumer.retryScope', text: retries.text.slice(0, -1), weight: 2 } as const] : []),

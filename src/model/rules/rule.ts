@@ -112,7 +112,10 @@ export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
 }
 
 function withSettings(found: Found, profile: Profile): Found {
-  const settings = (found.inputs ?? []).filter((path) => profile.inputs.get(path)?.origin.kind === 'setting');
+  // No line of a file says that nothing was found.
+  const settings = (found.inputs ?? []).filter(
+    (path) => path !== 'practices.settingsFound' && profile.inputs.get(path)?.origin.kind === 'setting',
+  );
   const names = settings.map((path) => nameOf(profile, path)).filter((name) => !found.message.includes(name));
   return names.length === 0 ? found : { ...found, message: `${found.message} Set by ${names.join(' and ')}.` };
 }

@@ -52,6 +52,16 @@ test('a plan warns about an unknown broker, and gives no Kafka settings', async 
   expect(text).not.toContain('auto.offset.reset');
 });
 
+test('a plan from a table alone lists its source as assumed', async () => {
+  const table = { 'a.sql': 'CREATE TABLE inbox (message_id uuid PRIMARY KEY);' };
+  expect((await plan(table)).text).toContain('The source is a partitioned log (source.system)');
+  expect((await plan(table, '--source', 'kafka')).text).not.toContain('The source is a');
+});
+
+test('the warning that nothing was read cites no line', async () => {
+  expect((await plan({ 'app.json': '{}' })).text).toContain('Nothing in this plan comes from them. Fix:');
+});
+
 test('a plan says when only the name of the broker was read', async () => {
   expect((await plan({ '.env': 'KAFKA_BOOTSTRAP_SERVERS=mq:9092' })).text).toContain('only name the broker');
   expect((await plan({ '.env': 'BUS=nats://mq:4222' })).text).toContain('JetStream');
