@@ -255,7 +255,8 @@ async function sectionsOf(
   const sections: SettingsSection[] = [];
   const folders = byFolder(documents);
   for (const document of documents) {
-    if (isTerraform(document)) continue;
+    // An included template is part of its service, and not a second stack.
+    if (isTerraform(document) || (included.has(document.file) && isTemplate(document.node))) continue;
     sections.push(...sectionsOfDocument(document, folders.get(folderOf(document.file)) ?? [], included));
   }
   return sections;

@@ -89,3 +89,12 @@ test.each<[string, Files, string[], string]>([
   expect((await plan(paths.flatMap((path) => ['--from', path]))).stderr).toContain(flags);
   expect(await plan(flags.replaceAll("'", '').split(' '))).toMatchObject({ code: 0 });
 });
+
+test('a queue in a file that a Serverless service includes is one queue', async () => {
+  const reading = await read({
+    'serverless.yml':
+      'service: a\nprovider: {name: aws}\nfunctions: {f: {events: [{sqs: {arn: !GetAtt Jobs.Arn}}]}}\nresources:\n  - ${file(parts/queue.yml)}',
+    'parts/queue.yml': 'Resources: {Jobs: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: 70}}}',
+  });
+  expect(Object.values(valuesOf(reading, 'source.lease'))).toEqual([70]);
+});
