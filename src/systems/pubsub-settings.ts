@@ -1,4 +1,12 @@
-import { citeDefaults, deliveriesUnlimited, forEver, isForFailures, plainly, type SettingsKind } from './setting.ts';
+import {
+  citeDefaults,
+  deliveriesUnlimited,
+  forEver,
+  isForFailures,
+  plainly,
+  type SectionView,
+  type SettingsKind,
+} from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 const byDefault = citeDefaults(sources.pubsub);
@@ -8,6 +16,8 @@ const pushed = (...names: readonly string[]) => ({
   measure: 'word' as const,
   reads: [{ input: 'source.pushes' as const, as: () => true }],
 });
+
+const holdsDeadLetters = (view: SectionView): boolean => view.linked('topic')?.linked('dead letter of') !== undefined;
 
 export const pubsubSubscriptionKind: SettingsKind = {
   id: 'pubsub-subscription',
@@ -27,7 +37,16 @@ export const pubsubSubscriptionKind: SettingsKind = {
       absent: (view) => (view.value('enable_exactly_once_delivery') === true ? 60 : undefined),
       defaults: [byDefault('10'), { ...byDefault('60', 'exactly-once delivery'), source: sources.pubsubExactlyOnce }],
     },
-    { ...plainly(['message_retention_duration'], 's', 'source.retention'), defaults: [byDefault('604800')] },
+    {
+      names: ['message_retention_duration'],
+      measure: 's',
+      reads: [
+        { input: 'source.retention', as: (value, view) => (holdsDeadLetters(view) ? undefined : value) },
+        { input: 'source.deadLetterRetention', as: (value, view) => (holdsDeadLetters(view) ? value : undefined) },
+      ],
+      absent: (view) => (holdsDeadLetters(view) ? 604_800 : undefined),
+      defaults: [byDefault('604800')],
+    },
     plainly(['retain_acked_messages'], 'switch', 'source.retainsAcknowledged'),
     {
       names: ['enable_exactly_once_delivery'],

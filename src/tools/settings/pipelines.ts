@@ -15,6 +15,10 @@ const deadLetterInputs: ReadonlySet<SettingInput> = new Set(['source.deadLetterR
 
 const isOfDeadLetters = ({ input }: { readonly input: SettingInput }): boolean => deadLetterInputs.has(input);
 
+/** A retention that was not read may be the longest. */
+const readRetention = ({ values }: SectionEvaluation): number =>
+  Number(values.find(isOfDeadLetters)?.value ?? Number.MAX_VALUE);
+
 /** A dead-letter queue, or the subscription of a dead-letter topic. */
 export function isDeadLetter(section: SettingsSection, links: Links): boolean {
   const topic = links.linked(section, 'topic');
@@ -32,17 +36,25 @@ export function listPipelines(all: readonly SectionEvaluation[], links: Links): 
       const other = links.linked(section, relation);
       return (other && bySection.get(other)) ?? [];
     });
+  // A dead-letter topic keeps its messages in its subscriptions, and the one that keeps them longest counts.
+  const findKeeper = (topics: readonly SectionEvaluation[]): SectionEvaluation[] =>
+    topics
+      .flatMap(({ section }) => links.referrers(section, 'topic'))
+      .flatMap((section) => bySection.get(section) ?? [])
+      .toSorted((one, other) => readRetention(other) - readRetention(one))
+      .slice(0, 1);
   const gather = (source: SectionEvaluation, consumer?: SettingsSection): Pipeline => {
     const { section } = source;
     const own = [section, ...links.referrers(section, 'policy queue'), ...(consumer ? [consumer] : [])];
     const topics = follow(own, 'topic');
+    const deadLetters = follow(own, 'dead letter');
     const evaluations = new Set([
       isDeadLetter(section, links) ? withoutImpossible(evaluateAsSource(section, links)) : source,
       ...own.slice(1).flatMap((each) => bySection.get(each) ?? []),
       ...follow(own, 'function'),
       ...topics,
       ...follow([...own, ...topics.map((topic) => topic.section)], 'namespace'),
-      ...follow(own, 'dead letter').map(keepDeadLetterValues),
+      ...[...deadLetters, ...findKeeper(deadLetters)].map(keepDeadLetterValues),
     ]);
     return { source: section, ...(consumer && { consumer }), evaluations: [...evaluations] };
   };

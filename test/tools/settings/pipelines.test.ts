@@ -98,3 +98,17 @@ test('a queue in a file that a Serverless service includes is one queue', async 
   });
   expect(Object.values(valuesOf(reading, 'source.lease'))).toEqual([70]);
 });
+
+const subscribe = (name: string, ...lines: readonly string[]): string =>
+  resource('google_pubsub_subscription', name, 'topic = google_pubsub_topic.rest.id', ...lines);
+
+test.each([
+  [subscribe('a'), 604_800],
+  [subscribe('a') + subscribe('b', 'message_retention_duration = "2678400s"') + subscribe('c'), 2_678_400],
+])('a dead-letter topic keeps messages for as long as its subscriptions do (%#)', async (subscriptions, seconds) => {
+  const policy = 'dead_letter_policy {\ndead_letter_topic = google_pubsub_topic.rest.id\n}';
+  const jobs = resource('google_pubsub_subscription', 'jobs', 'message_retention_duration = "3600s"', policy);
+  const { layer } = await read({ 'main.tf': resource('google_pubsub_topic', 'rest') + subscriptions + jobs });
+  expect(layer.get('source.retention')?.value).toBe(3600);
+  expect(layer.get('source.deadLetterRetention')?.value).toBe(seconds);
+});

@@ -30,6 +30,11 @@ const beside: Readonly<Record<string, string>> = {
 resource "aws_sqs_queue" "source" {
   redrive_policy = jsonencode({ deadLetterTargetArn = aws_sqs_queue.it.arn, maxReceiveCount = 3 })
 }`,
+  'pubsub-subscription': `
+resource "google_pubsub_topic" "rest" {}
+resource "google_pubsub_subscription" "source" {
+  dead_letter_policy { dead_letter_topic = google_pubsub_topic.rest.id }
+}`,
   'sqs-redrive-policy': 'resource "aws_sqs_queue" "source" {}',
   'lambda-event-source': 'resource "aws_sqs_queue" "source" {}\nresource "aws_kinesis_stream" "log" {}',
   'lambda-function': `
@@ -46,6 +51,7 @@ const companions: Readonly<Record<string, readonly Readonly<Record<string, strin
     { event_source_arn: 'aws_sqs_queue.source.arn' },
     { event_source_arn: 'aws_kinesis_stream.log.arn' },
   ],
+  'pubsub-subscription': [{}, { topic: 'google_pubsub_topic.rest.id' }],
   'sqs-redrive-policy': [{ queue_url: 'aws_sqs_queue.source.id' }],
   'service-bus-entity': [{ duplicate_detection_history_time_window: 'PT5M' }, { requires_duplicate_detection: 'true' }],
   'service-bus-topic': [{ duplicate_detection_history_time_window: 'PT5M' }, { requires_duplicate_detection: 'true' }],
@@ -77,7 +83,7 @@ function* filesWith(kind: SettingsKind, name: string, value: string): Generator<
     const all = Object.entries({ ...others, [name]: value });
     if (terraform !== undefined) {
       const lines = all.map(([key, text]) => {
-        const written = text.startsWith('aws_') ? text : JSON.stringify(text);
+        const written = /^(?:aws|google)_/.test(text) ? text : JSON.stringify(text);
         return key
           .split('.')
           .reduceRight((inner, part) => (inner === '' ? `${part} = ${written}` : `${part} = { ${inner} }`), '');
