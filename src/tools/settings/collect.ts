@@ -14,9 +14,10 @@ import { flatSections } from './shapes/flat.ts';
 import { composeSections, isCompose, isKubernetes, kubernetesSections } from './shapes/kubernetes.ts';
 import { isOwnProfile } from './shapes/own-profile.ts';
 import { definitionSections, isDefinitions } from './shapes/rabbitmq.ts';
-import { includedFiles, isServerless, serverlessSections } from './shapes/serverless.ts';
+import { includedFiles, isServerless, listServiceStages, serverlessSections } from './shapes/serverless.ts';
 import { deployedProfiles } from './shapes/spring-profiles.ts';
 import { isSpring, springProfiles, springSections, springVariables, withoutSpring } from './shapes/spring.ts';
+import { applyStages } from './stages.ts';
 import {
   holdsSettings,
   readSyntax,
@@ -89,7 +90,10 @@ export async function collect(
   for (const [name, text] of contents) {
     if (!texts.has(name) && !included.files.has(name)) guarded(faults, () => refuseUnknown(name, text));
   }
-  const own = parsed.filter(({ file }) => !included.files.has(file));
+  const { documents: own, names: stages } = applyStages(
+    parsed.filter(({ file }) => !included.files.has(file)),
+    requested,
+  );
   const applications = inOneApplication(
     own.filter((document) => !isTerraform(document) && isSpring(document.node)),
     own,
@@ -101,12 +105,20 @@ export async function collect(
   );
   const terraform = documents.filter(isTerraform);
   const scope = new TerraformScope(terraform, requested);
-  const profiles = [...new Set([...springProfiles(applications), ...applied.names, ...scope.listEnvironments()])];
+  const profiles = [
+    ...new Set([
+      ...springProfiles(applications),
+      ...applied.names,
+      ...stages,
+      ...documents.flatMap(({ node }) => (isServerless(node) ? listServiceStages(node) : [])),
+      ...scope.listEnvironments(),
+    ]),
+  ];
   const chosen = requested.filter((name) => profiles.includes(name));
   const configured = nameContainers([
     ...springSections(applications, chosen, deployedProfiles(documents)),
     ...terraformSections(terraform, scope),
-    ...(await sectionsOf(documents, texts, faults)),
+    ...(await sectionsOf(documents, texts, requested, faults)),
   ]);
   const sections = [
     ...configured,
@@ -249,6 +261,7 @@ async function chartValues(
 async function sectionsOf(
   documents: readonly TextDocument[],
   texts: ReadonlyMap<string, Text>,
+  requested: readonly string[],
   faults: Fault[],
 ): Promise<readonly SettingsSection[]> {
   const included = await includes(documents, texts, faults);
@@ -257,7 +270,7 @@ async function sectionsOf(
   for (const document of documents) {
     // An included template is part of its service, and not a second stack.
     if (isTerraform(document) || (included.has(document.file) && isTemplate(document.node))) continue;
-    sections.push(...sectionsOfDocument(document, folders.get(folderOf(document.file)) ?? [], included));
+    sections.push(...sectionsOfDocument(document, folders.get(folderOf(document.file)) ?? [], included, requested));
   }
   return sections;
 }
@@ -289,10 +302,12 @@ function sectionsOfDocument(
   document: TextDocument,
   documents: readonly TextDocument[],
   included: ReadonlyMap<string, Node>,
+  requested: readonly string[],
 ): readonly SettingsSection[] {
   const { node } = document;
   if (isTemplate(node)) return templateSections(document, documents);
-  if (isServerless(node)) return serverlessSections(document, (path, from) => included.get(besides(path, from)));
+  if (isServerless(node))
+    return serverlessSections(document, (path, from) => included.get(besides(path, from)), requested);
   if (isCompose(node)) return composeSections(document, environmentOf(documents));
   if (isDefinitions(node)) return definitionSections(node);
   if (isSpring(node) || isOwnProfile(node)) return [];

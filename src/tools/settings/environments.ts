@@ -13,6 +13,10 @@ export const isForDevelopment = (name: string): boolean =>
 
 const isStage = (name: string): boolean => startsWithWord(stages, name);
 
+const stageName = new RegExp(`^${regionalStages}$`, 'i');
+
+export const isStageName = (word: string): boolean => stageName.test(word);
+
 const isProduction = (name: string): boolean => new RegExp(`^(?:${production})$`, 'i').test(name);
 
 const isSame = (one: string, other: string): boolean =>

@@ -62,3 +62,54 @@ test('folders are environments if they hold the same file', async () => {
   for (const path of ['.#qa', 'config/qa'])
     expect((await readSettings(path, { cwd })).document.values).toMatchObject([{ value: 3 }]);
 });
+
+const streamOf = (count: string): string =>
+  `Resources: {S: {Type: AWS::Kinesis::Stream, Properties: {ShardCount: ${count}}}}`;
+
+const serviceOf = (usual: string, values: string, count: string): Files => ({
+  'serverless.yml': `service: a\nprovider: {stage: "\${opt:stage, '${usual}'}"}\n${values}\nresources: {${streamOf(count)}}`,
+});
+
+/** In each file, `dev` has one shard and the other stage two. */
+describe.each<[string, (usual: string, other: string) => Files]>([
+  [
+    'a Serverless variable',
+    (usual, other) =>
+      serviceOf(usual, `custom: {n: {dev: 1, ${other}: 2}}`, '"${self:custom.n.${self:provider.stage}}"'),
+  ],
+  [
+    'a Serverless parameter',
+    (usual, other) => serviceOf(usual, `params: {dev: {n: 1}, ${other}: {n: 2}}`, '"${param:n}"'),
+  ],
+  [
+    'a CloudFormation mapping',
+    (usual, other) => ({
+      'a.yaml': `Parameters: {Env: {Default: ${usual}}}\nMappings: {M: {dev: {n: 1}, ${other}: {n: 2}}}\n${streamOf('!FindInMap [M, !Ref Env, n]')}`,
+    }),
+  ],
+  [
+    'a CloudFormation condition',
+    (usual, other) => ({
+      'a.yaml': `Parameters: {Stage: {Default: ${usual}}}\nConditions: {C: !Equals [!Ref Stage, ${other}]}\n${streamOf('!If [C, 2, 1]')}`,
+    }),
+  ],
+  [
+    'a Terraform condition',
+    (usual, other) => ({
+      'variables.tf': `variable "environment" {\n default = "${usual}"\n}\n`,
+      'main.tf': stream.replace('var.n', `var.environment == "${other}" ? 2 : 1`),
+    }),
+  ],
+])('the stage in %s', (_, format) => {
+  test.each([
+    ['dev', 'prod', '.', [2]],
+    ['dev', 'prod', '.#dev', [1]],
+    ['qa', 'qa', '.', [2]],
+    ['dev', 'qa', '.', []],
+    ['dev', 'qa', '.#qa', [2]],
+  ])('with the default %s and values for %s, %s gives %j', async (usual, other, path, counts) => {
+    const { values, questions } = (await readSettings(path, { cwd: folderWith(format(usual, other)) })).document;
+    expect(values.map(({ value }) => value)).toEqual(counts);
+    expect(questions).toHaveLength(1 - counts.length);
+  });
+});

@@ -97,6 +97,7 @@ export class TemplateScope {
     if (given?.kind === 'scalar') return scalar(given.value, place, given.from ?? given.place);
     if (given?.kind === 'unresolved') return { ...given, place };
     const standard = entriesOf(parameter).findLast(({ key }) => key === 'Default');
+    if (standard?.value.kind === 'unresolved') return { ...standard.value, place };
     if (standard === undefined || standard.value.kind !== 'scalar') {
       return unresolved(`the parameter ${name} has no default`, place, [name]);
     }

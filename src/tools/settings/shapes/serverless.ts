@@ -1,4 +1,5 @@
 import { kindById, rejectKeys, type SettingsSection, sectionOf } from '../section.ts';
+import { chooseStage, listStages } from '../stages.ts';
 import {
   at,
   entriesOf,
@@ -30,8 +31,11 @@ class ServerlessScope {
   readonly #document: Node;
   readonly #file: string;
   readonly #read: ReadBeside;
+  readonly #stage: Node | undefined;
 
-  constructor(document: Node, file: string, read: ReadBeside) {
+  /** @param stage what a deployment passes as `--stage` */
+  constructor(document: Node, file: string, read: ReadBeside, stage?: Node) {
+    this.#stage = stage;
     this.#document = document;
     this.#file = file;
     this.#read = read;
@@ -80,10 +84,8 @@ class ServerlessScope {
     const [source, path] = name.split(/:(.*)/s);
     if (source === 'self') return this.#inside(this.#document, path, depth);
     if (source === 'param') {
-      const stage =
-        textOf(
-          this.resolve(at(this.#document, 'provider', 'stage') ?? scalar('dev', this.#document.place), depth + 1),
-        ) ?? 'dev';
+      if (this.#stage?.kind === 'unresolved') return this.#stage;
+      const stage = textOf(this.#stage) ?? this.readDefaultStage(depth);
       return (
         this.#inside(at(this.#document, 'params', stage), path, depth) ??
         this.#inside(at(this.#document, 'stages', stage, 'params'), path, depth) ??
@@ -91,7 +93,12 @@ class ServerlessScope {
         this.#inside(at(this.#document, 'stages', 'default', 'params'), path, depth)
       );
     }
-    return name === 'sls:stage' ? this.#inside(this.#document, 'provider.stage', depth) : undefined;
+    if (name === 'opt:stage') return this.#stage;
+    return name === 'sls:stage' ? (this.#stage ?? this.#inside(this.#document, 'provider.stage', depth)) : undefined;
+  }
+
+  readDefaultStage(depth = 0): string {
+    return textOf(this.#inside(this.#document, 'provider.stage', depth)) ?? 'dev';
   }
 
   /** The value at a path, through variables that stand for whole sections on the way. */
@@ -117,9 +124,20 @@ export const isServerless = (document: Node): boolean =>
   (at(document, 'functions') ?? at(document, 'resources')) !== undefined &&
   at(document, 'service') !== undefined;
 
+/** The stages that a service has values for. */
+export const listServiceStages = (document: Node): readonly string[] =>
+  listStages(['custom', 'params', 'stages'].flatMap((key) => at(document, key) ?? []));
+
 /** The functions, events and resources of a service. */
-export function serverlessSections({ node, file }: TextDocument, read: ReadBeside): readonly SettingsSection[] {
-  const variables = new ServerlessScope(node, file, read);
+export function serverlessSections(
+  { node, file }: TextDocument,
+  read: ReadBeside,
+  requested: readonly string[],
+): readonly SettingsSection[] {
+  const stages = listServiceStages(node);
+  const usual = new ServerlessScope(node, file, read).readDefaultStage();
+  const stage = stages.length === 0 ? undefined : chooseStage(usual, node.place, stages, requested);
+  const variables = new ServerlessScope(node, file, read, stage);
   const listed = itemsOf(at(node, 'resources')).flatMap((part) => entriesOf(at(variables.resolve(part), 'Resources')));
   const resources = mapping([{ key: 'Resources', place: node.place, value: mapping(listed, node.place) }], node.place);
   const template = new TemplateScope(resources, new Map());

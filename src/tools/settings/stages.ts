@@ -1,0 +1,67 @@
+// One file can describe several environments, and tell them apart by a variable. Its default is usually for development.
+import { chooseEnvironment, isForDevelopment, isStageName, leaveOpen } from './environments.ts';
+import { folderOf } from './shapes/terraform-variables.ts';
+import { type Node, type Place, scalar, type TextDocument, textOf } from './tree.ts';
+
+function listWords(node: Node): readonly string[] {
+  if (node.kind === 'mapping') return node.entries.flatMap(({ key, value }) => [key, ...listWords(value)]);
+  const parts = node.kind === 'list' ? node.items : node.kind === 'expression' ? node.operands : [];
+  return parts.flatMap((part) => textOf(part) ?? listWords(part));
+}
+
+/** The stages that are keys, list items or operands. A plain value, such as the alias `live`, selects nothing. */
+export const listStages = (nodes: readonly Node[]): readonly string[] =>
+  [...new Set(nodes.flatMap(listWords))].filter(isStageName);
+
+/** The value of a stage variable whose default is `usual`. */
+export function chooseStage(
+  usual: string,
+  place: Place,
+  available: readonly string[],
+  requested: readonly string[],
+): Node {
+  const { active, possible } = chooseEnvironment(available, requested, isForDevelopment(usual) ? [] : [usual]);
+  const [open] = possible;
+  return open === undefined
+    ? scalar(active[0] ?? requested.find(isStageName) ?? usual, place)
+    : leaveOpen(open, place, place);
+}
+
+function replaceAt(node: Node, [step, ...rest]: readonly RegExp[], replace: (found: Node) => Node): Node {
+  if (step === undefined) return replace(node);
+  if (node.kind !== 'mapping') return node;
+  const entries = node.entries.map((entry) =>
+    step.test(entry.key) ? { ...entry, value: replaceAt(entry.value, rest, replace) } : entry,
+  );
+  return { ...node, entries };
+}
+
+const stageDefault: readonly RegExp[] = [/^(?:Parameters|variable)$/, /env|stage/i, /^default$/i];
+
+interface Staged {
+  readonly documents: readonly TextDocument[];
+  /** The environments that can be selected. */
+  readonly names: readonly string[];
+}
+
+/** The documents with the chosen environment as the default of their CloudFormation and Terraform stage variables. */
+export function applyStages(documents: readonly TextDocument[], requested: readonly string[]): Staged {
+  const names = new Set<string>();
+  const choose = (found: Node, { file, node, syntax }: TextDocument): Node => {
+    const [usual = '', folder] = [textOf(found), folderOf(file)];
+    // The files of `envs/dev` describe only that environment.
+    if (!isStageName(usual) || `/${folder}`.endsWith(`/${usual}/`)) return found;
+    const module = documents.filter((each) => each.syntax === 'hcl' && folderOf(each.file) === folder);
+    const available = listStages(syntax === 'hcl' ? module.map((each) => each.node) : [node]);
+    if (available.length === 0) return found;
+    for (const name of [usual, ...available]) names.add(name);
+    return chooseStage(usual, found.place, available, requested);
+  };
+  return {
+    documents: documents.map((each) => ({
+      ...each,
+      node: replaceAt(each.node, stageDefault, (found) => choose(found, each)),
+    })),
+    names: [...names],
+  };
+}
