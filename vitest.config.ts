@@ -59,6 +59,8 @@ export default defineConfig({
           include: ['test/**/*.test.ts'],
           exclude: [built, integration],
           isolate: false,
+          // In `.ci/run` these tests yield the CPU to the integration tests.
+          testTimeout: 300_000,
           // Optimizing the WebAssembly of PGlite takes more CPU time than it saves in tests this short.
           execArgv: ['--liftoff-only'],
         },
