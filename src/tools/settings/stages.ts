@@ -4,7 +4,12 @@ import { folderOf } from './shapes/terraform-variables.ts';
 import { type Node, type Place, scalar, type TextDocument, textOf } from './tree.ts';
 
 function listWords(node: Node): readonly string[] {
-  if (node.kind === 'mapping') return node.entries.flatMap(({ key, value }) => [key, ...listWords(value)]);
+  if (node.kind === 'mapping') {
+    const keys = node.entries.map(({ key }) => key).filter(isStageName);
+    // Without another stage next to it, `stage` is the name of the variable.
+    const stages = keys.every((key) => /^stage$/i.test(key)) ? [] : keys;
+    return [...stages, ...node.entries.flatMap(({ value }) => listWords(value))];
+  }
   const parts = node.kind === 'list' ? node.items : node.kind === 'expression' ? node.operands : [];
   return parts.flatMap((part) => textOf(part) ?? listWords(part));
 }

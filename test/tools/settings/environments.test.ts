@@ -113,3 +113,10 @@ describe.each<[string, (usual: string, other: string) => Files]>([
     expect(questions).toHaveLength(1 - counts.length);
   });
 });
+
+test.each(['qa', 'stage'])('a variable named stage is not suggested in place of the environment %s', async (other) => {
+  const custom = `custom: {Stage: "\${sls:stage}", n: {dev: 1, ${other}: 2}}`;
+  const cwd = folderWith(serviceOf('dev', custom, '"${self:custom.n.${self:custom.Stage}}"'));
+  const { questions } = (await readSettings('.', { cwd })).document;
+  expect(questions).toMatchObject([{ why: expect.stringContaining(`#${other} `) }]);
+});
