@@ -20,6 +20,7 @@ import {
   type PriceSource,
   type Unpriced,
 } from '../results/cost.ts';
+import { once } from './once.ts';
 import { compareServices, findSaving } from './savings.ts';
 
 /** A metric of the selected design, even if its value is unknown. */
@@ -46,6 +47,7 @@ export function estimateCost(
   const saving = comparison ? findSaving(context, design, quote) : undefined;
   const { sources, region } = findBasis(quote);
   const unpriced = Number.isFinite(quote.monthly) ? undefined : explainUnknown(quote);
+  const listServices = once(() => (comparison ? compareServices(profile, pricing) : []));
   return {
     service: service.id,
     serviceName: service.name,
@@ -71,7 +73,9 @@ export function estimateCost(
       'backups',
       ...(usesOutbox(profile) && !publishesOnly(profile) ? ["the producer's outbox"] : []),
     ],
-    services: comparison ? compareServices(profile, pricing) : [],
+    get services() {
+      return listServices();
+    },
   };
 }
 

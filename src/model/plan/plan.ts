@@ -30,7 +30,7 @@ import { decide } from '../recommend/decide.ts';
 import { listDecisions } from '../recommend/parameters.ts';
 import { judgeDesigns } from '../recommend/verdicts.ts';
 import { designParts } from '../results/design.ts';
-import type { Plan, SystemVerdict } from '../results/plan.ts';
+import type { CorrectedPlan, Plan, SystemVerdict } from '../results/plan.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { describeConcern, windowDesignOf } from '../rules/scope.ts';
 import { statedInbox } from '../tables/inbox.ts';
@@ -38,13 +38,14 @@ import { outboxTable } from '../tables/outbox.ts';
 import { assessDesign } from './assessment.ts';
 import { estimateCost } from './cost-estimate.ts';
 import { recommendOnQueue } from './on-queue.ts';
+import { once } from './once.ts';
 import { listDroppedInputs, selectProducerFigures } from './producer.ts';
 import { planProvisioning } from './provisioning.ts';
 import { recommend, selectDesign } from './recommendation.ts';
 import { findThresholds } from './thresholds.ts';
 
 export interface PlanOptions {
-  /** Whether to compare all designs and find thresholds, which takes most of the time. Default: true. */
+  /** Whether to compare all designs. Without it, there are no details either. Default: true. */
   readonly comparison?: boolean;
   /** The maximum number of thresholds. Default: 8. */
   readonly flipPoints?: number;
@@ -56,7 +57,10 @@ export interface PlanOptions {
 
 const mostFlipPoints = 8;
 
-/** Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan. */
+/**
+ * Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan.
+ * `recommendation.flipPoints` and `cost.services` are computed when they are first read.
+ */
 export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const { comparison = true, flipPoints = mostFlipPoints } = options;
   const details = comparison && options.details !== false;
@@ -103,7 +107,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const { findings, accepted } = acceptFindings(profile, diagnosis);
   const judged = allDesigns.filter((design) => isCandidate(context, design));
   const verdicts = judgeDesigns(context, comparison ? judged : [recommended], recommended);
-  const thresholds = details ? findThresholds(context, recommended, evaluation, flipPoints) : [];
+  const thresholds = once(() => (details ? findThresholds(context, recommended, evaluation, flipPoints) : []));
   const recommendation = recommend(context, recommended, verdicts, thresholds, diagnosis);
   const cure = findings.find(({ fix }) => fix !== undefined)?.fix;
   const corrected = correctPlan(configuration, findings);
@@ -144,9 +148,18 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   };
 }
 
+/** Each format of a report asks for it. The key survives the copies of a plan that add ranges or regressions. */
+const correctedPlans = new WeakMap<CorrectedPlan, Plan>();
+
 /** The plan of the same profile with the corrections of `corrected`, without details. Undefined if there are none. */
-export const planCorrected = ({ profile, corrected }: Plan): Plan | undefined =>
-  corrected && plan(restate(profile, toValues(corrected.changes)), { details: false, unused: false });
+export function planCorrected({ profile, corrected }: Plan): Plan | undefined {
+  if (corrected === undefined) return undefined;
+  const planned =
+    correctedPlans.get(corrected) ??
+    plan(restate(profile, toValues(corrected.changes)), { details: false, unused: false });
+  correctedPlans.set(corrected, planned);
+  return planned;
+}
 
 /** A loaded profile also finds its inputs under their former paths, which a copy with the planner's values would not. */
 function withLookupsOf(stated: Profile, planned: Profile): Profile {

@@ -21,7 +21,7 @@ export function recommend(
   context: DesignContext,
   design: Design,
   verdicts: readonly DesignVerdict[],
-  flipPoints: readonly FlipPoint[],
+  listFlipPoints: () => readonly FlipPoint[],
   findings: readonly Finding[],
 ): Recommendation {
   const { profile, value } = context;
@@ -47,7 +47,9 @@ export function recommend(
     rejected: verdicts.flatMap(({ key, id, parts, name, rejection }) =>
       rejection === undefined ? [] : [{ key, design: id, parts, name, ...rejection }],
     ),
-    flipPoints,
+    get flipPoints() {
+      return listFlipPoints();
+    },
     uncovered,
   };
 }
