@@ -5,6 +5,7 @@ export const atomicityRules: readonly Rule[] = [
   {
     id: 'inbox.check-then-apply',
     level: 'failure',
+    needsConsumer: true,
     when: 'Duplicates are detected by a read before the write.',
     why: 'Two concurrent deliveries both find no key and both apply, typically after a long pause or a timeout.',
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.uniqueness') === 'read-before-write',
@@ -17,6 +18,7 @@ export const atomicityRules: readonly Rule[] = [
   {
     id: 'inbox.marker-before-effect',
     level: 'failure',
+    needsConsumer: true,
     when: 'The key is committed before the effect.',
     why: 'After a crash between the two, the redelivery is rejected as a duplicate and the message is lost.',
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'before-effect',
@@ -29,6 +31,7 @@ export const atomicityRules: readonly Rule[] = [
   {
     id: 'inbox.marker-after-effect',
     level: 'failure',
+    needsConsumer: true,
     when: 'The key is committed after the effect.',
     why: 'A crash between the two leaves an effect without a key, and the redelivery is applied again.',
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'after-effect',
@@ -41,6 +44,7 @@ export const atomicityRules: readonly Rule[] = [
   {
     id: 'inbox.duplicate-not-acknowledged',
     level: 'warning',
+    needsConsumer: true,
     when: 'A detected duplicate is not acknowledged.',
     why: 'The broker redelivers it up to the delivery limit, and the dead-letter queue fills with completed messages.',
     applies: ({ profile }) => chosen(profile, 'practices.duplicates') === 'rejected',
@@ -53,6 +57,7 @@ export const atomicityRules: readonly Rule[] = [
   {
     id: 'inbox.set-never-expires',
     level: 'failure',
+    needsConsumer: true,
     when: 'Nothing in the dedup set expires.',
     why: 'The set grows until memory runs out.',
     check: (context) =>
@@ -68,6 +73,7 @@ export const atomicityRules: readonly Rule[] = [
   {
     id: 'inbox.set-expires-as-a-whole',
     level: 'warning',
+    needsConsumer: true,
     when: 'The whole dedup set is cleared at once, on expiry or at a count limit.',
     why: 'Clearing the set also removes keys that were written a moment ago.',
     check: (context) => {
@@ -85,6 +91,7 @@ export const atomicityRules: readonly Rule[] = [
   {
     id: 'fence.missing',
     level: 'warning',
+    needsConsumer: true,
     when: 'A replaced consumer is not fenced out.',
     why: 'After a long pause, a consumer continues work that another one has taken over.',
     check: ({ profile, value }) => {

@@ -13,6 +13,7 @@ export const brokerRules: readonly Rule[] = [
   {
     id: 'outage.exceeds-broker-window',
     level: 'warning',
+    needsConsumer: true,
     when: "An outage lasts longer than the broker's dedup window.",
     why: 'Messages in flight at the start of the outage are resent after their ids have expired.',
     check: (context) => {
@@ -31,6 +32,7 @@ export const brokerRules: readonly Rule[] = [
   {
     id: 'outage.exceeds-transaction-timeout',
     level: 'failure',
+    needsConsumer: true,
     when: 'An outage lasts longer than the transaction timeout.',
     why: 'The broker aborts the open transaction, so the job cannot commit it during recovery.',
     applies: ({ profile }) => {
@@ -47,6 +49,7 @@ export const brokerRules: readonly Rule[] = [
   reportCheck({
     id: 'position.partition-ceiling',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'design',
     when: 'Messages arrive faster than each partition can commit its transactions.',
     why: 'Each partition is processed sequentially, so the transaction time limits its throughput.',

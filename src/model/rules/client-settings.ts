@@ -33,6 +33,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'lease.not-read',
     level: 'warning',
+    needsConsumer: true,
     when: 'A function reads a queue whose visibility timeout is declared elsewhere.',
     why: 'A timeout that is too short redelivers a message while the function is still processing it.',
     check: ({ profile }) => {
@@ -59,6 +60,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.batch-comes-back-whole',
     level: 'warning',
+    needsConsumer: true,
     when: 'A function does not report partial batch failures.',
     why: 'One failed message causes the whole batch to be redelivered, including messages already processed.',
     applies: ({ profile }) =>
@@ -73,6 +75,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.poison-batch-repeats',
     level: 'warning',
+    needsConsumer: true,
     when: 'A failed stream batch is retried until its records expire.',
     why: 'One poison record blocks the shard and repeats its whole batch for a day or more.',
     applies: ({ profile }) => chosen(profile, 'consumer.poisonBatch') === 'until-expiry',
@@ -84,6 +87,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.offset-reset-earliest',
     level: 'warning',
+    needsConsumer: true,
     when: 'The consumer uses auto.offset.reset=earliest.',
     why: 'A group that is renamed, or inactive for longer than the offset retention, has no committed offsets and reprocesses the whole topic.',
     applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'earliest',
@@ -96,6 +100,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.offset-reset-latest',
     level: 'warning',
+    needsConsumer: true,
     when: 'The consumer uses auto.offset.reset=latest.',
     why: 'A group that loses its committed offsets silently skips every record since its last commit.',
     applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'latest',
@@ -107,6 +112,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.session-timeout',
     level: 'warning',
+    needsConsumer: true,
     when: `The session timeout is shorter than ${heartbeatsPerSession} heartbeat intervals, or outside the range that brokers accept.`,
     why: 'One missed heartbeat can evict a healthy consumer and cause redeliveries. The broker rejects a timeout outside its range.',
     check: ({ profile }) => {
@@ -129,6 +135,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.session-of-the-broker',
     level: 'failure',
+    needsConsumer: true,
     when: 'A client with group.protocol=consumer has settings of the classic protocol.',
     why: 'The client fails to start if it sets a session timeout, heartbeat interval or assignment strategy.',
     check: ({ profile }) => {
@@ -145,6 +152,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.long-auto-commit',
     level: 'info',
+    needsConsumer: true,
     when: `The auto-commit interval is longer than the usual default of ${commitIntervalOfClients} s.`,
     why: 'A crash or rebalance redelivers everything processed since the last commit.',
     applies: ({ profile }) => {
@@ -163,6 +171,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.offset-stored-on-delivery',
     level: 'warning',
+    needsConsumer: true,
     when: 'The client stores an offset as soon as it delivers the record to the application.',
     why: 'The offset can be committed before processing finishes, so a crash loses the record.',
     applies: ({ profile }) => chosen(profile, 'consumer.storesOffset') === 'on-delivery',
@@ -174,6 +183,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.member-id',
     level: 'warning',
+    needsConsumer: true,
     when: 'The group.instance.id changes at every start, or is shared by several instances.',
     why: "After an id changes, the old member's partitions go unread until its session times out. Instances that share an id fence each other.",
     check: ({ profile }) => {
@@ -190,6 +200,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.auto-commit-beside-container',
     level: 'warning',
+    needsConsumer: true,
     when: 'Auto-commit is enabled in a Spring Kafka listener container.',
     why: 'The client commits on a timer whether or not the listener succeeded, which bypasses the ack mode and error retries.',
     applies: ({ profile }) =>
@@ -204,6 +215,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'consumer.checkpoints-dropped',
     level: 'warning',
+    needsConsumer: true,
     when: 'A stream processor deletes its checkpoint when a job is cancelled.',
     why: "The job restarts without state, from the group's offsets or its configured start offsets, and so reprocesses or skips records.",
     applies: ({ profile }) => chosen(profile, 'consumer.checkpoints') === 'dropped',

@@ -7,6 +7,7 @@ export const consumerRules: readonly Rule[] = [
   reportCheck({
     id: 'consumer.below-load',
     level: 'failure',
+    needsConsumer: true,
     when: 'The load exceeds consumer capacity.',
     why: 'The backlog and the processing delay keep growing, and prefetch buffers stay full.',
     describe: ({ isFailure }, { profile, value }) => {
@@ -31,6 +32,7 @@ export const consumerRules: readonly Rule[] = [
   {
     id: 'consumer.batch-above-prefetch',
     level: 'failure',
+    needsConsumer: true,
     when: 'The acknowledgement batch is larger than the prefetch limit.',
     why: 'The batch never fills, so the consumer acknowledges nothing and stalls until its messages are redelivered.',
     applies: ({ profile }) => {
@@ -51,6 +53,7 @@ export const consumerRules: readonly Rule[] = [
   {
     id: 'consumer.idle-handlers',
     level: 'warning',
+    needsConsumer: true,
     when: 'An instance has more handlers than its prefetch limit.',
     why: 'The prefetch limit caps concurrency, so the extra handlers are idle.',
     applies: ({ profile }) => {
@@ -65,6 +68,7 @@ export const consumerRules: readonly Rule[] = [
   {
     id: 'commit.taken-as-backlog',
     level: 'info',
+    needsConsumer: true,
     when: 'The client commits after each fetch, and the commit time is not set.',
     why: 'Fetches are small while the group keeps up, so the estimate for full fetches can be much too high.',
     applies: ({ value }) =>
@@ -79,6 +83,7 @@ export const consumerRules: readonly Rule[] = [
   {
     id: 'crash.spends-deliveries',
     level: 'info',
+    needsConsumer: true,
     when: 'A crash loop can exhaust the delivery limit of unprocessed messages.',
     why: 'A crash increments the delivery count of every prefetched message, even those that never reached a handler.',
     check: (context) => {
@@ -125,6 +130,7 @@ export const consumerRules: readonly Rule[] = [
   reportCheck({
     id: 'consumer.drain-too-slow',
     level: 'failure',
+    needsConsumer: true,
     when: 'The drain rate of the consumers does not exceed the mean throughput.',
     why: 'Consumer lag grows without limit, even without an outage.',
     describe: () => ({

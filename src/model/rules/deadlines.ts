@@ -27,6 +27,7 @@ export const deadlineRules: readonly Rule[] = [
   reportCheck({
     id: 'lease.shorter-than-work',
     level: 'failure',
+    needsConsumer: true,
     when: 'Processing takes longer than the visibility timeout (ack deadline, lock duration). It is a warning if only slow messages do, and their late acknowledgement counts.',
     why: 'The broker redelivers the message while the first consumer is still processing it.',
     describe: describeDeadline('Set the timeout above the longest processing time, or extend it during processing.'),
@@ -34,6 +35,7 @@ export const deadlineRules: readonly Rule[] = [
   reportCheck({
     id: 'lease.curve-below-work',
     level: 'failure',
+    needsConsumer: true,
     when: 'The first redelivery backoff intervals are shorter than the processing time.',
     why: 'The backoff schedule replaces the ack timeout, so short intervals redeliver messages that are still being processed.',
     describe: describeDeadline('Make the first interval longer than the longest processing time.'),
@@ -41,6 +43,7 @@ export const deadlineRules: readonly Rule[] = [
   reportCheck({
     id: 'consumer.poll-interval-below-work',
     level: 'failure',
+    needsConsumer: true,
     when: 'Processing one poll takes longer than the maximum poll interval.',
     why: 'The consumer is removed from the group mid-batch, and the next owner of its partitions processes the same records.',
     describe: describeDeadline('Lower max.poll.records, or raise max.poll.interval.ms.'),
@@ -48,6 +51,7 @@ export const deadlineRules: readonly Rule[] = [
   reportCheck({
     id: 'consumer.run-exceeds-limit',
     level: 'failure',
+    needsConsumer: true,
     when: 'A batch or message outlasts the function timeout, the task time limit, the idle transaction timeout, a session timeout that spans processing, or twice the AMQP heartbeat timeout.',
     why: 'No attempt finishes, and each one repeats the work of the last.',
     describe: describeDeadline('Use smaller batches, or raise the limit.'),
@@ -55,6 +59,7 @@ export const deadlineRules: readonly Rule[] = [
   reportCheck({
     id: 'consumer.shutdown-below-work',
     level: 'warning',
+    needsConsumer: true,
     when: 'Processing takes longer than the shutdown timeout.',
     why: 'Each deployment kills running handlers, and their messages are delivered again.',
     describe: describeDeadline('Set the shutdown timeout above the longest processing time.'),
@@ -69,6 +74,7 @@ export const deadlineRules: readonly Rule[] = [
   reportCheck({
     id: 'claim.shorter-than-work',
     level: 'failure',
+    needsConsumer: true,
     when: 'An in-progress claim expires before processing finishes.',
     why: 'A redelivery can claim the same message, and both attempts are applied.',
     describe: describeDeadline(
@@ -78,6 +84,7 @@ export const deadlineRules: readonly Rule[] = [
   reportCheck({
     id: 'lease.below-function',
     level: 'failure',
+    needsConsumer: true,
     when: `The visibility timeout is less than the function timeout plus the batching window. Below ${leaseOverFunction} times the function timeout, it is a warning on SQS.`,
     why: 'Throttling, retries and batching use up the visibility timeout, so a message can be redelivered while the function is still processing it.',
     describe: describeDeadline(
@@ -87,6 +94,7 @@ export const deadlineRules: readonly Rule[] = [
   reportCheck({
     id: 'lease.below-time-limit',
     level: 'failure',
+    needsConsumer: true,
     when: 'The task time limit exceeds the visibility timeout.',
     why: 'The broker redelivers the task to a second worker while the first is still running it.',
     describe: describeDeadline(
@@ -105,6 +113,7 @@ export const deadlineRules: readonly Rule[] = [
   {
     id: 'consumer.errors-repeat-work',
     level: 'warning',
+    needsConsumer: true,
     when: 'Handler errors retry a whole batch, or repeat an effect without a retry limit.',
     why: 'Each retry repeats effects that had already happened.',
     check: (context) => {

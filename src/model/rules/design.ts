@@ -24,6 +24,7 @@ export const designRules: readonly Rule[] = [
   {
     id: 'design.unsuitable',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'design',
     when: 'The design under review cannot run on these systems, or does not protect this effect.',
     why: 'Messages are lost or applied twice where the recommended design would prevent it.',
@@ -49,6 +50,7 @@ export const designRules: readonly Rule[] = [
   {
     id: 'design.keys-in-another-store',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'design',
     when: "The dedup store cannot join the effect's transaction.",
     why: 'A crash between the two writes loses the message if the key is written first, and repeats it if the key is written last.',
@@ -87,6 +89,7 @@ export const designRules: readonly Rule[] = [
   {
     id: 'inbox.cleanup-unsupported',
     level: 'warning',
+    needsConsumer: true,
     when: 'The profile sets a cleanup method that the dedup store does not have.',
     why: 'Nothing removes old keys unless another method is set up.',
     check: ({ profile }) => {

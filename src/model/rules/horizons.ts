@@ -5,6 +5,7 @@ export const horizonRules: readonly Rule[] = [
   {
     id: 'horizon.beyond-retention',
     level: 'info',
+    needsConsumer: true,
     when: 'A replay reaches further back than the broker keeps messages.',
     why: 'Deleted messages cannot be replayed from the broker, so the window may be longer than necessary.',
     applies: ({ profile, value }) => {
@@ -20,6 +21,7 @@ export const horizonRules: readonly Rule[] = [
   {
     id: 'outage.exceeds-retention',
     level: 'failure',
+    needsConsumer: true,
     when: 'An outage lasts longer than the broker keeps messages.',
     why: 'The oldest messages are deleted before the consumer returns, and are lost.',
     applies: ({ profile, value }) => {

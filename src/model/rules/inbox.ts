@@ -15,6 +15,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'inbox.partition-breaks-uniqueness',
     level: 'failure',
+    needsConsumer: true,
     when: 'The unique key includes a time that differs between attempts, such as the arrival time.',
     why: 'A unique key is enforced per partition, so a duplicate that lands in the next partition is accepted.',
     check: ({ profile, value }) => {
@@ -39,6 +40,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.drop-partitions-instead',
     level: 'info',
+    needsConsumer: true,
     concerns: 'deletes',
     when: `At least ${manyDeletes} rows/s are deleted in a store that could drop partitions.`,
     why: 'Each delete is a write and leaves a dead row; dropping a partition does neither.',
@@ -53,6 +55,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.cycle-exceeds-interval',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'deletes',
     when: 'A cleanup run takes longer than the interval between runs.',
     why: "Runs overlap and wait for each other's locks.",
@@ -69,6 +72,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.budget-below-batch',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'deletes',
     when: 'The time budget of a run is shorter than one batch.',
     why: 'Each run exceeds its budget and deletes only one batch.',
@@ -85,6 +89,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.backlog-never-drains',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'deletes',
     when: 'The table has a backlog of expired rows, and cleanup has no spare capacity.',
     why: 'Expired rows remain and slow down every scan.',
@@ -101,6 +106,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.does-not-converge',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'deletes',
     when: 'Each cleanup run deletes less than the previous one, and expired rows remain.',
     check: ({ value }) => {
@@ -125,6 +131,7 @@ export const inboxRules: readonly Rule[] = [
   {
     id: 'cleanup.outage-never-drains',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'deletes',
     when: 'Cleanup cannot catch up after an outage.',
     applies: ({ value }) => {

@@ -15,6 +15,7 @@ export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.never-settles',
     level: 'failure',
+    needsConsumer: true,
     when: 'Processing exceeds the visibility timeout, late acknowledgements are rejected, and there is no delivery limit.',
     why: 'No acknowledgement succeeds, so the message is reprocessed until the broker deletes it.',
     check: ({ profile, value }) => {
@@ -38,6 +39,7 @@ export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.applied-and-given-up',
     level: 'warning',
+    needsConsumer: true,
     when: 'A message reaches its delivery limit before processing finishes.',
     why: 'Every delivery is processed, yet the broker treats the message as failed.',
     applies: ({ value }) => value('lease.deadLetteredPerDay') !== undefined,
@@ -51,6 +53,7 @@ export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.copies-jump',
     level: 'info',
+    needsConsumer: true,
     when: 'The processing time is close to a multiple of the visibility timeout.',
     why: 'A small change in processing time adds or removes a whole delivery.',
     check: ({ profile, value }) => {
@@ -72,6 +75,7 @@ export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.work-varies',
     level: 'info',
+    needsConsumer: true,
     when: 'Only the mean processing time is set, and it exceeds a fifth of the visibility timeout.',
     why: 'Tail latency can exceed the timeout even if the mean does not.',
     applies: ({ value }) => value('lease.repeatsIfVaried') !== undefined && value('lease.copies') === 1,
@@ -83,6 +87,7 @@ export const leaseRules: readonly Rule[] = [
   reportCheck({
     id: 'lease.buffer-outlives-lease',
     level: 'warning',
+    needsConsumer: true,
     when: 'Processing a full prefetch buffer takes longer than the visibility timeout.',
     why: 'The timeout starts on delivery, so messages expire while they wait in the client.',
     describe: (_excess, context) => {
@@ -103,6 +108,7 @@ export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.backlog-feeds-itself',
     level: 'failure',
+    needsConsumer: true,
     when: 'Redeliveries from a full prefetch buffer prevent the backlog from draining.',
     why: 'After one outage fills the buffers, the consumers spend most of their time on duplicates.',
     applies: ({ value }) => (value('duplicates.bufferExpiry') ?? 0) > 0 && value('duplicates.fullBufferWorst') !== 0,
@@ -114,6 +120,7 @@ export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.slow-blocks-buffer',
     level: 'warning',
+    needsConsumer: true,
     when: 'A slow message exceeds the visibility timeout while others wait behind it in the prefetch buffer.',
     why: 'The waiting messages also time out and are redelivered.',
     check: (context) => {
@@ -133,6 +140,7 @@ export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.renewal-too-late',
     level: 'warning',
+    needsConsumer: true,
     when: 'The renewal interval is at least as long as the visibility timeout.',
     why: 'The message is redelivered before the first renewal.',
     applies: ({ profile }) => {
@@ -147,6 +155,7 @@ export const leaseRules: readonly Rule[] = [
   {
     id: 'lease.deliveries-unlimited',
     level: 'warning',
+    needsConsumer: true,
     when: 'Neither a delivery limit nor a source retention is set.',
     why: 'A poison message is redelivered until the broker deletes it, possibly long after the dedup window ends.',
     applies: ({ profile, value }) =>

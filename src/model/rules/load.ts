@@ -55,6 +55,7 @@ export const loadRules: readonly Rule[] = [
   {
     id: 'store.large-in-memory',
     level: 'warning',
+    needsConsumer: true,
     when: 'The keys of the dedup window need more RAM than the largest cache node holds, and inbox.memory is not set.',
     why: 'Terabytes of cache cost far more than the same keys on disk.',
     check: ({ profile, value, choice }) => {
@@ -88,6 +89,7 @@ export const loadRules: readonly Rule[] = [
   reportCheck({
     id: 'position.flush-ceiling',
     level: 'warning',
+    needsConsumer: true,
     when: 'No transaction time is set, and the partitions would not keep up at a typical commit time.',
     why: 'Each partition waits for one commit at a time, however large the database is.',
     describe: ({ problem }) => ({

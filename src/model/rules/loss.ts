@@ -16,6 +16,7 @@ export const lossRules: readonly Rule[] = [
   {
     id: 'outage.exceeds-retries',
     level: 'failure',
+    needsConsumer: true,
     when: 'An outage lasts longer than the retries of a sender that pushes messages.',
     why: 'The sender gives up before the consumer returns, and no dedup design brings those messages back.',
     check: ({ profile, value }) => {
@@ -33,6 +34,7 @@ export const lossRules: readonly Rule[] = [
   {
     id: 'delivery.not-retried',
     level: 'warning',
+    needsConsumer: true,
     when: 'A failed delivery is neither retried nor dead-lettered. It is a note if no rate of crashes or errors is set.',
     why: 'A crash, an error or a time limit in the handler loses the message.',
     check: ({ profile, value }) => {

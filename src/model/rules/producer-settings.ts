@@ -163,6 +163,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
   {
     id: 'streams.removed-guarantee',
     level: 'failure',
+    needsConsumer: true,
     when: 'The processing guarantee has a value that newer versions no longer support.',
     why: 'After an upgrade, the application fails to start or falls back to at-least-once.',
     applies: ({ profile }) => chosen(profile, 'practices.streamsGuarantee') === 'removed',
@@ -173,6 +174,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
   {
     id: 'streams.guarantee-below-reliance',
     level: 'failure',
+    needsConsumer: true,
     when: 'The design relies on broker transactions, but the stream processor runs at-least-once.',
     why: 'Output and offsets are not committed atomically, so crashes and rebalances duplicate output.',
     applies: ({ profile }) =>
@@ -186,6 +188,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
   {
     id: 'streams.commit-beyond-transaction',
     level: 'failure',
+    needsConsumer: true,
     when: "A stream processor's commit interval exceeds its transaction timeout.",
     why: 'The application fails to start, or its transactions abort and records are reprocessed.',
     applies: ({ profile }) => {

@@ -6,6 +6,7 @@ export const progressRules: readonly Rule[] = [
   {
     id: 'progress.auto-commit-hands-off',
     level: 'failure',
+    needsConsumer: true,
     when: 'Auto-commit is enabled, and messages are processed asynchronously.',
     why: 'Offsets are committed before processing finishes. A crash or deployment loses messages while consumer lag looks healthy.',
     applies: ({ profile }) =>
@@ -20,6 +21,7 @@ export const progressRules: readonly Rule[] = [
   {
     id: 'progress.on-receipt',
     level: 'failure',
+    needsConsumer: true,
     when: 'Messages are acknowledged on receipt, and losing one matters.',
     why: 'A crash between the acknowledgement and the end of processing loses the message.',
     applies: ({ profile }) => isHarmful(profile) && acknowledgesFirst(profile),
@@ -31,6 +33,7 @@ export const progressRules: readonly Rule[] = [
   {
     id: 'progress.unbounded-retries',
     level: 'warning',
+    needsConsumer: true,
     when: 'Retries have no backoff and no limit.',
     why: 'Immediate retries add load during an incident, and no dedup window can cover unlimited retries.',
     applies: ({ profile }) => chosen(profile, 'practices.retries') === 'immediate-unbounded',

@@ -24,6 +24,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.more-than-needed',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'design',
     when: 'Deduplication is used although duplicates have no impact.',
     why: 'For logs and metrics, deduplication costs more than the duplicates do.',
@@ -41,6 +42,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.nothing',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'design',
     when: 'There is no deduplication, although duplicates have an impact and the effect is not idempotent.',
     why: 'At-least-once delivery applies every duplicate.',
@@ -57,6 +59,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.position-on-a-queue',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'design',
     when: 'Stored offsets are used with a queue, or with partitions that have several consumers.',
     why: 'An offset implies that all earlier messages are done, but these sources complete messages in any order.',
@@ -74,6 +77,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.offsets-not-comparable',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'design',
     when: 'The system relies on stored offsets, but handles a partition in parallel or fails over between clusters.',
     why: 'A stored offset then no longer separates the applied records from the others.',
@@ -91,6 +95,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.call-outside-the-inbox',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'design',
     when: 'An inbox table or stored offsets are expected to protect an external call.',
     why: 'The call is outside the transaction, so a rollback does not undo it.',
@@ -120,6 +125,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'provider.no-key',
     level: 'failure',
+    needsConsumer: true,
     when: 'The design relies on idempotency keys that the provider is not known to support.',
     why: 'Exactly-once cannot be claimed against an API without idempotency keys.',
     applies: ({ profile }) =>
@@ -134,6 +140,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'provider.key-window-too-short',
     level: 'failure',
+    needsConsumer: true,
     when: "The provider's keys expire before the last duplicate can arrive. If the design reconciles those duplicates, it is a warning for a stated delay and a note for any other.",
     why: 'After the key expires, a redelivery, dead-letter resubmission or replay is executed as a new call.',
     check: (context) => {
@@ -155,6 +162,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'provider.results-dropped',
     level: 'warning',
+    needsConsumer: true,
     when: 'The result of an external call is not stored.',
     why: 'Each duplicate calls the provider again, which repeats the effect once the key has expired.',
     applies: ({ profile }) =>
@@ -168,6 +176,7 @@ export const relianceRules: readonly Rule[] = [
   {
     id: 'effect.order-without-version',
     level: 'warning',
+    needsConsumer: true,
     when: 'Values are set without a version, order matters, and the source does not keep it.',
     why: 'Idempotence does not protect against reordering: a stale value can overwrite a newer one.',
     applies: ({ profile }) =>

@@ -10,6 +10,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'claim.outlives-redelivery',
     level: 'failure',
+    needsConsumer: true,
     when: "A crashed consumer's in-progress claim outlasts all redeliveries.",
     why: 'Every redelivery is rejected as already in progress, so the message is never processed.',
     applies: (context) => {
@@ -26,6 +27,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'inbox.key-without-handler',
     level: 'failure',
+    needsConsumer: true,
     when: 'Several handlers share an inbox table whose unique key does not identify the handler.',
     why: 'Once one handler records a message, the others skip it as a duplicate.',
     applies: ({ value }) => (value('inbox.lostHandlings') ?? 0) > 0,
@@ -37,6 +39,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'inbox.refuses-writes',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'window',
     when: 'A store without eviction runs out of memory before keys start to expire.',
     why: 'The store rejects new keys, so the consumer either fails or processes messages without recording them.',
@@ -49,6 +52,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'window.eviction-first',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'window',
     when: 'The store evicts keys before the dedup window ends.',
     why: 'Duplicates of evicted keys are silently missed.',
@@ -62,6 +66,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'inbox.generation-period-unknown',
     level: 'info',
+    needsConsumer: true,
     when: 'Filters or sets are rotated, but the rotation period is not set.',
     why: 'Two filters retain keys for 12 to 24 h if rotated every 12 h, but for 24 to 48 h if rotated every 24 h.',
     applies: ({ profile, value }) =>
@@ -76,6 +81,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'bloom.more-false-positives',
     level: 'warning',
+    needsConsumer: true,
     when: `A filter's observed false positive rate is more than ${farMorePositives} times the expected rate.`,
     applies: ({ value }) => (value('observed.falsePositiveRatio') ?? 0) > farMorePositives,
     message:
@@ -110,6 +116,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'effect.block-window-too-short',
     level: 'warning',
+    needsConsumer: true,
     when: "An insert can be retried after the target store's insert dedup window ends. It is a note unless the profile describes that window.",
     why: 'The store accepts the late retry and writes its rows twice.',
     check: ({ profile, value }) => {
@@ -133,6 +140,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'effect.token-of-another-batch',
     level: 'failure',
+    needsConsumer: true,
     when: 'The insert dedup token depends on batch boundaries that change on redelivery.',
     why: 'Redelivered messages form a different batch with a new token.',
     check: (context) =>
@@ -147,6 +155,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'effect.repeats-until-later',
     level: 'info',
+    needsConsumer: true,
     when: 'The target store removes duplicate rows only after they have been written.',
     why: 'Until then, duplicates use disk space and queries count them twice.',
     check: (context) => {

@@ -45,6 +45,8 @@ export type Found = Pick<Finding, 'message' | 'advice'> & {
 export interface RuleHeading {
   readonly id: string;
   readonly level: Level;
+  /** It does not run for a producer alone (`effect.kind: none`). */
+  readonly needsConsumer?: true;
   /** One sentence with its condition. */
   readonly when: string;
   /** One sentence with its consequence. */
@@ -97,13 +99,9 @@ export function runRule<Context extends Pick<RuleContext, 'profile'>>(
 /** Metrics that count duplicates or lost messages. */
 const counted = /^(?:duplicates|loss|escape)\./;
 
-/** The rules that also apply to a producer alone. */
-const ofProducer =
-  /^(?:outbox|producer|connector|broker|transaction|key|observed|settings|inputs)\.|^store\.(?:overloaded|near-capacity|utilization-unused)$/;
-
 /** A finding is dropped if every count in it is 0. */
 export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
-  if (publishesOnly(context.profile) && !ofProducer.test(rule.id)) return undefined;
+  if (rule.needsConsumer === true && publishesOnly(context.profile)) return undefined;
   const found = runRule(rule, context);
   if (found === undefined) return undefined;
   const counts = [...(found.figures ?? []), ...(found.related ?? [])].filter((id) => counted.test(id));

@@ -24,6 +24,7 @@ export const shortWindowRules: readonly Rule[] = [
   {
     id: 'window.resend-not-covered',
     level: 'failure',
+    needsConsumer: true,
     when: 'A resend can arrive after its key has left the short-window dedup table. If only the margin or an assumed delay is not covered, this is a warning.',
     why: 'A resend has a new offset, so only its key identifies it as a duplicate.',
     check: withShortWindow(
@@ -47,6 +48,7 @@ export const shortWindowRules: readonly Rule[] = [
   {
     id: 'window.resend-delay-unknown',
     level: 'warning',
+    needsConsumer: true,
     when: 'Upstream resends reach a short-window dedup table, and their maximum delay is not set.',
     why: 'The window rests on an assumed delay.',
     check: withShortWindow(
@@ -65,6 +67,7 @@ export const shortWindowRules: readonly Rule[] = [
   {
     id: 'window.redrive-not-covered',
     level: 'warning',
+    needsConsumer: true,
     when: 'A dead letter can be redriven after the short dedup window, and the store cannot retain its key until then.',
     why: 'If a resend of the message was applied in the meantime, the redrive applies it again. A partitioned table rejects the redrive.',
     check: withShortWindow(

@@ -76,6 +76,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
   {
     id: 'inbox.idle-transaction-never-ends',
     level: 'warning',
+    needsConsumer: true,
     when: 'The database has no timeout for idle transactions.',
     why: "A hung consumer keeps its row locks, which blocks the partition's next owner and prevents vacuum from removing dead rows.",
     applies: ({ profile }) => quantity(profile, 'inbox.idleTransactionTimeout') === 0,
@@ -87,6 +88,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
   {
     id: 'inbox.autovacuum-off',
     level: 'failure',
+    needsConsumer: true,
     when: 'Autovacuum is disabled.',
     why: 'Dead rows accumulate, so tables keep growing and lookups slow down.',
     applies: ({ profile }) => flag(profile, 'inbox.autovacuum') === false,
@@ -97,6 +99,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
   {
     id: 'inbox.keys-lost-in-a-crash',
     level: 'warning',
+    needsConsumer: true,
     when: 'The dedup store has no append-only file, or never calls fsync on it.',
     why: 'A crash loses the newest keys, so their duplicates are applied.',
     check: ({ profile }) => {
@@ -113,6 +116,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
   {
     id: 'inbox.evicts-keys',
     level: 'failure',
+    needsConsumer: true,
     when: 'The dedup store evicts keys when its memory is full.',
     why: 'Duplicates of evicted keys are silently missed.',
     check: ({ profile, value }) => {

@@ -50,6 +50,7 @@ const measuredStoreRules: readonly Rule[] = [
   {
     id: 'store.row-far-above-model',
     level: 'warning',
+    needsConsumer: true,
     when: `The measured row size is more than ${farAboveModel} times the store model's estimate, or ${farAboveFlat} times a fixed row size.`,
     check: (context) => {
       const { profile, value } = context;
@@ -68,6 +69,7 @@ const measuredStoreRules: readonly Rule[] = [
   {
     id: 'store.another-window',
     level: 'info',
+    needsConsumer: true,
     when: 'The measured row count implies a different dedup window.',
     check: ({ profile, value }) => {
       const rows = rowsAgainstWindow(value, quantity(profile, 'workload.throughput'));
@@ -86,6 +88,7 @@ const measuredStoreRules: readonly Rule[] = [
   {
     id: 'store.limit-exceeded',
     level: 'warning',
+    needsConsumer: true,
     when: 'The measured size of the store exceeds its size limit.',
     applies: ({ value }) => (value('measured.spaceFactor') ?? 0) > 1,
     message:
@@ -101,6 +104,7 @@ export const storeRules: readonly Rule[] = [
   {
     id: 'store.unknown',
     level: 'warning',
+    needsConsumer: true,
     when: 'The dedup store has no size model, so its row size is assumed.',
     check: ({ profile }) => {
       const store = text(profile, 'inbox.store');
@@ -117,6 +121,7 @@ export const storeRules: readonly Rule[] = [
   {
     id: 'store.shape-unused',
     level: 'info',
+    needsConsumer: true,
     when: 'The profile describes the key or columns, but names no store with a size model.',
     applies: ({ profile }) =>
       storeOf(profile).model === undefined && shapeOverridesRowSize(profile) && !usesMeasuredSize(profile),
@@ -128,6 +133,7 @@ export const storeRules: readonly Rule[] = [
   {
     id: 'store.size-calculated',
     level: 'info',
+    needsConsumer: true,
     when: 'The row size is calculated from the documentation of the store, and was not measured.',
     check: ({ profile }) => {
       const { name, model } = storeOf(profile);
@@ -142,6 +148,7 @@ export const storeRules: readonly Rule[] = [
   {
     id: 'store.interleaved-streams',
     level: 'warning',
+    needsConsumer: true,
     when: 'Interleaved ascending sequences in one key column leave PostgreSQL index pages half full.',
     applies: ({ profile }) => {
       const streams = quantity(profile, 'inbox.key.streams') ?? 1;
@@ -161,6 +168,7 @@ export const storeRules: readonly Rule[] = [
   {
     id: 'store.expiry-lag',
     level: 'info',
+    needsConsumer: true,
     concerns: 'window',
     when: 'Expired rows remain visible until the store deletes them.',
     applies: ({ value }) => (value('inbox.expiryLag') ?? 0) > 0,
@@ -172,6 +180,7 @@ export const storeRules: readonly Rule[] = [
   {
     id: 'bloom.loses-messages',
     level: 'warning',
+    needsConsumer: true,
     when: 'A Bloom or cuckoo filter is the only duplicate check.',
     check: ({ value }) => {
       const kind = value('bloom.lostPerDay') === undefined ? 'cuckoo' : 'bloom';

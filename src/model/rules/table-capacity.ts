@@ -15,6 +15,7 @@ export const tableCapacityRules: readonly Rule[] = [
   reportCheck({
     id: 'cleanup.cannot-keep-up',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'deletes',
     when: 'Rows expire faster than cleanup can delete them.',
     why: 'The table grows until the disk is full.',
@@ -40,6 +41,7 @@ export const tableCapacityRules: readonly Rule[] = [
   reportCheck({
     id: 'inbox.disk-fills-first',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'window',
     when: 'The dedup table needs more disk than is free.',
     why: 'The disk fills before cleanup can remove any rows.',
@@ -57,6 +59,7 @@ export const tableCapacityRules: readonly Rule[] = [
   reportCheck({
     id: 'store.index-exceeds-memory',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'window',
     when: 'The index pages that inserts touch do not fit in memory.',
     hasCapacity: ({ inputs }) => inputs.has('inbox.memory'),
@@ -73,6 +76,7 @@ export const tableCapacityRules: readonly Rule[] = [
   reportCheck({
     id: 'store.exceeds-memory',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'window',
     when: 'The keys do not fit in an in-memory store.',
     hasCapacity: ({ inputs }) => inputs.has('inbox.memory'),
@@ -88,6 +92,7 @@ export const tableCapacityRules: readonly Rule[] = [
   reportCheck({
     id: 'design.table-exceeds-memory',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'design',
     when: 'The short-window dedup table does not fit in an in-memory store.',
     why: 'The store rejects new keys or evicts recent ones, so resends are applied again.',
@@ -100,6 +105,7 @@ export const tableCapacityRules: readonly Rule[] = [
   reportCheck({
     id: 'inbox.item-too-large',
     level: 'failure',
+    needsConsumer: true,
     when: 'A row exceeds the item size limit of the dedup store.',
     why: 'The store rejects the write, so the message can never be recorded as processed.',
     hasCapacity: (profile) => storeOf(profile).itemSizeLimit !== undefined,

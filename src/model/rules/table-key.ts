@@ -7,6 +7,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.no-unique-key',
     level: 'failure',
+    needsConsumer: true,
     when: 'The inbox table has no unique constraint on the message key.',
     why: 'Two concurrent deliveries both find no row, and both are applied.',
     inspect: ({ table: { key, keyIndex, columns }, role }) =>
@@ -22,6 +23,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.arrival-time-in-key',
     level: 'failure',
+    needsConsumer: true,
     when: 'The unique constraint of the inbox table includes the arrival time.',
     why: 'A duplicate arrives at another time, so it does not violate the constraint.',
     inspect: ({ table: { keyIndex }, role, profile }) => {
@@ -39,6 +41,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.nullable-key',
     level: 'warning',
+    needsConsumer: true,
     when: 'The unique constraint of the inbox table combines the message key with a nullable column.',
     why: 'Rows with a NULL in a unique constraint never conflict.',
     inspect: ({ table: { nullableParts }, role }) =>
@@ -53,6 +56,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.partial-key',
     level: 'warning',
+    needsConsumer: true,
     when: 'The message key is protected only by a partial index.',
     why: 'A duplicate is accepted once the first row no longer matches the predicate.',
     inspect: ({ table: { keyIndex }, role }) =>
@@ -67,6 +71,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.generated-key',
     level: 'warning',
+    needsConsumer: true,
     when: 'The column that appears to be the message key has a generated default.',
     why: 'An insert that omits the column gets a new value, so it never conflicts.',
     inspect: ({ table: { keyIndex }, role, profile }) => {
@@ -83,6 +88,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.not-durable',
     level: 'warning',
+    needsConsumer: true,
     when: 'The table is unlogged, or uses a storage engine without transactions.',
     why: 'After a crash or a rollback, the table no longer agrees with the business data.',
     inspect: ({ table: { columns }, role, profile }) => {
@@ -106,6 +112,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.message-key',
     level: 'info',
+    needsConsumer: true,
     when: 'The inbox table has a unique constraint on the columns that were taken as the message key.',
     why: 'SQL does not say which columns identify a message, so the choice needs a check.',
     inspect: ({ table: { keyIndex }, role, profile }) => {

@@ -110,6 +110,7 @@ export const schemaRules: readonly SchemaRule[] = [
   {
     id: 'table.no-cleanup-index',
     level: 'warning',
+    needsConsumer: true,
     when: 'No index of the table finds rows by age.',
     why: 'Each cleanup batch scans the table and gets slower as the table grows.',
     inspect: inspectCleanupIndex,
@@ -117,6 +118,7 @@ export const schemaRules: readonly SchemaRule[] = [
   {
     id: 'table.id-runs-out',
     level: 'warning',
+    needsConsumer: true,
     when: 'An auto-increment column or its sequence runs out within 30 years. Within one year, this is a failure.',
     why: 'Every insert fails once the last id is used.',
     inspect: inspectId,
@@ -124,6 +126,7 @@ export const schemaRules: readonly SchemaRule[] = [
   {
     id: 'table.stale-statistics',
     level: 'warning',
+    needsConsumer: true,
     when: 'The statistics of the running table are stale or missing.',
     why: 'The plan describes the table as it was when they were collected.',
     inspect: inspectStatistics,
@@ -131,6 +134,7 @@ export const schemaRules: readonly SchemaRule[] = [
   {
     id: 'table.uuid-as-text',
     level: 'info',
+    needsConsumer: true,
     when: 'A text column appears to hold UUIDs.',
     why: 'A UUID takes 37 bytes as text and 16 as binary, in the row and in each index.',
     inspect: inspectUuid,
@@ -138,6 +142,7 @@ export const schemaRules: readonly SchemaRule[] = [
   {
     id: 'table.assumed-width',
     level: 'info',
+    needsConsumer: true,
     when: 'The average width of a variable-length column is not set.',
     why: 'A payload column can change the size of a table many times over.',
     inspect: inspectAssumptions,

@@ -30,6 +30,7 @@ export const tableStatisticsRules: readonly Rule[] = [
   {
     id: 'table.window-measured',
     level: 'warning',
+    needsConsumer: true,
     when: 'No window is stated, so the retention of the running table is used. Unless its statistics show no deletes, this is a note.',
     why: 'A table that is still filling, or has no cleanup, outgrows a plan that uses its present retention.',
     check: ({ profile }) => {
@@ -49,6 +50,7 @@ export const tableStatisticsRules: readonly Rule[] = [
   {
     id: 'table.cleanup-behind',
     level: 'warning',
+    needsConsumer: true,
     when: 'The running table holds rows that cleanup should have removed.',
     why: 'The table outgrows its plan and may fill the disk.',
     check: ({ profile }) =>
@@ -63,6 +65,7 @@ export const tableStatisticsRules: readonly Rule[] = [
   {
     id: 'table.inactive',
     level: 'warning',
+    needsConsumer: true,
     when: 'Even the newest row of the running table is older than the dedup window.',
     why: 'Consumers may no longer write to the table, so it says nothing about present traffic or cleanup.',
     check: ({ profile }) =>
@@ -76,6 +79,7 @@ export const tableStatisticsRules: readonly Rule[] = [
   {
     id: 'table.cleanup-keeps-up',
     level: 'info',
+    needsConsumer: true,
     when: 'The retention of the running table matches the dedup window.',
     why: 'The table stays at its size while cleanup runs and the throughput is constant.',
     check: ({ profile }) =>
@@ -89,6 +93,7 @@ export const tableStatisticsRules: readonly Rule[] = [
   {
     id: 'table.retention-below-window',
     level: 'warning',
+    needsConsumer: true,
     when: 'The running table holds less than one dedup window of rows.',
     why: 'A duplicate that arrives after its row was removed is applied again.',
     check: ({ profile }) =>

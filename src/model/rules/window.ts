@@ -51,6 +51,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.not-covered',
     level: 'failure',
+    needsConsumer: true,
     concerns: 'window',
     when: 'A duplicate can arrive after its key has expired.',
     why: 'The store treats the late duplicate as a new message. This happens in bursts, after outages and replays.',
@@ -79,6 +80,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.no-horizon',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'window',
     when: 'No duplicate delay is set, so the window cannot be checked.',
     why: 'A window that is too short misses duplicates, and one that is too long wastes storage.',
@@ -92,6 +94,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.far-too-long',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'window',
     when: `The window is more than ${farTooLong} times the longest duplicate delay, and the outage, replay and dead-letter delays are all set.`,
     why: 'The extra rows take storage and never match a duplicate.',
@@ -107,6 +110,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.count-limit-first',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'window',
     when: 'The store reaches its count limit before the window ends.',
     why: 'At a high rate, a fixed number of keys covers only a short time.',
@@ -124,6 +128,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.retention-first',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'window',
     when: 'Rows are deleted before the window ends.',
     why: 'Cleanup removes keys that are still needed to detect duplicates.',
@@ -140,6 +145,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.swallows-resend',
     level: 'warning',
+    needsConsumer: true,
     when: "Messages are deliberately resent with the same id within the broker's dedup window.",
     why: 'The broker acknowledges the deliberate resend and drops it without an error.',
     check: (context) => {
@@ -165,6 +171,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.partition-far-longer',
     level: 'warning',
+    needsConsumer: true,
     concerns: 'window',
     when: `A partition is more than ${farTooLong} times as long as the window.`,
     why: 'A partition is dropped only when its newest row has expired, so most stored rows are no longer needed.',
@@ -183,6 +190,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'window.maximum-age-is-the-bound',
     level: 'info',
+    needsConsumer: true,
     when: 'The maximum message age allows retries after the retry schedule has ended.',
     why: 'Queued retries can be sent at any time up to the maximum age.',
     applies: ({ profile, value }) => {
@@ -198,6 +206,7 @@ export const windowRules: readonly Rule[] = [
   reportCheck({
     id: 'drain.never-ends',
     level: 'failure',
+    needsConsumer: true,
     when: 'The backlog of an outage is never drained.',
     why: 'With unbounded lag, a duplicate can arrive after any window.',
     describe: () => ({
@@ -210,6 +219,7 @@ export const windowRules: readonly Rule[] = [
   {
     id: 'drain.unknown',
     level: 'info',
+    needsConsumer: true,
     when: 'An outage is set, but neither the drain rate nor the consumer capacity is known.',
     why: 'The last message of a backlog waits for the outage and for the drain.',
     applies: ({ value }) => isLong(value('horizon.outage')) && value('drain.rate') === undefined,
