@@ -87,4 +87,4 @@ export {
   type TableContext,
   type TableSpec,
 } from './tables/table.ts';
-export type { Cure } from './results/cure.ts';
+export type { Correction, Cure } from './results/cure.ts';

@@ -4,9 +4,6 @@ import type { InputPath, QuantityPath } from '../inputs/index.ts';
 import type { Change, CheckOutcome, Choice } from '../results/plan.ts';
 import type { TableSpec } from '../tables/table.ts';
 
-/** A choice that can remove a limit. */
-export type Switch = Omit<Choice, 'limit'> & { readonly input: InputPath };
-
 export type Terms = readonly [string, ...string[]];
 
 type Measure = (context: DesignContext) => number;
@@ -36,7 +33,8 @@ export interface Check {
   readonly briefProblem?: string;
   /** The inputs that raise the capacity. */
   readonly raisedBy: readonly QuantityPath[];
-  readonly switches?: readonly Switch[];
+  /** The choices that may remove the limit. */
+  readonly switches?: readonly (Omit<Choice, 'limit'> & { readonly input: InputPath })[];
   /** A change that is computed instead of searched for, such as a larger machine. It takes the place of shards. */
   readonly resize?: (context: DesignContext) => Omit<Change, 'limit'> | undefined;
   /** A remedy must also bring this to 1 or less. */

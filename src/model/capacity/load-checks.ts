@@ -7,14 +7,12 @@ import type { Change } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
 import { countShards } from '../tables/load-settings.ts';
-import type { Check, Switch } from './check.ts';
+import type { Check } from './check.ts';
 import { listStoredTables } from './demand.ts';
 import { findSizeLimit } from './largest-size.ts';
 import { findTargetUtilization, holdsEffect, prepareLoad, sizeLoadAtLimit } from './load.ts';
 import { findPlannedMachine, statesDatabase } from './machines.ts';
 import { listUsage, type Usage } from './usage.ts';
-
-const orderedKeys: Switch = { input: 'inbox.key.order', value: 'time-ordered', text: 'time-ordered keys' };
 
 const remedies: Readonly<Record<Store['medium'], Check['raisedBy']>> = {
   disk: ['inbox.messagesPerTransaction', 'provision.shards'],
@@ -139,7 +137,10 @@ export function listLoadChecks(profile: Profile, design: Design): readonly Check
   const byMedium = medium === 'items' && !hasTable(design, 'offsets') ? [] : remedies[medium];
   // The plan neither batches nor shards the business transactions of a producer.
   const raisedBy = isProducer ? [] : byMedium;
-  const switches = load !== undefined && hasRandomKeys ? [{ ...orderedKeys, input: order } as const] : [];
+  const switches =
+    load !== undefined && hasRandomKeys
+      ? [{ input: order, value: 'time-ordered', text: 'time-ordered keys' } as const]
+      : [];
   return [
     {
       available: 1,

@@ -6,18 +6,17 @@ import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
+import type { InputPath } from '../inputs/index.ts';
 import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
 import { choice, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
+import { batchInput } from '../recommend/scale.ts';
 import type { Saving, ServiceCost } from '../results/cost.ts';
+import type { Correction } from '../results/cure.ts';
 import { storeOf, findStore, keysAreSeparate } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
-
-interface Proposal extends Omit<Saving, 'monthly' | 'usageMonthly'> {
-  readonly values: Values;
-}
 
 /** In USD per month. A smaller saving is not worth a change. */
 const smallestSaving = 1;
@@ -27,12 +26,18 @@ function replan(profile: Profile, values: Values): { readonly context: DesignCon
   return { context, design: designs.selected };
 }
 
-function proposeChange(input: string, value: string | number, advice: string): Proposal {
-  return { input, value: String(value), text: advice, values: { [input]: value } };
-}
+const proposeChange = (input: InputPath, value: string | number, advice: string): Correction => ({
+  input,
+  value,
+  text: advice,
+});
 
-function listChanges({ profile, value }: DesignContext, design: Design, { service, read }: Quote): readonly Proposal[] {
-  const changes: Proposal[] = [];
+function listChanges(
+  { profile, value }: DesignContext,
+  design: Design,
+  { service, read }: Quote,
+): readonly Correction[] {
+  const changes: Correction[] = [];
   const { timePartitions } = storeOf(profile);
   const table = findKeyTable(design);
   if (isDatabaseServer(service) && choice(profile, 'inbox.key.order') === 'random') {
@@ -50,19 +55,14 @@ function listChanges({ profile, value }: DesignContext, design: Design, { servic
     canRaise(profile, 'inbox.messagesPerTransaction') &&
     (quantity(profile, 'inbox.messagesPerTransaction') ?? 1) < batch
   ) {
-    const input = 'inbox.messagesPerTransaction';
-    changes.push({
-      ...proposeChange(input, batch, `Batch ${batch} messages per transaction`),
-      values: applyChange(profile, input, batch),
-    });
+    changes.push(proposeChange('inbox.messagesPerTransaction', batch, `Batch ${batch} messages per transaction`));
   }
   const required = value('window.required') ?? Infinity;
   const step = required > 3600 ? 3600 : 60;
   const window = Math.ceil(required / step) * step;
   if (usesWindow(design) && window > 0 && window < (value('window.requested') ?? 0)) {
-    const written = printExact(window, 's');
-    const advice = `Shorten the window to ${written}, which still covers every known duplicate delay`;
-    changes.push({ ...proposeChange('inbox.window', window, advice), value: written });
+    const advice = `Shorten the window to ${printExact(window, 's')}, which still covers every known duplicate delay`;
+    changes.push(proposeChange('inbox.window', window, advice));
   }
   return changes;
 }
@@ -75,19 +75,30 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
   const { profile } = current;
   const headline = headlineMetric(profile);
   if (!(quote.read(headline) >= smallestSaving)) return undefined;
-  const compare = (change: Omit<Proposal, 'values'>, other: Quote): Saving[] => {
+  const compare = ({ input, value, text: advice }: Correction, other: Quote): Saving[] => {
     const fall = (id: string): number => quote.read(id) - other.read(id);
+    const written = input === 'inbox.window' ? printExact(Number(value), 's') : String(value);
     // A smaller share of a larger bill saves nothing.
     return fall(headline) >= smallestSaving && !(fall('cost.total') < 0)
-      ? [{ ...change, monthly: fall('cost.monthly'), usageMonthly: fall('cost.usageMonthly') }]
+      ? [
+          {
+            input,
+            value: written,
+            text: advice,
+            monthly: fall('cost.monthly'),
+            usageMonthly: fall('cost.usageMonthly'),
+          },
+        ]
       : [];
   };
-  const changes = listChanges(current, selected, quote).flatMap(({ values, ...change }): Saving[] => {
+  const changes = listChanges(current, selected, quote).flatMap((change): Saving[] => {
+    const { input, value } = change;
+    const values = input === batchInput ? applyChange(profile, input, Number(value)) : { [input]: value };
     const { context, design } = replan(profile, values);
     const isSafe =
       weaknessOf(context, design) <= weaknessOf(current, selected) &&
       countFailures(context, design) <= countFailures(current, selected);
-    const advice = design === selected || 'design' in values ? change.text : `${change.text}, with ${design.name}`;
+    const advice = design === selected || input === 'design' ? change.text : `${change.text}, with ${design.name}`;
     return isSafe ? compare({ ...change, text: advice }, quoteDesign(context, design, quote.service)) : [];
   });
   const modes = (profile.pricing?.otherModes ?? []).flatMap((service) =>

@@ -1,4 +1,4 @@
-import { type Cure, type Finding, isBaselineRule, type Level, type Plan } from '../../model/index.ts';
+import { type Correction, type Finding, isBaselineRule, type Level, type Plan } from '../../model/index.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { asksForDelay, describeProblem, findProblem } from '../sections/problem.ts';
 import { templateText } from '../template.ts';
@@ -21,17 +21,15 @@ function stateOther(plan: Plan, level: Level, templates: readonly string[]): Sta
 const listRanked = ({ findings }: Plan): readonly Finding[] =>
   findings.filter((finding) => finding.level !== 'info' && !asksForDelay(finding));
 
-type Change = Cure['options'][number][number];
-
 /** The corrections that no finding proposes: one fix can expose the next problem, or need more of the same remedy. */
-function listFurtherChanges({ findings, corrected }: Plan): readonly Change[] {
+function listFurtherChanges({ findings, corrected }: Plan): readonly Correction[] {
   const proposed = findings.flatMap(({ fix }) => fix?.options[0] ?? []);
-  const isProposed = ({ input, value }: Change): boolean =>
+  const isProposed = ({ input, value }: Correction): boolean =>
     proposed.some((each) => each.input === input && each.value === value);
   return corrected?.changes.filter((change) => !isProposed(change)) ?? [];
 }
 
-function stateChanges(changes: readonly Change[]): readonly Statement[] {
+function stateChanges(changes: readonly Correction[]): readonly Statement[] {
   const texts = [...new Set(changes.map(({ text }) => text))].join(', and ');
   return texts === '' ? [] : [{ kind: 'statement', topic: 'problem', sentences: [`After that, also ${texts}.`] }];
 }
