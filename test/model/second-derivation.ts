@@ -33,7 +33,7 @@ export function deriveWith(inputs: Inputs, sizingOf: SizingOf): Inputs {
   const retries = retriesOf(inputs, busy['consumer.meanWorkTime'], retentionOf(inputs, traffic)['retention.effective']);
   const horizons = horizonsOf(inputs, traffic, busy['drain.rate'], retries['retry.delay']);
   const runnable = retries['duplicates.ceiling'];
-  const leases = leasesOf(inputs, busy, horizons['horizon.outage'], runnable);
+  const leases = leasesOf(inputs, busy, horizons['outage.redeliveryDelay'], runnable);
   const crashes = crashesOf(inputs, busy, runnable);
   const commits = commitsOf(inputs, busy, runnable);
   const duplicates = duplicatesOf(inputs, traffic, { ...leases, ...crashes, ...commits, ...retries }, relay);
@@ -159,8 +159,8 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
     read(inputs, 'horizons.maximumAge'),
   );
   const givesUp = givesUpAfter(inputs, producerRetry);
-  /** Nothing comes after the sender's last retry. */
-  const whileRetried = (delay: number): number => (outage > givesUp ? Number.NaN : delay > givesUp ? givesUp : delay);
+  /** Nothing comes after the sender's last retry. A longer outage is reported as it is, and needs no window. */
+  const whileRetried = (delay: number): number => (outage <= givesUp && delay > givesUp ? givesUp : delay);
   const horizons = {
     'horizon.producerRetry': producerRetry,
     'horizon.upstream': read(inputs, 'producer.upstreamHorizon'),
@@ -195,14 +195,17 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
   const lag = Number.isFinite(drain) ? outage + drain : outage;
   // The resend is published just as the outage begins, and is read last.
   const resend = longestOf(horizons['horizon.producerRetry'], horizons['horizon.upstream'], horizons['horizon.outbox']);
-  const waits = read(inputs, 'memory.hasTtl') === 1 && resend > 0 && horizons['horizon.outage'] > 0;
+  const redelivered = outage > givesUp ? Number.NaN : horizons['horizon.outage'];
+  const waits = read(inputs, 'memory.hasTtl') === 1 && resend > 0 && redelivered > 0;
   const delayed = waits ? resend + lag : Number.NaN;
-  const required = longestOf(delayed, ...Object.values(horizons));
-  const chosen = chosenWindow([delayed, ...Object.values(horizons)]);
+  const delays = [delayed, ...Object.values({ ...horizons, 'horizon.outage': redelivered })];
+  const required = longestOf(...delays);
+  const chosen = chosenWindow(delays);
   const configured = firstGiven(statedWindow(inputs), chosen);
   return {
     ...horizons,
     'horizon.delayedResend': delayed,
+    'outage.redeliveryDelay': redelivered,
     'outage.recoveryTime': lag,
     'sender.retryTime': givesUp,
     'outage.drainTime': drain,
@@ -625,7 +628,7 @@ function designsOf(inputs: Inputs, duplicates: Duplicates, horizons: Horizons, k
   ];
   const latest = longestOf(
     horizons['horizon.redelivery'],
-    horizons['horizon.outage'],
+    horizons['outage.redeliveryDelay'],
     read(inputs, 'consumer.commitInterval'),
     read(inputs, 'consumer.slowTime'),
   );

@@ -45,14 +45,21 @@ export const horizons = cite(sections.window, {
     label: 'redelivery after an outage',
     unit: 's',
     expression:
-      'horizons.outage > noTime ? (horizons.outage > sender.retryTime ? 0 / 0 : 1) * shortest(sender.retryTime, either(horizons.outage + consumer.commitInterval, horizons.outage + source.partitions * consumer.commitEvery / workload.throughput, total(horizons.outage, outage.drainTime))) : horizons.outage',
-    note: 'A log redelivers uncommitted messages first. An unordered queue can redeliver them at any time until the backlog is drained. Absent if the sender gives up during the outage.',
+      'horizons.outage > noTime ? shortest((horizons.outage > sender.retryTime ? 0 / 0 : 1) * sender.retryTime, either(horizons.outage + consumer.commitInterval, horizons.outage + source.partitions * consumer.commitEvery / workload.throughput, total(horizons.outage, outage.drainTime))) : horizons.outage',
+    note: 'A log redelivers uncommitted messages first. An unordered queue can redeliver them at any time until the backlog is drained. It does not count toward the required window if the sender gives up during the outage.',
+  },
+  'outage.redeliveryDelay': {
+    label: 'redelivery after an outage, if there is one',
+    unit: 's',
+    expression: '(horizons.outage > sender.retryTime ? 0 / 0 : 1) * horizon.outage',
+    note: 'Absent if the sender gives up during the outage, because it then redelivers nothing.',
+    isIntermediate: true,
   },
   'horizon.delayedResend': {
     label: 'resend delayed by an outage',
     unit: 's',
     expression:
-      '(horizon.outage > noTime ? (broker.required > noTime ? memory.hasTtl : 0 / 0) : 0 / 0) * (broker.required + outage.recoveryTime)',
+      '(outage.redeliveryDelay > noTime ? (broker.required > noTime ? memory.hasTtl : 0 / 0) : 0 / 0) * (broker.required + outage.recoveryTime)',
     note: 'A TTL runs on while a resend waits for the consumer, so the two delays add up.',
   },
   'horizon.replay': {
@@ -86,7 +93,7 @@ const delays = [
   'horizon.upstream',
   'horizon.outbox',
   'horizon.redelivery',
-  'horizon.outage',
+  'outage.redeliveryDelay',
   'horizon.delayedResend',
   'horizon.replay',
   'horizon.deadLetter',

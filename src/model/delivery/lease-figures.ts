@@ -150,7 +150,7 @@ export const leases = cite(sections.timeouts, {
     label: 'backlog that fills the buffers',
     unit: 'msg',
     expression:
-      'given(lease.leasesOfBuffer) * longest(workload.throughput * horizon.outage, given(consumer.boundedBuffer) * shortest(workload.throughput * oneDay, consumer.boundedBuffer * either(consumer.instances, 1)))',
+      'given(lease.leasesOfBuffer) * longest(workload.throughput * outage.redeliveryDelay, given(consumer.boundedBuffer) * shortest(workload.throughput * oneDay, consumer.boundedBuffer * either(consumer.instances, 1)))',
     note: 'The backlog of an outage, or one full buffer in every instance if a day has that many messages. Absent for an unbounded buffer without an outage.',
     source: sections.deadlines,
   },
@@ -173,7 +173,7 @@ export const leases = cite(sections.timeouts, {
   'outage.bufferRepeats': {
     label: 'redeliveries while draining after an outage',
     unit: 'msg',
-    expression: 'workload.throughput * horizon.outage * lease.bufferRepeats',
+    expression: 'workload.throughput * outage.redeliveryDelay * lease.bufferRepeats',
     note: 'The buffer stays full until the backlog is drained.',
   },
   'lease.copies': {

@@ -13,7 +13,7 @@ const horizons = {
   producerRetry: 'horizon.producerRetry',
   upstreamResend: 'horizon.upstream',
   outboxRelay: 'horizon.outbox',
-  redelivery: 'longest(horizon.redelivery, horizon.outage, consumer.commitInterval, consumer.slowTime)',
+  redelivery: 'longest(horizon.redelivery, outage.redeliveryDelay, consumer.commitInterval, consumer.slowTime)',
 } as const satisfies Record<keyof Coverage, string>;
 
 const duplicates = {

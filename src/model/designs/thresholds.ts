@@ -31,7 +31,7 @@ const most = 3;
 
 /** Each maximum delay with its inputs. The first one that is set counts. */
 const horizons = [
-  ['horizon.outage', 'horizons.outage'],
+  ['outage.redeliveryDelay', 'horizons.outage'],
   ['horizon.replay', 'horizons.replay', 'source.retention'],
   ['horizon.deadLetter', 'horizons.deadLetter', 'source.deadLetterRetention'],
   ['horizon.redelivery', 'horizons.redelivery', 'source.lease', 'consumer.pollInterval'],

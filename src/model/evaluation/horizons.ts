@@ -16,12 +16,15 @@ export const horizonWords = {
   deadLetter: 'a dead-letter resubmission',
 } as const;
 
+/** The metric with the delay of a cause, which is absent if no duplicate comes that way. */
+export const delayOf = (cause: string): string => (cause === 'outage' ? 'outage.redeliveryDelay' : `horizon.${cause}`);
+
 /** Compares each maximum delay with the effective window. `open` is a practice that defeats any window. */
 export function judgeHorizons(read: FigureReader, open?: string): readonly HorizonVerdict[] {
   const effective = read('window.effective');
   return Object.entries(horizonWords).flatMap(([id, label]): readonly HorizonVerdict[] => {
     const figure = `horizon.${id}`;
-    const seconds = read(figure);
+    const seconds = read(delayOf(id));
     // An event that never happens has no delay.
     if (Number.isNaN(seconds) || seconds === 0) return [];
     const verdict = { id, label, figure, escapes: `escape.${id}`, seconds, covered: seconds <= effective };

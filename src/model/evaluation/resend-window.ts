@@ -7,7 +7,7 @@ import type { InputPath } from '../inputs/index.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
 import { listAssumedDelays, shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
-import { horizonWords } from './horizons.ts';
+import { delayOf, horizonWords } from './horizons.ts';
 
 type Cause = keyof typeof horizonWords;
 
@@ -32,7 +32,7 @@ export function checkShortWindow(context: DesignContext, design: Design): ShortW
     ...compare(figure),
   });
   const ifStated = (id: Cause, removedBy: DelayCheck['removedBy']): readonly DelayCheck[] =>
-    (value(`horizon.${id}`) ?? 0) > 0
+    (value(delayOf(id)) ?? 0) > 0
       ? [{ ...reaching(id), removedBy, ...(removedBy !== 'window' && { covered: true }) }]
       : [];
   const storesOffsets = hasTable(design, 'offsets');

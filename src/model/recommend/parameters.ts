@@ -4,7 +4,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
-import { horizonWords } from '../evaluation/horizons.ts';
+import { delayOf, horizonWords } from '../evaluation/horizons.ts';
 import { constants } from '../formula/constants.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { applies, choice, isOpen, quantity } from '../inputs/profile.ts';
@@ -38,7 +38,7 @@ function fromMetric({ value }: DesignContext, id: string, text: string, reason: 
 function explainWindow({ value }: DesignContext): string {
   // A delay without a bound has no value.
   const [longest] = Object.entries(horizonWords)
-    .map(([id, cause]) => ({ id: `horizon.${id}`, cause, seconds: value(`horizon.${id}`) ?? 0 }))
+    .map(([id, cause]) => ({ id: `horizon.${id}`, cause, seconds: value(delayOf(id)) ?? 0 }))
     .filter(({ seconds }) => seconds > 0)
     .toSorted((one, other) => other.seconds - one.seconds);
   if (longest === undefined) return 'This is the usual window. No delay with a bound is known.';

@@ -222,7 +222,7 @@ export const windowRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'An outage is set, but neither the drain rate nor the consumer capacity is known.',
     why: 'The last message of a backlog waits for the outage and for the drain.',
-    applies: ({ value }) => isLong(value('horizon.outage')) && value('drain.rate') === undefined,
+    applies: ({ value }) => isLong(value('outage.redeliveryDelay')) && value('drain.rate') === undefined,
     message: 'The delay counts only the outage of {horizons.outage}: the time to drain its backlog is unknown.',
     figures: ['horizon.outage'],
     advice: 'Set consumer.drainRate (the rate while catching up), or consumer.workTime and consumer.instances.',

@@ -51,7 +51,7 @@ const escapes = cite(sections.missed, {
   'escape.outage': {
     label: 'applied twice after an outage',
     unit: 'msg',
-    expression: `${applied} * (horizon.outage > window.effective ? 1 : 0) * outage.unsettled`,
+    expression: `${applied} * (outage.redeliveryDelay > window.effective ? 1 : 0) * outage.unsettled`,
     note: 'Processed but unacknowledged messages that are redelivered after the window.',
   },
   'escape.delayedResend': {

@@ -135,7 +135,7 @@ export const retentionLimits = cite(sections.limits, {
   'memory.missedShare': {
     label: 'miss rate at the longest delay',
     unit: 'share',
-    expression: `window.required > ${ownAge} ? 1 : memory.leastKept <= 0 ? 1 - exp(-window.required / memory.evictsAfter) : capped(positive(window.required - memory.surest) / (memory.longest - memory.surest))`,
+    expression: `window.required > ${ownAge} ? 1 : memory.leastKept <= 0 ? 1 - exp(-window.required / memory.evictsAfter) : either(capped(positive(window.required - memory.surest) / (memory.longest - memory.surest)), window.required <= window.effective ? 0 : 0 / 0)`,
     note: 'The probability that the key is gone when a duplicate arrives after the required window.',
   },
 });

@@ -36,7 +36,7 @@ export const commonEquivalences: readonly Equivalence[] = [
   {
     figures: /^window\.required$/,
     change:
-      /→ longest\((?:horizon\.\w+, ){0,2}broker\.required, (?:horizon\.\w+, ){0,2}horizon\.redelivery, horizon\.outage, /,
+      /→ longest\((?:horizon\.\w+, ){0,2}broker\.required, (?:horizon\.\w+, ){0,2}horizon\.redelivery, outage\.redeliveryDelay, /,
     because: 'broker.required is the longest of producerRetry, upstream and outbox, and two of them are still there',
   },
   {
@@ -116,6 +116,22 @@ export const commonEquivalences: readonly Equivalence[] = [
     change:
       /^(?!horizons\.outage > sender).+ → (?:outage\.recoveryTime > noTime|given\(outage\.recoveryTime\)|.+ : outage\.recoveryTime)$/,
     because: 'an outage is absent or zero together with its drain',
+  },
+  {
+    figures: /^memory\.missedShare$/,
+    change: /^either\((?<shares>capped.+)\) → (?:total|longest)\(\k<shares>\)$/,
+    because: 'the second share is 0 or absent',
+  },
+  {
+    figures: /^horizon\.outage$/,
+    change: /^0 \/ 0 → 1 \/ 0$/,
+    because: 'neither an absent nor an infinite retry time is the shortest',
+  },
+  {
+    figures: /^outage\.(?:redeliveryDelay|unsettled)$/,
+    change:
+      /^(?:horizons\.outage > sender.+ → horizon\.outage > sender.+|given\(horizons\.outage\) → given\(horizon\.outage\))$/,
+    because: 'the delay exists with the outage, and exceeds the retries only if the outage does',
   },
   {
     figures: /^narrowCheck\.backlogRows$/,

@@ -120,7 +120,13 @@ function inboxMemoryOf(inputs: Inputs, known: Inputs) {
     'memory.rows': remembered,
     'memory.surest': forgetting.from,
     'memory.longest': forgetting.to,
-    'memory.missedShare': required > ownAge ? 1 : missedAt(required, forgetting, sampled === 0),
+    'memory.missedShare':
+      required > ownAge
+        ? 1
+        : firstGiven(
+            missedAt(required, forgetting, sampled === 0),
+            sampled !== 0 && effective >= required ? 0 : Number.NaN,
+          ),
     'memory.replayWithin': shortestOf(read(known, 'horizon.replay'), ownAge),
     'escape.replayMean': missedMean(read(known, 'horizon.replay'), ownAge, forgetting, sampled === 0) * rate,
   };
@@ -190,7 +196,7 @@ function escapesOf(inputs: Inputs, known: Inputs, memory: Inputs) {
   };
   const replay = read(known, 'horizon.replay');
   const drain = read(known, 'drain.rate');
-  const outage = read(known, 'horizon.outage');
+  const outage = read(known, 'outage.redeliveryDelay');
   const unsettled = onlyWith(
     read(inputs, 'horizons.outage'),
     firstGiven(read(known, 'rebalance.replayWorst'), read(inputs, 'consumer.unacked')),
