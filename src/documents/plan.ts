@@ -46,6 +46,16 @@ export const input = v.object({
   origin,
 });
 
+const profileInput = v.object({
+  ...input.entries,
+  unused: v.exactOptional(
+    described(
+      v.boolean(),
+      'True for a default that this plan does not use, such as inbox.rowSize if the store has a size model.',
+    ),
+  ),
+});
+
 export const figure = v.object({
   value: number,
   unit,
@@ -302,7 +312,7 @@ export const planSchema = documentSchema(
     profile: v.object({
       name: v.exactOptional(text),
       description: v.exactOptional(text),
-      inputs: v.record(text, input),
+      inputs: v.record(text, profileInput),
     }),
     decisions: v.exactOptional(v.array(decision)),
     figures: v.record(text, figure),

@@ -40,14 +40,14 @@ export function renderJson(plan: Plan, version: string, gate?: Gate): string {
 
 /** A plan as plain values: numbers in base units, texts filled in, nothing that does not apply. */
 export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocument {
-  const { name, description, inputs } = withUsedDefaults(plan);
+  const { name, description } = plan.profile;
   return {
     schema: 'dedup-planner/plan/v1',
     version,
     profile: {
       ...(name !== undefined && { name }),
       ...(description !== undefined && { description }),
-      inputs: Object.fromEntries([...inputs].map(([path, input]) => [path, inputDocument(input)])),
+      inputs: inputDocuments(plan),
     },
     decisions: plan.decisions.map((decision) => ({
       ...decision,
@@ -89,6 +89,17 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     ...(gate && gate.budgets.length > 0 && { budgets: gate.budgets.map(budgetDocument) }),
     ...(plan.uncertainty && { uncertainty: uncertaintyDocument(plan.uncertainty) }),
   };
+}
+
+/** A default that the plan does not use keeps its key, because programs read it. */
+function inputDocuments(plan: Plan): PlanDocument['profile']['inputs'] {
+  const used = withUsedDefaults(plan).inputs;
+  return Object.fromEntries(
+    [...new Map([...plan.profile.inputs, ...used])].map(([path, input]) => [
+      path,
+      { ...inputDocument(input), ...(!used.has(path) && { unused: true }) },
+    ]),
+  );
 }
 
 const costDocument = ({ parts: _parts, ...cost }: CostEstimate): NonNullable<PlanDocument['cost']> => cost;

@@ -298,10 +298,11 @@ test('the plan assumes as many partitions as the load needs', async () => {
   });
 });
 
-test('the default commit interval is listed only for a client that commits on a timer', async () => {
-  const listsInterval = async (source: string) =>
-    'consumer.commitInterval' in (await planned(`--source ${source} --throughput 10/s`)).profile.inputs;
-  expect([await listsInterval('kafka'), await listsInterval('spring-kafka')]).toEqual([true, false]);
+test('the default commit interval is marked as unused unless the client commits on a timer', async () => {
+  const readInterval = async (source: string) =>
+    (await planned(`--source ${source} --throughput 10/s`)).profile.inputs['consumer.commitInterval'];
+  expect(await readInterval('kafka')).toEqual(expect.not.objectContaining({ unused: true }));
+  expect(await readInterval('spring-kafka')).toMatchObject({ value: 5, unused: true });
 });
 
 test('a batch that saves much is chosen whether the shards are chosen or stated', async () => {

@@ -14,6 +14,7 @@ import { plainText } from '../../../src/report/content.ts';
 import { describeWindow } from '../../../src/report/html/window-verdict.ts';
 import { planDocument } from '../../../src/report/plan/json.ts';
 import { printExact } from '../../../src/units/index.ts';
+import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
 import { type Dice, listServices, type Service } from './services.ts';
 
@@ -69,6 +70,7 @@ const summarize = (planned: Plan, except: readonly string[] = []) =>
 export interface Trial extends Service {
   readonly planned: Plan;
   readonly dice: Dice;
+  readonly seed: number;
 }
 
 /** Returns what is wrong, an empty list if nothing is, or undefined if the property does not apply to the service. */
@@ -329,7 +331,9 @@ export const properties: Readonly<Record<string, Property>> = {
     });
   },
 
-  'an added input changes the plan, is checked, or is reported': ({ given, planned, dice }) => {
+  'an added input changes the plan, is checked, or is reported': ({ given, planned, dice, seed }) => {
+    // On every service, this property takes a third of the time.
+    if (seed % byEffort(4, 1) !== 0) return undefined;
     const path = dice.pick(tryable.filter((each) => !(each in given)));
     const [value = '', ...others] = listValues(path, given);
     const added = tryPlan({ ...given, [path]: value }, planFully);
@@ -352,7 +356,8 @@ export const properties: Readonly<Record<string, Property>> = {
   'stating the defaults and the chosen values changes nothing': ({ given, planned, dice }) => {
     const decided = new Set(planned.decisions.map(({ input }) => input));
     const listed = Object.entries(planDocument(planned, 'test').profile.inputs).filter(
-      ([path, { origin }]) => origin.kind === 'default' && !decided.has(path) && !path.startsWith('outbox.'),
+      ([path, { origin, unused }]) =>
+        origin.kind === 'default' && unused !== true && !decided.has(path) && !path.startsWith('outbox.'),
     );
     const defaults = dice
       .shuffle(listed)

@@ -2,13 +2,14 @@ import { describe, expect, it } from 'vitest';
 import type { Plan } from '../../../src/index.ts';
 import { byEffort } from '../../effort.ts';
 import { countProperties } from './counts.ts';
+import { diagnosisProperties } from './diagnosis.ts';
 import { planFully, properties as answerProperties } from './properties.ts';
 import { Dice, drawService } from './services.ts';
 
 /** Set TEST_SEED to try other services. */
 export const firstSeed = Number(process.env['TEST_SEED'] ?? 1) * 1_000_000;
 
-const properties = { ...answerProperties, ...countProperties };
+const properties = { ...answerProperties, ...countProperties, ...diagnosisProperties };
 
 /** A test takes one group, which keeps it far below the timeout. */
 const groupSize = 50;
@@ -41,7 +42,7 @@ export function testServices(half: 0 | 1): void {
     it.each(Object.entries(properties))('%s', (name, property) => {
       const faults = services.flatMap(({ seed, ...service }) => {
         const planned = plans.get(seed) ?? planFully(service.given);
-        const found = property({ ...service, planned, dice: new Dice(seed + 2 ** 40) });
+        const found = property({ ...service, planned, seed, dice: new Dice(seed + 2 ** 40) });
         if (found !== undefined) applied.add(name);
         return (found ?? []).filter(Boolean).map((fault) => `${fault}\n  ${printFlags(service.given)}`);
       });
