@@ -1,7 +1,7 @@
 import { flaggedInputs, inputAt, type InputPath } from '../model/inputs.ts';
 import type { Flag, FlagGroup, Positional } from './command.ts';
 import { formatNames, type DocumentKind, formats } from './output/formats.ts';
-import { failOnLevels } from '../gate/fail-on.ts';
+import { failOnLevels, findingThresholds } from '../gate/fail-on.ts';
 import { type FlagValue, readSetting } from '../profile/index.ts';
 
 interface TextFlag extends Flag {
@@ -217,6 +217,19 @@ export const failOnFlag = {
     describe: 'Exit with 1 when the plan has a finding of this level or above.',
     example: 'failure',
     defaultDescription: 'never',
+    choices: findingThresholds,
+  },
+} as const satisfies Record<string, Flag>;
+
+/** The same for a command that also has budgets and a baseline. */
+export const gateFlag = {
+  'fail-on': {
+    type: 'string',
+    group: 'Output',
+    describe:
+      'Exit with 1 on a finding or failed budget of this level or above. With budget, only a failed budget counts, and a regression against --baseline does not.',
+    example: 'failure',
+    defaultDescription: 'failed budgets and regressions',
     choices: failOnLevels,
   },
 } as const satisfies Record<string, Flag>;

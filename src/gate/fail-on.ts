@@ -1,21 +1,29 @@
 import type { BudgetLevel, Level } from '../model/index.ts';
 
-/** The values of `--fail-on`, from strict to lenient: the mildest finding that makes a run exit with 1. */
-export const failOnLevels = ['warning', 'failure', 'never'] as const;
+/** The values of `--fail-on` for a command without budgets: the mildest finding that makes a run exit with 1. */
+export const findingThresholds = ['warning', 'failure', 'never'] as const;
+
+/** The values of `--fail-on`, from strict to lenient. */
+export const failOnLevels = ['warning', 'failure', 'budget', 'never'] as const;
 
 /** One of the values of `--fail-on`. */
 export type FailOn = (typeof failOnLevels)[number];
 
-const refusedLevels: Readonly<Record<FailOn, readonly Level[]>> = {
-  warning: ['warning', 'failure'],
-  failure: ['failure'],
-  never: [],
+/** What makes a run fail. */
+export interface FailurePolicy {
+  readonly findings: readonly Level[];
+  readonly budgets: readonly BudgetLevel[];
+  /** Whether a change that is less safe than its baseline does. */
+  readonly regressions: boolean;
+}
+
+const policies: Readonly<Record<FailOn, FailurePolicy>> = {
+  warning: { findings: ['warning', 'failure'], budgets: ['warning', 'failure'], regressions: true },
+  failure: { findings: ['failure'], budgets: ['failure'], regressions: true },
+  budget: { findings: [], budgets: ['failure'], regressions: false },
+  never: { findings: [], budgets: [], regressions: false },
 };
 
-/** The levels of findings that make a run fail: without `--fail-on` none does. */
-export const refusedFindingLevels = (failOn: FailOn | undefined): readonly Level[] => refusedLevels[failOn ?? 'never'];
-
-/** The levels of broken budgets that make a run fail: whoever sets a budget means it, unless `--fail-on` says less. */
-export function refusedBudgetLevels(failOn: FailOn | undefined): readonly BudgetLevel[] {
-  return refusedLevels[failOn ?? 'failure'].filter((level) => level !== 'info');
-}
+/** Without `--fail-on`, a budget or a baseline is enforced because the user asked for it. */
+export const choosePolicy = (failOn: FailOn | undefined): FailurePolicy =>
+  failOn === undefined ? { ...policies.budget, regressions: true } : policies[failOn];

@@ -1,7 +1,6 @@
 import {
   type Acceptance,
   assessProtection,
-  type BudgetLevel,
   type BudgetOutcome,
   type FilePlace,
   type Fleet,
@@ -22,20 +21,20 @@ import {
   summarizeProtection,
 } from '../model/index.ts';
 import { fleetFigures, levels, summedFigures } from '../model/inputs.ts';
+import type { FailurePolicy } from './fail-on.ts';
 import { holds } from './judge.ts';
 import { placeOfFigures, placeOfBudget } from './source-lines.ts';
 
 /** What the caller decides about a row. */
 export interface FleetRowOptions {
-  /** The levels of findings and of budgets that make the run fail. Regressions count as budgets. */
-  readonly refusedFindings: readonly string[];
-  readonly refusedBudgets: readonly BudgetLevel[];
+  readonly policy: FailurePolicy;
   /** Fills the numbers of a plan into a text. */
   readonly fill: (template: string, plan: Plan) => string;
 }
 
 /** The row of a profile that could be planned. */
 export function fleetRow(profile: string, plan: Plan, gate: Gate, options: FleetRowOptions): FleetRow {
+  const { policy } = options;
   const findings = plan.findings.map(({ rule, level, message, advice, figures, inputs = [] }): FleetFinding => {
     const place = placeOfFigures(plan, [...inputs, ...figures]);
     return {
@@ -44,7 +43,7 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
       message: options.fill(message, plan),
       advice: options.fill(advice, plan),
       ...(place === undefined ? {} : { place }),
-      refused: (isBaselineRule(rule) ? options.refusedBudgets : options.refusedFindings).some((each) => each === level),
+      refused: isBaselineRule(rule) ? policy.regressions : policy.findings.includes(level),
     };
   });
   const budgets = gate.budgets.map((verdict): FleetBudget => {
@@ -52,7 +51,7 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
     return {
       ...verdict,
       ...(place === undefined ? {} : { place }),
-      refused: !holds(verdict.outcome) && options.refusedBudgets.includes(verdict.level),
+      refused: !holds(verdict.outcome) && policy.budgets.includes(verdict.level),
     };
   });
   const worst = Math.max(

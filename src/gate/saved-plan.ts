@@ -22,6 +22,7 @@ import {
 import { loadProfile, noSources } from '../profile/index.ts';
 import { migratePath, migrateTie, migrateValue } from '../profile/migration.ts';
 import { findSystem } from '../systems/index.ts';
+import { version as currentVersion } from '../version.ts';
 import { isUnit } from './dimension.ts';
 import { findInvalidValue } from './saved-values.ts';
 
@@ -65,13 +66,26 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
 const priceInputs = ['cost.prices', 'cost.service'];
 
 /** Plans the saved inputs with this version, so that what a release lacked or judged differently is no regression. */
-function planAgain(base: Profile, unset: readonly string[]): Plan | undefined {
+function planAgain(base: Profile, unset: readonly string[], unused = false): Plan | undefined {
   try {
-    return plan(loadProfile({ base, unset }, noSources), { comparison: false, unused: false });
+    return plan(loadProfile({ base, unset }, noSources), { comparison: false, unused });
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;
   }
+}
+
+/**
+ * Plans the stated inputs of a saved plan for a comparison with `head`. Undefined if this version cannot plan them.
+ *
+ * A saved plan names its price file but does not contain it. One from another version gets the copy that `head` uses.
+ * One from this version is not planned again, so that an edit of that file still shows as a change in cost.
+ */
+export function planSavedAgain({ profile, savedBy }: PlanSnapshot, head: Profile): Plan | undefined {
+  const { priceFile } = head;
+  const isSameFile = profile.inputs.get('cost.prices')?.value === head.inputs.get('cost.prices')?.value;
+  const borrowsPrices = priceFile !== undefined && isSameFile && savedBy !== currentVersion;
+  return planAgain(borrowsPrices ? { priceFile, ...profile } : profile, [], true);
 }
 
 function figureOf({ value, unit, label }: PlanDocument['figures'][string]): SnapshotFigure {

@@ -1,5 +1,6 @@
-import { type FailOn, failOnLevels, refusedBudgetLevels, refusedFindingLevels } from '../gate/fail-on.ts';
+import { choosePolicy, type FailOn, failOnLevels } from '../gate/fail-on.ts';
 import type { BudgetLevel, FleetRow, Plan } from '../model/index.ts';
+import { renewBaseline } from '../report/plan/snapshot.ts';
 import { fillRounded } from '../report/template.ts';
 import { requireOneOf } from './arguments.ts';
 import { type PlanSource, readPlanSource } from './plan-source.ts';
@@ -20,7 +21,10 @@ export interface CheckOptions {
   readonly budgets?: readonly (string | BudgetDefinition)[];
   /** The check fails if the plan protects messages less well than this one. */
   readonly baseline?: PlanSource;
-  /** The lowest level of finding or budget that fails the check. By default, only regressions and budgets of level `failure` do. */
+  /**
+   * The lowest level of finding or budget that fails the check. By default, only regressions and budgets of level
+   * `failure` do. With `budget`, only those budgets do.
+   */
   readonly failOn?: FailOn;
 }
 
@@ -41,15 +45,14 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
       place: `budgets[${index}]`,
     })),
   );
-  const base = baseline === undefined ? undefined : readPlanSource('baseline', baseline);
+  const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
   const gate = judgePlan(
     [...given, ...book.ofProfile(plan.profile, undefined)],
     plan,
     base === undefined ? noBaseline : { kind: 'plan', figures: base.figures },
   );
   return fleetRow(plan.profile.name ?? 'profile', base === undefined ? plan : withRegressions(plan, base), gate, {
-    refusedFindings: refusedFindingLevels(failOn),
-    refusedBudgets: refusedBudgetLevels(failOn),
+    policy: choosePolicy(failOn),
     fill: fillRounded,
   });
 }

@@ -69,7 +69,13 @@ describe('docs/ci.md', () => {
     expect(JSON.parse(stdout)).toMatchObject({ totals: { budgets: { met: 4, broken: 1, unknown: 0 } } });
   });
 
-  const flags = [[], ['--fail-on', 'warning'], ['--fail-on', 'failure'], ['--fail-on', 'never']];
+  const flags = [
+    [],
+    ['--fail-on', 'warning'],
+    ['--fail-on', 'failure'],
+    ['--fail-on', 'budget'],
+    ['--fail-on', 'never'],
+  ];
   const texts: readonly string[] = [
     profile,
     profile.replace('horizons: {replay: 7 d}\n', ''),
@@ -82,7 +88,7 @@ describe('docs/ci.md', () => {
 
   it('has the table of exit codes right', async () => {
     const rows = page.split('\n').filter((line) => /^\| [^|]+\| +\d/.test(line));
-    const codes = rows.map((line) => line.split('|').slice(2, 6).map(Number));
+    const codes = rows.map((line) => line.split('|').slice(2, 7).map(Number));
     expect(codes.slice(0, texts.length)).toHaveLength(texts.length);
     for (const [index, text] of texts.entries()) {
       const cwd = folderWith({ 'service.yaml': text, 'base.yaml': profile });

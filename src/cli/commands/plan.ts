@@ -5,7 +5,7 @@ import type { BudgetArguments } from '../gate/budgets.ts';
 import { command } from '../command.ts';
 import {
   budgetFlags,
-  failOnFlag,
+  gateFlag,
   fullFlag,
   profileFlags,
   profilePositional,
@@ -30,7 +30,7 @@ export const plan = command({
     ...budgetFlags,
     ...reportFlags('plan'),
     ...fullFlag,
-    ...failOnFlag,
+    ...gateFlag,
   },
   examples: [
     ['plan --source kafka --database postgres --throughput 2000/s', 'Plan from flags alone'],

@@ -12,7 +12,7 @@ import { failOnFlag, fromFlag, reportsFlags } from '../flags.ts';
 import { openOutput } from '../output/output.ts';
 import { readOperands } from '../profile/settings-files.ts';
 import { report } from '../skeleton.ts';
-import { refusedFindingLevels } from '../../gate/fail-on.ts';
+import { choosePolicy } from '../../gate/fail-on.ts';
 import { exitCodes } from '../verdict.ts';
 
 /** `dedup-planner settings`: the configuration files of a service in, what they mean and what is wrong with them out. */
@@ -68,7 +68,7 @@ export const settings = command({
         compute: ({ reading, unread }) => settingsDocument(reading, unread, version),
         verdict: ({ findings }, { isUpdated, reading }) => {
           const written = nextStep(args.write, isUpdated, reading.layer.has('workload.throughput'));
-          const refused = findings.filter(({ level }) => refusedFindingLevels(args['fail-on']).includes(level));
+          const refused = findings.filter(({ level }) => choosePolicy(args['fail-on']).findings.includes(level));
           if (refused.length === 0) return { code: exitCodes.fine, says: written };
           const rules = [...new Set(refused.map(({ rule }) => rule))].join(', ');
           return {

@@ -5,9 +5,9 @@ import { profileSources, readProfile } from '../../files/profile-files.ts';
 import { type InputArguments, readInputFlags } from '../flags.ts';
 import { InputError, type ProfileText } from '../../profile/index.ts';
 import type { Io } from '../io.ts';
-import { openBaseline } from '../commands/check/baseline.ts';
+import { openBaseline, renewCounterpart } from '../commands/check/baseline.ts';
 
-/** What of the arguments sets limits. */
+/** The flags that name budgets and a baseline. */
 export interface BudgetArguments {
   readonly budget?: readonly string[] | undefined;
   readonly budgets?: string | undefined;
@@ -55,7 +55,7 @@ export async function planGate(
   const budgets = [...readBudgetArguments(book, args, io), ...book.ofProfileByLine(profile, text)];
   const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
   const { find } = await openBaseline(request, io, profileSources(io.cwd, io.filesRead));
-  const baseline = find(text?.name);
+  const baseline = renewCounterpart(find(text?.name), profile);
   return (plan) => ({
     plan: baseline.kind === 'plan' ? withRegressions(plan, baseline) : plan,
     gate: judgePlan(budgets, plan, baseline),

@@ -1,4 +1,4 @@
-import type { SavedPlan } from '../../gate/saved-plan.ts';
+import { planSavedAgain, type SavedPlan } from '../../gate/saved-plan.ts';
 import {
   assessProtection,
   type Finding,
@@ -6,6 +6,7 @@ import {
   type PlanSnapshot,
   type SnapshotFinding,
 } from '../../model/index.ts';
+import type { Profile } from '../../model/inputs.ts';
 import { fillRounded } from '../template.ts';
 
 /** One side of a diff, with the numbers filled into its findings. */
@@ -33,4 +34,13 @@ export function snapshotPlan(name: string, plan: Plan): PlanSnapshot {
 
 export function snapshotSavedPlan(name: string, { version, ...saved }: SavedPlan): PlanSnapshot {
   return { ...saved, name, savedBy: version };
+}
+
+/**
+ * The baseline as this version plans it, so that upgrading the planner fails no budget. `diff` does not use this,
+ * because it shows what an upgrade changed.
+ */
+export function renewBaseline(base: PlanSnapshot, head: Profile): PlanSnapshot {
+  const again = base.savedBy === undefined ? undefined : planSavedAgain(base, head);
+  return again === undefined ? base : snapshotPlan(base.name, again);
 }

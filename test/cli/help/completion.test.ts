@@ -22,7 +22,8 @@ test('offers the flags that are not given yet', async () => {
 test('offers the values of a flag', async () => {
   expect(await complete(['plan', '--preset', ''])).toEqual(presetNames());
   expect(await complete(['plan', '--format', 'm'])).toEqual(['markdown']);
-  expect(await complete(['plan', '--fail-on', ''])).toEqual(['warning', 'failure', 'never']);
+  expect(await complete(['plan', '--fail-on', ''])).toEqual(['warning', 'failure', 'budget', 'never']);
+  expect(await complete(['settings', '--fail-on', ''])).toEqual(['warning', 'failure', 'never']);
   expect(await complete(['plan', '--set', 'inbox.w'])).toContain('inbox.window=');
   expect(await complete(['plan', '--set', ''])).toHaveLength(inputPaths.length);
 });

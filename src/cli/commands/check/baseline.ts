@@ -3,7 +3,9 @@ import { resolve } from 'node:path';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
 import { type Baseline, noBaseline } from '../../../gate/index.ts';
 import type { PlanOptions, PlanSnapshot } from '../../../model/index.ts';
+import type { Profile } from '../../../model/inputs.ts';
 import { type FlagValue, InputError, type ProfileSources } from '../../../profile/index.ts';
+import { renewBaseline } from '../../../report/plan/snapshot.ts';
 import type { SettingsLayer } from '../../../tools/settings/index.ts';
 import type { DirectoryPair } from './baseline-directory.ts';
 import type { Io } from '../../io.ts';
@@ -70,6 +72,10 @@ const reportMissing = (operand: string): InputError =>
       example: 'git worktree add --detach .base main',
     },
   ]);
+
+/** The counterpart to judge this profile against. */
+export const renewCounterpart = (counterpart: Counterpart, head: Profile): Counterpart =>
+  counterpart.kind === 'plan' ? { kind: 'plan', ...renewBaseline(counterpart, head) } : counterpart;
 
 export const markNew = (reason: string): Counterpart => ({ kind: 'missing', outcome: 'new', reason });
 

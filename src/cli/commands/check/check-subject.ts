@@ -22,7 +22,7 @@ import {
 import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import type { SettingsFinding } from '../../../tools/settings/index.ts';
-import { type BaselineSource, type Counterpart, markNew } from './baseline.ts';
+import { type BaselineSource, type Counterpart, markNew, renewCounterpart } from './baseline.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
@@ -61,7 +61,7 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
   try {
     const text = await readMember(member, checker.io);
     const planned = await planSubject(subject, text, checker);
-    const baseline = await findCounterpart(subject, checker);
+    const baseline = await findCounterpart(subject, planned, checker);
     const judge = (own: readonly Budget[]): Gate => judgePlan([...checker.budgets, ...own], planned, baseline);
     const gate = judge(checker.book.ofProfile(planned.profile, text));
     // Only a broken budget is worth the search for its line.
@@ -99,10 +99,10 @@ async function planSubject(
   return plan(profile, { comparison: false });
 }
 
-async function findCounterpart({ name, member }: Subject, checker: Checker): Promise<Counterpart> {
+async function findCounterpart({ name, member }: Subject, planned: Plan, checker: Checker): Promise<Counterpart> {
   const earlier = checker.earlier.get(name);
   if (member !== undefined || earlier?.variant === undefined) {
-    return checker.baseline.find(member?.name ?? name, earlier?.variant?.layer);
+    return renewCounterpart(checker.baseline.find(member?.name ?? name, earlier?.variant?.layer), planned.profile);
   }
   // Without a profile the flags take its place, so both sides need all of them.
   try {
@@ -115,8 +115,8 @@ async function findCounterpart({ name, member }: Subject, checker: Checker): Pro
 
 const judgeFinding = (
   { rule, level, message, advice, file, line }: SettingsFinding,
-  { refusedFindings }: FleetRowOptions,
-): FleetFinding => ({ rule, level, message, advice, place: { file, line }, refused: refusedFindings.includes(level) });
+  { policy }: FleetRowOptions,
+): FleetFinding => ({ rule, level, message, advice, place: { file, line }, refused: policy.findings.includes(level) });
 
 async function readMember(member: FleetMember | undefined, io: Io): Promise<ProfileText | undefined> {
   if (member === undefined || member.kind === 'preset') return undefined;

@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { readProfile, remembering } from '../../../files/profile-files.ts';
-import { refusedBudgetLevels, refusedFindingLevels } from '../../../gate/fail-on.ts';
+import { choosePolicy } from '../../../gate/fail-on.ts';
 import { BudgetBook, compareVersions, faultyRow, fleetOf } from '../../../gate/index.ts';
 import type { Fleet, FleetRow, ProfileChange } from '../../../model/index.ts';
 import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
@@ -10,7 +10,7 @@ import { type BaselineSource, openBaseline } from './baseline.ts';
 import { readBudgetArguments } from '../../gate/budgets.ts';
 import { type Checker, checkSubject, type SubjectResult, toVersion } from './check-subject.ts';
 import { command } from '../../command.ts';
-import { budgetFlags, costFlags, failOnFlag, fromFlag, readInputFlags, reportsFlags, setFlag } from '../../flags.ts';
+import { budgetFlags, costFlags, gateFlag, fromFlag, readInputFlags, reportsFlags, setFlag } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
 import { Progress } from '../../output/progress.ts';
@@ -27,7 +27,7 @@ export const check = command({
       describe: 'Files, directories, globs, preset:NAME, or - for standard input; !GLOB excludes files',
     },
   },
-  flags: { ...setFlag, ...fromFlag, ...costFlags, ...budgetFlags, ...reportsFlags('check'), ...failOnFlag },
+  flags: { ...setFlag, ...fromFlag, ...costFlags, ...budgetFlags, ...reportsFlags('check'), ...gateFlag },
   examples: [
     ['check services/', 'Check every profile in a directory'],
     ["check services/ --budget 'provision.dataBytes <= 50 GB'", 'Fail if any service needs more than 50 GB'],
@@ -42,8 +42,8 @@ export const check = command({
     ],
   ],
   epilogue:
-    'A failed budget exits with 1; one of level warning does so only with --fail-on warning. So does a change that is less safe ' +
-    'than --baseline. Other findings affect the exit code only ' +
+    'A failed budget exits with 1; one of level warning does so only with --fail-on warning. A change that is less safe ' +
+    'than --baseline also exits with 1, except with --fail-on budget. Other findings affect the exit code only ' +
     'with --fail-on. An invalid profile always exits with 2.\n\nWith --from, a file or directory that has no profile is read as ' +
     'service configuration, and --fail-on defaults to failure. To plan each queue as well, add ' +
     '--set workload.throughput=RATE.',
@@ -78,10 +78,7 @@ export const check = command({
             earlier: await findEarlierSubjects(args.PROFILE ?? [], args, baseline, io),
             row: {
               // Whoever checks settings wants to hear of failures.
-              refusedFindings: refusedFindingLevels(
-                args['fail-on'] ?? (args.from === undefined ? undefined : 'failure'),
-              ),
-              refusedBudgets: refusedBudgetLevels(args['fail-on']),
+              policy: choosePolicy(args['fail-on'] ?? (args.from === undefined ? undefined : 'failure')),
               fill: fillRounded,
             },
           };

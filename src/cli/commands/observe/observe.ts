@@ -11,7 +11,7 @@ import { summaryQuery } from '../../../tools/observe/query.ts';
 import { hasRepeatedLines, repeatedLinesWarning } from '../../../tools/observe/repeated-lines.ts';
 import type { ObserveDocument } from '../../../tools/observe/document.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
-import { type FailOn, refusedFindingLevels } from '../../../gate/fail-on.ts';
+import { choosePolicy, type FailOn } from '../../../gate/fail-on.ts';
 import { writeValue } from '../../../profile/written-value.ts';
 import { unicodeText } from '../../../files/unicode.ts';
 import { version } from '../../../version.ts';
@@ -175,7 +175,7 @@ export const observe = command({
 
 /** @throws InputError if --fail-on has no window to check, and would therefore always pass. */
 function requireWindow(window: number | undefined, failOn: FailOn | undefined): void {
-  if (window !== undefined || refusedFindingLevels(failOn).length === 0) return;
+  if (window !== undefined || choosePolicy(failOn).findings.length === 0) return;
   throw new InputError([
     { place: '--fail-on', message: 'requires --window', expected: 'the dedup window to check', example: '--window 7d' },
   ]);

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { check, loadProfile, type Plan, plan, type ProfileValues } from '../../src/index.ts';
+
+/** 400 msg/s from RabbitMQ into PostgreSQL, with 10 crashes a day. */
+const planRabbit = (values: ProfileValues): Plan => plan(loadProfile({ preset: 'rabbitmq-to-postgres', values }));
+
+async function listRegressions(base: ProfileValues, head: ProfileValues): Promise<readonly string[]> {
+  const { findings } = await check(planRabbit(head), { baseline: planRabbit(base) });
+  return findings.map(({ rule }) => rule).filter((rule) => rule.startsWith('baseline.'));
+}
+
+test.each([
+  ['11.5/day', ['baseline.messages-at-risk']],
+  ['10.5/day', []],
+])('a known risk may grow by 10%%: from 10 crashes a day to %s gives %j', async (crashRate, rules) => {
+  const design = 'at-least-once';
+  expect(await listRegressions({ design }, { design, consumer: { crashRate } })).toEqual(rules);
+});
+
+test.each([
+  [undefined, [], false],
+  ['budget', [], true],
+  ['budget', ['inbox.bytes < 1 kB'], false],
+] as const)('with failOn %s and the budgets %j, a regression passes: %s', async (failOn, budgets, passes) => {
+  const options = { baseline: planRabbit({}), budgets, ...(failOn && { failOn }) };
+  expect(await check(planRabbit({ inbox: { window: '1 h' } }), options)).toMatchObject({ passes, status: 'failure' });
+});
