@@ -6,16 +6,17 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { loadProfile, plan } from '../../src/index.ts';
+import { loadProfile, plan, type renderJson } from '../../src/index.ts';
 import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
-import { buildRevision, lastRelease } from './release.ts';
+import { buildRevision, lastRelease } from '../release/revision.ts';
 
 const [revision = lastRelease] = process.argv.slice(2);
 const starter = 'bin/dedup-planner.js';
 const preset = 'payments-ledger';
 const planning = ['plan', '--preset', preset];
-const rounds = 15;
-const startTarget = 10;
+const rounds = 21;
+/** The most that this checkout may take, relative to the earlier revision. */
+const mostSlowdown = 1.1;
 const ranges = '--format json --retry-rate 0.02%..0.2% --throughput 1000..4000/s --window 5d..9d'.split(' ');
 
 // Loading extra certificates can triple the time of a bare Node.js, which would flatter every ratio.
@@ -36,22 +37,6 @@ function milliseconds(args: readonly string[]): number {
   if (status !== 0) throw new Error(`${args.join(' ')} ended with ${status}: ${stderr}`);
   const [user, system] = stderr.trim().split(/\s/).slice(-2);
   return 1000 * (Number(user) + Number(system));
-}
-
-function coldStart() {
-  const bare: number[] = [];
-  const full: number[] = [];
-  for (let round = 0; round < rounds; round++) {
-    bare.push(milliseconds(['-e', '0']));
-    full.push(milliseconds([starter, ...planning]));
-  }
-  const ratio = median(full) / median(bare);
-  rows.push({
-    what: `cold start of plan --preset ${preset}`,
-    measured: `${ratio.toFixed(2)} bare nodes (${median(full).toFixed(0)} ms to ${median(bare).toFixed(0)} ms)`,
-    target: `at most ${startTarget}`,
-    reached: ratio <= startTarget,
-  });
 }
 
 /**
@@ -103,16 +88,20 @@ function processorSeconds() {
   return (user + system) / 1e6;
 }
 
-/** Measures this checkout and the earlier revision in turns. */
+/** Measures this checkout and the earlier revision in turns. Each goes first in half of the pairs. */
 function compare(what: string, pairs: number, measureNow: () => number, measureEarlier: () => number): void {
-  const times = Array.from({ length: pairs }, () => ({ now: measureNow(), earlier: measureEarlier() }));
+  const times = Array.from({ length: pairs }, (_, pair) =>
+    pair % 2 === 0
+      ? { now: measureNow(), earlier: measureEarlier() }
+      : { earlier: measureEarlier(), now: measureNow() },
+  );
   const ratio = median(times.map(({ now, earlier }) => now / earlier));
   const time = median(times.map(({ now }) => now));
   rows.push({
     what,
     measured: `${ratio.toFixed(2)} times ${revision} (${Number(time.toPrecision(3))} ms)`,
-    target: '',
-    reached: undefined,
+    target: `at most ${mostSlowdown}`,
+    reached: ratio <= mostSlowdown,
   });
 }
 
@@ -127,19 +116,16 @@ function compareCommands(earlier: string): void {
   const sample = (program: string, samples: number): number =>
     milliseconds([program, ...planning, ...ranges, '--samples', String(samples)]);
   compareRuns('cold start of a plan', rounds, (program) => milliseconds([program, ...planning]));
-  compareRuns('a plan with 10,000 samples of its ranges', 3, (program) => sample(program, 10_000));
-  compareRuns('a plan with 100,000 samples of its ranges', 3, (program) => sample(program, 100_000));
+  compareRuns('verify', 11, (program) => milliseconds([program, 'verify']));
+  compareRuns('a plan with 10,000 samples of its ranges', 9, (program) => sample(program, 10_000));
   // Only the first 10,000 samples get a recommendation. The others measure the evaluation of the formulas.
-  compareRuns(
-    '90,000 further evaluations of the formulas',
-    3,
-    (program) => sample(program, 100_000) - sample(program, 10_000),
-  );
+  compareRuns('a plan with 100,000 samples of its ranges', 7, (program) => sample(program, 100_000));
 }
 
 interface Library {
   readonly loadProfile: typeof loadProfile;
   readonly plan: typeof plan;
+  readonly renderJson: typeof renderJson;
 }
 
 const importLibrary = (folder: string): Promise<Library> => import(pathToFileURL(join(folder, 'dist/index.js')).href);
@@ -151,7 +137,7 @@ async function compareLibraries(folder: string): Promise<void> {
     // The first pairs include the JIT compiler's work, and the median leaves them out.
     compare(
       what,
-      9,
+      15,
       () => millisecondsPerCall(callNow),
       () => millisecondsPerCall(callEarlier),
     );
@@ -160,9 +146,10 @@ async function compareLibraries(folder: string): Promise<void> {
     const profile = library.loadProfile({ preset });
     return () => library.plan(profile);
   });
+  // JSON reads the details that a plan computes on demand.
   compareCalls(
-    'a profile loaded and planned, through the library',
-    (library) => () => library.plan(library.loadProfile({ preset })),
+    'a profile loaded, planned and printed as JSON',
+    (library) => () => library.renderJson(library.plan(library.loadProfile({ preset }))),
   );
 }
 
@@ -229,8 +216,6 @@ function thousands(value: number): string {
   return Math.round(value).toLocaleString('en-US');
 }
 
-coldStart();
-inColdStarts('verify: every public report, planned and compared', ['verify'], 3, 9);
 inColdStarts('a priced plan', [...planning, '--cost', 'aws-rds'], 1.2, 9);
 settingsOfRepository();
 growth();

@@ -1,23 +1,25 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { commands } from '../../src/cli/commands/index.ts';
+import { listShorthands } from '../../src/cli/parsing/shorthands.ts';
+import { presetNames } from '../../src/files/profile-files.ts';
 import { readSavedPlan } from '../../src/gate/index.ts';
 import * as library from '../../src/index.ts';
 import { inputAt } from '../../src/model/inputs/index.ts';
-import { rules } from '../../src/model/rules/index.ts';
+import { ruleCatalogue } from '../../src/model/rules/catalogue.ts';
 import { listPublicIds } from '../../src/model/plan/known-figures.ts';
+import { fromFragment } from '../../src/page/link.ts';
+import { replan } from '../../src/page/replan.ts';
 import { profileJsonSchema } from '../../src/profile/json-schema.ts';
 import { HEADINGS, sections } from '../../src/profile/keys.ts';
 import { migratePath } from '../../src/profile/migration.ts';
 import { runInMemory } from '../cli/program.ts';
-
-// Each folder holds what one release shipped or wrote. Never edit those files: a failure here breaks an upgrade.
-const releases = ['dcaf93a', 'a67adf6', '0cf7ee7', '7136128'];
+import { listFields } from './keys.ts';
+import { locateRelease, releases } from './releases.ts';
 
 const names = v.array(v.string());
 const surfaceSchema = v.object({
@@ -38,16 +40,20 @@ function listKeys(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, child]) => listKeys(child, path === '' ? key : `${path}.${key}`));
 }
 
-/** The field paths of a JSON document, with `*` for array indexes, metric ids and input paths. */
-function listFields(value: unknown, path = ''): string[] {
-  if (typeof value !== 'object' || value === null) return [path];
-  return Object.entries(value).flatMap(([key, child]) =>
-    listFields(child, `${path}/${/^\d|\./.test(key) ? '*' : key}`),
-  );
+const written = new Map<string, readonly string[]>();
+
+/** A preset gives the same plan in every directory. */
+async function listWrittenFields(flags: string, cwd: string): Promise<readonly string[]> {
+  const key = flags.startsWith('--preset') ? flags : `${cwd} ${flags}`;
+  const fields =
+    written.get(key) ??
+    listFields(JSON.parse((await runInMemory(['plan', ...flags.split(' '), '--format=json'], { cwd })).stdout));
+  written.set(key, fields);
+  return fields;
 }
 
 describe.each(releases)('release %s', (release) => {
-  const cwd = fileURLToPath(new URL(release, import.meta.url));
+  const cwd = locateRelease(release);
   const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
   const surface = v.parse(surfaceSchema, JSON.parse(read('surface.json')));
   const profiles = readdirSync(join(cwd, 'profiles'));
@@ -57,7 +63,7 @@ describe.each(releases)('release %s', (release) => {
     expect({
       exports: surface.exports.filter((name) => !(name in library)),
       keys: surface.keys.filter((key) => !isHeading(key) && !sections.has(key) && !inputAt(migratePath(key))),
-      rules: surface.rules.filter((id) => !rules.some((rule) => rule.id === id)),
+      rules: surface.rules.filter((id) => !ruleCatalogue.some((rule) => rule.id === id)),
       figures: surface.figures.filter((id) => !publicIds.has(id)),
     }).toEqual({ exports: [], keys: [], rules: [], figures: [] });
   });
@@ -65,7 +71,11 @@ describe.each(releases)('release %s', (release) => {
   test.each(Object.entries(surface.flags))('%s keeps its flags', async (name, flags) => {
     const command = await new Map(Object.entries(commands)).get(name)?.load();
     expect(command).toBeDefined();
-    const current = [...Object.keys(command?.flags ?? {}), 'help', 'version'].map((flag) => `--${flag}`);
+    const current = [
+      ...[...Object.keys(command?.flags ?? {}), 'help', 'version'].map((flag) => `--${flag}`),
+      ...listShorthands(command?.flags ?? {}).map(({ spelling }) => spelling),
+    ];
+    for (const flag of ['-h', '-V']) if ((await runInMemory([name, flag])).code === 0) current.push(flag);
     expect(current).toEqual(expect.arrayContaining(flags));
   });
 
@@ -83,7 +93,8 @@ describe.each(releases)('release %s', (release) => {
   test('check plans every profile and warns at most once', async () => {
     const { code, stdout, stderr } = await runInMemory(['check', 'profiles', '--format', 'json'], { cwd });
     expect(code).toBe(0);
-    expect(JSON.parse(stdout)).toMatchObject({ totals: { profiles: 21, passing: 21 } });
+    expect(profiles.length).toBeGreaterThanOrEqual(21);
+    expect(JSON.parse(stdout)).toMatchObject({ totals: { profiles: profiles.length, passing: profiles.length } });
     expect(stderr.match(/deprecated/g) ?? []).toHaveLength(release === 'dcaf93a' ? 1 : 0);
   });
 
@@ -103,26 +114,22 @@ describe.each(releases)('release %s', (release) => {
   });
 
   test('every JSON field of the saved plans is still written', async () => {
-    const current = new Set(
-      profiles.flatMap((name) => {
-        const plan = library.plan(library.loadProfile({ preset: name.replace('.yaml', '') }));
-        return listFields(JSON.parse(library.renderJson(plan)));
-      }),
-    );
-    for (const flags of [
+    // A plan was saved either from its profile or from the preset of that name.
+    const lines = [
+      ...presetNames().map((name) => `--preset=${name}`),
+      ...plans.map((name) => `profiles/${name.replace('.json', '.yaml')}`),
       '--preset=sqs-fifo-to-dynamodb --cost=aws-dynamodb',
       '--preset=sqs-to-postgres --cost=aws-rds',
-    ]) {
-      const priced = await runInMemory(['plan', ...flags.split(' '), '--format=json']);
-      for (const field of listFields(JSON.parse(priced.stdout))) current.add(field);
-    }
+    ];
+    const current = new Set<string>();
+    for (const line of lines) for (const field of await listWrittenFields(line, cwd)) current.add(field);
     const saved = new Set(plans.flatMap((name) => listFields(JSON.parse(read(`plans/${name}`)))));
     expect([...saved].filter((field) => !current.has(field))).toEqual([]);
   });
 });
 
 test('the budget and price files of 0cf7ee7 give their results', async () => {
-  const cwd = fileURLToPath(new URL('0cf7ee7', import.meta.url));
+  const cwd = locateRelease('0cf7ee7');
   const run = (flags: string) =>
     runInMemory(['plan', 'profiles/payments-ledger.yaml', '--format=json', ...flags.split(' ')], { cwd });
   const gated = await run('--cost aws-rds --budgets budgets.yaml --baseline plans/payments-ledger.json');
@@ -132,11 +139,38 @@ test('the budget and price files of 0cf7ee7 give their results', async () => {
 });
 
 test('the budget and price files of 7136128 give their results', async () => {
-  const cwd = fileURLToPath(new URL('7136128', import.meta.url));
+  const cwd = locateRelease('7136128');
   const run = (flags: string) =>
     runInMemory(['plan', 'profiles/sqs-to-postgres.yaml', '--format=json', ...flags.split(' ')], { cwd });
   const gated = await run('--cost aws-rds --budgets budgets.yaml --baseline plans/sqs-to-postgres.json');
   expect(gated.code).toBe(0);
   expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(1);
   expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
+});
+
+test('the budget and price files of 26f382f give their results', async () => {
+  const cwd = locateRelease('26f382f');
+  const run = (flags: string) =>
+    runInMemory(['plan', 'profiles/sqs-to-postgres.yaml', '--format=json', ...flags.split(' ')], { cwd });
+  const gated = await run(
+    '--cost aws-rds --budgets budgets.yaml --baseline plans/sqs-to-postgres.json --set inbox.key.length=60B',
+  );
+  expect(gated.code).toBe(0);
+  expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(2);
+  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
+});
+
+const linksSchema = v.array(v.object({ profile: v.string(), fragment: v.string(), shows: names }));
+
+test.each(['7136128', '26f382f'])('the page links of %s show their plans', (release) => {
+  const cwd = locateRelease(release);
+  const links = v.parse(linksSchema, JSON.parse(readFileSync(join(cwd, 'links.json'), 'utf8')));
+  for (const { profile: file, fragment, shows } of links) {
+    const profile = library.loadProfile({ file: join(cwd, file) });
+    const edits = fromFragment(fragment, profile);
+    const result = edits && replan({ profile, sampling: undefined, markdown: undefined }, edits);
+    if (result?.ok !== true) throw new Error(`${fragment} does not open`);
+    const page = library.renderHtml(result.plan).replaceAll('\u00A0', ' ');
+    expect(shows.filter((text) => !page.includes(text))).toEqual([]);
+  }
 });

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
-/** The revision that the benchmark compares with by default: the last build of 0.2.0. */
-export const lastRelease = '7136128';
+/** The revision that the benchmark compares with by default: the last build of 0.3.0. */
+export const lastRelease = '26f382f';
 
 /** Builds a git revision in an empty folder. It uses today's packages, so that only the project's code differs. */
 export function buildRevision(revision: string, folder: string): void {
