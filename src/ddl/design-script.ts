@@ -6,12 +6,13 @@ import type { Dialect } from './dialect.ts';
 import { describeLog } from './log.ts';
 import { versionedWrite } from './repeatable-writes.ts';
 import { describeAcknowledgement } from './replies.ts';
-import { pauseLimit, type SqlTable } from './schedule.ts';
+import { pauseLimit, scheduleKeys, type SqlTable } from './schedule.ts';
 import type { ScriptOptions } from './schema.ts';
 import type { DdlPart, DdlScript } from './script.ts';
 import { buildShortScript } from './short.ts';
 import { layOutTable } from './table.ts';
 import { buildKeyChecks, buildLayoutCheck } from './upgrade.ts';
+import { buildWindowCheck, statesWindow } from './upgrade-window.ts';
 
 const upgradeNote =
   'This script adds what the tables of an earlier release lack, and keeps their rows. Stop everything that uses them, run it so that it stops at the first error, and deploy the new statements.';
@@ -33,7 +34,9 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
   const { selected, profile } = plan;
   const hasConsumer = side !== 'producer' && !publishesOnly(profile);
   const design = designOf(selected);
-  const tables = listSpecs(plan, side).map((spec) => layOutTable(profile, spec, sql.store));
+  const tables = listSpecs(plan, side)
+    .map((spec) => layOutTable(profile, spec, sql.store))
+    .map((table) => (upgrade ? { ...table, keepsWindow: !statesWindow(table) } : table));
   const offsets = tables.find(({ spec }) => spec.role === 'offsets');
   const keys = tables.flatMap((table) => builders[table.spec.role].schedule?.(plan, table) ?? []);
   const context = { plan, sql, log: offsets && describeLog(offsets), keys, pause: pauseLimit(plan, handlerSeconds) };
@@ -76,9 +79,10 @@ const buildTables = (context: ScriptContext, tables: readonly SqlTable[]): reado
 
 function buildConsumer(context: ScriptContext, tables: readonly SqlTable[], upgrade: boolean): readonly DdlPart[] {
   const { plan, sql, log, keys } = context;
-  const calls = tables.filter(({ spec }) => spec.role === 'call-results');
+  const calls = tables.filter(({ spec }) => spec.role === 'call-results').map((table) => scheduleKeys(plan, table));
   return [
     ...(upgrade && (log !== undefined || keys.length > 0) ? [buildLayoutCheck(sql, keys, log)] : []),
+    ...(upgrade ? buildWindowCheck(sql, [...keys, ...calls]) : []),
     ...buildTables(context, tables),
     ...(upgrade ? buildKeyChecks(sql, [...keys, ...calls]) : []),
     // This table stands for the user's own data, so it is not part of the design.

@@ -30,6 +30,8 @@ export interface RoutineSql {
   readonly qualify: (name: string) => string;
   /** Raises an error whose text joins these expressions. MySQL keeps its first 128 characters. */
   readonly failIf: (condition: string, ...message: readonly string[]) => string;
+  /** Shows such a text in the client, and goes on. */
+  readonly warnIf: (condition: string, ...message: readonly string[]) => string;
 }
 
 /** What differs between databases in an outbox that a relay polls. */
@@ -49,7 +51,7 @@ export interface PartitionSql {
   readonly clause: (column: string) => string;
   /** The value of the partition column for an event time, by default the parameter for it. */
   readonly slot: (by: PartitionedBy, time?: string) => string;
-  /** Creates the ensure, make and drop routines, starting with the one that creates a partition. */
+  /** Creates the ensure, make and drop routines, from the one that creates a partition to the one that drops it. */
   readonly routines: (inbox: KeyTable, by: PartitionedBy) => readonly string[];
   /** The watermark before any partition is dropped. */
   readonly initialWatermark: string;
@@ -127,6 +129,13 @@ export interface Dialect {
   /** The vacuum settings that the planned size of a table with deletes assumes. */
   readonly vacuum: (table: string, context: TableContext) => Pick<DdlPart, 'setup' | 'notes'>;
   readonly cleanup: (cleanup: Cleanup) => string;
+  /** The window in seconds that `routine_definition` of a cleanup or drop routine holds, or NULL. */
+  readonly windowInRoutine: string;
+  /**
+   * Replaces a cleanup procedure if a condition holds, with the window that an expression gives. Absent where a
+   * routine cannot be created from computed text.
+   */
+  readonly rebuildCleanup?: (cleanup: Cleanup, window: string, condition: string) => string;
   /** Deletes one batch of the oldest rows that meet a condition. */
   readonly deleteBatch: (table: string, condition: string, timeColumn: string, batch: number) => string;
   readonly partitions: PartitionSql;

@@ -1,11 +1,12 @@
 import { printEstimate, printQuantity } from '../units/index.ts';
-import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
+import { type Cleanup, type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeUniqueColumns } from './message-key.ts';
 import { describeProgress, hidesBacklog } from './progress.ts';
 import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { expiringTable, plainTable } from '../model/index.ts';
 import { createTable, describeSizing, findTimeColumn } from './table.ts';
+import { upgradeCleanup } from './upgrade-window.ts';
 
 /** A table of dedup keys and its maintenance. */
 export function buildInbox(sql: Dialect, inbox: KeyTable): readonly DdlPart[] {
@@ -21,9 +22,13 @@ function nameTable({ table, spec }: KeyTable): string {
   return label.charAt(0).toUpperCase() + label.slice(1);
 }
 
-const describeWindow = ({ windowSeconds, insertsPerSecond, missingInput }: KeyTable): string =>
-  `Dedup window: ${printQuantity(windowSeconds, 's')} at ${printEstimate(insertsPerSecond, 'row/s')}.` +
-  (missingInput === undefined ? '' : ` This window is an assumption: set ${missingInput} and print the script again.`);
+function describeWindow({ windowSeconds, insertsPerSecond, missingInput, keepsWindow }: KeyTable): string {
+  const planned = `${printQuantity(windowSeconds, 's')} at ${printEstimate(insertsPerSecond, 'row/s')}`;
+  if (keepsWindow === true) return `Dedup window: as installed. The plan assumes ${planned}.`;
+  const assumption =
+    missingInput === undefined ? '' : ` This window is an assumption: set ${missingInput} and print the script again.`;
+  return `Dedup window: ${planned}.${assumption}`;
+}
 
 const describeSchedule = ({ cleanup }: KeyTable): string =>
   `Run every ${printQuantity(cleanup.intervalSeconds, 's')}, outside a transaction.`;
@@ -58,14 +63,14 @@ function describeExpiry({ followsOffsets, context }: KeyTable): readonly string[
 
 function buildCleanup(sql: Dialect, inbox: KeyTable, by: DeletedBy): DdlPart {
   const { table, windowSeconds, followsOffsets } = inbox;
-  const procedure = sql.cleanup({
+  const cleanup: Cleanup = {
     table,
     timeColumn: findTimeColumn(inbox),
     retentionSeconds: windowSeconds,
     by,
     followsOffsets,
     ...(followsOffsets && { deadLetterKey: inbox.keyColumns.map(({ name }) => name) }),
-  });
+  };
   return {
     title: `Cleanup of ${table}`,
     notes: [
@@ -78,8 +83,8 @@ function buildCleanup(sql: Dialect, inbox: KeyTable, by: DeletedBy): DdlPart {
           ]),
       timeoutNote,
     ],
-    setup: [procedure],
-    upgrade: followsOffsets ? sql.replaceRoutine(procedure) : [],
+    setup: [sql.cleanup(cleanup)],
+    upgrade: upgradeCleanup(sql, inbox, cleanup),
     application: sql.bind([
       {
         name: 'clean',
@@ -125,7 +130,9 @@ function buildPartitionMaintenance(sql: Dialect, inbox: KeyTable, by: Partitione
     title: `Partition maintenance of ${table}`,
     notes: [...partitions.maintenanceNotes, timeoutNote],
     setup: [...routines, make],
-    upgrade: routines.slice(0, 1).flatMap(sql.replaceRoutine),
+    upgrade: [...routines.slice(0, 1), ...(inbox.keepsWindow === true ? [] : routines.slice(-1))].flatMap(
+      sql.replaceRoutine,
+    ),
     application: bind([
       {
         name: 'make',

@@ -61,6 +61,9 @@ export function printRoutine(routine: Routine, qualify: Qualify): string {
     qualify,
     failIf: (condition, ...message) =>
       `IF ${condition} THEN\n  SET failure = left(concat_ws('', ${message.join(',\n    ')}), 128);\n  SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = failure;\nEND IF;`,
+    // The client shows a result, but a warning only on request.
+    warnIf: (condition, ...message) =>
+      `IF ${condition} THEN\n  SELECT concat_ws('', ${message.join(',\n    ')}) AS warning;\nEND IF;`,
   });
   const declarations = Object.entries({ ...variables, failure: 'varbinary(128)' }).map(
     ([variable, type]) => `DECLARE ${variable} ${type};`,
@@ -74,6 +77,10 @@ END`;
 /** SELECT INTO reads a snapshot. A subquery in SET would lock the offset rows that consumers are updating. */
 const setCutoff = (progress: string, seconds: number): string =>
   `SELECT least(${progress}, utc_timestamp(6)) - INTERVAL ${seconds} SECOND INTO cutoff;`;
+
+/** Without a match, MySQL returns NULL and MariaDB an empty string. */
+export const windowInRoutine = `nullif(regexp_substr(routine_definition,
+      '(?<=utc_timestamp[(]6[)][)] - INTERVAL )[0-9]{1,15}(?= SECOND INTO cutoff;)'), '')`;
 
 export const printDeleteBatch: Dialect['deleteBatch'] = (table, condition, timeColumn, batch) =>
   `DELETE FROM ${table} WHERE ${condition}\n      ORDER BY ${timeColumn} LIMIT ${batch}`;

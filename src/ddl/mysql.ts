@@ -13,6 +13,7 @@ import {
   printEnsure,
   printMake,
   printRoutine,
+  windowInRoutine,
 } from './mysql-routines.ts';
 import { quoteSchema, type ScriptOptions } from './schema.ts';
 import { type DdlScript, positional } from './script.ts';
@@ -147,6 +148,7 @@ export function createDialect(schema: string | undefined): Dialect {
     endOfTable: ') ENGINE = InnoDB',
     vacuum: () => ({ setup: [], notes: [] }),
     cleanup: (cleanup) => printCleanup(cleanup, qualify),
+    windowInRoutine,
     deleteBatch: printDeleteBatch,
     partitions: {
       clause: (column) => `PARTITION BY LIST COLUMNS (${column}) (PARTITION p_none VALUES IN (NULL))`,

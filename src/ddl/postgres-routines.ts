@@ -29,6 +29,8 @@ export function printBlock({ body, variables = {}, result }: Routine, qualify: D
     qualify,
     failIf: (condition, ...message) =>
       `IF ${condition} THEN\n  RAISE USING MESSAGE = concat(${message.join(',\n    ')});\nEND IF;`,
+    warnIf: (condition, ...message) =>
+      `IF ${condition} THEN\n  RAISE WARNING USING MESSAGE = concat(${message.join(',\n    ')});\nEND IF;`,
   });
   const declarations = Object.entries(variables).map(([variable, type]) => `DECLARE ${variable} ${type};\n`);
   return `$$
@@ -48,8 +50,12 @@ export const printDeleteBatch: Dialect['deleteBatch'] = (table, condition, timeC
       SELECT ctid FROM ${table} WHERE ${condition}
       ORDER BY ${timeColumn} LIMIT ${batch} FOR UPDATE SKIP LOCKED))`;
 
-export function printCleanup(cleanup: Cleanup): string {
-  const { table, timeColumn, retentionSeconds, by, followsOffsets } = cleanup;
+/** Only a whole line matches, so that one which was extended or commented out is not taken for the window. */
+export const windowInRoutine = `substring(routine_definition FROM
+      '(?n)^ *cutoff timestamptz := [^;]* now[(][)][)] - interval ''([0-9]{1,15}) seconds'';')::bigint`;
+
+export function printCleanup(cleanup: Cleanup, retentionSeconds = String(cleanup.retentionSeconds)): string {
+  const { table, timeColumn, by, followsOffsets } = cleanup;
   return `CREATE PROCEDURE @schema@.clean_${table}(${followsOffsets ? '' : 'moment timestamptz DEFAULT now()'})
 LANGUAGE plpgsql AS $$
 DECLARE${followsOffsets ? `\n  moment timestamptz := ${storedProgress};` : ''}
@@ -65,6 +71,12 @@ BEGIN
   END LOOP;
 END $$`;
 }
+
+/** @param schemaName an expression */
+export const printRebuiltCleanup = (cleanup: Cleanup, window: string, condition: string, schemaName: string): string =>
+  `DO $install$ BEGIN IF ${condition} THEN EXECUTE replace(replace($routine$
+${printCleanup(cleanup, '@window@').replace('CREATE ', 'CREATE OR REPLACE ')}
+$routine$, '@schema@', quote_ident(${schemaName})), '@window@', ${window}::text); END IF; END $install$`;
 
 /** Rounds a time down to a multiple of the partition length since the Unix epoch. */
 export const roundToPartition = (time: string, { lengthSeconds }: PartitionedBy): string =>

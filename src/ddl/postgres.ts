@@ -10,8 +10,10 @@ import {
   printDrop,
   printEnsure,
   printMake,
+  printRebuiltCleanup,
   printRoutine,
   roundToPartition,
+  windowInRoutine,
 } from './postgres-routines.ts';
 import { quoteSchema, type ScriptOptions } from './schema.ts';
 import { type DdlScript, numbered } from './script.ts';
@@ -119,6 +121,8 @@ export function createDialect(schema: string | undefined): Dialect {
     endOfTable: ')',
     vacuum: (table, context) => configureVacuum(qualify(table), context),
     cleanup: (cleanup) => bindToSchema(printCleanup(cleanup), schema),
+    windowInRoutine,
+    rebuildCleanup: (...parts) => printRebuiltCleanup(...parts, dialect.schemaName),
     deleteBatch: printDeleteBatch,
     partitions: {
       clause: (column) => `PARTITION BY RANGE (${column})`,

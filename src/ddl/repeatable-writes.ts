@@ -1,10 +1,11 @@
 import { printQuantity } from '../units/index.ts';
-import type { Dialect } from './dialect.ts';
+import type { Cleanup, Dialect } from './dialect.ts';
 import { describeInvalidKey } from './message-key.ts';
 import { deletes, type KeyTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { createTable, describeSizing } from './table.ts';
 import { whereKey } from './transactions.ts';
+import { upgradeCleanup } from './upgrade-window.ts';
 
 /** The results of calls to a provider, by idempotency key. */
 export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
@@ -12,6 +13,14 @@ export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
   const by = deletes(context, insertsPerSecond);
   const { now } = sql;
   const table = sql.qualify(calls.table);
+  const cleanup: Cleanup = {
+    table: calls.table,
+    timeColumn: 'answered_at',
+    retentionSeconds: windowSeconds,
+    by,
+    followsOffsets: false,
+  };
+  const window = calls.keepsWindow === true ? 'the installed window' : printQuantity(windowSeconds, 's');
   return {
     title: 'Provider calls',
     notes: [
@@ -20,16 +29,8 @@ export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
       'A call with no stored result may have succeeded. Retry with the same key before the provider expires it.',
       ...describeSizing(sql, calls),
     ],
-    setup: [
-      ...createTable(sql, calls),
-      sql.cleanup({
-        table: calls.table,
-        timeColumn: 'answered_at',
-        retentionSeconds: windowSeconds,
-        by,
-        followsOffsets: false,
-      }),
-    ],
+    setup: [...createTable(sql, calls), sql.cleanup(cleanup)],
+    upgrade: upgradeCleanup(sql, calls, cleanup),
     application: sql.bind([
       {
         name: 'claim',
@@ -57,7 +58,7 @@ export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
         query: `clean_${calls.table}`,
         sql: `CALL ${sql.qualify(`clean_${calls.table}`)}(${now})`,
         notes: [
-          `Run every ${printQuantity(by.intervalSeconds, 's')}, outside a transaction. Deletes results older than ${printQuantity(windowSeconds, 's')}. Calls without a result are kept for reconciliation.`,
+          `Run every ${printQuantity(by.intervalSeconds, 's')}, outside a transaction. Deletes results older than ${window}. Calls without a result are kept for reconciliation.`,
         ],
       },
     ]),

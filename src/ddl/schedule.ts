@@ -43,6 +43,8 @@ export interface SqlTable {
   readonly spec: TableSpec;
   readonly context: TableContext;
   readonly layout: Layout;
+  /** An upgrade leaves the installed window as it is. */
+  readonly keepsWindow?: boolean;
 }
 
 /** A table of dedup keys. */

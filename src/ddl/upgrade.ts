@@ -4,6 +4,7 @@ import { findKeyCheck, printKeyCheck } from './message-key.ts';
 import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { listNames } from './table.ts';
+import { findWindowInput, selectWindow } from './upgrade-window.ts';
 
 /** Existing rows get an empty string. New rows must state a value. */
 export const addRequiredColumn = (table: string, column: string, type: string): readonly string[] => [
@@ -107,16 +108,20 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
         "'The tables are missing or have another layout. See docs/upgrade.md.'",
       ),
       // With another length, a resend would get another partition column and pass as new.
-      ...keys.flatMap(({ table, cleanup: by }) =>
-        by.kind === 'partitions'
-          ? failIf(
-              `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}
+      ...keys.flatMap((each) => {
+        const { table, cleanup: by } = each;
+        if (by.kind !== 'partitions') return [];
+        const advice = each.followsOffsets
+          ? `'Set ${findWindowInput(each)}=', ${selectWindow(sql, each)}, 's, the installed window.'`
+          : "'Set inbox.retention.partition to their length.'";
+        return failIf(
+          `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}
     AND routine_name IN ('ensure_${table}_partition', 'add_${table}_partition')
     AND routine_definition LIKE '%/ ${by.lengthSeconds})%')`,
-              `'The partitions of ${table} are not ${by.lengthSeconds} s long. See docs/upgrade.md.'`,
-            )
-          : [],
-      ),
+          `'The partitions of ${table} are not ${by.lengthSeconds} s long. '`,
+          advice,
+        );
+      }),
     ],
   };
   return {

@@ -14,6 +14,8 @@ export interface Result {
 export interface Connection {
   readonly query: (sql: string, values?: readonly unknown[]) => Promise<Result>;
   readonly runScript: (script: string) => Promise<void>;
+  /** What scripts have shown as a warning. */
+  readonly warnings?: readonly string[];
   /** Closes the socket without ending the transaction. */
   readonly crash: () => void;
 }
@@ -27,6 +29,8 @@ export interface Server {
 export async function connectPostgres(url: string, schema?: string): Promise<Connection> {
   const client = new Client({ connectionString: url });
   client.on('error', () => undefined);
+  const warnings: string[] = [];
+  client.on('notice', ({ severity, message = '' }) => severity === 'WARNING' && warnings.push(message));
   await client.connect();
   if (schema !== undefined) await client.query(`SET search_path = ${schema}; SET timezone = 'UTC'`);
   return {
@@ -34,6 +38,7 @@ export async function connectPostgres(url: string, schema?: string): Promise<Con
       const { rows, rowCount } = await client.query<Row>(sql, [...values]);
       return { rows, changed: rowCount ?? 0 };
     },
+    warnings,
     runScript: async (script) => void (await client.query(script)),
     crash: () => void client.connection.stream.destroy(),
   };
@@ -47,6 +52,7 @@ async function connectMysql(uri: string, schema?: string): Promise<Connection> {
   const connection = await createConnection({ uri, dateStrings: true });
   connection.on('error', () => undefined);
   if (schema !== undefined) await connection.query(`USE ${schema}`);
+  const warnings: string[] = [];
   return {
     query: async (sql, values = []) => {
       const [result] = await (values.length === 0
@@ -57,8 +63,13 @@ async function connectMysql(uri: string, schema?: string): Promise<Connection> {
       const rows: readonly unknown[] = Array.isArray(result[0]) ? result[0] : result;
       return { rows: rows.filter(isRow), changed: 0 };
     },
+    warnings,
     runScript: async (script) => {
-      for (const statement of statementsOf(script)) await connection.query(statement);
+      for (const statement of statementsOf(script)) {
+        const [result]: readonly unknown[] = await connection.query(statement);
+        const rows = [result].flat(2).filter(isRow);
+        warnings.push(...rows.flatMap(({ warning }) => (typeof warning === 'string' ? warning : [])));
+      }
     },
     crash: () => connection.destroy(),
   };

@@ -8,9 +8,10 @@ import { planPreset } from './plans.ts';
 import { postgres, type Server, servers } from './servers.ts';
 import { Session } from './session.ts';
 
+// With a stated window, an upgrade gives the routines of a new installation. upgrade-window has the other cases.
 const plans = {
-  offsets: planPreset('payments-ledger'),
-  outbox: planPreset('outbox-to-broker'),
+  offsets: planPreset('payments-ledger', { inbox: { shortWindow: { length: '12 min' } } }),
+  outbox: planPreset('outbox-to-broker', { inbox: { shortWindow: { length: '10 h' } } }),
   'inbox-table': planPreset('payments-ledger-queue', { design: 'inbox-table' }),
   'time-partitioned-inbox': planPreset('payments-ledger-queue'),
   claim: planPreset('redis-dedup-set', { design: 'claim' }),

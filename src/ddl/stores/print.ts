@@ -10,6 +10,7 @@ import { describeAcknowledgement, describeWait } from '../replies.ts';
 import type { DdlOptions } from '../schema.ts';
 import { describeSide, separateNote } from '../steps.ts';
 import { layOutTable, listNames } from '../table.ts';
+import { requireStatedWindow } from '../upgrade-window.ts';
 import type { Snippet, StoreCode, StoreDesign, StoreKeys } from './code.ts';
 
 const marks = { lua: '--', mjs: '//' } as const;
@@ -19,6 +20,7 @@ function readDesign(plan: Plan, { id }: StoreCode, { upgrade = false }: DdlOptio
   const tables = listSpecs(plan, 'consumer').map((spec) => layOutTable(plan.profile, spec, store));
   const keys = tables.find(({ spec }) => spec.role !== 'offsets');
   const offsets = tables.find(({ spec }) => spec.role === 'offsets');
+  if (upgrade && keys !== undefined) requireStatedWindow(keys);
   const claimSeconds = keys?.context.steps.includes('claim-key') === true ? readClaimSeconds(plan) : undefined;
   return {
     upgrade,

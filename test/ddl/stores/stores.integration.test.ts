@@ -188,8 +188,12 @@ test('a counter without a TTL is not taken for a dedup key', async () => {
 });
 
 /** A released script as the files of `ddl --directory`. */
-function readReleased(store: string, design: string): Written {
-  const text = readFileSync(new URL(`../released/7136128-${store}-${design}.txt`, import.meta.url), 'utf8');
+function readReleased(store: string, design: string, release = '7136128'): Written {
+  const file =
+    release === '7136128'
+      ? `../released/7136128-${store}-${design}.txt`
+      : `../../released/${release}/sql/${design}.${store}.${store === 'redis' ? 'lua' : 'mjs.txt'}`;
+  const text = readFileSync(new URL(file, import.meta.url), 'utf8');
   const [head, ...scripts] = text.split('-- name: ');
   const files: Record<string, string> =
     store === 'redis'
@@ -198,11 +202,16 @@ function readReleased(store: string, design: string): Written {
   return { folder: folderWith(files), names: Object.keys(files), read: (name) => files[name] ?? '' };
 }
 
-describe.each(releasedStores)('the keys that 7136128 stored in $name', ({ id, install }) => {
-  const upgrade = id === 'redis' ? ' --upgrade' : '';
+const installations = ['7136128', '26f382f'].flatMap((release) =>
+  releasedStores.map((store) => ({ ...store, release })),
+);
+
+describe.each(installations)('the keys that $release stored in $name', ({ id, install, release }) => {
+  // Since 26f382f, Redis keys have their prefix.
+  const upgrade = id === 'redis' && release === '7136128' ? ' --upgrade --window 3d' : '';
 
   test('are duplicates in an inbox', async () => {
-    const { run, deploy, readBalance } = await install(readReleased(id, 'inbox-table'));
+    const { run, deploy, readBalance } = await install(readReleased(id, 'inbox-table', release));
     const deliver = (next: Message) => run('applyOnce', next, { effect });
     await countOutcomes(5, deliver);
     await deploy(await writeFiles(`--source sqs --database ${id} --throughput 10/s${upgrade}`));
@@ -213,7 +222,7 @@ describe.each(releasedStores)('the keys that 7136128 stored in $name', ({ id, in
   });
 
   test('are completed or held claims', async () => {
-    const { run, deploy } = await install(readReleased(id, 'claim'));
+    const { run, deploy } = await install(readReleased(id, 'claim', release));
     await countOutcomes(5, (next) => run('claimKey', next, { token: 'old' }));
     await countOutcomes(2, (next) => run('completeClaim', next, { token: 'old' }));
     await deploy(await writeFiles(`--preset redis-dedup-set --design claim --for ${id}${upgrade}`));

@@ -37,7 +37,8 @@ export const ddl = command({
     upgrade: {
       type: 'boolean',
       group: 'Output',
-      describe: 'Upgrade the tables of an earlier release. For Redis, also find keys under their old names.',
+      describe:
+        'Upgrade the tables of an earlier release. They keep their window unless you state one. For Redis, also find keys under their old names.',
     },
     short: {
       type: 'boolean',

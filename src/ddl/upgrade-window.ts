@@ -1,0 +1,105 @@
+import { InputError } from '../errors/input-error.ts';
+import type { Cleanup, Dialect, RoutineSql } from './dialect.ts';
+import type { KeyTable, SqlTable } from './schedule.ts';
+import type { DdlPart } from './script.ts';
+
+/** The input that states the window of a table. */
+export const findWindowInput = ({ spec }: SqlTable): 'inbox.shortWindow.length' | 'inbox.window' =>
+  spec.role === 'short-window' ? 'inbox.shortWindow.length' : 'inbox.window';
+
+/** Any other window is calculated, and an earlier release may have calculated another from the same arguments. */
+export function statesWindow(table: SqlTable): boolean {
+  const input = table.context.profile.inputs.get(findWindowInput(table));
+  return input !== undefined && input.isMeasured !== true && !['default', 'system'].includes(input.origin.kind);
+}
+
+/** @throws InputError unless the window is stated. Without SQL, the installed one is known only to the deployed code. */
+export function requireStatedWindow(table: SqlTable): void {
+  if (statesWindow(table)) return;
+  const input = findWindowInput(table);
+  throw new InputError([
+    {
+      place: '--upgrade',
+      message: `the installed dedup window is unknown, and the new code must not change it. Set ${input}`,
+      expected: 'the window in the first lines of the code that you have deployed',
+      example: `--set ${input}=7d`,
+    },
+  ]);
+}
+
+/** The routine that removes expired keys, and therefore holds the window. */
+const nameCleanup = ({ table, cleanup }: KeyTable): string =>
+  cleanup.kind === 'partitions' ? `drop_${table}_partitions` : `clean_${table}`;
+
+const fromRoutine = (sql: Dialect, keys: KeyTable): string =>
+  `FROM information_schema.routines WHERE routine_schema = ${sql.schemaName} AND routine_name = '${nameCleanup(keys)}'`;
+
+/** The installed window in seconds. NULL if its routine is missing, overloaded, or states it in another way. */
+export const selectWindow = (sql: Dialect, keys: KeyTable): string =>
+  `(SELECT CASE WHEN count(*) = 1 THEN min(${sql.windowInRoutine}) END\n    ${fromRoutine(sql, keys)})`;
+
+/** The cleanup of 0.1.0 also deletes the keys of dead letters. */
+const isOutdated = (sql: Dialect, keys: KeyTable): string =>
+  `NOT EXISTS (SELECT 1 ${fromRoutine(sql, keys)}\n    AND routine_definition LIKE '%dead_record%')`;
+
+const retainsDeadLetters = ({ followsOffsets, cleanup }: KeyTable): boolean =>
+  followsOffsets && cleanup.kind === 'deletes';
+
+/** The statements that bring a cleanup procedure up to date. Unless the window is stated, it stays as it is. */
+export function upgradeCleanup(sql: Dialect, keys: KeyTable, cleanup: Cleanup): readonly string[] {
+  if (keys.keepsWindow !== true) return sql.replaceRoutine(sql.cleanup(cleanup));
+  if (!retainsDeadLetters(keys) || sql.rebuildCleanup === undefined) return [];
+  return [sql.rebuildCleanup(cleanup, selectWindow(sql, keys), isOutdated(sql, keys))];
+}
+
+function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: RoutineSql): readonly string[] {
+  const { table, windowSeconds } = keys;
+  const { failIf, warnIf } = inside;
+  const input = findWindowInput(keys);
+  const read = `SELECT ${selectWindow(sql, keys)} INTO installed;`;
+  const differs = `installed <> ${windowSeconds}`;
+  if (keys.keepsWindow !== true)
+    return [read, warnIf(differs, `'The window of ${table} changes from ', installed, ' s to ${windowSeconds} s.'`)];
+  const advise = (sentence: string): string => (hasInput ? sentence : 'See docs/upgrade.md.');
+  const needsStatedWindow = retainsDeadLetters(keys) && sql.rebuildCleanup === undefined;
+  return [
+    read,
+    failIf(
+      'installed IS NULL',
+      `'Cannot read the window of ${table}. ${advise(`Set ${input} to the installed window and print the script again.`)}'`,
+    ),
+    ...(needsStatedWindow
+      ? [
+          failIf(
+            isOutdated(sql, keys),
+            `'${nameCleanup(keys)} must be replaced. ${advise(`To keep its window, set ${input}=', installed, 's and print the script again.`)}'`,
+          ),
+        ]
+      : []),
+    warnIf(
+      differs,
+      `'${table} keeps its window of ', installed, ' s, but the plan and its alerts assume ${windowSeconds} s. '`,
+      `'${advise(`Set ${input} to the window that you want, and upgrade again.`)}'`,
+    ),
+  ];
+}
+
+/** Stops an upgrade before its first change if it cannot keep the window, and reports a window that differs from the plan. */
+export function buildWindowCheck(sql: Dialect, tables: readonly KeyTable[]): readonly DdlPart[] {
+  const [first] = tables;
+  if (first === undefined) return [];
+  // One stated window would merge the two short-window tables, which is another layout.
+  const hasInput = tables.filter(({ spec }) => spec.role === 'short-window').length < 2;
+  const input = findWindowInput(first);
+  const upgrade = sql.runOnce({
+    name: 'check_dedup_window',
+    parameters: {},
+    variables: { installed: 'bigint' },
+    body: (inside) => tables.flatMap((keys) => checkWindow(sql, keys, hasInput, inside)),
+  });
+  const note =
+    first.keepsWindow === true
+      ? `${input} is not set, so the installed window stays as it is. The script warns if the plan has another.`
+      : `${input} is set, so it replaces the installed window. The script warns if that is a change.`;
+  return [{ title: 'Check of the installed window', notes: [note], setup: [], upgrade, application: [] }];
+}
