@@ -1,9 +1,14 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { Chalk } from 'chalk';
+import * as v from 'valibot';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { loadProfile, readSetting } from '../../src/profile/index.ts';
 import { renderSystemsJson } from '../../src/report/reference/catalogue.ts';
 import { findSystem, systemIds, systems } from '../../src/systems/index.ts';
 import { sourcesOf } from '../profile/sources.ts';
+
+const dataFile = v.object({ systems: v.array(v.object({ id: v.string() })) });
 
 test('finds a system by its id', () => {
   expect(findSystem('sqs-fifo')?.name).toBe('Amazon SQS FIFO queue');
@@ -16,8 +21,13 @@ test('finds nothing under an unknown id, and nothing that every object inherits'
 });
 
 test('lists the ids in the order of the files, and of the records in each', () => {
-  expect(systemIds.slice(0, 2)).toEqual(['kafka', 'kafka-idempotent-producer']);
-  expect(systemIds.at(-1)).toBe('clickhouse-replacing');
+  const folder = new URL('../../src/systems/data/', import.meta.url);
+  const files = readdirSync(folder).filter((file) => file !== 'sources.yaml');
+  const written = files.toSorted().flatMap((file) => {
+    const { systems: records } = v.parse(dataFile, parse(readFileSync(new URL(file, folder), 'utf8'), { merge: true }));
+    return records.map(({ id }) => id);
+  });
+  expect(systemIds).toEqual(written);
 });
 
 test('describes a system as another product where it is the source, with the facts of both', () => {
