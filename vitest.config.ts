@@ -1,6 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { isExhaustive } from './test/effort.ts';
+import { recordFileTimes } from './test/file-times.ts';
+import { fullRunOnly, independent, slow } from './test/tiers.ts';
 
 /** `.ci/run` collects JSON reports to count the tests of all tiers. */
 const report = process.env['TEST_REPORT'];
@@ -9,21 +12,16 @@ const built = 'test/**/*.built.test.ts';
 const integration = 'test/**/*.integration.test.ts';
 const build = 'test/build-when-stale.ts';
 
-/**
- * Integration files that use no server, or only schemas, databases, keys and topics that no other file in this list
- * uses. All others run one at a time, because they use server-wide state or need a core at short notice.
- */
-const independent = [
-  // Of the files that create the fixed DynamoDB tables, only this one may be listed.
-  'ddl/conformance/servers',
-  'ddl/{claims,exactly-once,invalid-keys,queries,shapes,stated-indexes,transactions,upgrade,upgrade-in-place}',
-  'ddl/health/*',
-  'ddl/kafka/operations',
-  'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
-  'page/*',
-  'tools/settings/table/replay',
-  'project/*',
-].map((name) => `test/${name}.integration.test.ts`);
+// Importing the model takes longer than most test files, and it is pure, so files share it.
+const withoutServers = {
+  isolate: false,
+  // In `.ci/run` these tests yield the CPU to the integration tests.
+  testTimeout: 300_000,
+  // Optimizing the WebAssembly of PGlite takes more CPU time than it saves in tests this short.
+  execArgv: ['--liftoff-only'],
+};
+
+const leftOut = isExhaustive ? [] : fullRunOnly;
 
 const isLong = ({ moduleId }: TestSpecification): number => Number(moduleId.includes('/test/model/soundness/'));
 
@@ -37,7 +35,9 @@ class LongestFirst extends BaseSequencer {
 
 export default defineConfig({
   test: {
-    ...(report === undefined ? {} : { reporters: ['default', ['json', { outputFile: report }]] }),
+    ...(report === undefined
+      ? {}
+      : { reporters: ['default', ['json', { outputFile: report }], recordFileTimes(`${report}.times`)] }),
     env: { COLUMNS: '80', TZ: 'UTC' },
     globalSetup: 'test/generate.ts',
     setupFiles: 'test/plain-environment.ts',
@@ -51,26 +51,26 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     coverage: { include: ['src/**'] },
     projects: [
-      // Importing the model takes longer than most test files, and it is pure, so files share it.
       {
         extends: true,
         test: {
+          ...withoutServers,
           name: 'source',
           include: ['test/**/*.test.ts'],
-          exclude: [built, integration],
-          isolate: false,
-          // In `.ci/run` these tests yield the CPU to the integration tests.
-          testTimeout: 300_000,
-          // Optimizing the WebAssembly of PGlite takes more CPU time than it saves in tests this short.
-          execArgv: ['--liftoff-only'],
+          exclude: [built, integration, ...slow],
         },
       },
-      { extends: true, test: { name: 'built', include: [built], globalSetup: build, isolate: false } },
+      {
+        extends: true,
+        test: { ...withoutServers, name: 'built', include: [built], exclude: [...slow], globalSetup: build },
+      },
+      { extends: true, test: { ...withoutServers, name: 'slow', include: [...slow], globalSetup: build } },
       {
         extends: true,
         test: {
           name: 'integration-parallel',
-          include: independent,
+          include: [...independent],
+          exclude: [...leftOut],
           globalSetup: build,
           // The files share one set of servers, with its connection limits and its disk.
           maxWorkers: Math.min(availableParallelism(), 4),
@@ -82,7 +82,7 @@ export default defineConfig({
         test: {
           name: 'integration-serial',
           include: [integration],
-          exclude: independent,
+          exclude: [...independent, ...leftOut],
           globalSetup: build,
           fileParallelism: false,
           sequence: { groupOrder: 2 },

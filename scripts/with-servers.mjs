@@ -1,6 +1,7 @@
 // Usage: node scripts/with-servers.mjs COMMAND [ARGUMENT...]
 // Installs and starts the test servers on loopback, runs the command with their addresses in TEST_* variables, and
 // stops them. With a shell as the command, the servers stay up for repeated test runs.
+// TEST_SERVERS=postgres,redis starts only these.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createCertificate, startKafka, startNats, startRabbitmq } from './integration/brokers.mjs';
@@ -11,59 +12,49 @@ import { installTools } from './integration/tools.mjs';
 const [command, ...args] = process.argv.slice(2);
 if (command === undefined) throw new Error('Usage: node scripts/with-servers.mjs COMMAND [ARGUMENT...]');
 
+/** @typedef {Record<string, string>} Variables */
+
+/** @param {Variables} urls @returns {Variables} */
+const nameUrls = (urls) =>
+  Object.fromEntries(Object.entries(urls).map(([name, url]) => [`TEST_${name.toUpperCase()}_URL`, url]));
+
+/** @type {Record<string, () => Promise<Variables>>} */
+const servers = {
+  postgres: async () => nameUrls(await startPostgres(group)),
+  kafka: async () => {
+    const { kafka, kafkaTls, kafkaSasl } = await startKafka(group, tls);
+    return { ...nameUrls({ kafka }), TEST_KAFKA_TLS: kafkaTls, TEST_KAFKA_SASL: kafkaSasl };
+  },
+  mysql: async () => nameUrls({ mysql: await startMysql(group, 'mysqld') }),
+  mariadb: async () => nameUrls({ mariadb: await startMysql(group, 'mariadbd') }),
+  binlog: async () => nameUrls({ binlog: await startMysql(group, 'mariadbd', '--log-bin') }),
+  redis: async () => nameUrls({ redis: await startRedis(group, 'redis-server') }),
+  redis8: async () => nameUrls({ redis8: await startRedis(group, 'redis8-server') }),
+  valkey: async () => nameUrls({ valkey: await startRedis(group, 'valkey-server') }),
+  rabbitmq: async () => nameUrls({ rabbitmq: await startRabbitmq(group) }),
+  nats: async () => nameUrls({ nats: await startNats(group) }),
+  mongodb: async () => nameUrls({ mongodb: await startMongodb(group) }),
+  moto: async () => nameUrls({ moto: await startMoto(group) }),
+};
+
+const names = process.env['TEST_SERVERS']?.split(',').filter((name) => name !== 'none') ?? Object.keys(servers);
+const starters = names.map((name) => {
+  const start = servers[name];
+  if (start === undefined)
+    throw new Error(`TEST_SERVERS: unknown server "${name}". Use none, or some of ${Object.keys(servers).join(', ')}.`);
+  return start;
+});
+
 installTools();
 const group = new ServerGroup();
 process.once('exit', () => group.stop());
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(1));
 
 const tls = await createCertificate(group);
-const [
-  { postgres, pgbouncer },
-  { kafka, kafkaTls, kafkaSasl },
-  mysql,
-  mariadb,
-  binlog,
-  redis,
-  redis8,
-  valkey,
-  rabbitmq,
-  nats,
-  mongodb,
-  moto,
-] = await Promise.all([
-  startPostgres(group),
-  startKafka(group, tls),
-  startMysql(group, 'mysqld'),
-  startMysql(group, 'mariadbd'),
-  startMysql(group, 'mariadbd', '--log-bin'),
-  startRedis(group, 'redis-server'),
-  startRedis(group, 'redis8-server'),
-  startRedis(group, 'valkey-server'),
-  startRabbitmq(group),
-  startNats(group),
-  startMongodb(group),
-  startMoto(group),
-]);
-const urls = {
-  postgres,
-  pgbouncer,
-  mysql,
-  mariadb,
-  binlog,
-  redis,
-  redis8,
-  valkey,
-  rabbitmq,
-  nats,
-  kafka,
-  mongodb,
-  moto,
-};
+const addresses = await Promise.all(starters.map((start) => start()));
 const env = {
   ...process.env,
-  ...Object.fromEntries(Object.entries(urls).map(([name, url]) => [`TEST_${name.toUpperCase()}_URL`, url])),
-  TEST_KAFKA_TLS: kafkaTls,
-  TEST_KAFKA_SASL: kafkaSasl,
+  ...Object.fromEntries(addresses.flatMap((variables) => Object.entries(variables))),
   TEST_TLS_CERTIFICATE: tls.certificate,
   TEST_TLS_KEY: tls.key,
 };

@@ -7,26 +7,59 @@ function readVariable(name: string): string {
   return value;
 }
 
-/** The servers that scripts/with-servers.mjs started. */
+/** The servers that scripts/with-servers.mjs started. A run may have only some, so each is read when it is used. */
 export const services = {
-  postgres: readVariable('TEST_POSTGRES_URL'),
-  pgbouncer: readVariable('TEST_PGBOUNCER_URL'),
-  mysql: readVariable('TEST_MYSQL_URL'),
-  mariadb: readVariable('TEST_MARIADB_URL'),
-  mariadbWithBinlog: readVariable('TEST_BINLOG_URL'),
-  redis: readVariable('TEST_REDIS_URL'),
-  redis8: readVariable('TEST_REDIS8_URL'),
-  valkey: readVariable('TEST_VALKEY_URL'),
-  rabbitmq: readVariable('TEST_RABBITMQ_URL'),
-  nats: readVariable('TEST_NATS_URL'),
-  kafka: readVariable('TEST_KAFKA_URL'),
-  mongodb: readVariable('TEST_MONGODB_URL'),
+  get postgres() {
+    return readVariable('TEST_POSTGRES_URL');
+  },
+  get pgbouncer() {
+    return readVariable('TEST_PGBOUNCER_URL');
+  },
+  get mysql() {
+    return readVariable('TEST_MYSQL_URL');
+  },
+  get mariadb() {
+    return readVariable('TEST_MARIADB_URL');
+  },
+  get mariadbWithBinlog() {
+    return readVariable('TEST_BINLOG_URL');
+  },
+  get redis() {
+    return readVariable('TEST_REDIS_URL');
+  },
+  get redis8() {
+    return readVariable('TEST_REDIS8_URL');
+  },
+  get valkey() {
+    return readVariable('TEST_VALKEY_URL');
+  },
+  get rabbitmq() {
+    return readVariable('TEST_RABBITMQ_URL');
+  },
+  get nats() {
+    return readVariable('TEST_NATS_URL');
+  },
+  get kafka() {
+    return readVariable('TEST_KAFKA_URL');
+  },
+  get mongodb() {
+    return readVariable('TEST_MONGODB_URL');
+  },
   /** An emulator of DynamoDB. */
-  moto: readVariable('TEST_MOTO_URL'),
-} as const;
+  get moto() {
+    return readVariable('TEST_MOTO_URL');
+  },
+};
 
 /** The broker's TLS listener (host:port), and its TLS listener with PLAIN and SCRAM (user:password@host:port). */
-export const kafkaListeners = { tls: readVariable('TEST_KAFKA_TLS'), sasl: readVariable('TEST_KAFKA_SASL') };
+export const kafkaListeners = {
+  get tls() {
+    return readVariable('TEST_KAFKA_TLS');
+  },
+  get sasl() {
+    return readVariable('TEST_KAFKA_SASL');
+  },
+};
 
 /** PEM files for 127.0.0.1. The certificate is self-signed, so it is also the CA file. */
 export const tlsFiles = { certificate: readVariable('TEST_TLS_CERTIFICATE'), key: readVariable('TEST_TLS_KEY') };

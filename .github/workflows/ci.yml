@@ -10,39 +10,9 @@ permissions:
 
 jobs:
   test:
-    name: Node.js ${{ matrix.node }}
+    name: Tests and checks
     runs-on: ubuntu-latest
-    timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24]
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - run: npm ci
-      - run: npm test
-        env:
-          TEST_EXHAUSTIVE: '1'
-          TEST_REPORT: ${{ runner.temp }}/tests.json
-      - name: Fail if a test was skipped
-        run: node scripts/test-summary.mjs "$RUNNER_TEMP/tests.json"
-      # The package checks pack the project, which would otherwise build it again.
-      - run: npm run check --ignore-scripts
-
-  integration:
-    name: Integration (${{ matrix.area }})
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        area: [ddl, drill, measure, observe, page, rest]
-    env:
-      TEST_EXHAUSTIVE: '1'
+    timeout-minutes: 45
     # The tests install their servers from Debian's packages, which needs root.
     container:
       image: debian:12
@@ -62,8 +32,4 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: npm ci
-      - name: Run the integration tests
-        run: TEST_REPORT="$RUNNER_TEMP/tests.json" npm run test:${{ matrix.area }}
-      - name: Fail if a test was skipped
-        run: node scripts/test-summary.mjs "$RUNNER_TEMP/tests.json"
+      - run: bash .ci/run

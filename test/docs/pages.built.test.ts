@@ -78,7 +78,7 @@ test('continuous integration installs and tests with the commands of the README'
   const [first, second] = commands;
   const script = readFileSync(join(root, '.ci/run'), 'utf8');
   expect(script).toContain(`\n${first?.split(' && ')[0] ?? 'no first command'}\n`);
-  expect(script).toContain(` ${second ?? 'no second command'}\n`);
+  expect(script).toContain(` ${second ?? 'no second command'} || status=$?\n`);
 });
 
 // test/project/install.integration.test.ts runs these commands.

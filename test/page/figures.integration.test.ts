@@ -5,6 +5,7 @@ import { isUnit } from '../../src/gate/dimension.ts';
 import { parseQuantity } from '../../src/units/index.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { runBuilt } from '../cli/built-program.ts';
+import { sampleCases } from '../sample-cases.ts';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures, shownNumbers } from './figures.ts';
 import { openPlan } from './opened-page.ts';
@@ -16,7 +17,7 @@ describe('the figures of the page', () => {
   });
   afterAll(() => browser.close());
 
-  it.each(presetNames())('are those of the command line, of %s', async (preset) => {
+  it.each(sampleCases(presetNames(), 7))('are those of the command line, of %s', async (preset) => {
     const plan = await commandLinePlan(['--preset', preset]);
     const opened = await openPlan(browser, ['--preset', preset]);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));

@@ -1,6 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { presetNames } from '../../src/files/profile-files.ts';
+import { sampleCases } from '../sample-cases.ts';
 import { startBrowser } from './browser.ts';
 import { openPlan } from './opened-page.ts';
 import { writeBusyProfile } from './services.ts';
@@ -25,7 +26,7 @@ async function expectShortReport(args: readonly string[]): Promise<void> {
   await close();
 }
 
-it.each(presetNames())('%s prints on two pages and folds at most five sections', (preset) =>
+it.each(sampleCases(presetNames(), 7))('%s prints on two pages and folds at most five sections', (preset) =>
   expectShortReport(['--preset', preset]),
 );
 

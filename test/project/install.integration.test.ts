@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { version } from '../../src/version.ts';
+import { isExhaustive } from '../effort.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'dedup-planner-install-')));
@@ -139,21 +140,24 @@ for (const name of ['atLeastOnce', 'keyedInbox'] as const) console.log(figures.g
   it('explains how to install a missing driver', () => expectWorkingDriverAdvice(project, cli));
 });
 
-it('works when installed globally', { timeout }, () => {
-  const prefix = join(scratch, 'global');
-  run(scratch, 'npm', 'install', '--global', '--prefix', prefix, tarball);
-  expectWorkedExample(scratch, join(prefix, 'bin/dedup-planner'));
-  expectWorkingDriverAdvice(scratch, join(prefix, 'bin/dedup-planner'));
-});
+// Each of these installs every dependency again.
+if (isExhaustive) {
+  it('works when installed globally', { timeout }, () => {
+    const prefix = join(scratch, 'global');
+    run(scratch, 'npm', 'install', '--global', '--prefix', prefix, tarball);
+    expectWorkedExample(scratch, join(prefix, 'bin/dedup-planner'));
+    expectWorkingDriverAdvice(scratch, join(prefix, 'bin/dedup-planner'));
+  });
 
-it('works through npx', { timeout }, () => {
-  const cli = ['npx', '--yes', '--cache', join(scratch, 'cache'), '--package', tarball, 'dedup-planner'];
-  expectWorkedExample(scratch, ...cli);
-  expectWorkingDriverAdvice(scratch, ...cli);
-});
+  it('works through npx', { timeout }, () => {
+    const cli = ['npx', '--yes', '--cache', join(scratch, 'cache'), '--package', tarball, 'dedup-planner'];
+    expectWorkedExample(scratch, ...cli);
+    expectWorkingDriverAdvice(scratch, ...cli);
+  });
 
-it('works when installed from a git URL', { timeout }, () => {
-  const project = createProject('git');
-  run(project, 'npm', 'install', `git+${pathToFileURL(repository).href}`);
-  expectWorkedExample(project, join(project, 'node_modules/.bin/dedup-planner'));
-});
+  it('works when installed from a git URL', { timeout }, () => {
+    const project = createProject('git');
+    run(project, 'npm', 'install', `git+${pathToFileURL(repository).href}`);
+    expectWorkedExample(project, join(project, 'node_modules/.bin/dedup-planner'));
+  });
+}

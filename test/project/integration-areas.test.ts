@@ -13,9 +13,9 @@ const job = v.object({ strategy: v.object({ matrix: v.object({ area: v.array(v.s
 const workflow = v.object({ jobs: v.object({ integration: job }) });
 
 // The scripts select files by path, so a file in a new folder would otherwise never run on GitHub.
-test('every integration file runs in exactly one job of the GitHub workflow', () => {
+test('every integration file runs in exactly one job of the weekly workflow', () => {
   const { scripts } = v.parse(manifest, JSON.parse(read('package.json')));
-  const { area } = v.parse(workflow, parse(read('.github/workflows/ci.yml'))).jobs.integration.strategy.matrix;
+  const { area } = v.parse(workflow, parse(read('.github/workflows/full.yml'))).jobs.integration.strategy.matrix;
   const filters = area.flatMap((name) => scripts[`test:${name}`]?.match(/test\/\S+/g) ?? []);
   const files = globSync('test/**/*.integration.test.ts', { cwd: root });
   const selected = filters.flatMap((filter) => files.filter((file) => file.includes(filter)));

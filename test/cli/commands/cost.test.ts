@@ -1,22 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { planSchema } from '../../../src/documents/plan.ts';
-import { folderWith } from '../folder.ts';
-import { runInMemory } from '../program.ts';
-
-// One day of keys is 19.31 GiB. With headroom on two nodes at $1 per GiB, it costs $46.35 per month.
-const files = {
-  'team/prices.yaml': 'services: {aws-rds: {prices: {storage: 1}}}',
-  'team/day.yaml': `workload: {throughput: 2000/s}
-source: {kind: queue}
-design: inbox-table
-inbox: {window: 1 d, rowSize: 120 B, key: {order: ascending}}
-cost: {service: aws-rds, prices: prices.yaml}`,
-  'week.yaml': 'extends: team/day.yaml\ninbox: {window: 7 d}',
-  'busy.yaml': 'extends: week.yaml\nworkload: {throughput: 2100/s}',
-};
-
-const run = (line: string, ...rest: string[]) => runInMemory([...line.split(' '), ...rest], { cwd: folderWith(files) });
+import { run } from './priced-profiles.ts';
 
 test.each([
   ['plan week.yaml --full', /Monthly cost[^]*Storage +324 GiB-months +\$1 +\$324/],
@@ -48,12 +33,6 @@ test.each([
   ['plan --partitions 24 --cost aws-rds', '500 USD', 1],
 ])('%s with a budget of %s exits with %i', async (line, limit, code) => {
   expect((await run(line, '--budget', `cost.monthly <= ${limit}`)).code).toBe(code);
-});
-
-test('solve finds the longest affordable window', async () => {
-  expect((await run('solve inbox.window week.yaml --such-that', 'cost.monthly <= 100 USD')).stdout).toMatch(
-    /2\.15\d* d/,
-  );
 });
 
 test('the JSON plan has the bill and the resources', async () => {

@@ -1,7 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PassThrough } from 'node:stream';
-import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { questions } from '../../../src/cli/commands/init/questions.ts';
@@ -9,6 +7,7 @@ import { plan } from '../../../src/model/index.ts';
 import type { InputPath } from '../../../src/model/inputs.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { presetNames, profileSources } from '../../../src/files/profile-files.ts';
+import { type Keys, person } from './person.ts';
 import { sampleCases } from '../../sample-cases.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
@@ -16,28 +15,6 @@ import { searchSystems } from '../../../src/cli/commands/init/interview.ts';
 
 const down = '\u001B[B';
 const eraseLine = '\u0015';
-
-type Keys = Readonly<Partial<Record<InputPath, string>>>;
-
-/** A person who answers each question once it is asked: with the keys for its path and Enter, all in one write. */
-function person(answers: Keys) {
-  const input = new PassThrough();
-  const output = new PassThrough();
-  // A terminal stays open after a question, as standard error does.
-  output.end = () => output;
-  const asked: string[] = [];
-  const open = new Set(questions);
-  let said = '';
-  output.on('data', (piece: Buffer) => {
-    said += stripVTControlCharacters(piece.toString());
-    const question = [...open].find(({ asks }) => said.includes(asks));
-    if (question === undefined) return;
-    open.delete(question);
-    asked.push(question.path);
-    setTimeout(() => input.write(`${answers[question.path] ?? ''}\r`), 20);
-  });
-  return { conversation: { input, output }, asked, said: () => said };
-}
 
 async function runInit(answers: Keys, args: readonly string[] = []) {
   const cwd = folderWith({});

@@ -110,10 +110,10 @@ describe.each(every)('%s: %s', (_about, _name, given, crossing) => {
         [crossing.input]: crossing.value * (direction === 'above' ? 1 + beside : 1 - beside),
       }),
     );
-  const beyond = side(crossing.side);
-  const before = side(crossing.side === 'above' ? 'below' : 'above');
 
   test('is where the plan changes', () => {
+    const beyond = side(crossing.side);
+    const before = side(crossing.side === 'above' ? 'below' : 'above');
     const { changes } = crossing;
     if (changes.kind === 'finding') {
       const speaks = ({ findings }: Plan): boolean => findings.some(({ rule }) => rule === changes.rule);

@@ -1,0 +1,37 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { expect, test } from 'vitest';
+import { fullRunOnly, independent, slow } from '../tiers.ts';
+
+const cwd = join(import.meta.dirname, '../..');
+
+const listFolders = (path: string): readonly string[] =>
+  readdirSync(join(cwd, path), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => `${path}/${name}`);
+
+/** `a/{b,c}` as `a/b` and `a/c`, so that one file that still exists does not hide a renamed one. */
+function expand(pattern: string): readonly string[] {
+  const [group, names] = /\{(.+?)\}/.exec(pattern) ?? [];
+  return group === undefined ? [pattern] : (names ?? '').split(',').map((name) => pattern.replace(group, name));
+}
+
+test('every name in the lists of the tiers is a file', () => {
+  const patterns = [...slow, ...independent, ...fullRunOnly].flatMap(expand);
+  expect(patterns.filter((pattern) => globSync(pattern, { cwd }).length === 0)).toEqual([]);
+});
+
+test('npm test has a file in every area', () => {
+  const quick = globSync('test/**/*.test.ts', { cwd, ignore: ['**/*.integration.test.ts', ...slow] });
+  // These two test the formulas and the plans of all the other areas of the model.
+  const areas = ['test', 'test/model', 'test/tools']
+    .flatMap(listFolders)
+    .filter((area) => !/soundness|mutation/.test(area));
+  expect(areas.filter((area) => !quick.some((file) => file.startsWith(`${area}/`)))).toEqual([]);
+});
+
+test('every run of CI has all tests of the printed code, and no slow file needs a server', () => {
+  expect(globSync([...fullRunOnly], { cwd }).filter((file) => file.startsWith('test/ddl/'))).toEqual([]);
+  expect(globSync([...slow], { cwd }).filter((file) => file.includes('.integration.'))).toEqual([]);
+});

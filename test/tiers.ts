@@ -1,0 +1,74 @@
+// Which command runs a test file. CONTRIBUTING.md describes the tiers, and test/project/tiers.test.ts checks these lists.
+
+/** Files that `npm test` leaves to `npm run test:slow`. Most files that take more than about 1.5 s belong here. */
+export const slow: readonly string[] = [
+  'cases/verify.built',
+  'cli/process.built',
+  'cli/commands/{accept,catalogue,check,check-files,check-guarantee,init,sensitivity,solve-cost,store-figures}',
+  'cli/help/suggestions',
+  'cli/output/{broken-output.built,spared-inputs}',
+  'cli/profile/{impossible-values,native-settings}',
+  'ddl/{claims,command,instructions,outbox,pglite,printed,short}',
+  'ddl/conformance/pglite',
+  'ddl/health/alerts',
+  'docs/{ci-workflow.built,library.built,pages.built}',
+  'gate/hostile-budget',
+  'model/second-derivation',
+  'model/agreement/{capacity,sql}',
+  'model/capacity/{advice,cure,load,model-limits}',
+  'model/cost/{billing,limits,prices,second-derivation}',
+  'model/delivery/retries',
+  'model/designs/{claim,producer,reasons,short-window}',
+  'model/evaluation/{delays-of-systems,derived-inputs,evaluation,resend-window}',
+  'model/explore/{sample,scenario,sensitivity,sobol,solve}',
+  'model/formula/dimensions',
+  'model/mutation/*',
+  'model/recommend/{every-system,flip-points,keeps-its-conditions,no-better-rejected}',
+  'model/rules/figures',
+  'model/soundness/*',
+  'model/stores/{dimensions,innodb-load,outbox,postgres-load,second-derivation,store-properties}',
+  'model/tables/{retention-limits,row-size,stated-retention}',
+  'page/{controls,profile-files}',
+  'profile/{any-text,hostile-text,precedence,presets}',
+  'project/dependencies.built',
+  'released/{migration,promises,surface}',
+  'report/diagram/diagram',
+  'report/fleet/{machine-forms,read-forms}',
+  'report/plan/{answer,ranges,sayable}',
+  'systems/{reach-the-plan,redelivery}',
+  'tools/measure/{errors,measure-command,row-source,tables}',
+  'tools/observe/{command,counts,engines,estimate,exports,files,key-order,process.built,row-filter,set-aside}',
+  'tools/settings/{hostile,native-registry,reach-the-plan,written-profile}',
+  'tools/settings/table/{findings,migrations,replay}',
+  'units/parse-any-text',
+].map((name) => `test/${name}.test.ts`);
+
+const toIntegration = (name: string): string => `test/${name}.integration.test.ts`;
+
+/**
+ * Integration files that use no server, or only schemas, databases, keys and topics that no other file in this list
+ * uses. All others run one at a time, because they use server-wide state or need a core at short notice.
+ */
+export const independent: readonly string[] = [
+  // Of the files that create the fixed DynamoDB tables, only this one may be listed.
+  'ddl/conformance/servers',
+  'ddl/{claims,exactly-once,invalid-keys,queries,shapes,stated-indexes,transactions}',
+  'ddl/{upgrade,upgrade-in-place,upgrade-window}',
+  'ddl/health/*',
+  'ddl/kafka/operations',
+  'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
+  'page/*',
+  'tools/settings/table/replay',
+  'project/*',
+].map(toIntegration);
+
+/** Integration files that `.ci/run` leaves to `.ci/run --full`. The code that `ddl` prints is never among them. */
+export const fullRunOnly: readonly string[] = [
+  'examples/payments-ledger',
+  'page/{diagrams,replan}',
+  'tools/connections/replication',
+  'tools/drill/{claims,clients,command,isolation,lease}',
+  'tools/drill/{deadlines,kafka}/*',
+  'tools/measure/{accuracy,chaos,interrupt,redis-servers}',
+  'tools/observe/{clickhouse,recipes,spark,trino}',
+].map(toIntegration);
