@@ -4,19 +4,19 @@ import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 
 /** The input that states the window of a table. */
-export const findWindowInput = ({ spec }: SqlTable): 'inbox.shortWindow.length' | 'inbox.window' =>
+export const nameWindowInput = ({ spec }: SqlTable): 'inbox.shortWindow.length' | 'inbox.window' =>
   spec.role === 'short-window' ? 'inbox.shortWindow.length' : 'inbox.window';
 
 /** Any other window is calculated, and an earlier release may have calculated another from the same arguments. */
 export function statesWindow(table: SqlTable): boolean {
-  const input = table.context.profile.inputs.get(findWindowInput(table));
+  const input = table.context.profile.inputs.get(nameWindowInput(table));
   return input !== undefined && input.isMeasured !== true && !['default', 'system'].includes(input.origin.kind);
 }
 
 /** @throws InputError unless the window is stated. Without SQL, the installed one is known only to the deployed code. */
 export function requireStatedWindow(table: SqlTable): void {
   if (statesWindow(table)) return;
-  const input = findWindowInput(table);
+  const input = nameWindowInput(table);
   throw new InputError([
     {
       place: '--upgrade',
@@ -55,7 +55,7 @@ export function upgradeCleanup(sql: Dialect, keys: KeyTable, cleanup: Cleanup): 
 function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: RoutineSql): readonly string[] {
   const { table, windowSeconds } = keys;
   const { failIf, warnIf } = inside;
-  const input = findWindowInput(keys);
+  const input = nameWindowInput(keys);
   const read = `SELECT ${selectWindow(sql, keys)} INTO installed;`;
   const differs = `installed <> ${windowSeconds}`;
   if (keys.keepsWindow !== true)
@@ -90,7 +90,7 @@ export function buildWindowCheck(sql: Dialect, tables: readonly KeyTable[]): rea
   if (first === undefined) return [];
   // One stated window would merge the two short-window tables, which is another layout.
   const hasInput = tables.filter(({ spec }) => spec.role === 'short-window').length < 2;
-  const input = findWindowInput(first);
+  const input = nameWindowInput(first);
   const upgrade = sql.runOnce({
     name: 'check_dedup_window',
     parameters: {},

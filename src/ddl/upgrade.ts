@@ -4,7 +4,7 @@ import { findKeyCheck, printKeyCheck } from './message-key.ts';
 import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { listNames } from './table.ts';
-import { findWindowInput, selectWindow } from './upgrade-window.ts';
+import { nameWindowInput, selectWindow } from './upgrade-window.ts';
 
 /** Existing rows get an empty string. New rows must state a value. */
 export const addRequiredColumn = (table: string, column: string, type: string): readonly string[] => [
@@ -112,7 +112,7 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
         const { table, cleanup: by } = each;
         if (by.kind !== 'partitions') return [];
         const advice = each.followsOffsets
-          ? `'Set ${findWindowInput(each)}=', ${selectWindow(sql, each)}, 's, the installed window.'`
+          ? `'Set ${nameWindowInput(each)}=', ${selectWindow(sql, each)}, 's, the installed window.'`
           : "'Set inbox.retention.partition to their length.'";
         return failIf(
           `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}
