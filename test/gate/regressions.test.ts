@@ -12,7 +12,7 @@ async function listRegressions(base: ProfileValues, head: ProfileValues): Promis
 test.each([
   ['11.5/day', ['baseline.messages-at-risk']],
   ['10.5/day', []],
-])('a known risk may grow by 10%%: from 10 crashes a day to %s gives %j', async (crashRate, rules) => {
+])('a known risk may grow by a tenth: from 10 crashes a day to %s gives %j', async (crashRate, rules) => {
   const design = 'at-least-once';
   expect(await listRegressions({ design }, { design, consumer: { crashRate } })).toEqual(rules);
 });
@@ -24,4 +24,19 @@ test.each([
 ] as const)('with failOn %s and the budgets %j, a regression passes: %s', async (failOn, budgets, passes) => {
   const options = { baseline: planRabbit({}), budgets, ...(failOn && { failOn }) };
   expect(await check(planRabbit({ inbox: { window: '1 h' } }), options)).toMatchObject({ passes, status: 'failure' });
+});
+
+test('a risk that grows only with the traffic is no regression', async () => {
+  const base = { design: 'at-least-once', producer: { retryRate: '1%' } };
+  expect(await listRegressions(base, { ...base, workload: { throughput: '800/s' } })).toEqual([]);
+  expect(await listRegressions(base, { ...base, producer: { retryRate: '2%' } })).toEqual([
+    'baseline.messages-at-risk',
+  ]);
+});
+
+test('an entry under accept excuses only the change that adds it', async () => {
+  const accept = [{ rule: 'baseline.weaker-guarantee', reason: 'Agreed with finance' }];
+  const head = { design: 'at-least-once', accept };
+  expect(await listRegressions({}, head)).toEqual([]);
+  expect(await listRegressions({ accept }, head)).toEqual(['baseline.weaker-guarantee']);
 });

@@ -20,3 +20,16 @@ test.each([
   expect(finding?.advice).toContain('Shorten the window to 1 d');
   expect(finding?.fix?.options[0]?.[0]?.value).toBe(window);
 });
+
+test('the corrected plan leaves an accepted failure alone, and does not count it', () => {
+  const given = { 'inbox.window': '1 d', design: 'inbox-table', 'source.lease': '10 s', 'consumer.slowTime': '1 min' };
+  const listChanged = (more: Given) => {
+    const { corrected } = planned({ ...given, ...more }, 'sqs-to-postgres');
+    expect(corrected?.failures).toEqual([]);
+    return corrected?.changes.map(({ input }) => input).toSorted();
+  };
+  expect(listChanged({})).toEqual(['inbox.window', 'source.lease']);
+  expect(listChanged({ accept: '[{ rule: window.not-covered, reason: Reviewed before a redrive }]' })).toEqual([
+    'source.lease',
+  ]);
+});

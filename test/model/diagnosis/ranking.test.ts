@@ -29,3 +29,19 @@ test('of two warnings about stated inputs, the one with duplicates comes first',
   });
   expect(warnings).toEqual(['lease.slow-blocks-buffer (stated)', 'store.large-in-memory (stated)']);
 });
+
+test('of the findings that one fix removes, their cause comes first', () => {
+  const { findings } = planned({
+    'source.system': 'sqs-fifo',
+    'effect.system': 'mysql',
+    'workload.throughput': '5/s',
+    'consumer.slowShare': '0.1%',
+    'consumer.slowTime': '3 min',
+    'consumer.functionTimeout': '1 min',
+  });
+  // A longer visibility timeout alone would not help, because the function is stopped after 1 min.
+  expect(findings.slice(0, 2).map(({ rule }) => rule)).toEqual([
+    'consumer.run-exceeds-limit',
+    'lease.shorter-than-work',
+  ]);
+});
