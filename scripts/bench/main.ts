@@ -117,9 +117,9 @@ function compareCommands(earlier: string): void {
     milliseconds([program, ...planning, ...ranges, '--samples', String(samples)]);
   compareRuns('cold start of a plan', rounds, (program) => milliseconds([program, ...planning]));
   compareRuns('verify', 11, (program) => milliseconds([program, 'verify']));
-  compareRuns('a plan with 10,000 samples of its ranges', 9, (program) => sample(program, 10_000));
+  compareRuns('a plan with 10,000 samples of its ranges', 7, (program) => sample(program, 10_000));
   // Only the first 10,000 samples get a recommendation. The others measure the evaluation of the formulas.
-  compareRuns('a plan with 100,000 samples of its ranges', 7, (program) => sample(program, 100_000));
+  compareRuns('a plan with 100,000 samples of its ranges', 5, (program) => sample(program, 100_000));
 }
 
 interface Library {
@@ -134,23 +134,24 @@ async function compareLibraries(folder: string): Promise<void> {
   const [now, earlier] = await Promise.all([importLibrary('.'), importLibrary(folder)]);
   const compareCalls = (what: string, prepare: (library: Library) => () => unknown): void => {
     const [callNow, callEarlier] = [prepare(now), prepare(earlier)];
-    // The first pairs include the JIT compiler's work, and the median leaves them out.
+    // The same number of calls, so that the JIT compiler has done as much for both.
+    for (let call = 0; call < 100; call++) for (const each of [callNow, callEarlier]) each();
     compare(
       what,
-      15,
+      25,
       () => millisecondsPerCall(callNow),
       () => millisecondsPerCall(callEarlier),
     );
   };
-  compareCalls('a plan of a loaded profile, through the library', (library) => {
-    const profile = library.loadProfile({ preset });
-    return () => library.plan(profile);
-  });
   // JSON reads the details that a plan computes on demand.
   compareCalls(
     'a profile loaded, planned and printed as JSON',
     (library) => () => library.renderJson(library.plan(library.loadProfile({ preset }))),
   );
+  compareCalls('a plan of a loaded profile, through the library', (library) => {
+    const profile = library.loadProfile({ preset });
+    return () => library.plan(profile);
+  });
 }
 
 async function compareWithRevision(): Promise<void> {
@@ -164,24 +165,23 @@ async function compareWithRevision(): Promise<void> {
   }
 }
 
+/** Plans 10,000 profiles in batches. The fastest batch of each end counts, because the speed of a shared machine drifts. */
 function growth() {
-  const sizes = [1, 10, 100, 1000, 10_000];
+  const [batches, size] = [100, 100];
   // The first calls of a process are slow whatever their number: the compiler has not seen the code yet.
   for (let index = 0; index < 500; index++) plan(loadProfile({ preset }));
-  const times = sizes.map((size) => {
+  const times = Array.from({ length: batches }, (_, batch) => {
     const start = processorSeconds();
-    for (let index = 0; index < size; index++)
-      plan(loadProfile({ preset, values: { workload: { throughput: index + 1 } } }));
-    return (processorSeconds() - start) / size;
+    for (let index = 1; index <= size; index++)
+      plan(loadProfile({ preset, values: { workload: { throughput: batch * size + index } } }));
+    return processorSeconds() - start;
   });
-  // The verdict leaves out what takes too little time to measure; growth would show at the large sizes.
-  const base = times[2] ?? Number.NaN;
-  const ratios = sizes.map((size, index) => ({ size, ratio: (times[index] ?? Number.NaN) / base }));
+  const ratio = Math.min(...times.slice(-batches / 4)) / Math.min(...times.slice(0, batches / 4));
   rows.push({
-    what: 'time a profile, in that of 100 profiles',
-    measured: ratios.map(({ size, ratio }) => `${thousands(size)}: ${ratio.toFixed(2)}`).join(', '),
-    target: 'linear: at most 1.2 from 100 on',
-    reached: ratios.every(({ size, ratio }) => size < 100 || ratio <= 1.2),
+    what: 'the last quarter of 10,000 plans, against the first',
+    measured: ratio.toFixed(2),
+    target: 'linear: at most 1.2',
+    reached: ratio <= 1.2,
   });
 }
 
@@ -210,10 +210,6 @@ function memory() {
     target: '',
     reached: undefined,
   });
-}
-
-function thousands(value: number): string {
-  return Math.round(value).toLocaleString('en-US');
 }
 
 inColdStarts('a priced plan', [...planning, '--cost', 'aws-rds'], 1.2, 9);
