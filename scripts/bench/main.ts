@@ -1,12 +1,11 @@
 // Usage: npm run bench -- [REVISION]
 // Measures the built tool against its targets and against an earlier revision. Results are ratios of CPU time within
 // one run, so that they mean something on any machine, even a busy one.
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { loadProfile, plan, type renderJson } from '../../src/index.ts';
+import { loadProfile, plan } from '../../src/index.ts';
 import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
 import { buildRevision, lastRelease } from '../release/revision.ts';
 
@@ -75,14 +74,6 @@ function settingsOfRepository() {
   }
 }
 
-/** The mean CPU time of a call, over half a second. */
-function millisecondsPerCall(call: () => unknown): number {
-  const start = processorSeconds();
-  let calls = 0;
-  for (; processorSeconds() - start < 0.5; calls++) call();
-  return (1000 * (processorSeconds() - start)) / calls;
-}
-
 function processorSeconds() {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
@@ -122,44 +113,28 @@ function compareCommands(earlier: string): void {
   compareRuns('a plan with 100,000 samples of its ranges', 5, (program) => sample(program, 100_000));
 }
 
-interface Library {
-  readonly loadProfile: typeof loadProfile;
-  readonly plan: typeof plan;
-  readonly renderJson: typeof renderJson;
-}
-
-const importLibrary = (folder: string): Promise<Library> => import(pathToFileURL(join(folder, 'dist/index.js')).href);
-
-async function compareLibraries(folder: string): Promise<void> {
-  const [now, earlier] = await Promise.all([importLibrary('.'), importLibrary(folder)]);
-  const compareCalls = (what: string, prepare: (library: Library) => () => unknown): void => {
-    const [callNow, callEarlier] = [prepare(now), prepare(earlier)];
-    // The same number of calls, so that the JIT compiler has done as much for both.
-    for (let call = 0; call < 100; call++) for (const each of [callNow, callEarlier]) each();
+/** Each measurement has its own process, because the JIT compiler optimizes the same code differently in each. */
+function compareLibraries(earlier: string): void {
+  const time = (folder: string, task: string): number =>
+    Number(execFileSync(process.execPath, ['scripts/bench/time-library.mjs', folder, task], { env, encoding: 'utf8' }));
+  const compareCalls = (what: string, pairs: number, task: string): void =>
     compare(
       what,
-      25,
-      () => millisecondsPerCall(callNow),
-      () => millisecondsPerCall(callEarlier),
+      pairs,
+      () => time('.', task),
+      () => time(earlier, task),
     );
-  };
+  compareCalls('a plan of a loaded profile, through the library', 7, 'plan');
   // JSON reads the details that a plan computes on demand.
-  compareCalls(
-    'a profile loaded, planned and printed as JSON',
-    (library) => () => library.renderJson(library.plan(library.loadProfile({ preset }))),
-  );
-  compareCalls('a plan of a loaded profile, through the library', (library) => {
-    const profile = library.loadProfile({ preset });
-    return () => library.plan(profile);
-  });
+  compareCalls('a profile loaded, planned and printed as JSON', 11, 'json');
 }
 
-async function compareWithRevision(): Promise<void> {
+function compareWithRevision(): void {
   const folder = mkdtempSync(join(tmpdir(), 'bench-revision-'));
   try {
     buildRevision(revision, folder);
     compareCommands(folder);
-    await compareLibraries(folder);
+    compareLibraries(folder);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -217,7 +192,7 @@ settingsOfRepository();
 growth();
 growthOfSamples();
 memory();
-await compareWithRevision();
+compareWithRevision();
 
 for (const { what, measured, target, reached } of rows) {
   const verdict = reached === undefined ? '' : reached ? `reached (${target})` : `NOT reached (${target})`;
