@@ -17,7 +17,7 @@ import { withoutOutdated } from './derived-horizons.ts';
 import { withMeasuredWindow } from './measured-window.ts';
 import { systemDefaults } from './system-defaults.ts';
 import { withTypedNames } from './typed-names.ts';
-import { defaultStore, designConflicts, withoutOverridden } from './reconcile.ts';
+import { defaultStore, designConflicts, withoutOverridden, withShortWindow } from './reconcile.ts';
 import { findTableFaults } from './table-faults.ts';
 import { scalar } from './tree.ts';
 import { byDefault, inFile, inFlag, inProgram } from './provenance.ts';
@@ -119,7 +119,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   ];
   const stated = [...above, ...below];
   const settings = request.settings && layerOfSettings(request.settings, merge([...stated, defaultStore(stated)]));
-  const layers = withoutOverridden([...above, ...(settings ? [settings] : []), ...below]);
+  const layers = withShortWindow(withoutOverridden([...above, ...(settings ? [settings] : []), ...below]));
   const faults = [
     ...chains.flatMap((chain) => chain.faults),
     ...found.inOrder(),
@@ -141,6 +141,13 @@ export function isProfile(text: ProfileText): boolean {
   if (tree === undefined) return false;
   const { byPath, headings } = readStatements(tree, '', provenance, faults);
   return byPath.size > 0 || headings.has('extends');
+}
+
+/** The `name` of a profile, which need not be valid. */
+export function readProfileName({ name, text }: ProfileText): string | undefined {
+  const faults = new FaultList();
+  const tree = readYaml(text, inFile(name), faults);
+  return tree && readStatements(tree, '', inFile(name), faults).headings.get('name')?.text;
 }
 
 function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): Statements {

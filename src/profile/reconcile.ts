@@ -73,3 +73,15 @@ export function designConflicts(said: Layer): readonly Fault[] {
       example: `design: ${design.written}`,
     }));
 }
+
+/**
+ * With stored offsets as the design, `--window` also sets the window of their dedup table. The key `inbox.window` does
+ * not, because released profiles state it next to that design for the inbox that they compare it with.
+ */
+export function withShortWindow(layers: readonly Layer[]): readonly Layer[] {
+  const [flags = new Map<string, Statement>(), ...others] = layers;
+  const [window, path] = [flags.get('inbox.window'), 'inbox.shortWindow.length'];
+  if (window?.origin.kind !== 'flag' || window.origin.flag !== '--window' || flags.has(path)) return layers;
+  if (familyOf(firstOf(layers, 'design')?.value) !== 'stored-position') return layers;
+  return [new Map(flags).set(path, { ...window, path }), ...others];
+}
