@@ -1,4 +1,4 @@
-import { choice, chosen, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, chosen, type DerivedInput, flag, isOpen, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 
 /** Tolerates floating-point error: 0.3 s is three times 0.1 s. */
@@ -163,11 +163,14 @@ export function handlersOf(profile: Profile): number {
   return Number.isNaN(buffer) ? concurrencyOf(profile) : Math.min(concurrencyOf(profile), buffer);
 }
 
-/** Concurrent messages in all instances; on a log, at most one per partition. NaN without an instance count. */
+/**
+ * Concurrent messages in all instances; on a log, at most one per partition. Without an instance count it is the bound
+ * that stated partitions give, or else NaN.
+ */
 export function groupHandlersOf(profile: Profile): number {
-  const handlers = (quantity(profile, 'consumer.instances') ?? Number.NaN) * handlersOf(profile);
-  const partitions = quantity(profile, 'source.partitions') ?? Infinity;
-  return Math.min(handlers, partitions);
+  const [instances, partitions] = [quantity(profile, 'consumer.instances'), quantity(profile, 'source.partitions')];
+  if (instances !== undefined) return Math.min(instances * handlersOf(profile), partitions ?? Infinity);
+  return isOpen(profile, 'source.partitions') ? Number.NaN : (partitions ?? Number.NaN);
 }
 
 export function meanWorkTime(profile: Profile): number {
@@ -240,7 +243,7 @@ export const bufferInputs = {
   'consumer.atWork': {
     label: 'concurrent messages in all instances',
     unit: 'msg',
-    note: 'The concurrency times consumer.instances. On a log it is at most one per partition.',
+    note: 'The concurrency times consumer.instances. On a log it is at most one per partition, which is also the value if only the partitions are set.',
     from: [...bufferPaths, 'consumer.instances', 'source.partitions'],
     value: groupHandlersOf,
   },

@@ -1,5 +1,5 @@
 import type { FigureId } from '../../generated/ids.ts';
-import { choice, chosen, quantity } from '../inputs/profile.ts';
+import { choice, chosen, isOpen, quantity } from '../inputs/profile.ts';
 import { reportCheck } from './report-check.ts';
 import { clause, type Rule } from './rule.ts';
 
@@ -15,7 +15,7 @@ export const consumerRules: readonly Rule[] = [
       const grows = (figure: FigureId): string =>
         (value(figure) ?? 0) > 0 ? `the backlog grows by {${figure}} per hour` : 'the backlog does not drain';
       const isLog = choice(profile, 'source.kind') === 'log';
-      const isAssumed = profile.inputs.get('consumer.concurrency')?.origin.kind === 'default';
+      const isAssumed = profile.inputs.has('consumer.instances') && isOpen(profile, 'consumer.concurrency');
       if (isFailure)
         return {
           message: `The load is {consumer.utilisation} of consumer capacity${copies}, so ${grows('consumer.backlogPerHour')}.${isAssumed ? ' This assumes one handler per instance (consumer.concurrency).' : ''}`,
