@@ -46,12 +46,14 @@ export {
   type QueueAlternative,
   type Recommendation,
   type Rejection,
+  type Requirement,
   type SelectedDesign,
   type ShortWindow,
   type SystemVerdict,
   type UnknownCause,
   type UnknownDelay,
   type UnusedInput,
+  type Verdict,
   type WindowLimit,
 } from './model/index.ts';
 export { type Sampling, sensitivityOf, withUncertainty } from './model/explore.ts';

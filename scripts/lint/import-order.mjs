@@ -20,6 +20,7 @@ const importOrder = [
   ['model/cost'],
   ['model/recommend'],
   ['model/rules'],
+  ['model/verdict'],
   ['model/diagnosis'],
   ['model/plan'],
   ['model/explore'],

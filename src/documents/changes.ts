@@ -29,6 +29,7 @@ export const profileChanges = v.array(
       v.picklist(['added', 'changed', 'removed']),
       'A profile whose baseline is invalid counts as added.',
     ),
+    renamedFrom: v.exactOptional(described(text, 'Its earlier path, if the file was renamed.')),
     findings: v.object({ came: changedFindings, went: changedFindings }),
     accepted: v.exactOptional(described(v.array(acceptance), 'The findings that the change accepts.')),
     inputs: changedInputs,

@@ -64,6 +64,7 @@ const profile = v.object({
   name: v.exactOptional(text),
   status: described(v.picklist(['ok', 'warning', 'failure', 'error']), 'error: it could not be planned.'),
   passes: flag,
+  safe: v.exactOptional(described(flag, 'As verdict.safe in its plan.')),
   figures,
   headlineCost,
   atLeast: v.exactOptional(

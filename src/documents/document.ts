@@ -100,6 +100,7 @@ export const guarantee = described(
 export const protection = described(
   v.object({
     guarantee,
+    brokenBy: v.exactOptional(described(texts, 'The rules of the broken requirements that leave no guarantee.')),
     atRisk: v.exactOptional(
       described(number, 'Messages that can be lost or applied twice within the window, msg/day. Absent if unknown.'),
     ),

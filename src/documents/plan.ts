@@ -10,6 +10,7 @@ import {
   unknownCause,
   unknownDelay,
   unusedInput,
+  verdict,
 } from '../model/shapes.ts';
 import {
   acceptance,
@@ -323,6 +324,7 @@ export const planSchema = documentSchema(
     recommendation,
     review: v.exactOptional(review),
     assessment: v.exactOptional(assessment),
+    verdict: v.exactOptional(verdict),
     window: v.exactOptional(window),
     shortWindow: v.exactOptional(
       described(

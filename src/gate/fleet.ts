@@ -15,14 +15,15 @@ import {
   type FleetTotals,
   type Gate,
   headlineMetric,
-  isBaselineRule,
   type Level,
+  listObjections,
   type Plan,
   summarizeProtection,
 } from '../model/index.ts';
 import { fleetFigures, levels, summedFigures } from '../model/inputs.ts';
 import type { FailurePolicy } from './fail-on.ts';
 import { holds } from './judge.ts';
+import { listRefusals } from './refusals.ts';
 import { placeOfFigures, placeOfBudget } from './source-lines.ts';
 
 /** What the caller decides about a row. */
@@ -33,8 +34,15 @@ export interface FleetRowOptions {
 }
 
 /** The row of a profile that could be planned. */
-export function fleetRow(profile: string, plan: Plan, gate: Gate, options: FleetRowOptions): FleetRow {
+export function fleetRow(
+  profile: string,
+  plan: Plan,
+  gate: Gate,
+  options: FleetRowOptions,
+  protection = assessProtection(plan),
+): FleetRow {
   const { policy } = options;
+  const refusals = listRefusals(listObjections(plan.verdict), policy);
   const findings = plan.findings.map(({ rule, level, message, advice, figures, inputs = [] }): FleetFinding => {
     const place = placeOfFigures(plan, [...inputs, ...figures]);
     return {
@@ -43,7 +51,7 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
       message: options.fill(message, plan),
       advice: options.fill(advice, plan),
       ...(place === undefined ? {} : { place }),
-      refused: isBaselineRule(rule) ? policy.regressions : policy.findings.includes(level),
+      refused: refusals.some((each) => each.rule === rule),
     };
   });
   const budgets = gate.budgets.map((verdict): FleetBudget => {
@@ -68,13 +76,14 @@ export function fleetRow(profile: string, plan: Plan, gate: Gate, options: Fleet
     profile,
     ...(name === undefined ? {} : { name }),
     status: statusOf(worst),
-    passes: !findings.some(({ refused }) => refused) && !budgets.some(({ refused }) => refused),
+    passes: refusals.length === 0 && !budgets.some(({ refused }) => refused),
+    safe: plan.verdict.safe,
     figures: figuresOf(plan),
     ...(headlineCost !== undefined && { headlineCost }),
     ...(atLeast.length > 0 && { atLeast }),
     recommendation: recommendationOf(plan),
     selected: { design: assessment.design, parts: assessment.parts, name: assessment.name },
-    protection: summarizeProtection(assessProtection(plan.profile, assessment.key)),
+    protection: summarizeProtection(protection),
     ...(unpinned.length > 0 && { unpinned }),
     findings,
     ...(plan.accepted && { accepted: plan.accepted.map((entry) => fleetAcceptance(entry, plan, options)) }),

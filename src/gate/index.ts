@@ -4,8 +4,8 @@ export { type Budget, budgetReader, type BudgetStatement, readBudget } from './b
 export { faultyRow, fleetOf } from './fleet.ts';
 export { findingsRow, fleetRow, type FleetRowOptions } from './fleet.ts';
 export { type Baseline, type Figures, holds, judgeBudgets, noBaseline } from './judge.ts';
-export { withRegressions } from './judge-change.ts';
-export { judgePlan } from './judge-plan.ts';
+export { type Counterpart, judgeGate } from './judge-gate.ts';
+export { pairRenames, type UnpairedProfile } from './renames.ts';
 export { compareVersions, type ProfileVersion } from './profile-change.ts';
 export type { BudgetProblem } from './problem.ts';
 export { readSavedPlan, type SavedPlan } from './saved-plan.ts';

@@ -2,12 +2,13 @@ import {
   type Acceptance,
   assessProtection,
   type Finding,
-  isBaselineRule,
+  isRegression,
   listAcceptEntries,
   type Plan,
   type PlanSnapshot,
   type Protection,
   type SnapshotAcceptance,
+  withFindings,
 } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
 import { findRegressions } from './regressions.ts';
@@ -31,7 +32,7 @@ export function judgeAgainst<Found>(base: PlanSnapshot, head: Version<Found>): J
     return { findings, ...(head.accepted && { accepted }) };
   const regressions = findRegressions(base.protection, protection);
   const entries = listAcceptEntries(protection.profile)
-    .filter(({ rule }) => isBaselineRule(rule))
+    .filter(({ rule }) => isRegression(rule))
     .map((entry): Acceptance => {
       const finding = isListed(entry, base.profile) ? undefined : regressions.find(({ rule }) => rule === entry.rule);
       return { ...entry, ...(finding && { finding }) };
@@ -45,15 +46,22 @@ export function judgeAgainst<Found>(base: PlanSnapshot, head: Version<Found>): J
   return { findings: [...open, ...findings], ...(all.length > 0 && { accepted: all }) };
 }
 
-const spentAdvice =
+export const spentAdvice =
   'The entry under accept is already in the baseline, so it does not apply to this change. If the change is intended, give a new reason.';
 
-const isListed = ({ rule, reason }: SnapshotAcceptance, profile: Profile): boolean =>
+export const isListed = ({ rule, reason }: SnapshotAcceptance, profile: Profile): boolean =>
   listAcceptEntries(profile).some((entry) => entry.rule === rule && entry.reason === reason);
 
 export function withRegressions(plan: Plan, base: PlanSnapshot): Plan {
-  const protection = assessProtection(plan.profile, plan.assessment.key);
-  return { ...plan, ...judgeAgainst<Finding>(base, { ...plan, protection }) };
+  const protection = assessProtection(plan);
+  return withFindings(
+    plan,
+    judgeAgainst<Finding>(base, {
+      findings: plan.findings,
+      ...(plan.accepted && { accepted: plan.accepted }),
+      protection,
+    }),
+  );
 }
 
 /** What a reviewer is asked to approve: the accepted findings whose entries the baseline does not have. */

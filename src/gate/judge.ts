@@ -21,7 +21,10 @@ export const noBaseline: Extract<Baseline, { kind: 'missing' }> = {
 
 /** Holds budgets against a plan. A budget whose figures do not apply, or whose numbers do not come out, does not hold. */
 export function judgeBudgets(budgets: readonly Budget[], figures: Figures, baseline: Baseline): Gate {
-  const verdicts = budgets.map((budget) => judge(budget, figures, baseline));
+  return summarizeBudgets(budgets.map((budget) => judge(budget, figures, baseline)));
+}
+
+export function summarizeBudgets(verdicts: readonly BudgetVerdict[]): Gate {
   const levels = verdicts.flatMap(({ outcome, level }) => (holds(outcome) ? [] : [level]));
   const worst = levels.includes('failure') ? 'failure' : levels[0];
   return { budgets: verdicts, ...(worst === undefined ? {} : { worst }) };

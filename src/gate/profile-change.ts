@@ -5,6 +5,7 @@ import {
   type ProfileChange,
   summarizeProtection,
 } from '../model/index.ts';
+import { assessAsBaseline } from './baseline-terms.ts';
 import { findingChanges } from './diff.ts';
 import { inputChanges } from './input-changes.ts';
 import { judgeAgainst, listNewlyAccepted } from './judge-change.ts';
@@ -18,6 +19,7 @@ export function compareVersions(
   profile: string,
   base: ProfileVersion | undefined,
   head: ProfileVersion | undefined,
+  renamedFrom?: string,
 ): ProfileChange | undefined {
   if (base === undefined && head === undefined) return undefined;
   const [before, after] = [base, head].map((side) => (side?.profile === undefined ? undefined : side));
@@ -33,14 +35,21 @@ export function compareVersions(
     inputs: before === undefined || after === undefined ? [] : inputChanges(before.profile, after.profile),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
     ...(before && { base: summarizeDesign(before, price) }),
-    ...(after && { head: summarizeDesign(after, price) }),
+    ...(after && { head: summarizeDesign(withBaselineTerms(before, after), price) }),
+    ...(renamedFrom !== undefined && { renamedFrom }),
   };
   const isSame =
     change.status === 'changed' &&
+    renamedFrom === undefined &&
     came.length + went.length + change.inputs.length === 0 &&
     JSON.stringify(change.base) === JSON.stringify(change.head);
   return isSame ? undefined : change;
 }
+
+const withBaselineTerms = (base: PlanSnapshot | undefined, head: PlanSnapshot): PlanSnapshot =>
+  base?.protection && head.protection
+    ? { ...head, protection: assessAsBaseline(base.protection, head.protection) }
+    : head;
 
 function summarizeDesign(
   { selected, recommendation, figures, protection }: PlanSnapshot,

@@ -1,24 +1,29 @@
 import {
-  assessProtection,
-  type baselineRules,
+  assessDesignIn,
   type Finding,
   guarantees,
   guaranteeWords,
   type Protection,
+  type regressionRules,
   type Risk,
   type UncoveredDelay,
 } from '../model/index.ts';
 import { printEstimate } from '../units/index.ts';
+import { assessAsBaseline, listDeletedDelays, listWaivers } from './baseline-terms.ts';
 import { inputChanges, swapped } from './input-changes.ts';
 
 /** Measured rates drift, which must not fail every change that updates them. */
 const tolerance = 1.1;
 
 /** How a change protects messages less well than its baseline. The texts contain no placeholders. */
-export function findRegressions(base: Protection, head: Protection): readonly Finding[] {
+export function findRegressions(base: Protection, stated: Protection): readonly Finding[] {
+  const head = assessAsBaseline(base, stated);
   if (head.profile.inputs.get('effect.harm')?.value === 'none') return [];
   const earlier = [base, ...scaleToTraffic(base, head)];
-  const isWeaker = guarantees.indexOf(head.guarantee) > guarantees.indexOf(base.guarantee);
+  const isLower = guarantees.indexOf(head.guarantee) > guarantees.indexOf(base.guarantee);
+  const waivers = listWaivers(base, stated);
+  const isWeaker = isLower || waivers.length > 0;
+  const deleted = listDeletedDelays(base, stated);
   const late = head.uncovered.filter(
     ({ id, cause }) => !base.ignored.includes(cause) && !base.uncovered.some((other) => other.id === id),
   );
@@ -32,13 +37,17 @@ export function findRegressions(base: Protection, head: Protection): readonly Fi
     ...widened,
   ];
   const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
+    const restate =
+      deleted.length > 0 && rule !== 'baseline.weaker-guarantee'
+        ? `The baseline's ${deleted.join(' and ')} counts until you set it again. `
+        : '';
     const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
-    const advice = `${fix}If this is intended, add ${rule} and a reason under accept in the profile.`;
+    const advice = `${fix}${restate}If this is intended, add ${rule} and a reason under accept in the profile.`;
     const message = `${lead}: ${clauses.join('; ')}.`;
-    return [{ rule, level: 'failure', message, advice, figures: [], inputs: listSuspects(base, head) }];
+    return [{ rule, level: 'failure', message, advice, figures: [], inputs: listSuspects(base, stated) }];
   };
   // The new risks of a weaker guarantee are part of it, so that one decision needs one entry under accept.
-  const effects = risks.length > 0 ? risks : [guaranteeWords[head.guarantee]];
+  const effects = [...waivers, ...(risks.length > 0 || !isLower ? risks : [guaranteeWords[head.guarantee]])];
   return [
     ...(isWeaker ? report('baseline.weaker-guarantee', 'The guarantee is weaker', effects, widened.length > 0) : []),
     ...(late.length > 0
@@ -50,14 +59,14 @@ export function findRegressions(base: Protection, head: Protection): readonly Fi
   ];
 }
 
-type RuleId = (typeof baselineRules)[number]['id'];
+type RuleId = (typeof regressionRules)[number]['id'];
 
 /** The baseline's design under the new traffic, if that differs. More traffic alone is no regression. */
 function scaleToTraffic(base: Protection, head: Protection): readonly Protection[] {
   const paths = inputChanges(base.profile, head.profile)
     .map(({ path }) => path)
     .filter((path) => path.startsWith('workload.'));
-  return paths.length === 0 ? [] : [assessProtection(swapped(base.profile, head.profile, paths), base.key)];
+  return paths.length === 0 ? [] : [assessDesignIn(swapped(base.profile, head.profile, paths), base.key)];
 }
 
 function compareRisk({ text, messages, unit }: Risk, earlier: readonly Protection[]): readonly string[] {

@@ -57,7 +57,7 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
       // What it says about its own baseline does not concern the next comparison.
       findings: findings.filter(({ rule }) => !isBaselineRule(rule)),
       ...(accepted && { accepted: accepted.filter(({ rule }) => !isBaselineRule(rule)) }),
-      ...(again && { protection: assessProtection(again.profile, again.assessment.key) }),
+      ...(again && { protection: assessProtection(again) }),
     },
   };
 }

@@ -36,7 +36,7 @@ export type CheckResult = FleetRow;
  */
 export async function check(plan: Plan, { budgets = [], baseline, failOn }: CheckOptions = {}): Promise<CheckResult> {
   if (failOn !== undefined) requireOneOf('failOn', failOn, failOnLevels);
-  const { BudgetBook, fleetRow, judgePlan, noBaseline, withRegressions } = await import('../gate/index.ts');
+  const { BudgetBook, fleetRow, judgeGate, noBaseline } = await import('../gate/index.ts');
   const book = new BudgetBook();
   const given = book.ofStatements(
     budgets.map((budget, index) => ({
@@ -46,13 +46,8 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
     })),
   );
   const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
-  const gate = judgePlan(
-    [...given, ...book.ofProfile(plan.profile, undefined)],
-    plan,
-    base === undefined ? noBaseline : { kind: 'plan', figures: base.figures },
-  );
-  return fleetRow(plan.profile.name ?? 'profile', base === undefined ? plan : withRegressions(plan, base), gate, {
-    policy: choosePolicy(failOn),
-    fill: fillRounded,
-  });
+  const all = [...given, ...book.ofProfile(plan.profile, undefined)];
+  const judged = judgeGate(plan, all, base === undefined ? noBaseline : { kind: 'plan', ...base });
+  const options = { policy: choosePolicy(failOn), fill: fillRounded };
+  return fleetRow(plan.profile.name ?? 'profile', judged.plan, judged.gate, options, judged.protection);
 }

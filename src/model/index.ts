@@ -33,15 +33,19 @@ export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/f
 export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
-export { type Assumption, weighAssumptions } from './plan/assumptions.ts';
+export { type Assumption, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
 export { listKnownFigures, listPublicIds } from './plan/known-figures.ts';
 export { plan, planCorrected, type PlanOptions } from './plan/plan.ts';
 export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
-export { assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
+export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
+export { listObjections, withFindings } from './verdict/verdict.ts';
+export { delays } from './verdict/delays.ts';
+export type { Requirement, Verdict } from './results/verdict.ts';
+export { findAlternative, haveSameTables, listOwnTables } from './recommend/alternative.ts';
 export { configure } from './recommend/configuration.ts';
 export { guarantees } from './recommend/guarantee.ts';
-export { describeKeyCondition } from './recommend/review.ts';
+export { describeKeyCondition, isKept } from './recommend/review.ts';
 export type * from './results/check.ts';
 export type * from './results/cost.ts';
 export { resourceNames } from './results/cost.ts';
@@ -52,7 +56,13 @@ export type * from './results/plan.ts';
 export type * from './results/resources.ts';
 export type * from './results/protection.ts';
 export type * from './results/uncertainty.ts';
-export { type baselineRules, isBaselineRule, ruleCatalogue, type RuleDescription } from './rules/catalogue.ts';
+export {
+  isBaselineRule,
+  isRegression,
+  type regressionRules,
+  ruleCatalogue,
+  type RuleDescription,
+} from './rules/catalogue.ts';
 export { rules, settingsRules } from './rules/index.ts';
 export { createRuleContext, type Found, runRule, type SettingsRule } from './rules/rule.ts';
 export { schemaRules } from './rules/table-schema.ts';

@@ -37,6 +37,8 @@ export {
   type ResolvedInput,
   type TableSection,
   withValues,
+  isStated,
+  isTyped,
 } from './inputs/profile.ts';
 export {
   type ClientCommit,

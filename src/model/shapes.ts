@@ -12,3 +12,4 @@ export {
   unusedInput,
 } from './results/plan.ts';
 export { comparedMachine, growth, instanceChoice, resources } from './results/resources.ts';
+export { verdict } from './results/verdict.ts';

@@ -1,5 +1,5 @@
 import { findWindowInput } from '../model/index.ts';
-import { type Profile, precedenceOf } from '../model/inputs.ts';
+import { isStated, type Profile } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 
 /** Statistics miss the very oldest and newest rows, which must not turn 7 days into a window that is too short. */
@@ -14,12 +14,10 @@ export function withMeasuredWindow(profile: Profile): Profile {
   const measured = profile.inputs.get('inbox.measured.retention');
   if (typeof measured?.value !== 'number') return profile;
   const path = findWindowInput(profile);
-  const isStated = (input: string): boolean =>
-    precedenceOf(profile, input) > 0 && profile.inputs.get(input)?.origin.kind !== 'system';
-  if (isStated(path)) return profile;
+  if (isStated(profile, path)) return profile;
   const value = roundRetention(measured.value);
   const inputs = new Map(profile.inputs);
-  if (!isStated('inbox.rowRetention')) inputs.delete('inbox.rowRetention');
+  if (!isStated(profile, 'inbox.rowRetention')) inputs.delete('inbox.rowRetention');
   inputs.set(path, { path, value, written: printExact(value, 's'), origin: measured.origin, isMeasured: true });
   return { ...profile, inputs };
 }

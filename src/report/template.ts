@@ -94,7 +94,7 @@ const placeholder = /\{([A-Za-z][\w.]*)\}/g;
 /** A number in brackets, which a sentence can do without. */
 const aside = / \(\{([A-Za-z][\w.]*)\}\)/g;
 
-/** "Up to" says nothing before a number that is unknown. */
+/** "Up to" says nothing before a number that is unknown or a lower bound. */
 const upperBound = /\bup to (\{([A-Za-z][\w.]*)\})/g;
 
 const isKnown = (id: string, plan: Plan): boolean => (amountNamed(id, plan) ?? statedAt(id, plan)) !== undefined;
@@ -109,7 +109,9 @@ export function templateText(template: string, plan: Plan): Text {
   // Splitting at a pattern with a group puts the ids between the words.
   const parts = template
     .replaceAll(aside, (text, id: string) => (isKnown(id, plan) || isEndless(id, plan) ? text : ''))
-    .replaceAll(upperBound, (text, bare: string, id: string) => (isKnown(id, plan) ? text : bare))
+    .replaceAll(upperBound, (text, bare: string, id: string) =>
+      isKnown(id, plan) && plan.figures.get(id)?.bound !== 'at-least' ? text : bare,
+    )
     .split(placeholder);
   if (parts.length === 1) return parts[0] ?? '';
   return parts.map((piece, index) => {

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { failOnLevels } from '../../src/gate/fail-on.ts';
-import { planVerdict, refusedFindings } from '../../src/cli/gate/plan-verdict.ts';
+import { planVerdict } from '../../src/cli/gate/plan-verdict.ts';
+import { choosePolicy } from '../../src/gate/fail-on.ts';
 import { exitCodes } from '../../src/cli/verdict.ts';
+import { listRefusals } from '../../src/gate/refusals.ts';
 import type { Finding, Level } from '../../src/model/results/finding.ts';
 
 const finding = (level: Level): Finding => ({ rule: `test.${level}`, level, message: '', figures: [], advice: '' });
@@ -18,7 +20,7 @@ test.each([
   ['failure', ['test.failure']],
   ['never', []],
 ] as const)('--fail-on %s refuses %j', (failOn, rules) => {
-  expect(refusedFindings(all, failOn).map(({ rule }) => rule)).toEqual(rules);
+  expect(listRefusals(all, choosePolicy(failOn)).map(({ rule }) => rule)).toEqual(rules);
 });
 
 test('an information never fails a run', () => {

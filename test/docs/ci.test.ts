@@ -78,7 +78,7 @@ describe('docs/ci.md', () => {
   ];
   const texts: readonly string[] = [
     profile,
-    profile.replace('horizons: {replay: 7 d}\n', ''),
+    `${profile}practices: {key: content-hash}\n`,
     profile.replace('replay: 7 d', 'replay: 30 d'),
     `${profile}budgets: [{expression: inbox.rows < 5, level: warning}]\n`,
     `${profile}budgets: [{expression: inbox.rows < 5}]\n`,

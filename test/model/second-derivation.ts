@@ -112,6 +112,13 @@ function duplicatesOf(inputs: Inputs, traffic: Traffic, delivery: Inputs, relay:
   };
   const hop1 = sumOf(...Object.values(causes));
   const runnable = (...counts: number[]): number => atMost(sumOf(...counts), read(delivery, 'duplicates.ceiling'));
+  // A failed message is lost once, however often it would have been retried.
+  const lost = sumOf(
+    runnable(
+      ...['rebalance', 'consumerCrash', 'leaseExpiry', 'lateRun'].map((id) => read(delivery, `duplicates.${id}`)),
+    ),
+    read(inputs, 'consumer.errorRate') * perDay,
+  );
   const hop2 = runnable(
     read(delivery, 'duplicates.rebalance'),
     read(delivery, 'duplicates.consumerCrash'),
@@ -139,7 +146,7 @@ function duplicatesOf(inputs: Inputs, traffic: Traffic, delivery: Inputs, relay:
     ),
     'duplicates.shareOfUnique': all / perDay,
     'duplicates.shareOfDeliveries': all / (perDay + all),
-    'loss.atMostOnce': hop2 > perDay ? perDay : hop2,
+    'loss.atMostOnce': lost > perDay ? perDay : lost,
   };
 }
 

@@ -74,6 +74,7 @@ const recommendation: Recommendation = {
     { id: 'log', text: 'The source is a log.', holds: true },
     { id: 'fence', text: 'The update is conditional.', holds: undefined },
   ],
+  requirements: [],
   rejected: [
     {
       key: 'keyedInbox',
@@ -158,6 +159,7 @@ const withoutWindow: Plan = {
   figures: figuresById(figures),
   decisions: [],
   unknownDelays: [],
+  verdict: { key: recommendation.key, safe: false, requirements: [] },
   unused: [],
   horizons: [
     {

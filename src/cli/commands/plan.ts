@@ -1,5 +1,5 @@
 import type { Profile } from '../../model/inputs.ts';
-import { plan as planOf } from '../../model/index.ts';
+import { listObjections, plan as planOf } from '../../model/index.ts';
 import { withUncertainty } from '../../model/explore.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
 import { command } from '../command.ts';
@@ -64,7 +64,7 @@ export const plan = command({
           const planned = withUncertainty(planOf(profile, { details }), sampling);
           return { ...(judge?.(planned) ?? { plan: planned, gate: undefined }), full };
         },
-        verdict: ({ plan: planned, gate }) => planVerdict(planned.findings, gate, args['fail-on']),
+        verdict: ({ plan: planned, gate }) => planVerdict(listObjections(planned.verdict), gate, args['fail-on']),
       },
       args,
       io,

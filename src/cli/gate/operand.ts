@@ -55,7 +55,7 @@ const isCost = ([id]: readonly [string, unknown]): boolean => id.startsWith('cos
 /** A saved plan keeps its numbers, except for the costs: those must come from the same prices as on the other side. */
 function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): PlanSnapshot {
   if (prices.length === 0) return saved;
-  const { profile, figures, assessment } = plan(loadProfile({ flags: prices, base: saved.profile }, sources));
+  const { profile, figures, verdict } = plan(loadProfile({ flags: prices, base: saved.profile }, sources));
   const replaceCosts = <Value>(
     kept: Iterable<[string, Value]>,
     priced: Iterable<[string, Value]>,
@@ -65,6 +65,6 @@ function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): Plan
     profile: { ...profile, inputs: replaceCosts(saved.profile.inputs, profile.inputs) },
     figures: replaceCosts(saved.figures, figures),
     // A service can move the keys to its own store.
-    protection: assessProtection(profile, assessment.key),
+    protection: assessProtection({ profile, verdict }),
   };
 }

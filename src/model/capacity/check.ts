@@ -31,6 +31,8 @@ export interface Check {
   readonly problem: (context: DesignContext) => string;
   /** The same without the peak, for a text that has given it already. */
   readonly briefProblem?: string;
+  /** The input with the capacity, and a template for "Safe if" while it is not set. */
+  readonly ifUnknown?: { readonly input: InputPath; readonly limit: string };
   /** The inputs that raise the capacity. */
   readonly raisedBy: readonly QuantityPath[];
   /** The choices that may remove the limit. */

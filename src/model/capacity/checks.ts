@@ -39,6 +39,10 @@ function checkCleanup(rule: string, table: TableSpec, available: ValueId): Check
     needed: [deletes],
     available,
     problem: () => `${isOutbox ? 'outbox ' : ''}cleanup deletes at most {${available}} while {${deletes}} are inserted`,
+    ifUnknown: {
+      input: `${sectionOf(table)}.retention.batchTime`,
+      limit: `${isOutbox ? 'Outbox cleanup' : 'Cleanup'} can delete {${deletes}}`,
+    },
     raisedBy: [`${sectionOf(table)}.retention.workers`],
     threshold: byThroughput(`${isOutbox ? 'Outbox cleanup' : 'Cleanup'} ({${available}})`, 'keeps'),
   };
@@ -153,6 +157,7 @@ const drainRate: Check = {
   available: 'consumer.drainRate',
   needsHeadroom: true,
   problem: () => 'the consumers process at most {consumer.drainRate} while {traffic.perSecond} arrive',
+  ifUnknown: { input: 'consumer.drainRate', limit: 'A backlog drains faster than {traffic.perSecond}' },
   raisedBy: ['consumer.drainRate'],
   threshold: byThroughput('The consumers'),
 };
@@ -178,6 +183,7 @@ const outboxChecks: readonly Check[] = [
     available: 'outbox.relayCapacity',
     needsHeadroom: true,
     problem: () => 'the outbox relay publishes at most {outbox.relayCapacity} of {traffic.perSecond}',
+    ifUnknown: { input: 'outbox.publishTime', limit: 'The relay publishes more than {traffic.perSecond}' },
     raisedBy: ['outbox.relays'],
     resize: batchPublishing,
     threshold: byThroughput('The outbox relay', 'keeps'),
@@ -198,6 +204,7 @@ const outboxChecks: readonly Check[] = [
     needed: ['outbox.peakBytes'],
     available: 'outbox.freeDisk',
     problem: () => 'the outbox needs {outbox.peakBytes}, but only {outbox.freeDisk} of disk is free',
+    ifUnknown: { input: 'outbox.freeDisk', limit: 'The outbox has {outbox.peakBytes} of disk' },
     raisedBy: ['outbox.freeDisk'],
     threshold: bySize(outboxTable, 'outbox', '{outbox.freeDisk} of disk'),
   },
@@ -234,6 +241,7 @@ function checkSpace(table: TableSpec, others: readonly TableSpec[], { medium }: 
     available: 'inbox.availableMemory',
     problem: (context) =>
       `the keys need ${describeSize(context)}, more than is available to them in {inbox.memory} of memory${onEachShard(context)}`,
+    ifUnknown: { input: 'inbox.memory', limit: `The keys have {${needed[0]}} of memory` },
     raisedBy: ['inbox.memory'],
     threshold: bySize(table, 'data', '{inbox.memory} of memory'),
   };
@@ -244,6 +252,7 @@ function checkSpace(table: TableSpec, others: readonly TableSpec[], { medium }: 
     available: 'inbox.availableDisk',
     problem: (context) =>
       `the table needs ${describeSize(context)}, but only {inbox.freeDisk} of disk is free${onEachShard(context)}`,
+    ifUnknown: { input: 'inbox.freeDisk', limit: `The table has {${needed[0]}} of disk` },
     raisedBy: ['inbox.freeDisk'],
     threshold: bySize(table, 'table', '{inbox.freeDisk} of disk'),
   };

@@ -1,8 +1,8 @@
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import type { Correction } from '../results/cure.ts';
-import type { Finding } from '../results/finding.ts';
 import type { Change, Feasibility } from '../results/plan.ts';
+import type { Requirement } from '../results/verdict.ts';
 import { type Check, isExceeded, makesInfeasible, runCheck } from './check.ts';
 import { listChecks, throughputChecks } from './checks.ts';
 import { describeOption, listCures, toValues } from './cure.ts';
@@ -60,22 +60,22 @@ export const listShortfalls = oncePerDesign((context, design): readonly Shortfal
 
 /**
  * Whether a design keeps up and fits and, if not, the smallest changes that remove each exceeded limit.
- * @param findings A limit that they report without a failure, because it rests on an assumption, does not count.
+ * @param requirements those of this design. A limit that is only exceeded by an assumption is open, and does not count.
  */
-export function checkFeasibility(context: DesignContext, design: Design, findings: readonly Finding[]): Feasibility {
-  const exceeded = listShortfalls(context, design).filter(({ check }) => {
-    const reports = findings.filter(
-      ({ rule, concerns }) =>
-        (rule === check.rule || check.related?.includes(rule) === true) && (concerns?.key ?? design.key) === design.key,
-    );
-    return (
-      makesInfeasible(context, check) && (reports.length === 0 || reports.some(({ level }) => level === 'failure'))
-    );
-  });
+export function checkFeasibility(
+  context: DesignContext,
+  design: Design,
+  requirements: readonly Requirement[],
+): Feasibility {
+  const capacities = requirements.filter(({ kind }) => kind === 'capacity');
+  const shortfalls = listShortfalls(context, design).filter(({ check }) => makesInfeasible(context, check));
+  const exceeded = shortfalls.filter(({ check }) =>
+    capacities.some(({ id, state, level }) => id === check.rule && state === 'broken' && level !== 'warning'),
+  );
   // Without a processing time, "keeps up" would be a guess.
-  const isTimed = throughputChecks.some((check) => runCheck(context, check) !== undefined);
-  const isInDoubt = listShortfalls(context, design).some(({ check }) => makesInfeasible(context, check));
-  if (exceeded.length === 0) return { feasible: isTimed && !isInDoubt ? true : null, limits: [], changes: [] };
+  const isTimed = capacities.some(({ id }) => throughputChecks.some(({ rule }) => rule === id));
+  if (exceeded.length === 0)
+    return { feasible: isTimed && shortfalls.length === 0 ? true : null, limits: [], changes: [] };
   const remedies = exceeded.map((shortfall) => shortfall.findRemedies());
   const choices = remedies.flatMap((each) => each.choices);
   return {

@@ -116,9 +116,12 @@ export const redeliveryInputs = {
   'deadLetter.kept': {
     label: 'dead-letter retention',
     unit: 's',
-    note: 'source.deadLetterRetention, if there is a delivery limit. It defaults to the source retention if source.deadLetterAge is set.',
+    note: 'source.deadLetterRetention. With a delivery limit, it defaults to the source retention if source.deadLetterAge is set.',
     from: [...deadLetterPaths, 'source.deliveries', 'horizons.deadLetter'],
-    value: (profile) => (isLimited(profile) && deadLettersFollow(profile) ? deadLetterRetention(profile) : Number.NaN),
+    value: (profile) =>
+      (isLimited(profile) || profile.inputs.has('source.deadLetterRetention')) && deadLettersFollow(profile)
+        ? deadLetterRetention(profile)
+        : Number.NaN,
   },
   'deadLetter.before': {
     label: 'message age before dead-lettering',

@@ -141,10 +141,12 @@ export const isLate = ({ limit, time }: Run): boolean => isShorter(limit, time);
 
 const timePaths = [...workPaths, 'producer.openTransaction'] as const;
 
+export const listRuns = (profile: Profile): readonly Run[] => stops.flatMap((stop) => measureRun(profile, stop) ?? []);
+
 /** The run that uses most of its deadline. Undefined without a deadline or a processing time. */
 export function findTightestRun(profile: Profile): Run | undefined {
   if (!timePaths.some((path) => profile.inputs.has(path))) return undefined;
-  const runs = stops.flatMap((stop) => measureRun(profile, stop) ?? []).filter(({ time }) => time > 0);
+  const runs = listRuns(profile).filter(({ time }) => time > 0);
   return runs.toSorted((a, b) => b.time / b.limit - a.time / a.limit)[0];
 }
 

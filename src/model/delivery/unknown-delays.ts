@@ -1,6 +1,6 @@
 import type { Lookup } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { type Profile, quantity } from '../inputs/profile.ts';
+import { isOpen, type Profile, quantity } from '../inputs/profile.ts';
 import type { UnknownDelay } from '../results/plan.ts';
 import { isRelayOutageUnknown } from './relay.ts';
 import { resendsNothing } from './resends.ts';
@@ -44,3 +44,7 @@ export function listUnknownDelays(profile: Profile, value: Lookup<number | undef
     ...(isRelayOutageUnknown(profile) ? [relayOutage] : []),
   ];
 }
+
+/** A retention, or the most that a sender resends on request, does not say that anyone replays that much. */
+export const assumesReplay = (profile: Profile): boolean =>
+  isOpen(profile, 'horizons.replay') || profile.inputs.get('horizons.replay')?.origin.kind === 'system';

@@ -38,12 +38,12 @@ export function practice<Path extends ChoicePath>(
   { profile }: DesignContext,
   path: Path,
   good: readonly ChoiceWord<Path>[],
-  words: Pick<Condition, 'id' | 'text' | 'brief' | 'setting'>,
+  words: Pick<Condition, 'id' | 'text' | 'brief' | 'setting' | 'risk'>,
 ): Condition {
   const said = chosen(profile, path);
   const holds = said === undefined ? undefined : good.includes(said);
   // Node.js 20 is slow to add fields after a leading spread, and this runs for every design in every decision.
-  const condition = { holds, isPractice: true, ...words } as const;
+  const condition = { holds, isPractice: true, input: path, ...words } as const;
   return holds === false ? { ...condition, instead: because(path) } : condition;
 }
 
@@ -152,6 +152,7 @@ export function listEvictionConditions({ profile }: DesignContext): readonly Con
 export const conditionalUpdate = (context: DesignContext): Condition =>
   practice(context, 'practices.fence', ['conditional-update'], {
     id: 'conditional-update',
+    risk: 'a replaced consumer that keeps working',
     text: 'The stored offset is updated only if it equals the offset of the previous record, which stops a replaced consumer and one that skipped a record.',
   });
 
@@ -188,12 +189,13 @@ type Term = readonly [words: string, metric: FigureId];
 export function brokerHasWindow(context: DesignContext): Condition {
   const { profile } = context;
   const hasWindow = quantity(profile, 'producer.brokerWindow') !== undefined;
-  const isOffered = offered(context, 'producer', 'broker-dedup');
+  const role = profile.systems?.producer === undefined ? 'source' : 'producer';
+  const isOffered = offered(context, role, 'broker-dedup');
   return {
     id: 'broker-has-a-window',
     text:
       isOffered === true && !hasWindow
-        ? `The broker deduplicates by message id. ${profile.systems?.producer?.name ?? 'It'} supports this; set producer.brokerWindow to its window.`
+        ? `The broker deduplicates by message id. ${profile.systems?.[role]?.name ?? 'It'} supports this; set producer.brokerWindow to its window.`
         : 'The broker deduplicates by message id.',
     ...(isOffered === true && !hasWindow
       ? { holds: undefined }
@@ -207,6 +209,7 @@ export function producerIsIdempotent({ profile }: DesignContext): Condition {
   const isWeak = acks === 'leader' || acks === 'none';
   return {
     id: 'producer-is-idempotent',
+    input: 'practices.acks',
     text: 'The producer has idempotence enabled and acks=all, and its session outlives its retries.',
     ...(isWeak
       ? { holds: false, instead: because('practices.acks'), isPractice: true }

@@ -157,11 +157,11 @@ export const otherEffects = 'Anything else the handler does, such as calls, mess
 export const when = (condition: boolean, text: string): readonly string[] => (condition ? [text] : []);
 
 /** Keeps the result for each context and design. The values of a context never change. */
-export function oncePerDesign<Result>(
-  compute: (context: DesignContext, design: Design) => Result,
-): (context: DesignContext, design: Design) => Result {
+export function oncePerDesign<Result, Context extends DesignContext = DesignContext>(
+  compute: (context: Context, design: Design) => Result,
+): (context: Context, design: Design) => Result {
   // Only the last context is kept, because sampling creates thousands.
-  let last: DesignContext | undefined;
+  let last: Context | undefined;
   const results = new Map<Design, Result>();
   return (context, design) => {
     if (context !== last) results.clear();

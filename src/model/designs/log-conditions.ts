@@ -45,6 +45,8 @@ function findParallelHandling(profile: Profile): string | undefined {
     : undefined;
 }
 
+const inOrderOnOneLog = 'Each partition is processed in order, on one cluster';
+
 export function commitsInOrder({ profile }: DesignContext): Condition {
   const parallel = findParallelHandling(profile);
   return {
@@ -53,6 +55,8 @@ export function commitsInOrder({ profile }: DesignContext): Condition {
     text: 'The records of a partition are committed in order.',
     brief: 'in-order commits per partition',
     risk: 'parallel work in a partition',
+    input: 'practices.handsOff',
+    limit: inOrderOnOneLog,
     ...(parallel === undefined && !profile.inputs.has('practices.handsOff') ? { holds: undefined } : unless(parallel)),
   };
 }
@@ -65,6 +69,8 @@ export function staysOnOneLog({ profile }: DesignContext): Condition {
     text: 'Consumers do not fail over to another cluster, where offsets differ.',
     brief: 'no cluster failover',
     risk: 'cluster failover',
+    input: 'source.failover',
+    limit: inOrderOnOneLog,
     ...(failsOver === undefined ? { holds: undefined } : unless(failsOver ? because('source.failover') : undefined)),
   };
 }

@@ -51,6 +51,7 @@ const keyConditions = (context: DesignContext): readonly Condition[] => [
 const resultIsStored = (context: DesignContext): Condition =>
   practice(context, 'practices.callResults', ['stored'], {
     id: 'result-is-stored',
+    risk: "duplicates that outlast the provider's key",
     text: 'The result of each call is stored under its key, and a duplicate reads it instead of calling again.',
   });
 

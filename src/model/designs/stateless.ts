@@ -143,6 +143,8 @@ function orderIsKept({ profile }: DesignContext): Condition {
     text: 'If order matters, a version check rejects a stale value.',
     holds: inAnyOrder ? true : undefined,
     risk: 'stale values, if writes carry no version',
+    input: 'source.order',
+    limit: 'Order does not matter, or writes carry a version',
   };
 }
 
@@ -192,6 +194,7 @@ export const idempotentUpsert: Design = {
     {
       id: 'effect-has-a-key',
       text: 'The effect can be written as one row per business key.',
+      limit: 'Each message writes one row under its business key',
       holds: undefined,
     },
     orderIsKept(context),

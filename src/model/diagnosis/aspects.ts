@@ -15,6 +15,7 @@ import { rules } from '../rules/index.ts';
 import { createRuleContext, type RuleContext } from '../rules/rule.ts';
 import { applyRule } from '../rules/scope.ts';
 import { placeTable } from '../tables/table.ts';
+import { listRequirements } from '../verdict/requirements.ts';
 
 /** A part of a plan other than its common metrics. The result is compared as JSON. */
 export type Aspect = (context: RuleContext, evaluation: Evaluation) => unknown;
@@ -28,9 +29,11 @@ const describeDesigns: Aspect = (context) => {
     .filter(({ reads }) => reads.length > 0);
   return [
     [recommended.key, selected.key, wantsShards(context, selected)],
-    allDesigns
-      .filter((design) => isCandidate(context, design))
-      .map((design) => design.conditions(context).map(({ holds }) => holds)),
+    [...new Set([recommended, selected])].map((design) =>
+      listRequirements(context, design, []).flatMap(({ id, state, seconds, minor }) =>
+        minor ? [] : [id, state, seconds],
+      ),
+    ),
     listTables(profile, selected).map((table) =>
       table.layOut(placeTable(profile, table)).columns.map(({ name, sqlType }) => [name, sqlType]),
     ),
@@ -46,7 +49,16 @@ const describeUnknowns: Aspect = ({ profile, value }, evaluation) => [
   unprotectedBy(profile),
 ];
 
-const ruleAspects: readonly Aspect[] = rules.map((rule) => (context) => applyRule(rule, context));
+/** The conditions of every candidate, which only the full report compares. */
+export const describeConditions: Aspect = (context) =>
+  allDesigns
+    .filter((design) => isCandidate(context, design))
+    .map((design) => design.conditions(context).map(({ holds }) => holds));
+
+const ruleAspects: readonly Aspect[] = rules.map((rule) => (context) => {
+  const finding = applyRule(rule, context);
+  return finding?.level === 'info' && finding.concerns?.role === 'alternative' ? undefined : finding;
+});
 
 /** An aspect with the inputs that it read. One that copies the profile can depend on any other too. */
 export interface Reader {

@@ -3,7 +3,8 @@ import { type Finding, levels } from '../results/finding.ts';
 import { judgeRule } from '../rules/assumptions.ts';
 import { rules } from '../rules/index.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
-import type { Judged } from '../rules/scope.ts';
+import { type Judged } from '../rules/scope.ts';
+import { reportRequirements } from '../verdict/requirements.ts';
 import { findFix } from './fixes.ts';
 import { listTriggers } from './reads.ts';
 
@@ -46,12 +47,12 @@ const rate = (finding: Finding, context: RuleContext): readonly number[] =>
 
 /** Every finding, the worst first: by level, then stated before assumed, then by duplicates. */
 export function diagnose(context: RuleContext): readonly Finding[] {
-  return rules
-    .flatMap((rule) => {
-      const judged = judgeRule(rule, context);
-      const finding = judged && complete(judged, rule, context);
-      return finding === undefined ? [] : { finding, rating: rate(finding, context) };
-    })
+  const found = rules.flatMap((rule) => {
+    const judged = judgeRule(rule, context);
+    return judged === undefined ? [] : complete(judged, rule, context);
+  });
+  return [...found, ...reportRequirements(context, found)]
+    .map((finding) => ({ finding, rating: rate(finding, context) }))
     .toSorted((one, other) => other.rating.map((part, at) => part - (one.rating[at] ?? 0)).find(Boolean) ?? 0)
     .map(({ finding }) => finding);
 }

@@ -62,14 +62,33 @@ function listProbes(profile: Profile, path: string): readonly Profile[] {
   return [...others, withValues(profile, { [path]: keepsValue ? input.value : undefined }, 'default')];
 }
 
-/** Whether any value of an input changes a metric, or else one of some aspects. */
-export function changes(base: Result, path: string, listAspects: () => readonly Aspect[] = () => []): boolean {
+function listChanged(
+  { profile, evaluation: one }: Result,
+  { profile: probe, evaluation: other }: Result,
+): readonly string[] {
+  const changed = haveSameSheet(profile, probe)
+    ? one.figures.filter((_, at) => !Object.is(one.results[at], other.results[at]))
+    : [...one.figures, ...other.figures].filter(({ id }) => !Object.is(one.read(id), other.read(id)));
+  return changed.map(({ id }) => id);
+}
+
+/** Whether any value of an input changes metrics that count, by default any, or else one of some aspects. */
+export function changes(
+  base: Result,
+  path: string,
+  listAspects: (changesMetrics: boolean) => readonly Aspect[] = () => [],
+  counts = (ids: readonly string[]): boolean => ids.length > 0,
+): boolean {
   const others: Result[] = [];
+  let changesMetrics = false;
   for (const profile of listProbes(base.profile, path)) {
-    if (!haveSameSheet(base.profile, profile)) return true;
     const other = createResult(profile);
-    if (other.evaluation.results.some((number, at) => !Object.is(number, base.evaluation.results[at]))) return true;
+    const changed = listChanged(base, other);
+    if (counts(changed)) return true;
+    changesMetrics ||= changed.length > 0;
     others.push(other);
   }
-  return listAspects().some((aspect) => others.some((other) => other.describe(aspect) !== base.describe(aspect)));
+  return listAspects(changesMetrics).some((aspect) =>
+    others.some((other) => other.describe(aspect) !== base.describe(aspect)),
+  );
 }

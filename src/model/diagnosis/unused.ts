@@ -3,16 +3,19 @@ import { derivedInputs } from '../evaluation/derived.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { withDerivedInputs } from '../evaluation/input-values.ts';
 import { inputAt } from '../inputs/index.ts';
-import { applies, isOpen, type Profile, type Values, withValues } from '../inputs/profile.ts';
-import { chooseDesigns } from '../recommend/choice.ts';
+import { applies, isOpen, isTyped, type Profile, type Values, withValues } from '../inputs/profile.ts';
+import type { DesignChoice } from '../recommend/choice.ts';
 import type { UnusedInput } from '../results/plan.ts';
 import { cleanupOf, placeTable } from '../tables/table.ts';
-import { type Aspect, listReaders, type Reader } from './aspects.ts';
+import { type Aspect, describeConditions, listReaders, type Reader } from './aspects.ts';
 import { changes, createResult, listValues, type Result } from './probes.ts';
+import { createMetricTest } from './shown-metrics.ts';
 
 /** The plan whose inputs are examined. */
 interface Base extends Result {
   readonly readers: () => readonly Reader[];
+  readonly choice: DesignChoice;
+  readonly isShown: (metrics: readonly string[]) => boolean;
 }
 
 /** The inputs that formulas read together with this one. A metric that is absent stands for what it reads. */
@@ -96,6 +99,7 @@ function explain(base: Base, input: string): UnusedInput {
     return { input, reason: `used only with ${condition.path}: ${condition.is.join(' or ')}` };
   const heads = listMissingHeads(profile, input);
   if (heads.length > 0) return describeLack(input, heads);
+  if (changes(base, input, () => [describeConditions])) return { input, reason: 'used only by other designs' };
   const rules = listRulesReading(base, input);
   return (
     findCompanions(base, input, listFormulaNeighbours(base, input), []) ??
@@ -116,22 +120,35 @@ const readByAll =
   /\.(?:system|store|table\.name)$|^(?:cost\.(?:service|prices)|inbox\.measured\.retention|budgets|accept|ties|workload\.growth)$/;
 
 /** Whether an input is read outside the formulas and the rules, where no probe shows its effect. */
-function isReadElsewhere({ profile, evaluation }: Result, path: string): boolean {
+function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (readByAll.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
     return true;
+  // The loader gives the flag --window to the dedup table of stored offsets.
+  if (path === 'inbox.window')
+    return (
+      profile.inputs.get(path)?.origin === profile.inputs.get('inbox.shortWindow.length')?.origin &&
+      profile.inputs.get(path)?.origin.kind === 'flag'
+    );
   // The printed code answers a sender that pushes, and has a delete job with its vacuum settings.
   if (path === 'source.pushes') return true;
   const [, section] = /^(\w+)\.retention\.(?:batch|batchesPerRun|interval|vacuum\w+)$/.exec(path) ?? [];
   if (section === undefined) return false;
-  const tables = listTables(profile, chooseDesigns(contextOf(profile, evaluation.read)).selected);
+  const tables = listTables(profile, choice.selected);
   return tables.some(
     (table) => placeTable(profile, table).section === section && cleanupOf(profile, table) === 'delete',
   );
 }
 
+/** An aspect can depend on an input that it reads, or on any that changes a metric. */
 const matters = (base: Base, path: string): boolean =>
-  changes(base, path, () =>
-    base.readers().flatMap(({ aspect, reads, readsAll }) => (readsAll || reads.includes(path) ? aspect : [])),
+  changes(
+    base,
+    path,
+    (changesMetrics) =>
+      base
+        .readers()
+        .flatMap(({ aspect, reads, readsAll }) => (changesMetrics || readsAll || reads.includes(path) ? aspect : [])),
+    base.isShown,
   );
 
 function isUsed(base: Base, path: string): boolean {
@@ -143,11 +160,20 @@ function isUsed(base: Base, path: string): boolean {
 }
 
 /** The inputs that the user stated and that the plan does not depend on, found by evaluating it with other values. */
-export function listUnusedInputs(profile: Profile, evaluation: Evaluation): readonly UnusedInput[] {
+export function listUnusedInputs(
+  profile: Profile,
+  evaluation: Evaluation,
+  choice: DesignChoice,
+): readonly UnusedInput[] {
   let readers: readonly Reader[] | undefined;
-  const base = { ...createResult(profile, evaluation), readers: () => (readers ??= listReaders(profile)) };
+  const base = {
+    ...createResult(profile, evaluation),
+    readers: () => (readers ??= listReaders(profile)),
+    choice,
+    isShown: createMetricTest(contextOf(profile, evaluation.read), choice),
+  };
   return [...profile.inputs.values()]
-    .filter(({ origin, isMeasured }) => ['flag', 'file', 'program'].includes(origin.kind) && isMeasured !== true)
+    .filter(isTyped)
     .filter(({ path }) => !isUsed(base, path))
     .map(({ path }) => explain(base, path));
 }

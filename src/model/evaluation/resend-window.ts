@@ -4,6 +4,7 @@ import { findUpstreamDelay, lacksIdempotentProducer } from '../delivery/resends.
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import type { InputPath } from '../inputs/index.ts';
+import type { Profile } from '../inputs/profile.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
 import { listAssumedDelays, shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
@@ -14,6 +15,10 @@ type Cause = keyof typeof horizonWords;
 /** The inputs with a delay of the resend itself, as opposed to an outage that holds it up. */
 export const listMissingDelays = (context: DesignContext): readonly InputPath[] =>
   listAssumedDelays(context).filter((path) => !path.endsWith('.outage'));
+
+/** Whether cleanup keeps the key of a dead letter until it is redriven. */
+export const retainsDeadLetters = (profile: Profile, design: Design): boolean =>
+  hasTable(design, 'offsets') && cleanupOf(profile, shortTable) === 'delete' && !hasSeparateKeys(profile, design);
 
 /** Checks the short-window dedup table of a design against every delay. Undefined if it has no such table. */
 export function checkShortWindow(context: DesignContext, design: Design): ShortWindow | undefined {
@@ -36,8 +41,6 @@ export function checkShortWindow(context: DesignContext, design: Design): ShortW
       ? [{ ...reaching(id), removedBy, ...(removedBy !== 'window' && { covered: true }) }]
       : [];
   const storesOffsets = hasTable(design, 'offsets');
-  const retainsDeadLetters =
-    storesOffsets && cleanupOf(profile, shortTable) === 'delete' && !hasSeparateKeys(profile, design);
   const delays = [
     ...(lacksIdempotentProducer(profile)
       ? [reaching('producerRetry')]
@@ -48,7 +51,7 @@ export function checkShortWindow(context: DesignContext, design: Design): ShortW
     ...ifStated('outage', 'offsets'),
     // With broker transactions, a replay is a request to produce the output again.
     ...(storesOffsets ? ifStated('replay', 'offsets') : []),
-    ...ifStated('deadLetter', retainsDeadLetters ? 'dead-letters' : 'window'),
+    ...ifStated('deadLetter', retainsDeadLetters(profile, design) ? 'dead-letters' : 'window'),
   ];
   const missing = listMissingDelays(context);
   const isMissed = delays.some(({ covered }) => covered === false) || compare('narrowCheck.required').covered === false;

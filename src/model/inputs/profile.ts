@@ -162,6 +162,14 @@ export function precedenceOf<Path extends string>(profile: Profile, path: Checke
 export const isOpen = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   precedenceOf<string>(profile, path) === 0;
 
+/** Whether the user or a preset gives this input, as opposed to a system or a default. */
+export const isStated = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
+  precedenceOf<string>(profile, path) >= precedences.preset;
+
+/** Whether the user wrote this value for the planner, as opposed to a preset, a configuration file or a measurement. */
+export const isTyped = (input: ResolvedInput | undefined): boolean =>
+  input !== undefined && ['flag', 'file', 'program'].includes(input.origin.kind) && input.isMeasured !== true;
+
 /** Whether an input must agree with others, because each is stated with at least the same precedence. */
 export function mustAgreeWith(profile: Profile, path: InputPath, others: readonly InputPath[]): boolean {
   const least = Math.max(precedenceOf(profile, path), precedences.preset);

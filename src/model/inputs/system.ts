@@ -117,6 +117,8 @@ export const systemTraits = [
   'exactly-once-pull',
   /** A container commits after the listener returns, unless the client commits on a timer. */
   'listener-container',
+  /** Commits a prepared transaction when it recovers, so its records are lost if the broker has aborted it. */
+  'commits-on-recovery',
 ] as const;
 
 export type Trait = (typeof systemTraits)[number];

@@ -1,12 +1,16 @@
-import { publishesOnly } from '../delivery/relay.ts';
+import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { isSourceUnknown } from '../designs/condition.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
-import type { QuantityPath } from '../inputs/index.ts';
-import { isOpen, quantity } from '../inputs/profile.ts';
-import { isBusy } from '../recommend/scale.ts';
+import { listInputsBehind } from '../evaluation/input-values.ts';
+import { sheetFor } from '../evaluation/sheet.ts';
+import { inputAt, inputs, type QuantityPath } from '../inputs/index.ts';
+import { flag, isOpen, isStated, quantity } from '../inputs/profile.ts';
+import { findNativeSetting } from '../inputs/setting-names.ts';
+import { partitionInput } from '../recommend/partitions.ts';
+import { batchInput, isBusy, shardInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
 import { rowSizeBasis } from '../tables/row-size-basis.ts';
 import { withUsedDefaults } from './used-inputs.ts';
@@ -19,10 +23,12 @@ export interface Assumption {
   readonly text: string;
   /** How much another value changes the answer: 1 if it doubles a result. */
   readonly weight: number;
+  /** A default of a store or a client that few services change. The summary leaves it out. */
+  readonly isDetail?: boolean;
 }
 
-/** The quantities that an answer can rest on, each in words. A value is assumed unless the user stated it. */
-const quantities: readonly (readonly [QuantityPath, string])[] = [
+/** Sentences for the usual assumptions, in the order in which equal ones are listed. Any other gets one from its name. */
+const phrases: ReadonlyMap<string, string> = new Map<QuantityPath, string>([
   ['producer.upstreamHorizon', 'Callers resend for up to {producer.upstreamHorizon}'],
   ['horizons.producerRetry', 'The producer retries for up to {horizons.producerRetry}'],
   ['outbox.outage', 'The relay is down for up to {outbox.outage}'],
@@ -42,12 +48,14 @@ const quantities: readonly (readonly [QuantityPath, string])[] = [
   ['consumer.crashRate', 'The consumer crash rate is {consumer.crashRate}'],
   ['producer.retryRate', 'The producer retries {producer.retryRate} of its sends'],
   ['producer.upstreamRetryRate', 'Callers resend {producer.upstreamRetryRate} of messages'],
-];
+]);
 
-/** Of the values that a system supplies, the user can have changed only its settings. */
+/** Of the values that a system supplies, only its settings and its limit for a replay depend on the user. */
 function isAssumed({ profile }: Plan, path: QuantityPath): boolean {
   const kind = profile.inputs.get(path)?.origin.kind;
-  return kind === 'default' || kind === 'preset' || (kind === 'system' && /^(?:source|consumer)\./.test(path));
+  if (kind !== 'system') return kind === 'default' || kind === 'preset';
+  const isOfSender = flag(profile, 'source.pushes') === true && findNativeSetting(profile, path) === undefined;
+  return path === 'horizons.replay' || path.startsWith('consumer.') || (path.startsWith('source.') && !isOfSender);
 }
 
 /** Below this, a database does not notice the load. */
@@ -80,21 +88,73 @@ function weigh(plan: Plan, design: Design, { value }: DesignContext): number {
   return Math.max(0, ...[...changes, ...shortfalls].filter(Number.isFinite));
 }
 
+const isQuantity = (path: string): path is QuantityPath => inputAt(path)?.kind === 'quantity';
+
+/** The quantities that these metrics read, other than those that the planner chooses. */
+function listRead({ profile, decisions }: Plan, metrics: readonly string[]): readonly QuantityPath[] {
+  const isChosen = (path: string): boolean =>
+    [batchInput, shardInput, partitionInput, 'inbox.window'].includes(path) ||
+    decisions.some(({ input, kind }) => input === path && kind === 'chosen');
+  return listInputsBehind(sheetFor(profile).figures, metrics)
+    .filter(isQuantity)
+    .filter((path) => !isChosen(path) && (usesOutbox(profile) || !path.startsWith('outbox.')));
+}
+
+/** Sentences for a factor of 1. */
+const neutralPhrases: Readonly<Partial<Record<QuantityPath, string>>> = {
+  'workload.handlers': 'Each message has one handler',
+  'workload.peakFactor': 'The peak equals the mean',
+  'producer.upstreamShare': 'Callers can resend any message',
+};
+
+function phrase({ profile }: Plan, input: QuantityPath): string {
+  const neutral = quantity(profile, input) === 1 ? neutralPhrases[input] : undefined;
+  const name = findNativeSetting(profile, input)?.name.replace(/^the /, 'The ');
+  const label = (inputAt(input)?.label ?? input).replace(/^./, (letter) => letter.toUpperCase());
+  return neutral ?? phrases.get(input) ?? `${name === undefined ? `${label}:` : `${name} is`} {${input}}`;
+}
+
+/** A fraction of 100% has no double. */
+const vary = (input: QuantityPath, value: number): number =>
+  inputs[input].unit === 'share' && value > 0.5 ? value / 2 : 2 * value;
+
+const isDetail = ({ profile }: Plan, input: QuantityPath): boolean =>
+  !phrases.has(input) && profile.inputs.get(input)?.origin.kind !== 'system';
+
+/** The assumed values that decide the numbers of the worst finding. They outweigh all others, because it leads the answer. */
+export function weighProblem(plan: Plan): readonly Assumption[] {
+  const { profile, figures, findings } = plan;
+  const [worst] = findings;
+  if (worst === undefined || worst.level === 'info') return [];
+  const used = withUsedDefaults(plan);
+  return listRead(plan, worst.figures).flatMap((input) => {
+    const value = isAssumed(plan, input) && !isStated(profile, input) ? quantity(used, input) : undefined;
+    if (value === undefined || isDetail(plan, input)) return [];
+    const other = evaluateWith(profile, { [input]: vary(input, value) });
+    const isDecisive = worst.figures.some(
+      (id) => Math.abs((other.value(id) ?? Number.NaN) / (figures.get(id)?.value ?? 0) - 1) >= leastWeight,
+    );
+    return isDecisive ? { input, text: phrase(plan, input), weight: 6 } : [];
+  });
+}
+
 function listQuantities(plan: Plan, design: Design): readonly Assumption[] {
   const used = withUsedDefaults(plan);
   // A row is sized either from its key or as a whole.
   const unread = rowSizeBasis(plan.profile) === 'modelled' ? 'inbox.rowSize' : 'inbox.key.length';
-  return quantities.flatMap(([input, words]) => {
+  const results = [...listResults(plan, design).map(([id]) => id), 'window.required'];
+  const read = listRead(plan, results);
+  const usual = [...phrases.keys()].filter(isQuantity).filter((input) => read.includes(input));
+  return [...new Set([...usual, ...read])].flatMap((input) => {
     if (input === unread) return [];
     const decision = plan.decisions.find((each) => each.input === input && each.kind === 'assumed');
     const value = decision?.value ?? (isAssumed(plan, input) ? quantity(used, input) : undefined);
     if (typeof value !== 'number' || value === 0) return [];
-    const isFlat = input === 'workload.peakFactor' && value === 1;
-    const text = isFlat ? 'The peak equals the mean' : (decision?.text.slice(0, -1) ?? words);
+    const text = decision?.text.slice(0, -1) ?? phrase(plan, input);
     // The retention of a log is already named as the replay that it allows.
     const isRepeated = input === 'source.retention' && plan.decisions.some((each) => each.input === 'horizons.replay');
-    const weight = isRepeated ? 0 : weigh(plan, design, evaluateWith(plan.profile, { [input]: 2 * value }));
-    return { input, text, weight };
+    const weight = isRepeated ? 0 : weigh(plan, design, evaluateWith(plan.profile, { [input]: vary(input, value) }));
+    return { input, text, weight, isDetail: isDetail(plan, input) };
   });
 }
 
@@ -114,7 +174,7 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
   const hasState = design.tables.length > 0;
   // One partition decides only where it limits the consumers.
   const isLimit =
-    findings.some(({ inputs = [] }) => inputs.includes('source.partitions')) ||
+    findings.some((finding) => finding.inputs?.includes('source.partitions')) ||
     isBusy({ value: (id) => figures.get<string>(id)?.value });
   const kind = profile.inputs.get('effect.kind');
   const isAppended = kind?.value === 'append' && kind.origin.kind === 'system' && design.id !== 'at-least-once';

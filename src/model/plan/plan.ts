@@ -31,10 +31,13 @@ import { listDecisions } from '../recommend/parameters.ts';
 import { judgeDesigns } from '../recommend/verdicts.ts';
 import { designParts } from '../results/design.ts';
 import type { CorrectedPlan, Plan, SystemVerdict } from '../results/plan.ts';
+import type { Requirement } from '../results/verdict.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { describeConcern, windowDesignOf } from '../rules/scope.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { outboxTable } from '../tables/outbox.ts';
+import { listRequirements } from '../verdict/requirements.ts';
+import { reachVerdict } from '../verdict/verdict.ts';
 import { assessDesign } from './assessment.ts';
 import { estimateCost } from './cost-estimate.ts';
 import { recommendOnQueue } from './on-queue.ts';
@@ -94,7 +97,9 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     (tried) => decide(contextOf(profile, tried)) !== recommended,
   );
   const unused =
-    options.unused === false ? [] : [...listDroppedInputs(stated, profile), ...listUnusedInputs(profile, evaluation)];
+    options.unused === false
+      ? []
+      : [...listDroppedInputs(stated, profile), ...listUnusedInputs(profile, evaluation, choice)];
   const ruleContext: RuleContext = {
     ...context,
     read: evaluation.read,
@@ -104,11 +109,15 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     choice: () => choice,
   };
   const diagnosis = diagnose(ruleContext);
-  const { findings, accepted } = acceptFindings(profile, diagnosis);
+  const outcome = acceptFindings(profile, diagnosis);
+  const { findings, accepted } = outcome;
+  const verdict = reachVerdict(ruleContext, outcome);
+  const requirementsOf = (design: Design): readonly Requirement[] =>
+    design === selected ? verdict.requirements : listRequirements(ruleContext, design, diagnosis);
   const judged = allDesigns.filter((design) => isCandidate(context, design));
   const verdicts = judgeDesigns(context, comparison ? judged : [recommended], recommended);
   const thresholds = once(() => (details ? findThresholds(context, recommended, evaluation, flipPoints) : []));
-  const recommendation = recommend(context, recommended, verdicts, thresholds, diagnosis);
+  const recommendation = recommend(context, recommended, verdicts, thresholds, diagnosis, requirementsOf(recommended));
   const cure = findings.find(({ fix }) => fix !== undefined)?.fix;
   const corrected = correctPlan(configuration, findings);
   const onQueue = details && !isProducer ? recommendOnQueue(profile) : undefined;
@@ -131,7 +140,8 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     ...(cure && { cure }),
     ...(corrected && { corrected }),
     recommendation,
-    ...selectDesign(context, choice, recommendation, diagnosis),
+    ...selectDesign(context, choice, recommendation, requirementsOf),
+    verdict,
     windowDesign: describeConcern(choice, isProducer ? selected : windowDesignOf(ruleContext)),
     ...(shortWindow && { shortWindow }),
     ...(onQueue && { onQueue }),

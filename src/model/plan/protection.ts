@@ -1,16 +1,19 @@
-import { type Coverage, letsThrough } from '../designs/coverage.ts';
+import { letsThrough } from '../designs/coverage.ts';
 import { type Design, type DesignContext } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
-import { evaluateProfile, type FigureReader } from '../evaluation/evaluation.ts';
-import { judgeHorizons } from '../evaluation/horizons.ts';
-import { checkShortWindow } from '../evaluation/resend-window.ts';
+import { diagnose } from '../diagnosis/diagnosis.ts';
+import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
 import type { Profile } from '../inputs/profile.ts';
+import { chooseDesigns } from '../recommend/choice.ts';
 import { failsAt } from '../recommend/criteria.ts';
 import { guaranteeOf, weaknessOf } from '../recommend/guarantee.ts';
-import type { Guarantee } from '../results/plan.ts';
-import type { Protection, ProtectionSummary, UncoveredDelay } from '../results/protection.ts';
+import type { Guarantee, Plan } from '../results/plan.ts';
+import type { Protection, ProtectionSummary } from '../results/protection.ts';
+import type { Verdict } from '../results/verdict.ts';
 import { createRuleContext } from '../rules/rule.ts';
+import { listUncovered } from '../verdict/delays.ts';
+import { reachVerdict } from '../verdict/verdict.ts';
 import { listRisks } from './risks.ts';
 
 export const guaranteeWords: Readonly<Record<Guarantee, string>> = {
@@ -22,12 +25,13 @@ export const guaranteeWords: Readonly<Record<Guarantee, string>> = {
 };
 
 /** One check asks for the same plan several times. */
-const assessed = new WeakMap<Profile, Protection>();
+const assessed = new WeakMap<Verdict, Protection>();
 
-/** @param key The design, which need not be a candidate for this profile. */
-export function assessProtection(profile: Profile, key: string): Protection {
-  const known = assessed.get(profile);
-  if (known?.key === key) return known;
+/** What a verdict means for the messages. */
+export function assessProtection({ profile, verdict }: Pick<Plan, 'profile' | 'verdict'>): Protection {
+  const known = assessed.get(verdict);
+  if (known !== undefined) return known;
+  const { key, requirements } = verdict;
   const { read } = evaluateProfile(profile);
   const context = createRuleContext(profile, read);
   const design = findEffective(context, designOf({ key }));
@@ -37,11 +41,19 @@ export function assessProtection(profile: Profile, key: string): Protection {
     guarantee: guaranteeOf(context, design),
     weakness: weaknessOf(context, design),
     ignored: toleratesDuplicates(profile) ? [] : listIgnored(design),
-    risks: listRisks(context, design),
-    uncovered: toleratesDuplicates(profile) ? [] : listUncovered(context, design, read),
+    risks: listRisks(context, design, requirements),
+    uncovered: toleratesDuplicates(profile) ? [] : listUncovered(context, design),
   };
-  assessed.set(profile, protection);
+  assessed.set(verdict, protection);
   return protection;
+}
+
+/** The protection by a given design, which need not be a candidate for this profile. */
+export function assessDesignIn(profile: Profile, key: string): Protection {
+  const { read } = evaluateProfile(profile);
+  const choice = { ...chooseDesigns(contextOf(profile, read)), selected: designOf({ key }) };
+  const context = createRuleContext(profile, read, () => choice);
+  return assessProtection({ profile, verdict: reachVerdict(context, { findings: diagnose(context) }) });
 }
 
 /** A design removes no duplicates if it cannot run on these systems, or is only the advice to rewrite the effect. */
@@ -53,41 +65,12 @@ function findEffective(context: DesignContext, design: Design): Design {
 const listIgnored = ({ passes = letsThrough({}) }: Design): readonly string[] =>
   Object.entries(passes).flatMap(([cause, passage]) => (passage === 'all' ? cause : []));
 
-/** Every other delay is that of a redelivery. */
-const producerCauses: Readonly<Record<string, keyof Coverage>> = {
-  producerRetry: 'producerRetry',
-  upstream: 'upstreamResend',
-  delayedResend: 'upstreamResend',
-  outbox: 'outboxRelay',
-};
-
-const causeOf = (id: string): keyof Coverage => producerCauses[id] ?? 'redelivery';
-
-function listUncovered(context: DesignContext, design: Design, read: FigureReader): readonly UncoveredDelay[] {
-  const short = checkShortWindow(context, design);
-  if (short !== undefined) {
-    return short.delays
-      .filter(({ covered }) => covered === false)
-      .map(({ id, label, figure }) => ({
-        id,
-        label,
-        cause: causeOf(id),
-        delay: read(figure),
-        window: read('narrowCheck.window'),
-      }));
-  }
-  return judgeHorizons(read).flatMap(({ id, label, seconds: delay }) => {
-    const passage = design.passes?.[causeOf(id)];
-    const windows = typeof passage === 'object' ? passage.within.flatMap((figure) => context.value(figure) ?? []) : [];
-    const window = Math.max(...windows);
-    return windows.length > 0 && delay > window ? [{ id, label, cause: causeOf(id), delay, window }] : [];
-  });
-}
-
 export function summarizeProtection({ guarantee, risks, uncovered }: Protection): ProtectionSummary {
   const known = risks.flatMap(({ messages, unit }) => (unit === 'msg/day' ? (messages ?? []) : []));
+  const brokenBy = [...new Set(risks.flatMap(({ failure }) => failure ?? []))];
   return {
-    guarantee,
+    guarantee: brokenBy.length > 0 ? 'none' : guarantee,
+    ...(brokenBy.length > 0 && { brokenBy }),
     ...((known.length > 0 || risks.length === 0) && { atRisk: known.reduce((sum, each) => sum + each, 0) }),
     ...(uncovered.length > 0 && { exceededWindow: Math.min(...uncovered.map(({ window }) => window)) }),
   };

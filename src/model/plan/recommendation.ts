@@ -3,12 +3,13 @@ import { nameDesign } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
 import { applies, choice } from '../inputs/profile.ts';
-import type { DesignChoice } from '../recommend/choice.ts';
+import type { DesignChoice, StatedDesign } from '../recommend/choice.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { reviewDesign } from '../recommend/review.ts';
 import type { DesignPart } from '../results/design.ts';
 import type { Finding } from '../results/finding.ts';
-import type { DesignVerdict, Feasibility, FlipPoint, Plan, Recommendation } from '../results/plan.ts';
+import type { DesignReview, DesignVerdict, Feasibility, FlipPoint, Plan, Recommendation } from '../results/plan.ts';
+import type { Requirement } from '../results/verdict.ts';
 import { storeName } from '../stores/index.ts';
 import { explainDesign } from './rationale.ts';
 import { inboxAlternative } from './table-rationale.ts';
@@ -23,12 +24,13 @@ export function recommend(
   verdicts: readonly DesignVerdict[],
   listFlipPoints: () => readonly FlipPoint[],
   findings: readonly Finding[],
+  requirements: readonly Requirement[],
 ): Recommendation {
   const { profile, value } = context;
   const isKnown = (id: string): boolean => value(id) !== undefined || (profile.inputs.has(id) && applies(profile, id));
   const isSayable = (text: string): boolean => [...text.matchAll(placeholder)].every(([, id = '']) => isKnown(id));
   const { headline, reason, reasons, decidedBy, uncovered } = explainDesign(context, design);
-  const feasibility = checkFeasibility(context, design, findings);
+  const feasibility = checkFeasibility(context, design, requirements);
   const price = describeOverhead(context, design);
   const instruction = hasSeparateKeys(profile, design)
     ? `${headline} This is a weaker guarantee, because ${storeName(profile)} cannot join the effect's transaction.`
@@ -44,6 +46,7 @@ export function recommend(
     reasons: [...reasons, ...uncheckedThroughput(context, design, feasibility)].filter(isSayable),
     decidedBy: decidedBy.filter(isKnown).slice(0, decidingNumbers),
     conditions: design.conditions(context),
+    requirements,
     rejected: verdicts.flatMap(({ key, id, parts, name, rejection }) =>
       rejection === undefined ? [] : [{ key, design: id, parts, name, ...rejection }],
     ),
@@ -73,10 +76,12 @@ export function selectDesign(
   context: DesignContext,
   { recommended, stated, requested }: DesignChoice,
   recommendation: Recommendation,
-  findings: readonly Finding[],
+  requirementsOf: (design: Design) => readonly Requirement[],
 ): Pick<Plan, 'review' | 'selected'> {
-  const review = stated && reviewDesign(context, stated, recommended, findings);
-  const reviewed = requested === stated ? review : requested && reviewDesign(context, requested, recommended, findings);
+  const judge = (own: StatedDesign): DesignReview =>
+    reviewDesign(context, own, recommended, requirementsOf(own.design));
+  const review = stated && judge(stated);
+  const reviewed = requested === stated ? review : requested && judge(requested);
   const { key, design, parts, name, headline, conditions } =
     reviewed === undefined || reviewed.verdict === 'recommended' ? recommendation : reviewed;
   const chosenBy = reviewed === undefined ? 'planner' : 'user';

@@ -11,7 +11,7 @@ import { applies, choice, isOpen, quantity } from '../inputs/profile.ts';
 import type { Decision } from '../results/plan.ts';
 import { storeName } from '../stores/index.ts';
 import { partitionLength } from '../tables/inbox.ts';
-import { listAssumedDelays } from '../tables/short-window.ts';
+import { assumeDelay, listAssumedDelays } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { designToBuild } from './choice.ts';
 import type { Configuration } from './configuration.ts';
@@ -72,14 +72,14 @@ function decideScale(input: string, describe: (count: number, store: string) => 
   };
 }
 
-const assumeDelay = (input: InputPath, seconds: (context: DesignContext) => number, subject: string): Parameter => ({
+const declareDelay = (input: InputPath, subject: string): Parameter => ({
   input,
   kind: 'assumed',
   decide: (context, design) =>
     hasShortWindow(design) && listAssumedDelays(context).includes(input)
       ? {
-          value: seconds(context),
-          text: `${subject} for up to ${printTime(seconds(context))}.`,
+          value: assumeDelay(context, input),
+          text: `${subject} for up to ${printTime(assumeDelay(context, input))}.`,
           reason: 'The size of the short-window dedup table depends on this delay.',
         }
       : undefined,
@@ -191,10 +191,10 @@ const parameters: readonly Parameter[] = [
     },
   },
   { input: 'consumer.retryScope', kind: 'assumed', decide: decideRetryScope },
-  assumeDelay('producer.upstreamHorizon', () => constants.assumedResendDelay.value, 'Callers resend'),
-  assumeDelay('horizons.producerRetry', () => constants.assumedRetryDelay.value, 'The producer retries'),
-  assumeDelay('outbox.outage', ({ value }) => value('narrowCheck.relayDelay') ?? Number.NaN, 'The relay is down'),
-  assumeDelay('horizons.outage', () => constants.oneHour.value, 'Consumers are down'),
+  declareDelay('producer.upstreamHorizon', 'Callers resend'),
+  declareDelay('horizons.producerRetry', 'The producer retries'),
+  declareDelay('outbox.outage', 'The relay is down'),
+  declareDelay('horizons.outage', 'Consumers are down'),
   {
     input: 'horizons.replay',
     kind: 'assumed',

@@ -1,16 +1,15 @@
 import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
+import { isQueue } from '../delivery/deliveries.ts';
 import { nameDesign } from '../designs/choices.ts';
-import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import { type Design, type DesignContext, findKeyTable } from '../designs/design.ts';
 import type { Profile } from '../inputs/profile.ts';
-import type { Finding } from '../results/finding.ts';
 import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
+import type { Requirement } from '../results/verdict.ts';
 import { findDeclaredTable, findUnconfirmedKey } from '../schema/declared-table.ts';
 import { findPosition } from '../schema/message-key.ts';
 import { storeName } from '../stores/index.ts';
 import type { StatedDesign } from './choice.ts';
-import { explainCondition } from './criteria.ts';
 import { candidateOf, rankDesign, rejectionOf } from './decide.ts';
-import { guaranteeOf } from './guarantee.ts';
 
 /** Why a design is not the recommended one; undefined if it is. */
 export const compareWith = (context: DesignContext, design: Design, recommended: Design): Rejection | undefined =>
@@ -29,47 +28,57 @@ export function describeKeyCondition(profile: Profile, design: Design): string |
   return column && `only if ${column.name.replaceAll(/[{}]/g, '')} is the same in every delivery of a message`;
 }
 
-/** Takes the user's design through the same steps as every candidate. */
+/** Whether the user can keep their own design. */
+export const isKept = ({ verdict }: DesignReview): boolean => verdict === 'recommended' || verdict === 'acceptable';
+
+/** Words the requirements of the user's design as a review. */
 export function reviewDesign(
   context: DesignContext,
   { design, input }: StatedDesign,
   recommended: Design,
-  findings: readonly Finding[],
+  requirements: readonly Requirement[],
 ): DesignReview {
   const rejection = compareWith(context, design, recommended);
-  const feasibility = checkFeasibility(context, design, findings);
+  const feasibility = checkFeasibility(context, design, requirements);
+  // On a log, the window under review must cover the assumed delays too.
+  const isLog = !isQueue(context.profile);
+  const broken = requirements.filter(({ state, problem }) => state === 'broken' || (isLog && problem !== undefined));
   return {
     ...nameDesign(context.profile, design),
     input,
-    ...verdictOf(context, design, rejection, feasibility),
+    ...verdictOf(context, design, rejection, feasibility, broken),
     conditions: design.conditions(context),
     ...feasibility,
     ...(rejection && { rejection }),
   };
 }
 
+/** The requirement that makes a design unsafe. Its own conditions explain that best. */
+const findFlaw = (broken: readonly Requirement[]): Requirement | undefined =>
+  broken.find(({ id }) => id === 'removes-duplicates') ??
+  broken.find(({ kind }) => kind === 'condition') ??
+  broken.find(({ kind, level, risk }) => kind === 'delay' || (level === 'failure' && risk !== undefined));
+
 function verdictOf(
-  context: DesignContext,
+  { profile }: DesignContext,
   design: Design,
   rejection: Rejection | undefined,
   feasibility: Feasibility,
+  broken: readonly Requirement[],
 ): Pick<DesignReview, 'verdict' | 'headline'> {
-  const { profile } = context;
   if (rejection?.step === 'possible') {
     return { verdict: 'impossible', headline: `This design cannot run on these systems. ${rejection.reason}` };
   }
-  const unmet = design.conditions(context).find(({ holds }) => holds === false);
-  const missesDuplicates = rejection?.step === 'correct' && guaranteeOf(context, design) !== 'separate-store';
-  const flaw = missesDuplicates ? rejection : unmet && explainCondition(context, unmet);
+  const flaw = findFlaw(broken);
   if (flaw !== undefined)
-    return { verdict: 'unsafe', headline: `This design is not safe as configured. ${flaw.reason}` };
+    return { verdict: 'unsafe', headline: `This design is not safe as configured. ${flaw.problem}` };
   if (feasibility.feasible === false) {
     return {
       verdict: 'over-capacity',
       headline: `This design does not fit as configured: ${describeLimits(feasibility.limits)}`,
     };
   }
-  if (hasSeparateKeys(profile, design) || (rejection?.step === 'correct' && hasTable(design, 'claims'))) {
+  if (broken.some(({ kind }) => kind === 'guarantee')) {
     const headline = `This design gives a weaker guarantee: keys in ${storeName(profile)} do not commit with the effect.`;
     return { verdict: 'weaker', headline };
   }

@@ -124,6 +124,8 @@ export interface FleetRow {
   readonly status: FleetStatus;
   /** Nothing in it makes the run fail. */
   readonly passes: boolean;
+  /** As in the verdict of its plan, if it has one. */
+  readonly safe?: boolean;
   /** In the units of `fleetFigures`; one that does not apply is absent. */
   readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
   /** The price that a report leads with, in USD per month; absent if it is unknown. */

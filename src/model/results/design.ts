@@ -7,8 +7,12 @@ export interface Condition {
   readonly brief?: string | undefined;
   /** The setting that meets it. The summary lists it unless the profile confirms it. */
   readonly setting?: string | undefined;
-  /** What a design misses if the condition fails. The summary lists it as not covered, unless the profile confirms it. */
+  /** What a design misses if the condition fails. */
   readonly risk?: string;
+  /** The input that settles it. */
+  readonly input?: string;
+  /** Its sentence under "Safe if", without a period. The summary has it while the condition is open. */
+  readonly limit?: string;
   /** Decided from the profile; `undefined` where only a code review can tell. */
   readonly holds: boolean | undefined;
   /** A template: what the profile has instead, if the condition fails. */

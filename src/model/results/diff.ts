@@ -101,6 +101,8 @@ export interface ProfileChange {
   readonly profile: string;
   /** A profile whose baseline is invalid counts as added. */
   readonly status: 'added' | 'changed' | 'removed';
+  /** The file that it is compared with, if that has another path. */
+  readonly renamedFrom?: string;
   readonly findings: Pick<PlanDiff['findings'], 'came' | 'went'>;
   /** The findings that the baseline did not accept for the same reason. */
   readonly accepted: readonly SnapshotAcceptance[];

@@ -10,6 +10,7 @@ import type { Condition, DesignPart } from './design.ts';
 import { described, flag, number, type Shape, text, texts } from './fields.ts';
 import type { Acceptance, ConcernedDesign, Finding } from './finding.ts';
 import type { Uncertainty } from './uncertainty.ts';
+import type { Requirement, Verdict } from './verdict.ts';
 
 /** The maximum delay of one cause of duplicates, compared with the dedup window. */
 export interface HorizonVerdict {
@@ -244,6 +245,8 @@ export interface Recommendation extends NamedDesign, Feasibility {
   /** The three metrics or inputs that decide it; fewer when the plan has fewer. */
   readonly decidedBy: readonly string[];
   readonly conditions: readonly Condition[];
+  /** Those of `Plan.verdict`, unless the user states another design. */
+  readonly requirements: readonly Requirement[];
   readonly rejected: readonly (NamedDesign & Rejection)[];
   readonly flipPoints: readonly FlipPoint[];
   /** Templates: what the design leaves uncovered. */
@@ -372,6 +375,8 @@ export interface Plan {
   readonly recommendation: Recommendation;
   readonly review?: DesignReview;
   readonly assessment: Assessment;
+  /** The mark, the review, the checklist and the exit code follow from it. */
+  readonly verdict: Verdict;
   readonly selected: SelectedDesign;
   /** The design that `horizons` and the `window.*` metrics concern. */
   readonly windowDesign: ConcernedDesign;

@@ -11,6 +11,8 @@ export interface Risk {
   readonly unit: 'msg/day' | 'msg';
   /** Whether the guarantee implies it. Other risks come from how the consumer or the sender is set up. */
   readonly isOfGuarantee: boolean;
+  /** The rule that reports it, if it is a failure that breaks the guarantee. */
+  readonly failure?: string;
 }
 
 /** A cause of duplicates that can arrive after the window. Both durations are in seconds. */
@@ -40,6 +42,8 @@ export interface Protection {
 /** What reports show of a `Protection`. */
 export interface ProtectionSummary {
   readonly guarantee: Guarantee;
+  /** The rules of the broken requirements that leave no guarantee. */
+  readonly brokenBy?: readonly string[];
   /** In msg/day, without late duplicates and other single incidents; absent if no risk has a known rate. */
   readonly atRisk?: number;
   /** The shortest window that a duplicate can outlast, in seconds. */

@@ -1,3 +1,5 @@
+import { isQueue } from '../delivery/deliveries.ts';
+import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { applies, flag, isOpen, type Values, withValues } from '../inputs/profile.ts';
@@ -27,8 +29,10 @@ function listAssumptions(context: RuleContext): readonly Assumption[] {
   const { profile, value } = context;
   const isUnread = flag(profile, 'practices.sourceRead') === false;
   const assumptions: Assumption[] = [];
-  if (isOpen(profile, 'horizons.replay') && value('horizon.replay') !== undefined)
-    assumptions.push({ input: 'horizons.replay', harmless: 0, words: 'a replay of all that the source retains' });
+  if (assumesReplay(profile) && value('horizon.replay') !== undefined) {
+    const limit = profile.inputs.has('horizons.replay') ? 'the sender allows' : 'the source retains';
+    assumptions.push({ input: 'horizons.replay', harmless: 0, words: `a replay of all that ${limit}` });
+  }
   if (isOpen(profile, 'source.partitions') && applies(profile, 'source.partitions'))
     assumptions.push({ input: 'source.partitions', harmless: manyPartitions, words: '{source.partitions}' });
   for (const input of value('narrowCheck.window') === undefined ? [] : listAssumedDelays(context))
@@ -60,9 +64,10 @@ function restsOnAssumptions(rule: Rule, context: RuleContext): boolean {
   return !fails(rule, other);
 }
 
-/** Whoever submits a design with its window for review asks whether it holds in every case that can be expected. */
+/** Whoever submits a design and its window for review asks whether they hold when the offsets of a log are reset. */
 const isUnderReview = ({ concerns }: Rule, { profile }: RuleContext): boolean =>
   concerns === 'window' &&
+  !isQueue(profile) &&
   !(isOpen(profile, 'design') && isOpen(profile, 'practices.reliesOn')) &&
   !isOpen(profile, 'inbox.window') &&
   flag(profile, 'practices.sourceRead') !== false;

@@ -1,10 +1,10 @@
 import { rules } from './index.ts';
-import type { Rule } from './rule.ts';
+import type { Rule, RuleRisk } from './rule.ts';
 
 export type RuleDescription = Pick<Rule, 'id' | 'level' | 'when' | 'why'>;
 
-/** These compare two plans, so `gate` judges them. */
-export const baselineRules = [
+/** The ways in which a change protects messages less well than its baseline. */
+export const regressionRules = [
   {
     id: 'baseline.weaker-guarantee',
     level: 'failure',
@@ -25,10 +25,42 @@ export const baselineRules = [
   },
 ] as const satisfies readonly RuleDescription[];
 
+/** These compare two plans, so `gate` judges them. */
+const baselineRules: readonly RuleDescription[] = [
+  ...regressionRules,
+  {
+    id: 'baseline.growth',
+    level: 'failure',
+    when: 'A budget with a baseline limit fails. The budget reports it, and this id accepts it for one change.',
+    why: 'Intended growth should need a reason, not a looser budget.',
+  },
+  {
+    id: 'baseline.invalid',
+    level: 'warning',
+    when: 'The profile in the baseline directory cannot be planned.',
+    why: 'The change is compared with nothing, so a regression would pass.',
+  },
+];
+
+/** It reports what no other rule does, so `diagnose` judges it last. */
+export const requirementRule = {
+  id: 'design.requirement-broken',
+  level: 'warning',
+  when: 'The profile contradicts a requirement of the selected design, and no other finding says so. It is a failure if the design cannot run, or misses a known delay.',
+  why: 'The guarantee of a design holds only if its requirements do.',
+} as const satisfies RuleDescription;
+
 /** Every rule that a finding can name and a profile can accept. */
 export const ruleCatalogue: readonly RuleDescription[] = [
   ...rules.map(({ id, level, when, why }) => ({ id, level, when, ...(why !== undefined && { why }) })),
+  requirementRule,
   ...baselineRules,
 ];
 
 export const isBaselineRule = (rule: string): boolean => baselineRules.some(({ id }) => id === rule);
+
+export const isRegression = (rule: string): boolean => regressionRules.some(({ id }) => id === rule);
+
+const risks: ReadonlyMap<string, RuleRisk | undefined> = new Map(rules.map(({ id, risk }) => [id, risk]));
+
+export const findRisk = (rule: string): RuleRisk | undefined => risks.get(rule);

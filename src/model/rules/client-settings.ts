@@ -9,9 +9,9 @@ const shortestSession = 6;
 const longestSession = 1800;
 const commitIntervalOfClients = 5;
 
-/** Whether the user stated it in a file or a flag. A preset or a system only assumes it. */
+/** Whether the user stated it. A preset or a system only assumes it. */
 export const isConfigured = (input: ResolvedInput | undefined): boolean =>
-  input?.origin.kind === 'setting' || input?.origin.kind === 'file' || input?.origin.kind === 'flag';
+  ['setting', 'file', 'flag', 'program'].includes(input?.origin.kind ?? '');
 
 /** What a client of the new group protocol leaves to the broker. */
 const ofTheBroker = ['consumer.sessionTimeout', 'consumer.heartbeat', 'consumer.assignment'] as const;
@@ -103,6 +103,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The consumer uses auto.offset.reset=latest.',
     why: 'A group that loses its committed offsets silently skips every record since its last commit.',
+    risk: { text: 'an offset reset skips the backlog', isIncident: true },
     applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'latest',
     message:
       '{subject consumer.offsetReset} is latest. If the group loses its committed offsets, it silently skips all unprocessed records.',
@@ -174,6 +175,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The client stores an offset as soon as it delivers the record to the application.',
     why: 'The offset can be committed before processing finishes, so a crash loses the record.',
+    risk: { text: 'a crash can skip a record that is not processed yet' },
     applies: ({ profile }) => chosen(profile, 'consumer.storesOffset') === 'on-delivery',
     message:
       '{subject consumer.storesOffset} stores each offset before its record is processed, so a crash can lose records.',

@@ -2,7 +2,7 @@ import { isSourceUnknown } from '../designs/condition.ts';
 import { causeFigures } from '../evaluation/causes.ts';
 import { commonFigures } from '../evaluation/sheet.ts';
 import { isInputPath } from '../inputs/ids.ts';
-import { flag, type Profile, quantity } from '../inputs/profile.ts';
+import { flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import type { MissingInput } from '../results/plan.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
@@ -47,7 +47,7 @@ const atLeastOnce = 'An at-least-once broker can also redeliver acknowledged mes
 
 /** Attributes more duplicates than the mean estimate to the worst case of a cause, or else to causes without a rate. */
 function attributeExcess(context: RuleContext, observed: number): Found {
-  const { read, missing } = context;
+  const { profile, read, missing } = context;
   const lead = 'The observed duplicate rate is {observed.duplicatesPerDay}';
   const worst = findLargest(context, 1);
   if (worst !== undefined && read('duplicates.worst') * (1 + agreement) >= observed) {
@@ -58,16 +58,38 @@ function attributeExcess(context: RuleContext, observed: number): Found {
       advice: 'Correct that cause first, then count again.',
     };
   }
+  if (worst !== undefined && read(worst) * unexplained >= observed) {
+    return {
+      level: 'info',
+      message: `${lead}. The leading cause explains up to {${worst}} of it: ${nameCause(worst)}.`,
+      related: ['observed.duplicatesPerDay', worst],
+      advice: 'Correct that cause first, then count again.',
+    };
+  }
   const unrated = missing.filter(({ changes: [figure] }) => causeFigures.some(([mean]) => mean === figure));
+  if (
+    isStated(profile, 'producer.idempotent') &&
+    flag(profile, 'producer.idempotent') === false &&
+    Number.isNaN(read('duplicates.producerRetry'))
+  ) {
+    return {
+      level: 'info',
+      message: `${lead}. With idempotence off, producer retries can explain all of it.`,
+      figures: ['observed.duplicatesPerDay'],
+      advice: 'Correct that cause first, then count again.',
+    };
+  }
   const names = [...new Set(unrated.map(({ changes: [figure = ''] }) => nameCause(figure)))];
   const largest = findLargest(context, 0);
-  const known = largest === undefined ? 'none' : '{duplicates.total}';
   const suspect =
     names.length > 0
       ? `Causes without a rate can explain the rest: ${listed(names)}.`
       : `First check ${largest === undefined ? 'a cause whose rate is set to 0' : `${labelOf(largest)} ({${largest}})`}. ${atLeastOnce}`;
   return {
-    message: `${lead}, but the known rates explain ${known}. ${suspect}`,
+    message:
+      largest === undefined && names.length > 0
+        ? `${lead}, which only causes without a rate can explain: ${listed(names)}.`
+        : `${lead}, but the known rates explain ${largest === undefined ? 'none' : '{duplicates.total}'}. ${suspect}`,
     figures: ['observed.duplicatesPerDay', ...(largest === undefined ? [] : (['duplicates.total'] as const))],
     advice: `${trace}${names.length === 0 ? '' : ` Missing: ${listed(unrated.map(({ input }) => input))}.`}`,
   };

@@ -154,7 +154,7 @@ export const leaseRules: readonly Rule[] = [
   },
   {
     id: 'lease.deliveries-unlimited',
-    level: 'warning',
+    level: 'info',
     needsConsumer: true,
     when: 'Neither a delivery limit nor a source retention is set.',
     why: 'A poison message is redelivered until the broker deletes it, possibly long after the dedup window ends.',

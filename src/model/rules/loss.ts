@@ -1,5 +1,5 @@
 import { deliversOnce } from '../delivery/loss.ts';
-import { flag, type Profile, quantity } from '../inputs/profile.ts';
+import { flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
 /** The general cure, and what the catalogue knows about the missed events of this sender. */
@@ -12,6 +12,8 @@ function adviseRecovery(profile: Profile, cure: string): string {
   return `Fetch missed events from the sender, or ${cure}.${fact === undefined ? deadLetters : ` ${fact.text}`}`;
 }
 
+export const recoversFailures = 'You recover failed deliveries, which are never retried';
+
 export const lossRules: readonly Rule[] = [
   {
     id: 'outage.exceeds-retries',
@@ -19,6 +21,7 @@ export const lossRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'An outage lasts longer than the retries of a sender that pushes messages.',
     why: 'The sender gives up before the consumer returns, and no dedup design brings those messages back.',
+    risk: { text: "an outage outlasts the sender's retries", count: 'loss.outage', isIncident: true },
     check: ({ profile, value }) => {
       const retryTime = value('sender.retryTime');
       if (retryTime === undefined || (quantity(profile, 'horizons.outage') ?? 0) <= retryTime) return undefined;
@@ -35,14 +38,19 @@ export const lossRules: readonly Rule[] = [
     id: 'delivery.not-retried',
     level: 'warning',
     needsConsumer: true,
-    when: 'A failed delivery is neither retried nor dead-lettered. It is a note if no rate of crashes or errors is set.',
+    when: 'A failed delivery is neither retried nor dead-lettered. It is a note if that is how the sender works, and no rate of crashes or errors is set.',
     why: 'A crash, an error or a time limit in the handler loses the message.',
+    risk: {
+      text: 'a failed delivery is lost',
+      count: 'loss.notRetried',
+      limit: recoversFailures,
+    },
     check: ({ profile, value }) => {
       if (!deliversOnce(profile) || !isHarmful(profile)) return undefined;
       const isCounted = (value('loss.notRetried') ?? 0) > 0;
       if (!isCounted && quantity(profile, 'consumer.crashRate') === 0) return undefined;
       return {
-        level: isCounted ? 'warning' : 'info',
+        level: isCounted || isStated(profile, 'source.deliveries') ? 'warning' : 'info',
         message: `A failed delivery is not retried, so crashes and handler failures lose ${isCounted ? 'up to {loss.notRetried}' : 'messages'}.`,
         figures: isCounted ? ['loss.notRetried'] : [],
         inputs: ['source.deliveries'],

@@ -1,3 +1,4 @@
+import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { reliesOn } from '../designs/choices.ts';
 import { type DesignContext, hasTable } from '../designs/design.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
@@ -145,7 +146,7 @@ export const relianceRules: readonly Rule[] = [
     why: 'After the key expires, a redelivery, dead-letter resubmission or replay is executed as a new call.',
     check: (context) => {
       const { profile, value } = context;
-      const isReplayed = (value('keys.escaping') ?? 0) > 0;
+      const isReplayed = (value('keys.escaping') ?? 0) > 0 && !assumesReplay(profile);
       return isHarmful(profile) && (value('keys.coverage') ?? 1) < 1
         ? {
             ...(context.choice().selected.guarantee?.(profile) === 'reconciled' && {

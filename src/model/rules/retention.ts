@@ -13,6 +13,7 @@ export const retentionRules: readonly Rule[] = [
     needsConsumer: true,
     when: "A crashed consumer's in-progress claim outlasts all redeliveries.",
     why: 'Every redelivery is rejected as already in progress, so the message is never processed.',
+    risk: { text: 'the claim of a crashed worker outlasts every redelivery' },
     applies: (context) => {
       const { profile, value } = context;
       const isLonger = (value('claim.expiry') ?? 0) >= (value('claim.lastRetry') ?? Infinity);
@@ -30,6 +31,7 @@ export const retentionRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Several handlers share an inbox table whose unique key does not identify the handler.',
     why: 'Once one handler records a message, the others skip it as a duplicate.',
+    risk: { text: 'handlers skip messages that another one recorded' },
     applies: ({ value }) => (value('inbox.lostHandlings') ?? 0) > 0,
     message:
       'The {workload.handlers} handlers share one unique key ({inbox.uniqueColumns}), so {inbox.lostHandlings} are wrongly skipped as duplicates.',
@@ -143,6 +145,7 @@ export const retentionRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The insert dedup token depends on batch boundaries that change on redelivery.',
     why: 'Redelivered messages form a different batch with a new token.',
+    risk: { text: 'a redelivered batch is inserted again' },
     check: (context) =>
       chosen(context.profile, 'effect.tokenOf') === 'redelivered-batch'
         ? {

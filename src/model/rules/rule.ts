@@ -1,7 +1,8 @@
 import type { ValueId, FigureId } from '../../generated/ids.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { contextOf, type FigureReader } from '../evaluation/evaluation.ts';
+import { openCauses } from '../evaluation/causes.ts';
+import { contextOf, evaluateProfile, type FigureReader } from '../evaluation/evaluation.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { choice, nameOf, type Profile, subjectOf } from '../inputs/profile.ts';
@@ -42,6 +43,22 @@ export type Found = Pick<Finding, 'message' | 'advice'> & {
     readonly about?: Design;
   };
 
+/** How the cause of a finding loses messages or applies them twice, however long the window is. */
+export interface RuleRisk {
+  /** A clause. Rules with the same one report the same risk. */
+  readonly text: string;
+  /** The metric with those messages: per day, or per incident. */
+  readonly count?: FigureId;
+  /** It takes a rare incident, such as a long outage, so the guarantee holds for all other messages. */
+  readonly isIncident?: true;
+  /** Its sentence under "Safe if", while the finding is only a note. */
+  readonly limit?: string;
+}
+
+export const crashLoses: RuleRisk = { text: 'a crash loses messages', count: 'loss.atMostOnce' };
+
+export const brokerFailureLoses: RuleRisk = { text: 'a broker failure loses messages', isIncident: true };
+
 export interface RuleHeading {
   readonly id: string;
   readonly level: Level;
@@ -51,6 +68,8 @@ export interface RuleHeading {
   readonly when: string;
   /** One sentence with its consequence. */
   readonly why?: string;
+  /** A new one is a regression, and a failure with one breaks the guarantee. */
+  readonly risk?: RuleRisk;
   /** What its findings are about: the selected design, the table with `inbox.window`, or the delete job. By default, the workload. */
   readonly concerns?: 'design' | 'window' | 'deletes';
 }
@@ -99,13 +118,21 @@ export function runRule<Context extends Pick<RuleContext, 'profile'>>(
 /** Metrics that count duplicates or lost messages. */
 const counted = /^(?:duplicates|loss|escape)\./;
 
-/** A finding is dropped if every count in it is 0. */
+/** Whether a count is 0 although no cause behind it lacks its rate. */
+export function isKnownZero({ profile, value }: DesignContext, id: string): boolean {
+  if (value(id) !== 0) return false;
+  // A transaction repeats nothing after an error, so errors are no cause of duplicates there. They still lose messages.
+  if (id === 'loss.atMostOnce' && !profile.inputs.has('consumer.errorRate')) return false;
+  return openCauses(profile, evaluateProfile(profile)).of(id, 0).bound === undefined;
+}
+
+/** A finding is dropped if every count in it is known to be 0. */
 export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
   if (rule.needsConsumer === true && publishesOnly(context.profile)) return undefined;
   const found = runRule(rule, context);
   if (found === undefined) return undefined;
   const counts = [...(found.figures ?? []), ...(found.related ?? [])].filter((id) => counted.test(id));
-  if (counts.length > 0 && counts.every((id) => context.value(id) === 0)) return undefined;
+  if (counts.length > 0 && counts.every((id) => isKnownZero(context, id))) return undefined;
   return withSettings(found, context.profile);
 }
 

@@ -115,9 +115,18 @@ export const systemRules: readonly Rule[] = [
   {
     id: 'broker.dedup-not-switched-on',
     level: 'info',
-    when: 'The broker supports deduplication, but it is off by default.',
+    when: 'The broker supports deduplication, but it is off by default, or it is on and its window is not set.',
     why: 'The setting is easy to overlook and sometimes cannot be changed later.',
     check: ({ profile }) => {
+      if (flag(profile, 'source.duplicateDetection') === true) {
+        return profile.inputs.has('producer.brokerWindow')
+          ? undefined
+          : {
+              message:
+                'Duplicate detection removes resends within its window (producer.brokerWindow), but no redeliveries.',
+              advice: 'Set producer.brokerWindow to check that window.',
+            };
+      }
       const system = profile.systems?.producer;
       const window = system?.window;
       const isStated =

@@ -10,6 +10,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The inbox table has no unique constraint on the message key.',
     why: 'Two concurrent deliveries both find no row, and both are applied.',
+    risk: { text: 'the table accepts a key twice' },
     inspect: ({ table: { key, keyIndex, columns }, role }) =>
       role === 'inbox' && keyIndex === undefined
         ? {
@@ -26,6 +27,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The unique constraint of the inbox table includes the arrival time.',
     why: 'A duplicate arrives at another time, so it does not violate the constraint.',
+    risk: { text: 'the table accepts a key twice' },
     inspect: ({ table: { keyIndex }, role, profile }) => {
       const time = keyIndex?.columns.find(isArrivalTime);
       const stated = profile.inputs.get('inbox.retention.partitionBy');
@@ -44,6 +46,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The unique constraint of the inbox table combines the message key with a nullable column.',
     why: 'Rows with a NULL in a unique constraint never conflict.',
+    risk: { text: 'the table accepts some keys twice' },
     inspect: ({ table: { nullableParts }, role }) =>
       role === 'inbox' && nullableParts.length > 0
         ? {
@@ -59,6 +62,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The message key is protected only by a partial index.',
     why: 'A duplicate is accepted once the first row no longer matches the predicate.',
+    risk: { text: 'the table accepts some keys twice' },
     inspect: ({ table: { keyIndex }, role }) =>
       role === 'inbox' && keyIndex?.where !== undefined
         ? {
@@ -91,6 +95,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The table is unlogged, or uses a storage engine without transactions.',
     why: 'After a crash or a rollback, the table no longer agrees with the business data.',
+    risk: { text: 'a crash of the store loses keys', isIncident: true },
     inspect: ({ table: { columns }, role, profile }) => {
       const storage = chosen(profile, `${role}.table.storage`) ?? 'durable';
       if (storage === 'durable') return undefined;

@@ -1,6 +1,6 @@
 import { roundUp } from '../capacity/corrections.ts';
-import type { InputPath } from '../inputs/index.ts';
-import { choice, flag, isOpen, type Profile, quantity } from '../inputs/profile.ts';
+import { assumesReplay } from '../delivery/unknown-delays.ts';
+import { choice, flag, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
 import { reportCheck } from './report-check.ts';
@@ -13,8 +13,7 @@ const farTooLong = 10;
 /** Unless all of these are set, a window cannot be called too long. */
 const longestOnes = ['horizons.outage', 'horizons.replay', 'horizons.deadLetter'] as const;
 
-const isStated = ({ inputs }: Profile, path: InputPath): boolean =>
-  inputs.has(path) && inputs.get(path)?.origin.kind !== 'system';
+const isAssumed = (profile: Profile, id: string): boolean => id === 'replay' && assumesReplay(profile);
 
 const isLong = (seconds: number | undefined): boolean => seconds !== undefined && seconds > 0;
 
@@ -28,6 +27,9 @@ interface LateOutcome {
 /** What becomes of the repeats that come after the window. */
 function outcomeOf(context: RuleContext, { id, escapes }: HorizonVerdict): LateOutcome {
   const { value } = context;
+  // A count would present an event that nobody stated as a fact.
+  if (isAssumed(context.profile, id) || (id === 'deadLetter' && !isStated(context.profile, 'horizons.deadLetter')))
+    return { text: '', figures: [] };
   if (isPartitioned(context) && choice(context.profile, 'inbox.retention.partitionBy') === 'event-time') {
     const refused = 'rejected, because their partition has been dropped';
     return id === 'replay' && value('refused.replayMost') !== undefined
@@ -57,29 +59,33 @@ export const windowRules: readonly Rule[] = [
     why: 'The store treats the late duplicate as a new message. This happens in bursts, after outages and replays.',
     check: (context) => {
       const open = context.horizons.filter(({ covered, unprotectedBy }) => !covered && unprotectedBy === undefined);
-      const [longest] = open.toSorted((a, b) => b.seconds - a.seconds);
+      const sorted = open.toSorted((a, b) => b.seconds - a.seconds);
+      const [longest] = sorted;
       if (longest === undefined) return undefined;
+      // What a sender allows on request is no reason for a failure, unlike its automatic retries.
+      const isAllowance = isAssumed(context.profile, longest.id) && context.profile.inputs.has('horizons.replay');
+      const cause = (isAllowance ? sorted[1] : undefined) ?? longest;
       const others = open.length === 1 ? '' : ` (and ${open.length - 1} more delay${open.length === 2 ? '' : 's'})`;
       const bounded = Number.isFinite(longest.seconds);
-      const outcome = outcomeOf(context, longest);
+      const outcome = outcomeOf(context, cause);
       return {
         // No window could be chosen, and the backlog has its own failure.
         ...(!bounded && isOpen(context.profile, 'inbox.window') && { level: 'info' }),
         message: bounded
-          ? `The window of {window.effective} is too short: ${longest.label} after {${longest.figure}}${others} is not covered${outcome.text}.`
+          ? `The window of {window.effective} is too short: ${cause.label} after {${cause.figure}}${others} is not covered${outcome.text}.`
           : `The window of {window.effective} is too short: ${longest.label} has no maximum delay${others} and is not covered.`,
         figures: ['window.effective'],
-        related: bounded ? [longest.figure, ...outcome.figures] : [],
+        related: bounded ? [cause.figure, ...outcome.figures] : [],
         ...(bounded && { fix: { 'inbox.window': roundUp(longest.seconds) } }),
         advice: bounded
-          ? `Lengthen the window to at least {${longest.figure}}, or limit that delay.`
+          ? `Lengthen the window to at least {${cause.figure}}, or ${cause === longest ? 'limit that delay' : `to {${longest.figure}} to cover ${longest.label} too`}.`
           : 'Raise the drain rate above the throughput, so that the backlog ends.',
       };
     },
   },
   {
     id: 'window.no-horizon',
-    level: 'warning',
+    level: 'info',
     needsConsumer: true,
     concerns: 'window',
     when: 'No duplicate delay is set, so the window cannot be checked.',
@@ -148,6 +154,7 @@ export const windowRules: readonly Rule[] = [
     needsConsumer: true,
     when: "Messages are deliberately resent with the same id within the broker's dedup window.",
     why: 'The broker acknowledges the deliberate resend and drops it without an error.',
+    risk: { text: 'the broker drops deliberate resends' },
     check: (context) => {
       const { profile, value } = context;
       const span = value('horizon.producerRetry') ?? 0;

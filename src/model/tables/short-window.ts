@@ -1,5 +1,6 @@
 import { isRelayOutageUnknown } from '../delivery/relay.ts';
 import { assumesResendDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
+import { constants } from '../formula/constants.ts';
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Lookup } from '../inputs/ids.ts';
@@ -127,6 +128,13 @@ export function listAssumedDelays({
   if (isRelayOutageUnknown(profile)) assumed.push('outbox.outage');
   if (assumesOutage(profile)) assumed.push('horizons.outage');
   return assumed;
+}
+
+/** The seconds that the short window assumes for one of those inputs. */
+export function assumeDelay({ value }: { readonly value: Lookup<number | undefined> }, input: InputPath): number {
+  if (input === 'producer.upstreamHorizon') return constants.assumedResendDelay.value;
+  if (input === 'horizons.producerRetry') return constants.assumedRetryDelay.value;
+  return input === 'outbox.outage' ? (value('narrowCheck.relayDelay') ?? Number.NaN) : constants.oneHour.value;
 }
 
 const ownMetrics = ['window', 'insertsPerSecond', 'rows', 'peakRows', 'backlogRows'];

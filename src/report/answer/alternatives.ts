@@ -1,7 +1,6 @@
-import { designOf, type DesignVerdict, type Plan } from '../../model/index.ts';
+import { designOf, type DesignVerdict, findAlternative, type Plan } from '../../model/index.ts';
 import type { ListItem } from '../content.ts';
 import { templateText } from '../template.ts';
-import { findAlternative } from './sizes.ts';
 
 /**
  * The designs that a reviewer would ask about, each with the reason against it: the nearest one that is as safe, and the

@@ -4,6 +4,7 @@ import {
   type Finding,
   type Gate,
   hasTable,
+  isKept,
   type Plan,
   planCorrected,
   publishesOnly,
@@ -12,12 +13,13 @@ import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { type ListedAssumption, listAssumptions } from './assumptions.ts';
 import { summarizeDuplicates } from './duplicates.ts';
-import { listSettings, listUncovered } from './limits.ts';
+import { listSettings } from './limits.ts';
 import { isHeavy, isNegligible, summarizeCost, summarizeGrowth, summarizeLoad, summarizeOutbox } from './load.ts';
 import { listNotes } from './notes.ts';
 import { type Answer, labelLine, type Part } from './parts.ts';
 import { listProblems } from './problems.ts';
-import { isKept, listRecommendations } from './recommendation.ts';
+import { listRecommendations } from './recommendation.ts';
+import { summarizeLimits } from './safe-if.ts';
 import { summarizeSizes } from './sizes.ts';
 import { summarizeWatch } from './watch.ts';
 import { describeWorkload } from './workload.ts';
@@ -28,7 +30,7 @@ const mostAssumed = 3;
 export interface FullAnswer extends Answer {
   /** The plan after its fixes. */
   readonly plan: Plan;
-  /** All of them. The line "Assumed" has the first three. */
+  /** All of them. The line "Assumed" has the first three that are no details. */
   readonly assumptions: readonly ListedAssumption[];
 }
 
@@ -60,9 +62,14 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
   const plan = planCorrected(stated) ?? stated;
   const problem = findProblem(stated);
   const subject = findSubject(plan);
-  const assumptions = listAssumptions(plan, designOf(subject ?? plan.recommendation));
-  const assumed = assumptions.slice(0, mostAssumed);
-  const assumedInputs = new Set(assumed.flatMap(({ inputs }) => inputs));
+  const assumptions = listAssumptions(stated, plan, designOf(subject ?? plan.recommendation));
+  const limits = summarizeLimits(plan, (subject ?? plan.recommendation).key);
+  const isLimit = ({ inputs }: ListedAssumption): boolean => inputs.some((input) => limits.delays.includes(input));
+  const assumed = assumptions.filter((each) => !each.isDetail && !isLimit(each)).slice(0, mostAssumed);
+  const assumedInputs = new Set([
+    ...[...assumed, ...assumptions.filter(isLimit)].flatMap(({ inputs }) => inputs),
+    ...(plan.shortWindow?.missing.filter((input) => limits.delays.includes(input)) ?? []),
+  ]);
   // Without a named broker, the comparison of causes and designs is the question.
   const isBrief = problem !== undefined && stated.systems.length > 0;
   const size = summarizeSizes(stated, plan, !isBrief || hasTable(designOf(plan.recommendation), 'offsets'));
@@ -87,7 +94,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
     labelLine('request', attribute(plan, 'Growth'), summarizeGrowth(plan)),
     labelLine('cost', attribute(plan, 'Cost'), summarizeCost(plan, size?.kind !== 'table')),
     labelLine('configure', 'Configure', subject ? listSettings(subject) : []),
-    labelLine('not-covered', 'Not covered', subject ? listUncovered(plan, subject) : []),
+    labelLine('safe-if', 'Safe if', limits.sentences),
     labelLine(
       'assumed',
       'Assumed',

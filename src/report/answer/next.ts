@@ -1,8 +1,7 @@
-import { designOf, type Plan, publishesOnly } from '../../model/index.ts';
+import { designOf, isKept, type Plan, publishesOnly } from '../../model/index.ts';
 import type { Origin } from '../../model/inputs.ts';
 import type { Inline } from '../content.ts';
 import { findProblem } from '../sections/problem.ts';
-import { isKept } from './recommendation.ts';
 
 const nameOrigin = (origin: Origin): string | undefined => {
   if (origin.kind === 'preset') return `--preset ${origin.preset}`;
@@ -26,9 +25,9 @@ export function describeNextStep(plan: Plan): readonly Inline[] {
   if (findProblem(plan) !== undefined) return ['Next: apply the fix and plan again. '];
   if (designOf(plan.selected).tables.length === 0 || (plan.review && !isKept(plan.review))) return [];
   const { inputs } = plan.profile;
-  if (!inputs.has('inbox.store') && !inputs.has('effect.system')) {
+  const isCall = inputs.get('effect.kind')?.value === 'external-call';
+  if (!inputs.has('inbox.store') && (!inputs.has('effect.system') || isCall)) {
     if (publishesOnly(plan.profile)) return ['Next: add --set outbox.store=NAME for load and SQL. '];
-    const isCall = inputs.get('effect.kind')?.value === 'external-call';
     const flags = isCall
       ? '--set inbox.store=NAME'
       : inputs.has('source.system')

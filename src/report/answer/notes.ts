@@ -12,6 +12,7 @@ import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
+import { describeIdleWindow } from './retention.ts';
 
 /** Notes that answer what a user asks about their own table: its message key, widths, window and cleanup. */
 const tableNotes: readonly string[] = [
@@ -97,7 +98,9 @@ function describeUnsized({ profile, figures }: Plan): readonly Text[] {
 const mostIgnored = 10;
 
 /** Inputs with the same reason share it. */
-function describeIgnored({ unused }: Plan): readonly Text[] {
+function describeIgnored(stated: Plan, fixed: Plan): readonly Text[] {
+  const isExplained = describeIdleWindow(fixed) !== undefined;
+  const unused = stated.unused.filter(({ input }) => !(isExplained && input === 'inbox.window'));
   const shown = unused.slice(0, mostIgnored);
   const more = unused.length > mostIgnored ? ` and ${unused.length - mostIgnored} more` : '';
   const groups = [...new Set(shown.map(({ reason }) => reason))].map((reason): Text => {
@@ -113,10 +116,13 @@ const describeAccepted = (plan: Plan): readonly Text[] =>
 /** The lines that only some profiles have: what was ignored, read, accepted or asked for. */
 export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined): readonly LabelledLine[] {
   const hasTables = fixed.provisioning.designs.some(({ selected }) => selected);
+  const detectsDuplicates = plan.profile.inputs.get('source.duplicateDetection')?.value === true;
   const hasFailed = gate?.budgets.some(isBroken) === true;
   return present([
     labelLine('note', 'Not sized', describeUnsized(plan)),
-    labelLine('ignored', 'Ignored', describeIgnored(plan)),
+    labelLine('ignored', 'Ignored', describeIgnored(plan, fixed)),
+    labelLine('request', 'Observed', quoteNotes(plan, ['observed.unexplained'])),
+    labelLine('request', 'Broker', detectsDuplicates ? quoteNotes(plan, ['broker.dedup-not-switched-on']) : []),
     labelLine('request', 'Your table', quoteNotes(plan, tableNotes)),
     labelLine('note', 'Row size', hasTables ? quoteNotes(plan, ['store.size-calculated']) : []),
     labelLine('note', 'Measured', describeMeasured(plan, fixed)),

@@ -1,11 +1,13 @@
 import { printCount } from '../../units/index.ts';
 import type { Table, Text, Tone } from '../content.ts';
 
-/** What a part is about. A summary that is too long keeps its parts in this order; the first four are always kept. */
+/** What a part is about. A summary that is too long keeps its parts in this order; those up to the size are always kept. */
 const topics = [
   'problem',
   'failure',
   'design',
+  'safe-if',
+  'configure',
   'size',
   'ignored',
   'request',
@@ -15,9 +17,7 @@ const topics = [
   'outbox',
   'heavy-load',
   'assumed',
-  'not-covered',
   'load',
-  'configure',
   'note',
   'watch',
   'reason',

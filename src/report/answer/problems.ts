@@ -1,6 +1,6 @@
 import { type Correction, type Finding, isBaselineRule, type Level, type Plan } from '../../model/index.ts';
 import { levelMarks } from '../sections/findings.ts';
-import { asksForDelay, describeProblem, findProblem } from '../sections/problem.ts';
+import { describeProblem, findProblem } from '../sections/problem.ts';
 import { templateText } from '../template.ts';
 import type { Statement } from './parts.ts';
 
@@ -18,8 +18,7 @@ function stateOther(plan: Plan, level: Level, templates: readonly string[]): Sta
   return { kind: 'statement', topic, mark: levelMarks[level], tone: level, sentences: [text] };
 }
 
-const listRanked = ({ findings }: Plan): readonly Finding[] =>
-  findings.filter((finding) => finding.level !== 'info' && !asksForDelay(finding));
+const listRanked = ({ findings }: Plan): readonly Finding[] => findings.filter(({ level }) => level !== 'info');
 
 /** The corrections that no finding proposes: one fix can expose the next problem, or need more of the same remedy. */
 function listFurtherChanges({ findings, corrected }: Plan): readonly Correction[] {
@@ -55,7 +54,8 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
     return stateOther(stated, level, isAdvised || (isSuperseded ?? isGone) ? [message] : [message, advice]);
   });
   const exposed = remaining
-    .filter(({ rule }) => ranked.every((each) => each.rule !== rule))
+    // An observation was made without the fix.
+    .filter(({ rule }) => rule !== 'observed.unexplained' && ranked.every((each) => each.rule !== rule))
     .map(({ level, message, advice }): Statement => {
       // The marks are those of the stated profile, like the exit code.
       const { kind, topic, sentences } = stateOther(plan, level, [`After the fix: ${message}`, advice]);

@@ -1,10 +1,11 @@
 import { describeKeyCondition, designOf, type DesignReview, findKeyTable, type Plan } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
-import { asksForDelay, findProblem } from '../sections/problem.ts';
+import { findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
+import { describeResidual } from './limits.ts';
 import type { Statement } from './parts.ts';
-import { describeRetention } from './retention.ts';
+import { describeIdleWindow, describeRetention } from './retention.ts';
 
 /** The other chosen values are in the headline or in the sentence on the window. */
 const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);
@@ -21,9 +22,6 @@ function countHandlers({ profile, recommendation }: Plan): string | undefined {
   const hasKeys = findKeyTable(designOf(recommendation)) !== undefined;
   return handlers > 1 && hasKeys ? `Each of the ${handlers} handlers has its own keys.` : undefined;
 }
-
-/** Whether the user can keep their own design, so that the rest of the summary describes it. */
-export const isKept = ({ verdict }: DesignReview): boolean => verdict === 'recommended' || verdict === 'acceptable';
 
 /** @param stated the plan before its fixes, or `plan` itself if it has none */
 function describeReview(stated: Plan, plan: Plan, review: DesignReview): string | undefined {
@@ -48,19 +46,25 @@ export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlyS
   const { recommendation, review } = plan;
   const hasProblem = findProblem(stated) !== undefined;
   const condition = describeKeyCondition(plan.profile, designOf(review ?? recommendation));
-  const isSound =
-    condition === undefined && stated.findings.every((finding) => finding.level === 'info' || asksForDelay(finding));
   const say = (templates: readonly (string | undefined)[]): readonly Text[] =>
     present(templates).flatMap((template) => (template === '' ? [] : [templateText(template, plan)]));
   const state = (isVerdict: boolean, ...templates: readonly (string | undefined)[]): Statement => ({
     kind: 'statement',
     topic: 'design',
-    ...(isVerdict && isSound ? { mark: '✓', tone: 'good' } : { mark: '→' }),
+    ...(isVerdict && stated.verdict.safe ? { mark: '✓', tone: 'good' } : { mark: '→' }),
     sentences: say(templates),
+  });
+  const residual = plan.designs
+    .filter(({ key }) => key === recommendation.key)
+    .flatMap((design) => describeResidual(plan, design));
+  const withResidual = (statement: Statement): Statement => ({
+    ...statement,
+    sentences: [...statement.sentences, ...residual],
   });
   const retention = describeRetention(plan, designOf(recommendation), assumed);
   const scale = listScale(plan, !hasProblem);
-  const details = [countHandlers(plan), ...scale];
+  const idle = describeIdleWindow(plan);
+  const details = [review?.verdict === 'acceptable' ? undefined : idle, countHandlers(plan), ...scale];
   const verdict = review ? describeReview(stated, plan, review) : condition && `Your table is correct ${condition}.`;
   const labelled = `Recommended: ${recommendation.instruction}`;
   const reasons: readonly Statement[] =
@@ -70,18 +74,17 @@ export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlyS
   if (review?.verdict === 'acceptable') {
     const own = describeRetention(plan, designOf(review), assumed);
     return [
-      state(true, verdict, own),
-      state(false, labelled, retention === own ? '' : retention, ...details),
+      state(true, verdict, own, idle),
+      withResidual(state(false, labelled, retention === own ? '' : retention, ...details)),
       ...reasons,
     ];
   }
   if (review === undefined || review.verdict === 'recommended') {
-    const isSafe = recommendation.guarantee === 'full' || recommendation.guarantee === 'separate-store';
-    return [state(isSafe, verdict, recommendation.instruction, retention, ...details), ...reasons];
+    return [withResidual(state(true, verdict, recommendation.instruction, retention, ...details)), ...reasons];
   }
   return [
     ...(verdict === undefined ? [] : [state(false, verdict)]),
-    state(false, labelled, retention, ...details),
+    withResidual(state(false, labelled, retention, ...details)),
     ...reasons,
   ];
 }

@@ -1,4 +1,14 @@
-import { type Design, hasShortWindow, hasTable, type Plan, reliesOnWindow, usesWindow } from '../../model/index.ts';
+import {
+  type Design,
+  designOf,
+  hasShortWindow,
+  hasTable,
+  isKept,
+  type Plan,
+  reliesOnWindow,
+  usesWindow,
+} from '../../model/index.ts';
+import { isTyped } from '../../model/inputs.ts';
 import { amountOf } from '../content.ts';
 
 /** The inputs that state a delay, by the id of its horizon. */
@@ -84,4 +94,16 @@ export function describeRetention(plan: Plan, design: Design, assumed: ReadonlyS
   return requested === undefined || requested.value === window.value
     ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because')}.`
     : `Keys last {window.effective} instead of {window.requested} (${plan.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
+}
+
+/** A template for a window that the user stated and that does not size what is built, so that it does not seem to. */
+export function describeIdleWindow({ profile, assessment, figures, review, recommendation }: Plan): string | undefined {
+  const design = designOf(review && isKept(review) ? assessment : recommendation);
+  const window = profile.inputs.get('inbox.window');
+  if (!isTyped(window) || usesWindow(design) || usesWindow(designOf(assessment))) return undefined;
+  if (!hasShortWindow(design))
+    return 'Your window of {inbox.window} does not apply, because this design has no inbox table.';
+  return figures.get('narrowCheck.window')?.value === window?.value
+    ? undefined
+    : 'Your window of {inbox.window} is for an inbox; inbox.shortWindow.length sets this one.';
 }

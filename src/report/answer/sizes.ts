@@ -2,13 +2,14 @@ import {
   type Design,
   designOf,
   type DesignResources,
-  type DesignVerdict,
   expiringTable,
+  findAlternative,
   hasShortWindow,
+  haveSameTables,
+  listOwnTables,
   listTerms,
   offsetsTable,
   outboxTable,
-  partitionedTable,
   type Plan,
   shortTable,
   storeOf,
@@ -42,14 +43,6 @@ interface Footprint {
   readonly isPerPartition?: true;
   readonly price?: number | null;
 }
-
-/** The outbox is the producer's, whatever the consumer does, so it always has a row of its own. */
-const listOwnTables = ({ tables }: Design): readonly TableSpec[] => tables.filter(({ role }) => role !== 'outbox');
-
-const haveSameTables = (one: Design, other: Design): boolean =>
-  [one, other]
-    .map((design) => listOwnTables(design).map(({ key }) => key))
-    .every((keys, _index, [first]) => keys.join() === first?.join());
 
 /** A plan sizes only one of several designs with the same tables. */
 const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
@@ -105,21 +98,6 @@ function measureDesign(plan: Plan, design: Design, role?: string): Footprint {
     ...(tables.length === 1 && tables[0]?.isPerPartition && { isPerPartition: true }),
     ...(plan.cost && { price: findPrice(plan, design) }),
   };
-}
-
-/**
- * The best design that is as safe and has other tables. Another layout of the same inbox is an alternative only to time
- * partitions, which need a reason.
- */
-export function findAlternative({ designs }: Plan, recommended: Design): Design | undefined {
-  const isSafe = ({ rejection }: DesignVerdict): boolean =>
-    rejection?.step === 'cost' || rejection?.step === 'capacity';
-  const others = designs
-    .filter(isSafe)
-    .map(designOf)
-    .filter((design) => listOwnTables(design).length > 0 && !haveSameTables(design, recommended));
-  const isPartitioned = recommended.tables.includes(partitionedTable);
-  return others.find(({ id }) => id !== recommended.id) ?? (isPartitioned ? others[0] : undefined);
 }
 
 /** The window of an alternative is not in the recommendation, so its label has it. */

@@ -21,6 +21,7 @@ export function listNewFailures({ findings }: ProfileChange, row: FleetRow | und
   return findings.came.filter(
     ({ rule, level }) =>
       level === 'failure' ||
+      isBaselineRule(rule) ||
       row?.findings.some((found) => found.refused && found.rule === rule && found.level === level),
   );
 }
@@ -58,6 +59,11 @@ const statusWords: Readonly<Record<ProfileChange['status'], string>> = {
   removed: ' (removed)',
 };
 
+function describeStatus({ status, renamedFrom, findings }: ProfileChange): string {
+  if (renamedFrom !== undefined) return ` (renamed from ${shorten(renamedFrom)})`;
+  return findings.came.some(({ rule }) => rule === 'baseline.invalid') ? ' (not compared)' : statusWords[status];
+}
+
 function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: number): Section {
   const { profile, status, findings, accepted, pricesChanged, base, head } = change;
   const inputs = change.inputs.filter(({ path, isEdit }) => isEdit && (path !== 'accept' || accepted.length === 0));
@@ -69,6 +75,7 @@ function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: nu
   const shownInputs = inputs.toSorted((one, other) => Number(isStated(other)) - Number(isStated(one))).slice(0, most);
   const lines = [...shownInputs.map(compareInput), ...compareDesigns(base, head)];
   const notes = [
+    ...(change.renamedFrom !== undefined && lines.length === 0 ? ['Only the path changed.'] : []),
     ...(pricesChanged ? ['The price file changed.'] : []),
     ...nameRules('New warnings', warnings),
     ...nameRules('Resolved', resolved),
@@ -92,7 +99,7 @@ function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: nu
   ];
   const unpinned = blocks.length === 0 ? undefined : row && describeUnpinned(row);
   return {
-    title: `${row === undefined ? '' : `${markVerdict(row)} `}${shorten(profile)}${statusWords[status]}`,
+    title: `${row === undefined ? '' : `${markVerdict(row)} `}${shorten(profile)}${describeStatus(change)}`,
     blocks: [...blocks, ...present([unpinned]).map(paragraph)],
   };
 }
@@ -118,7 +125,8 @@ const compareInput = ({ path, base, head }: InputChange): Cell[] => [
 
 /** A regression leads in plain words; its advice names the rule. */
 function showFinding({ rule, level, message, advice = '' }: SnapshotFinding): Block[] {
-  if (isBaselineRule(rule)) return [paragraph([{ strong: message, tone: 'failure' }, ` ${advice}`])];
+  if (isBaselineRule(rule))
+    return [paragraph([{ strong: message, tone: level === 'failure' ? level : 'warning' }, ` ${advice}`])];
   const known = levels.find((each) => each === level) ?? 'failure';
   return [{ kind: 'finding', level: known, rule, message: shorten(message), advice: shorten(advice) }];
 }

@@ -5,10 +5,12 @@ import { paragraph } from '../template.ts';
 import { noteHidden } from './remarks.ts';
 import { markVerdict } from './verdict.ts';
 
-export const describeGuarantee = ({ guarantee, exceededWindow }: ProtectionSummary): string =>
-  exceededWindow === undefined
+export function describeGuarantee({ guarantee, brokenBy, exceededWindow }: ProtectionSummary): string {
+  if (brokenBy !== undefined) return 'broken by a failure';
+  return exceededWindow === undefined
     ? guaranteeWords[guarantee]
     : `${guaranteeWords[guarantee]}; misses duplicates after ${printEstimate(exceededWindow, 's')}`;
+}
 
 /** Late duplicates come in bursts, so they have no daily rate, and "none" would hide them. */
 export function describeAtRisk({ atRisk, exceededWindow }: ProtectionSummary): string {

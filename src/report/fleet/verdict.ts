@@ -18,9 +18,12 @@ export function describeVerdict(fleet: Fleet): string {
   return `${profiles.toLocaleString('en')} ${profiles === 1 ? 'profile' : 'profiles'} checked: ${countVerdicts(fleet)}`;
 }
 
-export function markVerdict({ passes, status }: FleetRow): string {
+/** An arrow marks a profile that passes without a guarantee: its finding is accepted, or its design leaves duplicates. */
+export function markVerdict({ passes, status, safe, protection }: FleetRow): string {
   if (!passes) return '✗';
-  return status === 'ok' ? '✓' : '!';
+  if (status !== 'ok') return '!';
+  // The summary ticks the advice to rewrite an effect, whereas a check is about what runs.
+  return safe === false || protection?.guarantee === 'none' ? '→' : '✓';
 }
 
 /** The level of an annotation: a failure if and only if it fails the run, whatever `--fail-on` is. */

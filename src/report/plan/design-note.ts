@@ -1,7 +1,8 @@
-import type { Condition, Gate, Plan } from '../../model/index.ts';
+import type { Gate, Plan } from '../../model/index.ts';
 import { listAlternatives } from '../answer/alternatives.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import { describeRest, type Part, selectParts } from '../answer/parts.ts';
+import { findRequirements } from '../answer/safe-if.ts';
 import type { Text, Tone } from '../content.ts';
 import { listDifferences } from '../diagram/differences.ts';
 import { traceFlow } from '../diagram/flow.ts';
@@ -97,7 +98,7 @@ function renderDiagram(plan: Plan): readonly string[] {
 function renderChecklist(plan: Plan): readonly string[] {
   const lists = listSubjects(plan).map(({ title, verdict }) => ({
     title,
-    tasks: verdict.conditions.map((condition) => renderTask(plan, condition)),
+    tasks: listTasks(plan, verdict.key),
   }));
   const isShared = (task: string): boolean => lists.every(({ tasks }) => tasks.includes(task));
   const groups = [
@@ -111,7 +112,11 @@ function renderChecklist(plan: Plan): readonly string[] {
   return groups.length === 0 ? [] : [legend, ...groups];
 }
 
-function renderTask(plan: Plan, { holds, text }: Condition): string {
-  const mark = holds === false ? '**Not met:** ' : '';
-  return `- [${holds === true ? 'x' : ' '}] ${mark}${markdownText(templateText(text, plan))}`;
+/** The other open requirements are under "Safe if", because no code review settles them. */
+function listTasks(plan: Plan, key: string): readonly string[] {
+  const conditions = findRequirements(plan, key).filter(({ kind }) => kind === 'condition');
+  return conditions.map(({ state, text }) => {
+    const mark = state === 'broken' ? '**Not met:** ' : '';
+    return `- [${state === 'met' ? 'x' : ' '}] ${mark}${markdownText(templateText(text, plan))}`;
+  });
 }

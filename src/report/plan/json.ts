@@ -21,6 +21,7 @@ import {
   type Plan,
   type Recommendation,
   type Rejection,
+  type Requirement,
   type SnapshotAcceptance,
   type Uncertainty,
   withUsedDefaults,
@@ -63,6 +64,10 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     recommendation: recommendationDocument(plan, plan.recommendation),
     ...(plan.review && { review: reviewDocument(plan, plan.review) }),
     assessment: plan.assessment,
+    verdict: {
+      ...plan.verdict,
+      requirements: plan.verdict.requirements.map((each) => requirementDocument(plan, each)),
+    },
     window: windowDocument(plan),
     ...(plan.shortWindow && { shortWindow: plan.shortWindow }),
     ...(plan.onQueue && { onQueue: plan.onQueue }),
@@ -101,6 +106,13 @@ function inputDocuments(plan: Plan): PlanDocument['profile']['inputs'] {
     ]),
   );
 }
+
+const requirementDocument = (plan: Plan, requirement: Requirement): Requirement => ({
+  ...requirement,
+  text: fillTemplate(requirement.text, plan),
+  ...(requirement.problem !== undefined && { problem: fillTemplate(requirement.problem, plan) }),
+  ...(requirement.limit !== undefined && { limit: fillTemplate(requirement.limit, plan) }),
+});
 
 const costDocument = ({ parts: _parts, ...cost }: CostEstimate): NonNullable<PlanDocument['cost']> => cost;
 

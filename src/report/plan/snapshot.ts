@@ -28,7 +28,7 @@ export function snapshotPlan(name: string, plan: Plan): PlanSnapshot {
     ...(accepted && {
       accepted: accepted.map(({ finding, ...entry }) => ({ ...entry, ...(finding && { finding: fill(finding) }) })),
     }),
-    protection: assessProtection(profile, assessment.key),
+    protection: assessProtection(plan),
   };
 }
 

@@ -17,13 +17,9 @@ export interface ProblemLine {
   readonly text: Text;
 }
 
-/** Whether a warning only asks how late a duplicate can come. A summary gives that as an assumption. */
-export const asksForDelay = ({ rule, level }: Finding): boolean =>
-  level === 'warning' && (rule === 'window.no-horizon' || rule === 'lease.deliveries-unlimited');
-
 /** The worst finding, unless it is a note or only asks for an input. */
 export function findProblem({ findings }: Plan): Finding | undefined {
-  const first = findings.find((finding) => !asksForDelay(finding));
+  const [first] = findings;
   const isProblem = first?.level === 'failure' || first?.basis === 'stated' || first?.fix !== undefined;
   return isProblem ? first : undefined;
 }

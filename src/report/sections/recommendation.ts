@@ -1,6 +1,7 @@
 import { describeEvidence, inputAt } from '../../model/inputs.ts';
 import type { Condition, DesignReview, DesignVerdict, FlipPoint, Plan, QueueAlternative } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
+import { listOpenLimits } from '../answer/safe-if.ts';
 import type { Block, ListItem, Section, Text } from '../content.ts';
 import { inputText, labelColumns, labelledRow, listOf, paragraph, tableOf, templateText } from '../template.ts';
 
@@ -21,6 +22,7 @@ export function recommendationSection(plan: Plan): Section {
       `Conditions: ${legend(conditions)}`,
       conditions.map((condition) => conditionItem(plan, condition)),
     ),
+    ...listOf('Safe if', limitItems(plan, plan.recommendation.key)),
     ...listOf('Remaining risks', items(uncovered)),
     ...listOf(
       'Thresholds',
@@ -34,6 +36,9 @@ export function recommendationSection(plan: Plan): Section {
   ];
   return { title: 'Recommendation', blocks };
 }
+
+const limitItems = (plan: Plan, key: string): readonly ListItem[] =>
+  listOpenLimits(plan, key).map((text) => ({ mark: '•', text }));
 
 const reviewLine = (plan: Plan, { name, headline }: DesignReview): Text => templateText(`${name}. ${headline}`, plan);
 
@@ -54,6 +59,7 @@ function reviewBlocks(plan: Plan): Block[] {
       'Conditions of your design',
       conditions.map((condition) => conditionItem(plan, condition)),
     ),
+    ...listOf('Your design is safe if', review.verdict === 'acceptable' ? limitItems(plan, review.key) : []),
   ];
 }
 

@@ -25,7 +25,7 @@ systems:
       - { what: relative checkpoint cost, low: 2, high: 2, fact: checkpoint-cost, design: broker-transactions }
     window: { kind: session, scope: transactional id prefix, sliding: true, onByDefault: false, seconds: 3600 }
     designs: [broker-transactions]
-    traits: [kafka-protocol]
+    traits: [kafka-protocol, commits-on-recovery]
     settingNames:
       consumer.fetch: { name: max.poll.records }
       consumer.pollInterval: { name: max.poll.interval.ms, unit: ms }

@@ -80,9 +80,12 @@ describe('rules', () => {
     expect(document.schema).toBe('dedup-planner/rules/v1');
     expect(document.rules.map(({ id }) => id)).toEqual([
       ...rules.map(({ id }) => id),
+      'design.requirement-broken',
       'baseline.weaker-guarantee',
       'baseline.delay-not-covered',
       'baseline.messages-at-risk',
+      'baseline.growth',
+      'baseline.invalid',
     ]);
   });
 

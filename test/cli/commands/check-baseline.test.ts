@@ -157,12 +157,15 @@ describe('the changes', () => {
     '.base/services/old.yaml': priced + unsafe,
     'services/old.yaml': priced + unsafe,
     '.base/services/gone.yaml': priced,
+    // A single new profile would count as the removed one under another name.
     'services/new.yaml': priced,
+    'services/newer.yaml': priced,
   };
   const statuses = [
     { profile: 'services/a.yaml', status: 'changed' },
     { profile: 'services/gone.yaml', status: 'removed' },
     { profile: 'services/new.yaml', status: 'added' },
+    { profile: 'services/newer.yaml', status: 'added' },
   ];
 
   it('never fold away a failure, even an old one', async () => {

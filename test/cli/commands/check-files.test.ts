@@ -77,7 +77,7 @@ describe('the profiles of a check', () => {
       expect(code).toBe(2);
       expect(stdout).toContain('✗');
       expect(stdout).toContain('services/b.yaml');
-      expect(stdout).toContain('2 profiles checked: 1 passed (1 with warnings), 1 invalid');
+      expect(stdout).toContain('2 profiles checked: 1 passed, 1 invalid');
     },
   );
 

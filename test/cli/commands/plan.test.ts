@@ -81,11 +81,11 @@ test.each([40, 80, 100, 160])('keeps to %i columns', async (width) => {
 });
 
 test('exits with 1 on a finding that --fail-on does not accept, and says which', async () => {
-  const argv = ['plan', '--throughput', '2000/s', '--set', 'source.kind=queue', '--row-size', '120B'];
+  const argv = ['plan', '--throughput', '2000/s', '--set', 'source.kind=queue', '--set', 'practices.key=content-hash'];
   expect((await runInMemory(argv)).code).toBe(0);
   const { code, stderr } = await runInMemory([...argv, '--fail-on', 'warning']);
   expect(code).toBe(1);
-  expect(stderr).toContain('window.no-horizon');
+  expect(stderr).toContain('key.content-hash');
 });
 
 test('writes --output whole, without colours, and keeps the mode of the file', async () => {

@@ -89,7 +89,7 @@ describe('without a retry', () => {
 
 test('both losses are risks that a baseline guards', () => {
   const given = { 'horizons.outage': '1 h', 'consumer.crashRate': '2/day', 'effect.kind': 'external-call' };
-  const { risks } = assessProtection(planFor('github', given).profile, 'claim');
+  const { risks } = assessProtection(planFor('github', { ...given, design: 'claim' }));
   expect(risks.map(({ messages, unit }) => [messages, unit])).toEqual([
     [3600, 'msg'],
     [2, 'msg/day'],

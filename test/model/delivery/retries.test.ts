@@ -274,8 +274,9 @@ describe('corners', () => {
     ],
     [
       'unbounded repeats are all deliveries, and no message is lost twice',
-      failing,
-      { 'duplicates.shareOfDeliveries': 1, 'loss.atMostOnce': 100 * DAY },
+      { ...failing, 'consumer.rebalanceRate': '0/day', 'consumer.crashRate': '0/day' },
+      // A message that is acknowledged first is not retried, so each of the 1% that fail is lost once.
+      { 'duplicates.shareOfDeliveries': 1, 'loss.atMostOnce': DAY },
     ],
     [
       'a claim does not stop the retries of a call that fails',

@@ -33,7 +33,7 @@ describe('the short dedup window', () => {
     // 10 min of resends and a relay outage of 1 h.
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^1 h 24 min covers [^.]*, as assumed/);
-    expect(summarize(plan)).toContain('The relay is down for up to 1 h (outbox.outage).');
+    expect(summarize(plan)).toContain('No relay outage lasts longer than 1 h (outbox.outage)');
     expect(levelOf(plan, 'window.resend-delay-unknown')).toBe('warning');
     expect(renderDdl(plan, 'postgres')).toContain('This window is an assumption');
   });
@@ -78,9 +78,9 @@ describe('the summary', () => {
   test.each([
     ['auto.offset.reset=none', {}, { consumer: { offsetReset: 'none' } }],
     ['isolation.level=read_committed', {}, { practices: { readers: 'read-committed' } }],
-    ['a new event time', { design: 'time-partitioned-inbox' }, { producer: { stableEventTime: true } }],
+    ['the same event time', { design: 'time-partitioned-inbox' }, { producer: { stableEventTime: true } }],
     [
-      'a new event time',
+      'the same event time',
       { inbox: { shortWindow: { retention: 'drop-partitions' } } },
       { producer: { stableEventTime: true } },
     ],
@@ -142,7 +142,8 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     const plan = planOf(unstated);
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^1 h 24 min covers [^.]*, as assumed/);
-    expect(summarize(plan)).toContain('Consumers are down for up to 1 h (horizons.outage).');
+    // The window of 1 h 24 min, less 10 min of resends
+    expect(summarize(plan)).toContain('No outage lasts longer than 1 h 14 min (horizons.outage).');
     expect(renderDdl(plan, system)).toContain('assumption');
     const stated = planOf({ ...unstated, inbox: { shortWindow: { length: '12 min' } } });
     expect(levelOf(stated, 'window.resend-not-covered')).toBe('warning');

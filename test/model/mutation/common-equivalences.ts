@@ -2,6 +2,11 @@ import type { Equivalence } from './judge.ts';
 
 export const commonEquivalences: readonly Equivalence[] = [
   {
+    figures: /^loss\.atMostOnce$/,
+    change: /^atMost\((?<causes>total\(.+\)), duplicates\.ceiling\) → atMost\(\k<causes>, duplicates\.hop2\)$/,
+    because: 'duplicates.hop2 is these causes and one more, under the same ceiling',
+  },
+  {
     figures: /^memory\.evictsAfter$/,
     change: /→ given\(memory\.leastKept\) \* memory\.fits \/ \(/,
     because: 'the last factor is 1 or absent',

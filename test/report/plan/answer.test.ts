@@ -127,7 +127,7 @@ describe('the summary', () => {
     // 2,000 msg/s × 12 min × 1.1 until the next cleanup × 120 B
     expect(text).toContain('→ stored offsets 1 per partition 120 B/partition 2,000 → dedup table 1,584,000 190 MB');
     expect(text).toContain('total 186,400 286,400 plus upstream resends');
-    expect(text).toContain('Callers resend for up to 10 min (producer.upstreamHorizon).');
+    expect(text).toContain('Callers stop resending within 12 min (producer.upstreamHorizon)');
   });
 
   it.each(['20/s', '2000/s'])('compares the inbox with stored offsets for six inputs at %s', (rate) => {
@@ -138,8 +138,8 @@ describe('the summary', () => {
     }
   });
 
-  it('needs 12 lines for a small webhook', () => {
-    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(12);
+  it('needs 14 lines for a small webhook', () => {
+    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(14);
     // 3,000 per day × 30 d
     expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
     expect(prose(webhook)).toContain('Next: dedup-planner ddl p.yaml.');
@@ -288,10 +288,11 @@ describe('the assumptions of the summary', () => {
     expect(lineOf('extends: iot-ingest\ninbox: {rowSize: 60 B}', 'Assumed')).not.toContain('60 B/row');
   });
 
-  it('stand for the warnings that ask for a delay', () => {
+  it('leave an unknown delay to "Safe if"', () => {
     const yaml = 'workload: {throughput: 2/s}\nsource: {system: rabbitmq}\neffect: {system: postgres}';
     expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('window.no-horizon');
-    expect(lineOf(yaml, 'Assumed')).toMatch(/^Duplicates come before their key expires \(horizons\.redelivery\)/);
+    expect(lineOf(yaml, 'Assumed')).not.toContain('horizons.');
+    expect(lineOf(yaml, 'Safe if')).toMatch(/older than 7 d; .*horizons\.redelivery/);
     expect(ofYaml(`${yaml}\nhorizons: {redelivery: 1 d}`).findings.filter(({ level }) => level !== 'info')).toEqual([]);
   });
 });

@@ -47,6 +47,7 @@ describe('the JSON document', () => {
       'designs',
       'recommendation',
       'assessment',
+      'verdict',
       'window',
       'provisioning',
       'findings',

@@ -1,7 +1,8 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
-import { InputError, isProfile } from '../../../profile/index.ts';
+import { pairRenames, type UnpairedProfile } from '../../../gate/index.ts';
+import { InputError, isProfile, readProfileName } from '../../../profile/index.ts';
 import { findMembers } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 
@@ -38,7 +39,7 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
       paths.every((path) => isInside(path, directory)) && paths.some((path) => hasCounterpart(path, directory)),
   );
   if (head !== undefined) return { base, head };
-  const other = findMembers([base], [], io).members.find(({ name }) => holdsProfile(name, cwd));
+  const other = findMembers([base], [], io).members.find(({ name }) => readUnpaired(name, cwd) !== undefined);
   if (other === undefined) return { base, head: cwd };
   throw new InputError([
     {
@@ -55,11 +56,13 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
 const listAncestors = (path: string): readonly string[] =>
   dirname(path) === path ? [path] : [...listAncestors(dirname(path)), path];
 
-function holdsProfile(file: string, cwd: string): boolean {
+/** Undefined if the file is no profile. */
+function readUnpaired(file: string, cwd: string): Pick<UnpairedProfile, 'name'> | undefined {
   try {
-    return isProfile(readProfile(file, cwd));
+    const text = readProfile(file, cwd);
+    return isProfile(text) ? { name: readProfileName(text) } : undefined;
   } catch (error) {
-    if (error instanceof InputError) return false;
+    if (error instanceof InputError) return undefined;
     throw error;
   }
 }
@@ -77,4 +80,43 @@ export function listRemovedFiles({ base, head }: DirectoryPair, operands: readon
     .map(({ name }) => join(head, name))
     .filter((path) => !existsSync(path))
     .map((path) => displayName(path, io.cwd));
+}
+
+/** The earlier path of each new profile that replaces a removed one, as absolute paths in the current tree. */
+export function findRenames(
+  directories: DirectoryPair,
+  profiles: readonly string[],
+  operands: readonly string[],
+  io: Io,
+): ReadonlyMap<string, string> {
+  const toBase = (path: string): string | undefined => movePath(path, directories.head, directories.base);
+  const isNew = (path: string): boolean => !existsSync(toBase(path) ?? path);
+  const selected = profiles.map((name) => resolve(io.cwd, name));
+  const checked = selected.filter(isNew);
+  if (checked.length === 0) return new Map();
+  // An operand that names one file selects nothing that was removed, so its directory is searched too.
+  const folders = [...new Set(checked.map((path) => dirname(path)))];
+  const listFolder = (folder: string): readonly string[] =>
+    existsSync(folder) ? readdirSync(folder).filter((name) => /\.(?:ya?ml|json)$/.test(name)) : [];
+  const nearby = folders.flatMap((folder) =>
+    [...listFolder(folder), ...listFolder(toBase(folder) ?? folder)].map((name) => join(folder, name)),
+  );
+  const removed = [
+    ...listRemovedFiles(directories, operands, io).map((name) => resolve(io.cwd, name)),
+    ...nearby.filter((path) => !existsSync(path)),
+  ];
+  const describe = (paths: readonly string[], locate: (path: string) => string): readonly UnpairedProfile[] =>
+    [...new Set(paths)].flatMap((path) => {
+      const read = readUnpaired(locate(path), io.cwd);
+      return read === undefined ? [] : { path, ...read };
+    });
+  const added = describe([...checked, ...nearby.filter(isNew)], (path) => path);
+  const readEarlier = (paths: readonly string[]): readonly UnpairedProfile[] =>
+    describe(paths, (path) => toBase(path) ?? path);
+  // A profile can also leave its file to another one.
+  const displaced = readEarlier([...selected, ...nearby].filter((path) => existsSync(path))).filter(
+    ({ path, name }) =>
+      name !== undefined && added.some((each) => each.name === name) && readUnpaired(path, io.cwd)?.name !== name,
+  );
+  return pairRenames(added, [...readEarlier(removed), ...displaced]);
 }

@@ -1,8 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
-import { type Baseline, noBaseline } from '../../../gate/index.ts';
-import type { PlanOptions, PlanSnapshot } from '../../../model/index.ts';
+import { type Counterpart, noBaseline } from '../../../gate/index.ts';
+import type { PlanOptions } from '../../../model/index.ts';
 import type { Profile } from '../../../model/inputs.ts';
 import { type FlagValue, InputError, type ProfileSources } from '../../../profile/index.ts';
 import { renewBaseline } from '../../../report/plan/snapshot.ts';
@@ -11,12 +11,11 @@ import type { DirectoryPair } from './baseline-directory.ts';
 import type { Io } from '../../io.ts';
 import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
 
-/** The plan that a profile is compared with, or why there is none. */
-export type Counterpart = ({ readonly kind: 'plan' } & PlanSnapshot) | Extract<Baseline, { kind: 'missing' }>;
-
 export interface BaselineSource {
   /** Present if `--baseline` names a directory. */
   readonly directories?: DirectoryPair;
+  /** The earlier path of each renamed profile. Both are absolute, and in the current tree. */
+  readonly renames?: ReadonlyMap<string, string>;
   /** @param settings what `--from` says in the baseline directory */
   readonly find: (profile: string | undefined, settings?: SettingsLayer) => Counterpart;
 }
@@ -25,6 +24,8 @@ export interface BaselineRequest {
   readonly operand: string | undefined;
   /** The files that will be compared. */
   readonly profiles: readonly string[];
+  /** The arguments that selected them. */
+  readonly operands?: readonly string[];
   /** The flags of the run. Only those that select prices apply to the baseline; the others are changes to judge. */
   readonly flags: readonly FlagValue[];
   readonly planning?: PlanOptions;
@@ -36,7 +37,7 @@ export interface BaselineRequest {
  * @throws InputError if it does not exist, matches no profile, or is a single plan that cannot be read.
  */
 export async function openBaseline(
-  { operand, profiles, flags, planning }: BaselineRequest,
+  { operand, profiles, operands = [], flags, planning }: BaselineRequest,
   io: Io,
   sources: ProfileSources,
 ): Promise<BaselineSource> {
@@ -48,13 +49,19 @@ export async function openBaseline(
   if (isPath && !existsSync(path)) throw reportMissing(operand);
   if (operand !== '-' && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) {
     // Globbing would otherwise slow down every `plan` that has a budget.
-    const { matchDirectory, movePath } = await import('./baseline-directory.ts');
+    const { findRenames, matchDirectory, movePath } = await import('./baseline-directory.ts');
     const directories = matchDirectory(operand, profiles, io);
+    const renames = findRenames(directories, profiles, operands, io);
     return {
       directories,
+      renames,
       find: (profile, settings) => {
-        const file = profile === undefined ? undefined : movePath(resolve(io.cwd, profile), directories.head, path);
-        return readCounterpart(path, file, { ...options, ...(settings && { settings }) });
+        const own = profile === undefined ? undefined : resolve(io.cwd, profile);
+        const earlier = renames.get(own ?? '');
+        const file = own === undefined ? undefined : movePath(earlier ?? own, directories.head, path);
+        const counterpart = readCounterpart(path, file, { ...options, ...(settings && { settings }) });
+        const isRenamed = earlier !== undefined && counterpart.kind === 'plan';
+        return isRenamed ? { ...counterpart, renamedFrom: displayName(earlier, io.cwd) } : counterpart;
       },
     };
   }
@@ -75,9 +82,20 @@ const reportMissing = (operand: string): InputError =>
 
 /** The counterpart to judge this profile against. */
 export const renewCounterpart = (counterpart: Counterpart, head: Profile): Counterpart =>
-  counterpart.kind === 'plan' ? { kind: 'plan', ...renewBaseline(counterpart, head) } : counterpart;
+  counterpart.kind === 'plan'
+    ? {
+        kind: 'plan',
+        ...renewBaseline(counterpart, head),
+        ...(counterpart.renamedFrom !== undefined && { renamedFrom: counterpart.renamedFrom }),
+      }
+    : counterpart;
 
-export const markNew = (reason: string): Counterpart => ({ kind: 'missing', outcome: 'new', reason });
+const markNew = (reason: string): Counterpart => ({ kind: 'missing', outcome: 'new', reason });
+
+export function markInvalid({ faults: [fault] }: InputError): Counterpart {
+  const reason = fault === undefined ? 'unknown error' : `${fault.place}: ${fault.message}`;
+  return { kind: 'missing', outcome: 'new', reason, isInvalid: true };
+}
 
 function readCounterpart(base: string, path: string | undefined, options: OperandOptions): Counterpart {
   const { cwd, filesRead } = options.io;
@@ -91,9 +109,7 @@ function readCounterpart(base: string, path: string | undefined, options: Operan
     return planBaseline(readProfile(path, cwd, filesRead), options);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // A profile that was wrong before must not keep its own repair from passing.
-    const problem = error.faults[0]?.message ?? 'unknown error';
-    return markNew(`the baseline profile in ${displayName(base, cwd)} is invalid: ${problem}`);
+    return markInvalid(error);
   }
 }
 

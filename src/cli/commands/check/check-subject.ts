@@ -3,26 +3,19 @@ import {
   type Budget,
   type BudgetBook,
   compareVersions,
+  type Counterpart,
   faultyRow,
   findingsRow,
   fleetRow,
   type FleetRowOptions,
-  judgePlan,
+  judgeGate,
   type ProfileVersion,
-  withRegressions,
 } from '../../../gate/index.ts';
-import {
-  type FleetFinding,
-  type FleetRow,
-  type Gate,
-  type Plan,
-  plan,
-  type ProfileChange,
-} from '../../../model/index.ts';
+import { type FleetFinding, type FleetRow, type Plan, plan, type ProfileChange } from '../../../model/index.ts';
 import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import type { SettingsFinding } from '../../../tools/settings/index.ts';
-import { type BaselineSource, type Counterpart, markNew, renewCounterpart } from './baseline.ts';
+import { type BaselineSource, markInvalid, renewCounterpart } from './baseline.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
@@ -62,14 +55,16 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
     const text = await readMember(member, checker.io);
     const planned = await planSubject(subject, text, checker);
     const baseline = await findCounterpart(subject, planned, checker);
-    const judge = (own: readonly Budget[]): Gate => judgePlan([...checker.budgets, ...own], planned, baseline);
-    const gate = judge(checker.book.ofProfile(planned.profile, text));
+    const judge = (own: readonly Budget[]): ReturnType<typeof judgeGate> =>
+      judgeGate(planned, [...checker.budgets, ...own], baseline);
+    const first = judge(checker.book.ofProfile(planned.profile, text));
     // Only a broken budget is worth the search for its line.
-    const located = gate.worst === undefined ? gate : judge(checker.book.ofProfileByLine(planned.profile, text));
-    const compared = baseline.kind === 'plan' ? withRegressions(planned, baseline) : planned;
-    const row = fleetRow(text?.name ?? name, compared, located, checker.row);
+    const judged = first.gate.worst === undefined ? first : judge(checker.book.ofProfileByLine(planned.profile, text));
+    const row = fleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection);
     if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
-    return { row, change: compareVersions(row.profile, toVersion(baseline), snapshotPlan(name, planned)) };
+    const renamedFrom = baseline.kind === 'plan' ? baseline.renamedFrom : undefined;
+    const head = snapshotPlan(name, judged.uncompared);
+    return { row, change: compareVersions(row.profile, toVersion(baseline), head, renamedFrom) };
   } catch (error) {
     if (error instanceof InputError) return { row: faultyRow(name, error.faults) };
     throw error;
@@ -109,7 +104,7 @@ async function findCounterpart({ name, member }: Subject, planned: Plan, checker
     return { kind: 'plan', ...snapshotPlan(name, await planSubject(earlier, undefined, checker)) };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return markNew(`the baseline settings are invalid: ${error.faults[0]?.message ?? 'unknown error'}`);
+    return markInvalid(error);
   }
 }
 

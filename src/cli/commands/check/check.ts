@@ -63,7 +63,13 @@ export const check = command({
           const book = new BudgetBook();
           const budgets = readBudgetArguments(book, args, io);
           const baseline = await openBaseline(
-            { operand: args.baseline, profiles: listFiles(subjects), flags, planning: { comparison: false } },
+            {
+              operand: args.baseline,
+              profiles: listFiles(subjects),
+              operands: args.PROFILE ?? [],
+              flags,
+              planning: { comparison: false },
+            },
             io,
             sources,
           );
@@ -145,7 +151,10 @@ function dropPriceFiles(
 
 function listRemovals(operands: readonly string[], { baseline, io }: Checker): readonly ProfileChange[] {
   if (baseline.directories === undefined) return [];
-  const files = listRemovedFiles(baseline.directories, operands, io);
+  const renamed = new Set(baseline.renames?.values());
+  const files = listRemovedFiles(baseline.directories, operands, io).filter(
+    (name) => !renamed.has(resolve(io.cwd, name)),
+  );
   return present(files.map((name) => compareVersions(name, toVersion(baseline.find(name)), undefined)));
 }
 

@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
-import { compareVersions, faultyRow } from '../../../gate/index.ts';
+import { compareVersions, faultyRow, pairRenames, type UnpairedProfile } from '../../../gate/index.ts';
 import type { DirectoryDiff, FleetFault, PlanSnapshot, ProfileChange } from '../../../model/index.ts';
 import { FaultList } from '../../../profile/fault-list.ts';
 import { InputError, isProfile, type ProfileText } from '../../../profile/index.ts';
@@ -29,14 +29,23 @@ export function diffDirectories(
   const changes: ProfileChange[] = [];
   const faults: FleetFault[] = [];
   let unchanged = 0;
+  const renames = pairRenames(listUnpaired(after, before, parse, io), listUnpaired(before, after, parse, io));
+  const renamed = new Set(renames.values());
   for (const path of [...new Set([...before.keys(), ...after.keys()])].toSorted()) {
+    if (renamed.has(path)) continue;
+    const earlier = renames.get(path);
     const name = displayName(resolve(io.cwd, head, path), io.cwd);
-    const [old, now] = [readSide(before.get(path), parse, io), readSide(after.get(path), parse, io)];
+    const [old, now] = [readSide(before.get(earlier ?? path), parse, io), readSide(after.get(path), parse, io)];
     if (now.error !== undefined) {
       if (isBrokenByChange(old, now)) faults.push(...faultyRow(name, now.error.faults).faults);
       continue;
     }
-    const change = compareVersions(name, old.snapshot, now.snapshot);
+    const change = compareVersions(
+      name,
+      old.snapshot,
+      now.snapshot,
+      earlier && displayName(resolve(io.cwd, head, earlier), io.cwd),
+    );
     if (change !== undefined) changes.push(change);
     else if (now.snapshot !== undefined) unchanged += 1;
   }
@@ -76,3 +85,15 @@ function isBrokenByChange(old: Side, { text }: Side): boolean {
   if (text.text === old.text?.text) return false;
   return isProfile(text) || readYaml(text.text, inFile(text.name), new FaultList()) === undefined;
 }
+
+/** The valid profiles that only one of two directories has. */
+const listUnpaired = (
+  own: ReturnType<typeof listFiles>,
+  other: ReturnType<typeof listFiles>,
+  parse: (text: ProfileText) => PlanSnapshot,
+  io: Io,
+): readonly UnpairedProfile[] =>
+  [...own].flatMap(([path, file]) => {
+    const snapshot = other.has(path) ? undefined : readSide(file, parse, io).snapshot;
+    return snapshot === undefined ? [] : { path, name: snapshot.profile.name };
+  });

@@ -1,0 +1,67 @@
+import { assessDesignIn, delays, designOf, evaluateProfile, type Protection } from '../model/index.ts';
+import { isStated, type Profile, withValues } from '../model/inputs.ts';
+import { swapped } from './input-changes.ts';
+
+/** From the lowest impact to the highest. */
+const impacts: readonly unknown[] = ['none', 'internal', 'user-visible', 'financial'];
+
+const rateImpact = ({ profile }: Protection): number => impacts.indexOf(profile.inputs.get('effect.harm')?.value);
+
+/** A counter is not idempotent, whatever its design is called. */
+const claimsUpsert = (protection: Protection): boolean =>
+  protection.guarantee === 'full' &&
+  designOf(protection).hasIdempotentEffect === true &&
+  protection.profile.inputs.get('effect.kind')?.value === 'relative';
+
+/** Clauses for the edits that declare a safeguard unnecessary. Nothing would be checked after them, so they need a reason. */
+export const listWaivers = (base: Protection, head: Protection): readonly string[] => [
+  ...(rateImpact(head) === 0 && rateImpact(base) > 0
+    ? ['effect.harm is now none, so losses and duplicates are no longer checked']
+    : []),
+  ...(claimsUpsert(head) && designOf(base).tables.length > 0
+    ? ['the design relies on an upsert, but effect.kind is still relative']
+    : []),
+];
+
+/** The inputs that state the same delay in another way. */
+const otherWays: Readonly<Record<string, readonly string[]>> = {
+  producerRetry: [
+    'horizons.retryDelays',
+    'horizons.retryBase',
+    'horizons.retryFactor',
+    'horizons.retryCap',
+    'horizons.retryAttempts',
+  ],
+  deadLetter: ['source.deadLetterRetention', 'source.retention'],
+  replay: ['source.retention'],
+  redelivery: ['source.retryDelays', 'source.backoff'],
+};
+
+/** The inputs whose deletion shortens a delay of the baseline, unless the change states that delay in another way. */
+export function listDeletedDelays({ profile: base }: Protection, { profile: head }: Protection): readonly string[] {
+  const deleted = delays.flatMap(({ id, input }) => {
+    const paths = [input, ...(otherWays[id] ?? [])];
+    const gone = paths.filter((path) => isStated(base, path) && !isStated(head, path));
+    // The retention of the source says nothing against a stated replay or redrive.
+    const isRestated = paths.some(
+      (path) => path !== 'source.retention' && isStated(head, path) && !isStated(base, path),
+    );
+    if (gone.length === 0 || isRestated) return [];
+    const measure = (profile: Profile): number => evaluateProfile(profile).read(`horizon.${id}`) || 0;
+    return measure(swapped(head, base, gone)) > measure(head) ? gone : [];
+  });
+  return [...new Set(deleted)];
+}
+
+/** The changed design under the impact and the stated delays of its baseline, so that no edit of those excuses it. */
+export function assessAsBaseline(base: Protection, head: Protection): Protection {
+  const deleted = listDeletedDelays(base, head);
+  const paths = [...deleted, ...(rateImpact(head) < rateImpact(base) ? ['effect.harm'] : [])];
+  if (paths.length === 0) return head;
+  // A window that the planner chose would grow with the delays.
+  const { read } = evaluateProfile(head.profile);
+  const windows = { 'inbox.window': read('window.configured'), 'inbox.shortWindow.length': read('narrowCheck.window') };
+  const pinned = Object.entries(windows).filter(([path, seconds]) => seconds > 0 && !isStated(head.profile, path));
+  const profile = withValues(head.profile, deleted.length === 0 ? {} : Object.fromEntries(pinned));
+  return assessDesignIn(swapped(profile, base.profile, paths), head.key);
+}

@@ -1,0 +1,116 @@
+import { printCount, printEstimate } from '../../units/index.ts';
+import { type Check, isExceeded, listNeeded, runCheck } from '../capacity/check.ts';
+import { listChecks } from '../capacity/checks.ts';
+import { sizeLoadAtLimit } from '../capacity/load.ts';
+import { statesDatabase } from '../capacity/machines.ts';
+import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
+import { listRuns } from '../delivery/runs.ts';
+import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
+import { readerOf } from '../evaluation/input-values.ts';
+import { applies, isOpen, quantity } from '../inputs/profile.ts';
+import { leaveOpen, type Need } from './need.ts';
+
+/** In msg/s. One handler reaches this rate without any tuning. */
+const easyRate = 20;
+
+/** In seconds. Few handlers take longer. */
+const longWork = 60;
+
+/** What is left to say about the consumers if their number or their speed is unknown. */
+function requireHandlers({ profile, value }: DesignContext): readonly Need[] {
+  const [peak, needed] = [value('traffic.peakPerSecond'), value('consumer.handlersNeeded')];
+  const isLog = applies(profile, 'source.partitions');
+  const partitions = isOpen(profile, 'source.partitions') ? undefined : quantity(profile, 'source.partitions');
+  const open = (inputs: readonly string[], limit: string, isMinor: boolean): readonly Need[] => [
+    leaveOpen({ id: 'consumers-keep-up', kind: 'capacity', inputs }, limit, isMinor),
+  ];
+  if (peak === undefined) return [];
+  if (needed !== undefined) {
+    const counts = isLog ? (['consumer.instances', 'source.partitions'] as const) : (['consumer.instances'] as const);
+    const inputs = counts.filter((path) => isOpen(profile, path));
+    const limit = inputs.includes('consumer.instances')
+      ? `You run at least ${printCount(needed, 'handler')}`
+      : `The log has at least ${printCount(needed, 'partition')}`;
+    return inputs.length === 0 ? [] : open(inputs, limit, needed <= 1);
+  }
+  if (partitions === undefined) {
+    const inputs = ['consumer.workTime', ...(isLog ? ['source.partitions'] : [])];
+    return open(inputs, 'The consumers keep up with {traffic.peakPerSecond}', true);
+  }
+  const limit = `You can process ${printEstimate(peak / partitions, 'msg/s')} per partition`;
+  return open(['consumer.workTime'], limit, peak / partitions < easyRate || value('position.ceiling') !== undefined);
+}
+
+/** The shortest timeout if the processing time is unknown, or the processing time if the timeout is. */
+function requireDeadline(context: DesignContext, design: Design): readonly Need[] {
+  const { profile } = context;
+  const read = readerOf(context);
+  const heading = { id: 'handler-meets-its-deadline', kind: 'capacity' } as const;
+  const isTimed = profile.inputs.has('consumer.workTime');
+  if (isTimed && applies(profile, 'source.lease') && Number.isNaN(read('lease.firstInterval'))) {
+    const limit = 'The source waits longer than {consumer.workTime} before it redelivers';
+    return [leaveOpen({ ...heading, inputs: ['source.lease'] }, limit, read('consumer.workTime') < 1)];
+  }
+  if (profile.inputs.has('consumer.slowTime')) return [];
+  const ofMessage = [read('lease.firstInterval'), hasTable(design, 'claims') ? read('claim.expiry') : Number.NaN];
+  const ofRuns = listRuns(profile).map(({ limit, size }) => (isTimed ? limit : limit / size));
+  const shortest = Math.min(...[...ofMessage, ...ofRuns].filter((seconds) => seconds > 0));
+  if (shortest === Infinity) return [];
+  // A transaction or an idempotent effect absorbs the redelivery, whereas an expired claim repeats the effect.
+  const isRepeated = hasTable(design, 'claims') && shortest <= longWork;
+  const inputs = [
+    ...(isTimed ? [] : ['consumer.workTime']),
+    ...(isTimed || profile.inputs.has('consumer.slowShare') ? ['consumer.slowTime'] : []),
+  ];
+  const limit = `A message is processed within ${printEstimate(shortest, 's')}`;
+  return [leaveOpen({ ...heading, inputs }, limit, isTimed || !isRepeated)];
+}
+
+export const listConsumerNeeds = (context: DesignContext, design: Design): readonly Need[] => [
+  ...requireHandlers(context),
+  ...requireDeadline(context, design),
+];
+
+/** Without the user's database, the load is only checked against the largest one. */
+function requireDatabase(context: DesignContext, design: Design): readonly Need[] {
+  if (statesDatabase(context.profile) || design.tables.length === 0) return [];
+  const { read } = sizeLoadAtLimit(context, design);
+  const [vcpus, iops] = [Math.ceil(read('provision.vcpusHigh')), Math.ceil(read('provision.iops'))];
+  if (!(vcpus > 0 && iops > 0)) return [];
+  const limit = `The database has ${printCount(vcpus, 'vCPU')} and ${printEstimate(iops, '1')} IOPS to spare`;
+  const inputs = ['provision.existing.vcpus', 'provision.existing.iops'];
+  return [leaveOpen({ id: 'database-takes-the-load', kind: 'capacity', inputs }, limit, true)];
+}
+
+/** The checks of an outbox and of the consumers are declared for every service. */
+const hasSubject = ({ profile }: DesignContext, { rule }: Check): boolean =>
+  rule.startsWith('outbox.') ? usesOutbox(profile) : !publishesOnly(profile);
+
+/** A capacity that the profile does not give is minor, because the summary says what to provision. */
+function requireCheck(context: DesignContext, check: Check, all: readonly Check[]): readonly Need[] {
+  const { rule: id, related = [], raisedBy: inputs, ifUnknown } = check;
+  const outcome = runCheck(context, check);
+  if (outcome === undefined) {
+    const isNeeded = (context.value(listNeeded(check)[0] ?? '') ?? 0) > 0 && hasSubject(context, check);
+    return ifUnknown && isNeeded
+      ? [leaveOpen({ id, kind: 'capacity', inputs: [ifUnknown.input] }, ifUnknown.limit, true)]
+      : [];
+  }
+  const heading = { id, kind: 'capacity', text: `The check ${id} passes.`, inputs } as const;
+  // Partitions only bound the handlers, so they can break this check but not meet it.
+  const isBound = id === 'consumer.below-load' && !context.profile.inputs.has('consumer.instances');
+  if (!outcome.exceeded) return isBound ? [] : [{ state: 'met', ...heading }];
+  const stronger = all.filter(({ implies }) => implies === id).map(({ rule }) => rule);
+  const problem = `It does not fit: ${check.problem(context)}.`;
+  return [{ state: 'broken', ...heading, problem, reportedBy: [id, ...related, ...stronger] }];
+}
+
+/** One requirement for the checks of each rule. */
+export function listCapacityNeeds(context: DesignContext, design: Design): readonly Need[] {
+  const checks = listChecks(context.profile, design);
+  const deciding = [...new Set(checks.map(({ rule }) => rule))].flatMap((rule) => {
+    const own = checks.filter((check) => check.rule === rule);
+    return own.find((check) => isExceeded(context, check)) ?? own.slice(0, 1);
+  });
+  return [...requireDatabase(context, design), ...deciding.flatMap((check) => requireCheck(context, check, checks))];
+}

@@ -1,0 +1,110 @@
+import { publishesOnly } from '../delivery/relay.ts';
+import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import { chosen, isOpen } from '../inputs/profile.ts';
+import { describeUnmet } from '../recommend/criteria.ts';
+import { guaranteeOf } from '../recommend/guarantee.ts';
+import { compareWith, describeKeyCondition } from '../recommend/review.ts';
+import type { Condition } from '../results/design.ts';
+import { rules } from '../rules/index.ts';
+import { findingOf, type RuleContext, runRule } from '../rules/rule.ts';
+import { storeName } from '../stores/index.ts';
+import { lateDuplicateRules } from './delays.ts';
+import { leaveOpen, type Need } from './need.ts';
+
+const advice = 'Use the recommended design.';
+
+function requireCondition(condition: Condition): Need {
+  const { id, text, holds, input, limit, risk, compares, isPractice } = condition;
+  const heading = { id, kind: 'condition', text, inputs: input === undefined ? [] : [input] } as const;
+  if (holds === true) return { state: 'met', ...heading };
+  if (holds === undefined) return { state: 'open', ...heading, ...(limit !== undefined && { limit }) };
+  return {
+    state: 'broken',
+    ...heading,
+    problem: describeUnmet([condition]),
+    ...(risk !== undefined && { risk: `the design does not cover ${risk}` }),
+    ...(!compares && !isPractice && { unreported: { level: 'failure', advice } }),
+    ...(compares && { reportedBy: lateDuplicateRules }),
+  };
+}
+
+/** The user's design must protect the effect as well as the recommended one does. */
+function requireStrength(context: RuleContext, design: Design): readonly Need[] {
+  const { profile } = context;
+  const rejection = compareWith(context, design, context.choice().recommended);
+  const isWeaker = rejection?.step === 'correct' && rejection.condition === undefined;
+  const broken = { kind: 'guarantee', state: 'broken', ...(rejection && { unreported: { advice } }) } as const;
+  if (isWeaker && guaranteeOf(context, design) !== 'separate-store') {
+    const text = 'The design removes the duplicates that can occur.';
+    return [{ id: 'removes-duplicates', ...broken, text, inputs: ['design'], problem: rejection.reason }];
+  }
+  if (!hasSeparateKeys(profile, design) && !(isWeaker && hasTable(design, 'claims'))) return [];
+  return [
+    {
+      id: 'keys-commit-with-the-effect',
+      ...broken,
+      text: 'The keys commit with the effect.',
+      inputs: ['inbox.store'],
+      problem: `Keys in ${storeName(profile)} do not commit with the effect.`,
+      reportedBy: ['design.keys-in-another-store'],
+    },
+  ];
+}
+
+/** The definition of the user's table may not show that its key identifies a message. */
+function requireTableKey({ profile }: DesignContext, design: Design): readonly Need[] {
+  const condition = describeKeyCondition(profile, design);
+  if (condition === undefined) return [];
+  const [text, inputs] = [`Your table is correct ${condition}.`, ['inbox.table.key']];
+  return [{ id: 'table-key', kind: 'guarantee', state: 'open', text, inputs, doubtedBy: 'table.message-key' }];
+}
+
+/** A design protects one effect. Without a transaction around the handler, even a stated kind of effect leaves that open. */
+function requireOneEffect({ profile }: DesignContext, design: Design): readonly Need[] {
+  const heading = { id: 'no-other-effect', kind: 'guarantee', inputs: ['effect.kind'] } as const;
+  if (design.hasIdempotentEffect === true)
+    return [leaveOpen(heading, 'The handler makes no other call and changes no counter')];
+  if (design.id === 'broker-transactions') return [leaveOpen(heading, 'The handler writes only to this cluster')];
+  const isTransactional = hasTable(design, 'keys') || hasTable(design, 'offsets');
+  return isTransactional && isOpen(profile, 'effect.kind')
+    ? [leaveOpen(heading, 'The handler calls no other service')]
+    : [];
+}
+
+/** Auto-commit is at-least-once only if the handler finishes its records before it polls again. */
+function requireLateCommit({ profile }: DesignContext, design: Design): readonly Need[] {
+  const isInDoubt = chosen(profile, 'practices.progress') === 'auto-commit' && isOpen(profile, 'practices.handsOff');
+  const heading = { id: 'commit-follows-the-effect', kind: 'guarantee', inputs: ['practices.handsOff'] } as const;
+  return isInDoubt && !hasTable(design, 'offsets') ? [leaveOpen(heading, 'Processing ends before the next poll')] : [];
+}
+
+/** The rules that find an unsafe practice and count its messages. */
+const countingRules = rules.filter(
+  (rule) => 'applies' in rule && rule.risk !== undefined && rule.figures !== undefined,
+);
+
+/** Rates of 0 leave such a rule nothing to report, but they do not make the practice safe. */
+const listSilencedRisks = (context: RuleContext): readonly Need[] =>
+  countingRules.flatMap((rule) => {
+    const { id, when: problem, risk } = rule;
+    const found = rule.needsConsumer && publishesOnly(context.profile) ? undefined : runRule(rule, context);
+    if (risk === undefined || found === undefined || findingOf(rule, context) !== undefined) return [];
+    const heading = { id, kind: 'rule', state: 'broken', text: `The rule ${id} passes.` } as const;
+    const inputs = found.inputs ?? Object.keys(found.fix ?? {});
+    return { ...heading, inputs, problem, risk: risk.text, reportedBy: [], unreported: { advice: found.advice } };
+  });
+
+/** The conditions of a design, and the extent of its guarantee. */
+export function listDesignNeeds(context: RuleContext, design: Design): readonly Need[] {
+  const conditions = design.conditions(context).map(requireCondition);
+  const isCondition = ({ inputs }: Need): boolean =>
+    conditions.some((each) => each.state === 'broken' && each.inputs.some((input) => inputs.includes(input)));
+  return [
+    ...requireStrength(context, design),
+    ...conditions,
+    ...listSilencedRisks(context).filter((need) => !isCondition(need)),
+    ...requireTableKey(context, design),
+    ...requireLateCommit(context, design),
+    ...requireOneEffect(context, design),
+  ];
+}

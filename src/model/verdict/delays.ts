@@ -1,0 +1,234 @@
+import { printEstimate } from '../../units/index.ts';
+import { acknowledgesFirst, isQueue } from '../delivery/deliveries.ts';
+import { assumesReplay, listUnknownDelays } from '../delivery/unknown-delays.ts';
+import type { Coverage } from '../designs/coverage.ts';
+import { type Design, type DesignContext, usesWindow } from '../designs/design.ts';
+import { hasShortWindow } from '../designs/index.ts';
+import { horizonWords } from '../evaluation/horizons.ts';
+import { checkShortWindow, retainsDeadLetters } from '../evaluation/resend-window.ts';
+import { constants } from '../formula/constants.ts';
+import type { InputPath } from '../inputs/index.ts';
+import { applies, isOpen, isStated, quantity } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
+import type { UncoveredDelay } from '../results/protection.ts';
+import { recoversFailures } from '../rules/loss.ts';
+import type { RuleContext } from '../rules/rule.ts';
+import { assumeDelay, listAssumedDelays } from '../tables/short-window.ts';
+import { leaveOpen, type Need } from './need.ts';
+
+/** A cause of late duplicates. */
+interface Delay {
+  readonly id: string;
+  readonly input: InputPath;
+  /** A sentence that a duration completes. */
+  readonly words: string;
+  readonly plural: string;
+  /** A delay that occurs in practice. It only orders the limits by how likely they are to be exceeded. */
+  readonly usual: number;
+}
+
+const [hour, day] = [constants.oneHour.value, constants.oneDay.value];
+
+export const delays: readonly Delay[] = [
+  {
+    id: 'upstream',
+    input: 'producer.upstreamHorizon',
+    words: 'Callers stop resending within',
+    plural: 'resends',
+    usual: hour,
+  },
+  {
+    id: 'producerRetry',
+    input: 'horizons.producerRetry',
+    words: 'The producer stops retrying within',
+    plural: 'retries',
+    usual: 120,
+  },
+  { id: 'outbox', input: 'outbox.outage', words: 'No relay outage lasts longer than', plural: 'outages', usual: hour },
+  {
+    id: 'deadLetter',
+    input: 'horizons.deadLetter',
+    words: 'Nobody redrives a dead letter older than',
+    plural: 'redrives',
+    usual: 3 * day,
+  },
+  {
+    id: 'replay',
+    input: 'horizons.replay',
+    words: 'Nobody replays a message older than',
+    plural: 'replays',
+    usual: day,
+  },
+  { id: 'outage', input: 'horizons.outage', words: 'No outage lasts longer than', plural: 'outages', usual: 8 * hour },
+  { id: 'redelivery', input: 'horizons.redelivery', words: 'Redeliveries end within', plural: 'retries', usual: hour },
+];
+
+/** The rules that report a delay beyond the window, or the backlog that leaves it without a bound. */
+export const lateDuplicateRules: readonly string[] = [
+  'window.not-covered',
+  'window.resend-not-covered',
+  'window.redrive-not-covered',
+  'provider.key-window-too-short',
+  'broker.window-too-short',
+  'drain.never-ends',
+  'consumer.below-load',
+];
+
+/** Every other delay is that of a redelivery. */
+const producerCauses: Readonly<Record<string, keyof Coverage>> = {
+  producerRetry: 'producerRetry',
+  upstream: 'upstreamResend',
+  delayedResend: 'upstreamResend',
+  outbox: 'outboxRelay',
+};
+const causeOf = (id: string): keyof Coverage => producerCauses[id] ?? 'redelivery';
+
+/** The windows within which a design detects the duplicates of one cause. */
+function listWindows({ value }: DesignContext, { passes }: Design, id: string): readonly number[] {
+  const passage = passes?.[causeOf(id)];
+  return typeof passage === 'object' ? passage.within.flatMap((figure) => value(figure) ?? []) : [];
+}
+
+/** A resend with a new key is a new message to every window. */
+const findKeyLifetime = ({ profile }: DesignContext, id: string): number =>
+  causeOf(id) === 'redelivery' ? Infinity : (quantity(profile, 'producer.keyLifetime') ?? Infinity);
+
+type KnownDelay = Pick<UncoveredDelay, 'id' | 'label' | 'delay'>;
+
+/** Even if nothing bounds the last redelivery, the first can take a whole timeout or commit interval. */
+function findFirstRedelivery({ profile, read, value }: RuleContext): KnownDelay {
+  const timeout =
+    value('horizon.redelivery') === undefined && !acknowledgesFirst(profile) ? read('lease.firstInterval') : 0;
+  const interval = isStated(profile, 'consumer.commitInterval') ? read('consumer.commitInterval') : 0;
+  return { id: 'redelivery', label: horizonWords.redelivery, delay: Math.max(timeout || 0, interval || 0) };
+}
+
+/** The known delays that exceed the window of a design. */
+export function listUncovered(context: RuleContext, design: Design): readonly UncoveredDelay[] {
+  const { read, horizons } = context;
+  const short = checkShortWindow(context, design);
+  const compare = (known: KnownDelay): readonly UncoveredDelay[] => {
+    const windows = short ? [read('narrowCheck.window')] : listWindows(context, design, known.id);
+    const window = Math.min(Math.max(...windows), findKeyLifetime(context, known.id));
+    return windows.length > 0 && known.delay > window ? [{ ...known, cause: causeOf(known.id), window }] : [];
+  };
+  if (short === undefined) {
+    const late = horizons.flatMap(({ id, label, seconds }) => compare({ id, label, delay: seconds }));
+    return late.length > 0 ? late : compare(findFirstRedelivery(context));
+  }
+  const late = short.delays
+    .filter(({ removedBy }) => removedBy === 'window')
+    .flatMap(({ id, label, figure }) => compare({ id, label, delay: read(figure) }));
+  // The delays that reach this table add up, so their sum can exceed it although none of them does.
+  const sum = { id: 'upstream', label: 'a resend', delay: read('narrowCheck.required') };
+  return late.length === 0 && short.covered === false ? compare(sum) : late;
+}
+
+/** Because those delays add up, only one of the assumed ones gets what the window has to spare. */
+function limitByShortWindow(context: DesignContext, design: Design, { id, input }: Delay): number {
+  const { profile, value } = context;
+  const window = value('narrowCheck.window') ?? Infinity;
+  const assumed = listAssumedDelays(context);
+  const spare = window - (value('narrowCheck.required') ?? 0);
+  if (assumed.includes(input)) return assumeDelay(context, input) + (input === assumed[0] ? spare : 0);
+  if (id === 'deadLetter') return retainsDeadLetters(profile, design) ? Infinity : window;
+  const stated = checkShortWindow(context, design)?.delays.find(
+    (each) => each.id === id && each.removedBy === 'window',
+  );
+  return stated === undefined ? Infinity : (value(stated.figure) ?? 0) + Math.max(0, spare);
+}
+
+/** A TTL runs on while a resend waits for the consumer, so each of those two delays leaves the other less time. */
+function limitByWindow(context: RuleContext, design: Design, { id }: Delay): number {
+  const { read } = context;
+  const other = causeOf(id) === 'redelivery' ? 0 : read('outage.recoveryTime');
+  const taken = read('memory.hasTtl') * (id === 'outage' ? read('broker.required') : other);
+  return Math.min(...listWindows(context, design, id)) - (taken || 0);
+}
+
+/** The outage as a fraction of the time until its backlog is drained. A log without a TTL redelivers first. */
+function findOutageShare({ profile, read }: RuleContext): number {
+  const share = 1 - read('traffic.perSecond') / read('drain.rate');
+  return share > 0 && (isQueue(profile) || read('memory.hasTtl') > 0) ? share : 1;
+}
+
+/** The longest delay of a cause that is safe; Infinity if the design does not depend on it. */
+function findLimit(context: RuleContext, design: Design, delay: Delay): number {
+  const { value } = context;
+  const room = (hasShortWindow(design) ? limitByShortWindow : limitByWindow)(context, design, delay);
+  const ofDesign = delay.id === 'outage' ? room * findOutageShare(context) : room;
+  // Beyond these, an outage loses messages whatever the design is.
+  const ends = delay.id === 'outage' ? [value('retention.effective'), value('sender.retryTime')] : [];
+  const lifetime = ofDesign === Infinity ? Infinity : findKeyLifetime(context, delay.id);
+  return Math.min(ofDesign, lifetime, ...ends.map((end) => end ?? Infinity));
+}
+
+/** A delay that follows from a retention or a timeout is still open, because an operator or an archive can exceed it. */
+function isUnsettled({ profile, value }: DesignContext, { id, input }: Delay, limit: number): boolean {
+  // The plan uses the middle of a range.
+  if ((profile.inputs.get(input)?.range?.high ?? 0) > limit) return true;
+  if (id === 'replay') return assumesReplay(profile);
+  if (id === 'deadLetter' || id === 'redelivery') return isOpen(profile, input);
+  return listUnknownDelays(profile, value).some((unknown) => unknown.id === id);
+}
+
+function requireDelay(context: DesignContext, delay: Delay, seconds: number, late: UncoveredDelay | undefined): Need {
+  const known = context.value(`horizon.${delay.id}`);
+  const isUnlimited = delay.id === 'redelivery' && known === undefined && applies(context.profile, 'source.deliveries');
+  const inputs = isUnlimited ? [delay.input, 'source.deliveries'] : [delay.input];
+  const heading = { id: `delay.${delay.id}`, kind: 'delay', inputs } as const;
+  const limit = `${delay.words} ${printEstimate(seconds, 's')}`;
+  const open = { ...leaveOpen(heading, limit), seconds };
+  if (late !== undefined) {
+    const time = Number.isFinite(late.delay) ? `after ${printEstimate(late.delay, 's')}` : 'at any time';
+    const problem = `A key lasts ${printEstimate(seconds, 's')}, but ${late.label} can come ${time}.`;
+    const limiting = seconds === findKeyLifetime(context, delay.id) ? 'producer.keyLifetime' : 'the window';
+    const advice = `Lengthen ${limiting} beyond that, or shorten the delay.`;
+    const unreported = { level: known === undefined ? 'warning' : 'failure', advice } as const;
+    return { ...open, state: 'broken', problem, reportedBy: lateDuplicateRules, unreported };
+  }
+  return isUnsettled(context, delay, seconds) ? open : { ...heading, state: 'met', text: open.text, seconds };
+}
+
+/** What can end the protection before the window does. */
+function listEarlyEnds({ profile, value }: DesignContext, design: Design): readonly Need[] {
+  const needs: Need[] = [];
+  if (value('sender.retryTime') === 0 && isOpen(profile, 'horizons.outage'))
+    needs.push(leaveOpen({ id: 'delay.outage', kind: 'delay', inputs: ['horizons.outage'] }, recoversFailures));
+  if (quantity(profile, 'producer.transactionTimeout') !== undefined && isOpen(profile, 'horizons.outage')) {
+    const limit =
+      'A job that commits its transaction during recovery is down for less than {producer.transactionTimeout}';
+    const heading = { id: 'transaction-survives-outage', kind: 'delay', inputs: ['horizons.outage'] } as const;
+    needs.push(leaveOpen(heading, limit, !hasTrait(profile, 'producer', 'commits-on-recovery')));
+  }
+  const caps = ['inbox.rowRetention', 'inbox.countLimit', 'inbox.sizeLimit', 'producer.keyLifetime'] as const;
+  const inputs = caps.filter((path) => !profile.inputs.has(path));
+  if (usesWindow(design) && inputs.length > 0) {
+    const limit = 'Nothing removes or replaces a key within {window.effective}';
+    needs.push(leaveOpen({ id: 'keys-last', kind: 'delay', inputs }, limit, true));
+  }
+  return needs;
+}
+
+/** One requirement for each delay that a design depends on, the most likely to be exceeded first. */
+export function listDelayNeeds(context: RuleContext, design: Design): readonly Need[] {
+  const { profile, value } = context;
+  // What comes too late for such a design is undone afterwards.
+  const isReconciled = design.guarantee?.(profile) === 'reconciled';
+  const uncovered = isReconciled ? [] : listUncovered(context, design);
+  const rated = delays.flatMap((delay) => {
+    const late = uncovered.find(({ id }) => id === delay.id);
+    const [seconds, known] = [late?.window ?? findLimit(context, design, delay), value(`horizon.${delay.id}`)];
+    // Other requirements cover a sender that never retries, and an outage that loses messages.
+    const isExceeded = ((delay.id === 'outage' ? quantity(profile, 'horizons.outage') : known) ?? 0) > seconds;
+    const isNotRetried = delay.id === 'outage' && value('sender.retryTime') === 0;
+    if (late === undefined && (seconds === Infinity || isNotRetried || isExceeded)) return [];
+    // A short window is made for resends, which therefore stay first.
+    const likelihood = hasShortWindow(design) ? 0 : (known ?? delay.usual) / seconds;
+    return { need: requireDelay(context, delay, seconds, late), likelihood };
+  });
+  return [
+    ...rated.toSorted((one, other) => other.likelihood - one.likelihood || 0).map(({ need }) => need),
+    ...listEarlyEnds(context, design),
+  ];
+}

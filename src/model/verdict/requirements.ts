@@ -1,0 +1,139 @@
+import { publishesOnly } from '../delivery/relay.ts';
+import { type Design, oncePerDesign } from '../designs/design.ts';
+import { constants } from '../formula/constants.ts';
+import type { Finding } from '../results/finding.ts';
+import type { Requirement } from '../results/verdict.ts';
+import { findRisk, requirementRule } from '../rules/catalogue.ts';
+import { isHarmful, type RuleContext } from '../rules/rule.ts';
+import { describeConcern } from '../rules/scope.ts';
+import { listCapacityNeeds, listConsumerNeeds } from './capacities.ts';
+import { listDesignNeeds } from './conditions.ts';
+import { listDelayNeeds } from './delays.ts';
+import { leaveOpen, type Need } from './need.ts';
+
+const likelyFirst: readonly Need['kind'][] = ['rule', 'delay', 'condition', 'capacity', 'guarantee'];
+
+/** An outage of days is less likely than a mistake in the code. */
+const rank = ({ id, kind, seconds = 0 }: Need): number =>
+  id === 'delay.outage' && seconds > constants.oneDay.value ? likelyFirst.length : likelyFirst.indexOf(kind);
+
+/** In the order in which the open ones are likely to fail. */
+const listNeeds = oncePerDesign((context: RuleContext, design): readonly Need[] =>
+  [
+    ...(publishesOnly(context.profile)
+      ? []
+      : [...listDelayNeeds(context, design), ...listConsumerNeeds(context, design)]),
+    ...listDesignNeeds(context, design),
+    ...listCapacityNeeds(context, design),
+  ].toSorted((one, other) => rank(one) - rank(other)),
+);
+
+/** A design that does not suit the service has one of these findings for all that it lacks. */
+const unsuitable: ReadonlySet<string> = new Set([
+  'design.unsuitable',
+  'reliance.nothing',
+  'reliance.position-on-a-queue',
+  'reliance.offsets-not-comparable',
+  'reliance.call-outside-the-inbox',
+  'provider.no-key',
+  'broker.dedup-is-not-exactly-once',
+  'producer.idempotence-is-not-exactly-once',
+  'transaction.effect-outside',
+]);
+
+/** The failure or warning that reports a broken requirement of a design. */
+function findReport(
+  { id, kind, inputs, reportedBy }: Need,
+  design: Design,
+  findings: readonly Finding[],
+): Finding | undefined {
+  const own = findings.filter(
+    ({ level, concerns }) => level !== 'info' && (concerns?.key ?? design.key) === design.key,
+  );
+  const reports = (finding: Finding): boolean =>
+    reportedBy?.includes(finding.rule) ?? inputs.some((input) => finding.inputs?.includes(input));
+  return (
+    own.find(({ rule }) => rule === id) ??
+    own.find(reports) ??
+    own.find(({ rule }) => (kind !== 'capacity' && unsuitable.has(rule)) || rule === requirementRule.id)
+  );
+}
+
+/** If duplicates have no impact, a missing safeguard is a valid choice. */
+const isOptional = ({ profile }: RuleContext, { kind }: Need): boolean => kind !== 'capacity' && !isHarmful(profile);
+
+/** One finding for the broken requirements of the selected design that no rule reports. */
+export function reportRequirements(context: RuleContext, findings: readonly Finding[]): readonly Finding[] {
+  const { selected } = context.choice();
+  const broken = listNeeds(context, selected).filter(
+    (need) => need.state === 'broken' && !isOptional(context, need) && !findReport(need, selected, findings),
+  );
+  if (broken.length === 0) return [];
+  const inputs = [...new Set(broken.flatMap((need) => need.inputs))];
+  const problems = broken.map(({ problem }) => problem).join(' ');
+  return [
+    {
+      rule: requirementRule.id,
+      level: broken.some(({ unreported }) => unreported?.level === 'failure') ? 'failure' : requirementRule.level,
+      message: `The design is not safe as configured: ${problems.charAt(0).toLowerCase()}${problems.slice(1)}`,
+      figures: [],
+      advice:
+        broken[0]?.unreported?.advice ??
+        `Correct this, or add ${requirementRule.id} and a reason under accept in the profile.`,
+      inputs: inputs.length > 0 ? inputs : ['design'],
+      basis: 'stated',
+      concerns: describeConcern(context.choice(), selected),
+    },
+  ];
+}
+
+/** A warning that rests on an assumption leaves its requirement open. */
+function attach({ limit, ...need }: Requirement, { rule, level, basis }: Finding): Requirement {
+  const isOpen = level === 'warning' && basis === 'assumed';
+  // A condition that no rule knows about counts as a risk, because nothing says that it is harmless.
+  const isUnrated = rule === requirementRule.id && need.kind === 'condition';
+  const risk = findRisk(rule)?.text ?? need.risk ?? (isUnrated ? 'a condition of the design is not met' : undefined);
+  return {
+    ...need,
+    state: isOpen ? 'open' : 'broken',
+    ...(isOpen && limit !== undefined && { limit }),
+    ...(risk !== undefined && { risk }),
+    rule,
+    level: level === 'failure' ? level : 'warning',
+  };
+}
+
+/** What a design requires, with the finding that reports each broken requirement. */
+export function listRequirements(
+  context: RuleContext,
+  design: Design,
+  findings: readonly Finding[],
+): readonly Requirement[] {
+  return listNeeds(context, design).flatMap((need): Requirement | readonly Requirement[] => {
+    const { reportedBy: _rules, unreported: _finding, doubtedBy, ...requirement } = need;
+    if (doubtedBy !== undefined) return { ...requirement, rule: doubtedBy };
+    if (need.state !== 'broken')
+      return need.limit !== undefined && isOptional(context, need) ? { ...requirement, minor: true } : requirement;
+    const finding = findReport(need, design, findings);
+    if (finding !== undefined) return attach(requirement, finding);
+    return isOptional(context, need) ? [] : requirement;
+  });
+}
+
+/** Each failure or warning that reports none of the requirements is one more, and so is a note about a risk. */
+export function addFindings(
+  requirements: readonly Requirement[],
+  findings: readonly Finding[],
+): readonly Requirement[] {
+  const others = findings
+    .filter(({ rule }) => requirements.every((each) => each.rule !== rule))
+    .flatMap((finding) => {
+      const { rule: id, level, message: problem, inputs = [] } = finding;
+      const heading = { id, kind: 'rule', inputs } as const;
+      if (level !== 'info')
+        return attach({ ...heading, state: 'broken', text: `The rule ${id} passes.`, problem }, finding);
+      const risk = findRisk(id);
+      return risk?.limit === undefined ? [] : { ...leaveOpen(heading, risk.limit), risk: risk.text };
+    });
+  return [...others, ...requirements];
+}

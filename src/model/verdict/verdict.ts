@@ -1,0 +1,47 @@
+import { guaranteeOf } from '../recommend/guarantee.ts';
+import type { Finding } from '../results/finding.ts';
+import type { Plan } from '../results/plan.ts';
+import type { Requirement, Verdict } from '../results/verdict.ts';
+import type { RuleContext } from '../rules/rule.ts';
+import { addFindings, listRequirements } from './requirements.ts';
+
+type Judged = Pick<Plan, 'findings' | 'accepted'>;
+
+const listAccepted = ({ accepted = [] }: Judged): readonly Finding[] =>
+  accepted.flatMap(({ finding }) => finding ?? []);
+
+/** An accepted finding passes the gate, but its requirement stays broken. */
+function conclude({ key, safe, requirements: known }: Verdict, judged: Judged): Verdict {
+  const accepted = listAccepted(judged);
+  const requirements = addFindings(known, [...judged.findings, ...accepted]).map((each): Requirement =>
+    accepted.some(({ rule }) => rule === each.rule) ? { ...each, accepted: true } : each,
+  );
+  const hasObjection = requirements.some(({ state, rule }) => state === 'broken' || rule !== undefined);
+  return { key, safe: safe && !hasObjection, requirements };
+}
+
+/** The verdict on the selected design. */
+export function reachVerdict(context: RuleContext, judged: Judged): Verdict {
+  const { selected } = context.choice();
+  const requirements = listRequirements(context, selected, [...judged.findings, ...listAccepted(judged)]);
+  // The best design that these systems allow can still leave a whole cause of duplicates.
+  const safe = ['full', 'separate-store'].includes(guaranteeOf(context, selected));
+  return conclude({ key: selected.key, safe, requirements }, judged);
+}
+
+/** A plan with the findings of a comparison with its baseline. */
+export const withFindings = (plan: Plan, judged: Judged): Plan => ({
+  ...plan,
+  ...judged,
+  verdict: conclude(plan.verdict, judged),
+});
+
+/** The failures and warnings that the exit code depends on, the failures first. */
+export function listObjections({ requirements }: Verdict): readonly Pick<Finding, 'rule' | 'level'>[] {
+  const all = requirements.flatMap(({ rule, level, accepted }) =>
+    rule === undefined || level === undefined || accepted === true ? [] : { rule, level },
+  );
+  return [...new Map(all.map((each) => [each.rule, each])).values()].toSorted(
+    (one, other) => Number(other.level === 'failure') - Number(one.level === 'failure'),
+  );
+}

@@ -1,0 +1,70 @@
+import { delays, type Plan, type Requirement } from '../../model/index.ts';
+import { nameFlagOrKey } from '../../model/inputs.ts';
+import { printCount } from '../../units/index.ts';
+import { type Inline, joinedByCommas, type Text } from '../content.ts';
+import { templateText } from '../template.ts';
+
+/** The requirements of the selected or the recommended design. */
+export const findRequirements = ({ verdict, recommendation }: Plan, key: string): readonly Requirement[] =>
+  key === verdict.key ? verdict.requirements : recommendation.requirements;
+
+/** Open requirements that share a sentence, because they have the same limit. */
+type Group = readonly Requirement[];
+
+function groupLimits(requirements: readonly Requirement[]): readonly Group[] {
+  const open = requirements.filter(({ state, limit }) => state === 'open' && limit !== undefined);
+  const limitOf = ({ seconds, limit }: Requirement): unknown => seconds ?? limit;
+  return [...new Set(open.map(limitOf))].map((limit) => open.filter((each) => limitOf(each) === limit));
+}
+
+function nameCauses(group: Group): string {
+  const names = new Set(group.flatMap(({ inputs }) => delays.find(({ input }) => input === inputs[0])?.plural ?? []));
+  return [...names].join(', ').replace(/, (?=\w+$)/, ' and ');
+}
+
+const listInputs = (group: Group): readonly string[] => [...new Set(group.flatMap(({ inputs }) => inputs))];
+
+function nameInputs(group: Group): readonly Inline[] {
+  const names = listInputs(group).map((input) => ({ code: nameFlagOrKey(input) }));
+  return names.length === 0 ? [] : [' (', ...joinedByCommas(names), ')'];
+}
+
+function writeLimit(plan: Plan, group: Group, withInputs = true): Text {
+  const [{ limit = '', seconds } = {}, ...others] = group;
+  const rest = others.length > 0 && seconds !== undefined ? `; the same goes for ${nameCauses(others)}` : '';
+  return [templateText(limit, plan), rest, withInputs ? nameInputs(group) : [], '.'].flat();
+}
+
+/** Every open limit of a design, the minor ones last. */
+export function listOpenLimits(plan: Plan, key: string): readonly Text[] {
+  const ranked = findRequirements(plan, key).toSorted(
+    (one, other) => Number(one.minor ?? 0) - Number(other.minor ?? 0),
+  );
+  return groupLimits(ranked).map((group) => writeLimit(plan, group));
+}
+
+const mostLimits = 3;
+
+/** The limits that a summary has room for. */
+export interface SafeIf {
+  readonly sentences: readonly Text[];
+  /** The inputs of its delays, which need not be given as assumptions too. */
+  readonly delays: readonly string[];
+}
+
+/** A sentence that several conditions of a design share is for a code review, which needs no input names. */
+const isForReview = (group: Group): boolean => group.length > 1 && group.every(({ kind }) => kind === 'condition');
+
+/** The limits that are most likely to be exceeded. Any others are named by their inputs, unless they are minor. */
+export function summarizeLimits(plan: Plan, key: string): SafeIf {
+  const groups = groupLimits(findRequirements(plan, key).filter(({ minor }) => minor !== true));
+  const [shown, rest] = [groups.slice(0, mostLimits), groups.slice(mostLimits)];
+  const more = [`The full report has ${printCount(rest.length, 'more condition')}`, ...nameInputs(rest.flat()), '.'];
+  return {
+    sentences: [
+      ...shown.map((group) => writeLimit(plan, group, !isForReview(group))),
+      ...(rest.length > 0 ? [more] : []),
+    ],
+    delays: listInputs(shown.flat().filter(({ kind }) => kind === 'delay')),
+  };
+}
