@@ -15,7 +15,7 @@ export function makeExtreme(given: Given, dice: Dice): Given {
   };
 }
 
-function nest(entries: readonly (readonly [path: string, text: string])[]): object {
+export function nest(entries: readonly (readonly [path: string, text: string])[]): object {
   const heads = new Set(entries.map(([path]) => path.split('.')[0] ?? ''));
   return Object.fromEntries(
     [...heads].map((head) => {

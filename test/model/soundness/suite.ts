@@ -5,11 +5,12 @@ import { countProperties } from './counts.ts';
 import { diagnosisProperties } from './diagnosis.ts';
 import { planFully, properties as answerProperties } from './properties.ts';
 import { Dice, drawService } from './services.ts';
+import { verdictProperties } from './verdict.ts';
 
 /** Set TEST_SEED to try other services. */
 export const firstSeed = Number(process.env['TEST_SEED'] ?? 1) * 1_000_000;
 
-const properties = { ...answerProperties, ...countProperties, ...diagnosisProperties };
+const properties = { ...answerProperties, ...countProperties, ...diagnosisProperties, ...verdictProperties };
 
 /** A test takes one group, which keeps it far below the timeout. */
 const groupSize = 50;
