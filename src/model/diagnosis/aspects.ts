@@ -10,6 +10,7 @@ import { evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { unprotectedBy } from '../evaluation/horizons.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { watchInputs } from '../inputs/watched-inputs.ts';
+import { failsAt } from '../recommend/criteria.ts';
 import { wantsShards } from '../recommend/scale.ts';
 import { rules } from '../rules/index.ts';
 import { createRuleContext, type RuleContext } from '../rules/rule.ts';
@@ -29,6 +30,12 @@ const describeDesigns: Aspect = (context) => {
     .filter(({ reads }) => reads.length > 0);
   return [
     [recommended.key, selected.key, wantsShards(context, selected)],
+    // What rules out another table decides which one the summary compares.
+    allDesigns
+      .filter((design) => recommended.tables.length > 0 && design.tables.length > 0 && isCandidate(context, design))
+      .map((design) =>
+        design.conditions(context).some((each) => failsAt('possible')(each) || failsAt('correct')(each)),
+      ),
     [...new Set([recommended, selected])].map((design) =>
       listRequirements(context, design, []).flatMap(({ id, state, seconds, minor }) =>
         minor ? [] : [id, state, seconds],

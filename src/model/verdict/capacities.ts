@@ -1,6 +1,7 @@
 import { printCount, printEstimate } from '../../units/index.ts';
 import { type Check, isExceeded, listNeeded, runCheck } from '../capacity/check.ts';
 import { listChecks } from '../capacity/checks.ts';
+import { listLoadChecks } from '../capacity/load-checks.ts';
 import { sizeLoadAtLimit } from '../capacity/load.ts';
 import { statesDatabase } from '../capacity/machines.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
@@ -73,7 +74,7 @@ export const listConsumerNeeds = (context: DesignContext, design: Design): reado
 
 /** Without the user's database, the load is only checked against the largest one. */
 function requireDatabase(context: DesignContext, design: Design): readonly Need[] {
-  if (statesDatabase(context.profile) || design.tables.length === 0) return [];
+  if (statesDatabase(context.profile) || listLoadChecks(context.profile, design).length === 0) return [];
   const { read } = sizeLoadAtLimit(context, design);
   const [vcpus, iops] = [Math.ceil(read('provision.vcpusHigh')), Math.ceil(read('provision.iops'))];
   if (!(vcpus > 0 && iops > 0)) return [];

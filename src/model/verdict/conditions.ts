@@ -78,14 +78,11 @@ function requireLateCommit({ profile }: DesignContext, design: Design): readonly
   return isInDoubt && !hasTable(design, 'offsets') ? [leaveOpen(heading, 'Processing ends before the next poll')] : [];
 }
 
-/** The rules that find an unsafe practice and count its messages. */
-const countingRules = rules.filter(
-  (rule) => 'applies' in rule && rule.risk !== undefined && rule.figures !== undefined,
-);
+const riskRules = rules.filter(({ risk }) => risk !== undefined);
 
-/** Rates of 0 leave such a rule nothing to report, but they do not make the practice safe. */
+/** Rates of 0 leave a rule no messages to count, but they do not make the practice that it found safe. */
 const listSilencedRisks = (context: RuleContext): readonly Need[] =>
-  countingRules.flatMap((rule) => {
+  riskRules.flatMap((rule) => {
     const { id, when: problem, risk } = rule;
     const found = rule.needsConsumer && publishesOnly(context.profile) ? undefined : runRule(rule, context);
     if (risk === undefined || found === undefined || findingOf(rule, context) !== undefined) return [];

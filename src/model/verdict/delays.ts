@@ -44,7 +44,13 @@ export const delays: readonly Delay[] = [
     plural: 'retries',
     usual: 120,
   },
-  { id: 'outbox', input: 'outbox.outage', words: 'No relay outage lasts longer than', plural: 'outages', usual: hour },
+  {
+    id: 'outbox',
+    input: 'outbox.outage',
+    words: 'No relay outage lasts longer than',
+    plural: 'relay outages',
+    usual: hour,
+  },
   {
     id: 'deadLetter',
     input: 'horizons.deadLetter',
@@ -59,7 +65,13 @@ export const delays: readonly Delay[] = [
     plural: 'replays',
     usual: day,
   },
-  { id: 'outage', input: 'horizons.outage', words: 'No outage lasts longer than', plural: 'outages', usual: 8 * hour },
+  {
+    id: 'outage',
+    input: 'horizons.outage',
+    words: 'No outage lasts longer than',
+    plural: 'consumer outages',
+    usual: 8 * hour,
+  },
   { id: 'redelivery', input: 'horizons.redelivery', words: 'Redeliveries end within', plural: 'retries', usual: hour },
 ];
 

@@ -63,7 +63,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
   const problem = findProblem(stated);
   const subject = findSubject(plan);
   const assumptions = listAssumptions(stated, plan, designOf(subject ?? plan.recommendation));
-  const limits = summarizeLimits(plan, (subject ?? plan.recommendation).key);
+  const limits = summarizeLimits(plan, (subject ?? plan.recommendation).key, stated.verdict.safe);
   const isLimit = ({ inputs }: ListedAssumption): boolean => inputs.some((input) => limits.delays.includes(input));
   const assumed = assumptions.filter((each) => !each.isDetail && !isLimit(each)).slice(0, mostAssumed);
   const assumedInputs = new Set([

@@ -19,7 +19,7 @@ function groupLimits(requirements: readonly Requirement[]): readonly Group[] {
 
 function nameCauses(group: Group): string {
   const names = new Set(group.flatMap(({ inputs }) => delays.find(({ input }) => input === inputs[0])?.plural ?? []));
-  return [...names].join(', ').replace(/, (?=\w+$)/, ' and ');
+  return [...names].join(', ').replace(/, (?=[^,]+$)/, ' and ');
 }
 
 const listInputs = (group: Group): readonly string[] => [...new Set(group.flatMap(({ inputs }) => inputs))];
@@ -55,15 +55,18 @@ export interface SafeIf {
 /** A sentence that several conditions of a design share is for a code review, which needs no input names. */
 const isForReview = (group: Group): boolean => group.length > 1 && group.every(({ kind }) => kind === 'condition');
 
-/** The limits that are most likely to be exceeded. Any others are named by their inputs, unless they are minor. */
-export function summarizeLimits(plan: Plan, key: string): SafeIf {
+/**
+ * The limits that are most likely to be exceeded.
+ * @param namesOthers whether to add the inputs of the others that are not minor, as a tick requires
+ */
+export function summarizeLimits(plan: Plan, key: string, namesOthers: boolean): SafeIf {
   const groups = groupLimits(findRequirements(plan, key).filter(({ minor }) => minor !== true));
   const [shown, rest] = [groups.slice(0, mostLimits), groups.slice(mostLimits)];
   const more = [`The full report has ${printCount(rest.length, 'more condition')}`, ...nameInputs(rest.flat()), '.'];
   return {
     sentences: [
       ...shown.map((group) => writeLimit(plan, group, !isForReview(group))),
-      ...(rest.length > 0 ? [more] : []),
+      ...(namesOthers && rest.length > 0 ? [more] : []),
     ],
     delays: listInputs(shown.flat().filter(({ kind }) => kind === 'delay')),
   };

@@ -22,7 +22,7 @@ const isKafka = (planned: Plan) => input(planned, 'source.system') === 'kafka';
 const hasInbox = (planned: Plan) => hasTable(design(planned), 'keys');
 const hasKeys = (planned: Plan) => hasInbox(planned) || hasTable(design(planned), 'claims');
 const hasOffsets = (planned: Plan) => hasTable(design(planned), 'offsets');
-const isInRedis = (planned: Plan) => input(planned, 'inbox.store') === 'redis';
+const isInRedis = (planned: Plan) => hasKeys(planned) && input(planned, 'inbox.store') === 'redis';
 const isOnDisk = (planned: Plan) => ['postgres', 'mysql'].some((store) => input(planned, 'inbox.store') === store);
 
 const when = (applies: (planned: Plan) => boolean, edit: Given): Hazard => ({
@@ -110,7 +110,7 @@ export const hazards: Readonly<Record<string, Hazard>> = {
   'the handler outlasts the visibility timeout': when(
     (planned) =>
       input(planned, 'source.system') === 'sqs-standard' && !planned.profile.inputs.has('consumer.functionTimeout'),
-    { 'source.lease': '30s', 'consumer.workTime': '2min' },
+    { 'source.lease': '30s', 'consumer.workTime': '2min', 'consumer.slowTime': '3min' },
   ),
   'a replaced consumer is not fenced out': when(hasOffsets, { 'practices.fence': 'none' }),
   'an offset reset skips the backlog': when(isKafka, { 'consumer.offsetReset': 'latest' }),
