@@ -147,6 +147,10 @@ export const hazards: Readonly<Record<string, Hazard>> = {
     statedBy: 'consumer.instances',
     plant: (planned) => ({
       'consumer.instances': '1',
+      // A slow message cannot be faster than the others.
+      ...(planned.profile.inputs.has('consumer.slowTime') && {
+        'consumer.slowTime': seconds(10 / read(planned, 'traffic.perSecond')),
+      }),
       'consumer.workTime': `${(5 / read(planned, 'traffic.perSecond')).toFixed(6)}s`,
     }),
   },
