@@ -12,6 +12,7 @@ writeModule('systems', systems.records);
 writeModule('sources', systems.sources);
 const presets = generatePresets();
 writeModule('presets', presets.texts);
+writeModule('bare-presets', presets.bareTexts);
 writeModule('preset-trees', presets.trees);
 writeModule('prices', generatePrices());
 const grammar = generateHclGrammar();

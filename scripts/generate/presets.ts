@@ -1,12 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { InputError } from '../../src/errors/input-error.ts';
 import { FaultList } from '../../src/profile/fault-list.ts';
 import { inPreset } from '../../src/profile/provenance.ts';
 import { readYaml } from '../../src/profile/yaml-tree.ts';
 
-/** The texts of the presets and their parsed YAML, as two modules: a plan loads only the trees, and the page only the texts. */
-export function generatePresets(): Readonly<Record<'texts' | 'trees', string>> {
+/** The presets as three modules: `presets` prints the texts, a plan loads the trees, and the page embeds the texts without comments. */
+export function generatePresets(): Readonly<Record<'texts' | 'bareTexts' | 'trees', string>> {
   const names = readdirSync('presets')
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => basename(file, '.yaml'));
@@ -15,10 +16,16 @@ export function generatePresets(): Readonly<Record<'texts' | 'trees', string>> {
     const faults = new FaultList();
     const tree = readYaml(text, inPreset(name), faults);
     if (faults.inOrder().length > 0) throw new InputError(faults.inOrder());
-    return { name, text, tree };
+    // Every value must stay on its line, which its origin names.
+    const bare = text.replaceAll(/(?:^| +)#.*$/gm, '');
+    if (!isDeepStrictEqual(readYaml(bare, inPreset(name), faults), tree))
+      throw new Error(`the preset ${name} reads differently without its comments`);
+    return { name, text, bare, tree };
   });
-  const texts = `export const presetTexts: ReadonlyMap<string, string> = new Map([
-${entries.map(({ name, text }) => `  ['${name}', ${JSON.stringify(text)}],`).join('\n')}
+  const printTexts = (
+    form: 'text' | 'bare',
+  ): string => `export const presetTexts: ReadonlyMap<string, string> = new Map([
+${entries.map((entry) => `  ['${entry.name}', ${JSON.stringify(entry[form])}],`).join('\n')}
 ]);`;
   const trees = `import type { Tree } from '../profile/tree.ts';
 
@@ -26,5 +33,5 @@ ${entries.map(({ name, text }) => `  ['${name}', ${JSON.stringify(text)}],`).joi
 export const presetTrees: ReadonlyMap<string, () => Tree> = new Map<string, () => Tree>([
 ${entries.map(({ name, tree }) => `  ['${name}', () => JSON.parse(${JSON.stringify(JSON.stringify(tree))})],`).join('\n')}
 ]);`;
-  return { texts, trees };
+  return { texts: printTexts('text'), bareTexts: printTexts('bare'), trees };
 }

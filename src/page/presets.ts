@@ -1,4 +1,4 @@
-import { presetTexts } from '../generated/presets.ts';
+import { presetTexts } from '../generated/bare-presets.ts';
 import type { Profile, ResolvedInput } from '../model/inputs.ts';
 import { loadProfile, noSources, type ProfileSources } from '../profile/index.ts';
 
