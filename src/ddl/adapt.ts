@@ -3,6 +3,8 @@ import {
   designOf,
   findStore,
   hasTable,
+  isUncleaned,
+  keepsKeysForever,
   partitionedTable,
   type Plan,
   plan as planProfile,
@@ -44,8 +46,23 @@ export function explainUpgrade(plan: Plan, printed: Plan, { upgrade }: DdlOption
   ];
 }
 
+/** Printed code always has a cleanup, whose window is not the year for which an uncleaned table is sized. */
+function addCleanup(plan: Plan): Plan {
+  const { profile, selected } = plan;
+  if (!keepsKeysForever(profile) && !isUncleaned(profile, 'outbox')) return plan;
+  const [design] =
+    selected.chosenBy === 'user' && !profile.inputs.has('design') ? (designOf(selected).choices ?? []) : [];
+  return planAgain(plan, {
+    'practices.expiry': 'each-key',
+    ...(chosen(profile, 'outbox.retention.kind') === 'none' && { 'outbox.retention.kind': 'delete' }),
+    ...(design !== undefined && { design }),
+  });
+}
+
 /** Plans again where the output retains keys in another way than the plan does. */
 export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
+  const cleaned = addCleanup(plan);
+  if (cleaned !== plan) return { ...adaptPlan(cleaned, requested, options), judged: plan };
   if (keysOwnRow(plan)) return adaptRow(plan, requested, options);
   const { profile, selected } = plan;
   const design = designOf(selected);

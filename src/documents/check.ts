@@ -70,7 +70,7 @@ const profile = v.object({
   atLeast: v.exactOptional(
     described(
       v.array(v.picklist(Object.keys(units.entries))),
-      'Metrics that are lower bounds because a duplicate rate is not set.',
+      'Metrics that are lower bounds because a duplicate rate is not set, or a table is never cleaned.',
     ),
   ),
   recommendation: v.exactOptional(

@@ -66,9 +66,13 @@ export const figure = v.object({
   source: text,
   note: text,
   bound: v.exactOptional(
-    described(v.picklist(['at-least', 'at-most']), 'The value is only a bound, because some causes are unknown.'),
+    described(
+      v.picklist(['at-least', 'at-most']),
+      'The value is only a bound, because some causes are unknown or a table is never cleaned.',
+    ),
   ),
   without: v.exactOptional(described(texts, 'The metrics of the causes that are not included.')),
+  grows: v.exactOptional(described(v.literal(true), 'A table is never cleaned, and this is the value in one year.')),
   range: v.exactOptional(spread),
 });
 

@@ -33,10 +33,10 @@ function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | un
 /** A baseline has only its likely values, so a limit relative to it is not sampled. */
 function describeRange(
   budget: Budget | undefined,
-  { outcome, expression }: BudgetVerdict,
+  { outcome, expression, reason }: BudgetVerdict,
   sampled: readonly Figures[],
 ): string | undefined {
-  if (budget?.rule.kind !== 'comparison' || outcome === 'unknown') return undefined;
+  if (budget?.rule.kind !== 'comparison' || reason !== undefined) return undefined;
   const failed = sampled.filter((figures) => judgeBudgets([budget], figures, noBaseline).worst !== undefined).length;
   if (failed === (holds(outcome) ? 0 : sampled.length)) return undefined;
   const share = printSignificant(failed / sampled.length, 'share', 2);

@@ -5,7 +5,7 @@ import type { Unit } from '../units/index.ts';
 import { fromBase, toBase } from './dimension.ts';
 
 /** What a budget looks at: the figures of a plan, by id. */
-export type Figures = ReadonlyMap<string, Pick<Figure, 'value' | 'bound' | 'without'>>;
+export type Figures = ReadonlyMap<string, Pick<Figure, 'value' | 'bound' | 'without' | 'grows'>>;
 
 /** The plan to compare with, or why there is none; `outcome` then says whether budgets against it let a build pass. */
 export type Baseline =
@@ -57,6 +57,18 @@ function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerd
     const isMet = compare(now.scope) === true;
     const parts = { ...known, limit: printable(bound.value, limit) };
     const open = openFigures(budget, figures);
+    const growing = open.filter(({ id }) => figures.get(id)?.grows === true).slice(0, mostOpen);
+    if (
+      growing[0] &&
+      otherEnds(now.scope, growing)
+        .slice(1)
+        .some((scope) => compare(scope) !== true)
+    ) {
+      return verdict('broken', {
+        ...parts,
+        reason: `${growing[0].id} has no bound, because the table is never cleaned`,
+      });
+    }
     if (isMet && (open.length > mostOpen || otherEnds(now.scope, open).some((scope) => compare(scope) !== true))) {
       return verdict('unknown', { ...parts, reason: undecidable(open) });
     }

@@ -1,4 +1,4 @@
-import { findWindowInput } from '../model/index.ts';
+import { findWindowInput, keepsKeysForever } from '../model/index.ts';
 import { isStated, type Profile } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 
@@ -12,7 +12,7 @@ function roundRetention(seconds: number): number {
 /** Unless a window is stated, it is the retention that was measured. The default retention of a framework yields too. */
 export function withMeasuredWindow(profile: Profile): Profile {
   const measured = profile.inputs.get('inbox.measured.retention');
-  if (typeof measured?.value !== 'number') return profile;
+  if (typeof measured?.value !== 'number' || keepsKeysForever(profile)) return profile;
   const path = findWindowInput(profile);
   if (isStated(profile, path)) return profile;
   const value = roundRetention(measured.value);

@@ -142,6 +142,9 @@ const DATES: ReadonlySet<string> = new Set(['inbox.measured.at']);
 /** Durations for which another input says that there is no limit. */
 const UNLIMITED: ReadonlyMap<string, ValueProblem['instead']> = new Map([
   ['inbox.window', { path: 'practices.expiry', text: 'none' }],
+  ['inbox.shortWindow.length', { path: 'practices.expiry', text: 'none' }],
+  ['inbox.rowRetention', { path: 'practices.expiry', text: 'none' }],
+  ['outbox.rowRetention', { path: 'outbox.retention.kind', text: 'none' }],
 ]);
 
 /** Keys whose number everybody writes without a unit, as column types do: `length: 30`. */

@@ -119,7 +119,7 @@ export const window = cite(sections.window, {
     label: 'requested window',
     unit: 's',
     expression:
-      'either(memory.windowSaid * inbox.window, memory.generations * inbox.generationPeriod, given(memory.keptByClear) * inbox.countLimit / workload.throughput, window.configured)',
+      'either(inbox.isUncleaned * window.uncleaned, memory.windowSaid * inbox.window, memory.generations * inbox.generationPeriod, given(memory.keptByClear) * inbox.countLimit / workload.throughput, window.configured)',
     note: 'How long keys should be retained. For rotated or cleared sets it defaults to one full cycle.',
   },
   'window.required': {

@@ -7,6 +7,7 @@ import type { DesignId, Role } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { evictionProviso } from '../tables/retention-inputs.ts';
+import { keepsKeysForever } from '../tables/uncleaned.ts';
 import type { DesignContext } from './design.ts';
 
 type Verdict = Pick<Condition, 'holds' | 'instead'>;
@@ -130,7 +131,7 @@ export const duplicateIsAcknowledged = (context: DesignContext): Condition =>
   });
 
 export const keysExpire = (context: DesignContext): Condition =>
-  practice(context, 'practices.expiry', ['each-key'], {
+  practice(context, 'practices.expiry', keepsKeysForever(context.profile) ? ['each-key'] : ['each-key', 'none'], {
     id: 'keys-expire',
     text: 'Keys expire by age, no sooner than the window and never all at once.',
   });

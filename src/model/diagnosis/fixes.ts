@@ -2,6 +2,7 @@ import { printEstimate } from '../../units/index.ts';
 import { countDuplicates, describeCure, listCures, toValues } from '../capacity/cure.ts';
 import { listShortfalls } from '../capacity/feasibility.ts';
 import { describeSmallerValues } from '../capacity/remedies.ts';
+import { publishesOnly } from '../delivery/relay.ts';
 import { designOf } from '../designs/index.ts';
 import { inputAt } from '../inputs/index.ts';
 import { reconfigure } from '../recommend/configuration.ts';
@@ -10,6 +11,7 @@ import { levels } from '../results/finding.ts';
 import type { Change, Choice } from '../results/plan.ts';
 import { createRuleContext, type Rule, type RuleContext } from '../rules/rule.ts';
 import { applyRule, type Judged } from '../rules/scope.ts';
+import { proposeCleanup } from '../rules/uncleaned.ts';
 
 type Option = Cure['options'][number];
 
@@ -73,9 +75,16 @@ function testProposal(
   return { fix: { rules: [rule.id], cause: message, options: [option], ...(duplicates && { duplicates }) }, advice };
 }
 
+/** The cleanup that a table lacks, if the finding follows from its growth. */
+function testCleanup(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
+  const isOfOutbox = rule.id.startsWith('outbox.') || publishesOnly(context.profile);
+  const cleanup = proposeCleanup(context, isOfOutbox ? 'outbox' : 'inbox');
+  return cleanup && testProposal({ ...finding, proposed: cleanup.fix, advice: cleanup.advice }, rule, context);
+}
+
 /** A cure comes first: capacity for redeliveries, or a window that covers them, would only hide their cause. */
 export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
   const cure = listCures(context).find(({ rules }) => rules.includes(rule.id));
   if (cure !== undefined) return { fix: cure, advice: describeCure(cure) };
-  return testProposal(finding, rule, context) ?? findRemedy(finding, context);
+  return testProposal(finding, rule, context) ?? testCleanup(finding, rule, context) ?? findRemedy(finding, context);
 }

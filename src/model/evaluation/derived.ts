@@ -20,6 +20,7 @@ import { loadInputs } from '../tables/load-settings.ts';
 import { overheadInputs } from '../tables/overhead.ts';
 import { retentionLimitInputs } from '../tables/retention-inputs.ts';
 import { listTableInputs } from '../tables/table-inputs.ts';
+import { uncleanedInputs } from '../tables/uncleaned.ts';
 
 /** The derived inputs, by the name that expressions use. */
 export const derivedInputs: Readonly<Record<string, DerivedInput>> = {
@@ -36,6 +37,7 @@ export const derivedInputs: Readonly<Record<string, DerivedInput>> = {
   ...shortWindowInputs,
   ...cleanupInputs,
   ...retentionLimitInputs,
+  ...uncleanedInputs,
   ...partitionInputs,
   ...overheadInputs,
   ...loadInputs,

@@ -95,7 +95,9 @@ const senderKeyLifetime = (read: FigureReader): Limit => [
 export function inboxWindowLimit(read: FigureReader): WindowLimit | undefined {
   const takesTurns = read('memory.generations') > 1;
   const limits: readonly Limit[] = [
-    ['inbox.window', 'the configured window', read('window.configured') * read('memory.expiresKeys')],
+    read('inbox.isUncleaned') > 0
+      ? ['practices.expiry', 'nothing, because keys never expire', Infinity]
+      : ['inbox.window', 'the configured window', read('window.configured') * read('memory.expiresKeys')],
     ['inbox.rowRetention', 'the row retention', read('inbox.rowRetention')],
     ['inbox.countLimit', 'the count limit', read('window.byCount')],
     takesTurns

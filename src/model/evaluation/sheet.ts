@@ -26,6 +26,7 @@ import { overhead } from '../tables/overhead.ts';
 import { declareTable, findSizeBasis, type SizeBasis } from '../tables/scope.ts';
 import { shortWindowFigures } from '../tables/short-window.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
+import { uncleanedFigures } from '../tables/uncleaned.ts';
 import { derivedInputs } from './derived.ts';
 
 /** The formulas that are the same for every store and design, in reading order. */
@@ -46,6 +47,7 @@ export const commonFigures: Declarations = {
   ...cleanupFigures,
   ...cleanupRuns,
   ...horizons,
+  ...uncleanedFigures,
   ...window,
   ...retentionFigures,
   ...lossFigures,

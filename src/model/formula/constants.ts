@@ -4,6 +4,7 @@ import { type Constant, storeConstants } from './store-constants.ts';
 
 export const constants = {
   secondsPerDay: { value: 86_400, unit: 's/day', note: 'seconds in a day' },
+  oneYear: { value: 365 * 86_400, unit: 's', note: 'the time for which a table without cleanup is sized' },
   oneDay: { value: 86_400, unit: 's', note: 'a window of 24 h' },
   oneHour: { value: 3600, unit: 's', note: 'an hour' },
   oneMinute: { value: 60, unit: 's', note: 'one minute' },

@@ -42,6 +42,8 @@ export interface Figure extends FigureDeclaration {
   /** Present if the value is only a bound, because the metrics in `without` are unknown. */
   readonly bound?: Bound;
   readonly without?: readonly string[];
+  /** It grows without limit, because a table is never cleaned. The value is that in one year, and a lower bound. */
+  readonly grows?: true;
 }
 
 export type Bound = 'at-least' | 'at-most';

@@ -45,7 +45,11 @@ export const outboxTableInputs = {
   'outbox.messagesPerTransaction': unchosen(inbox['inbox.messagesPerTransaction']),
   'outbox.checkpointInterval': alike(inbox['inbox.checkpointInterval']),
   'outbox.freeDisk': alike(memory['inbox.freeDisk']),
-  'outbox.retention.kind': unchosen(retention['inbox.retention.kind']),
+  'outbox.retention.kind': {
+    ...unchosen(retention['inbox.retention.kind']),
+    choices: [...retention['inbox.retention.kind'].choices, 'none'],
+    note: 'How published rows are removed: by batched deletes, by dropping partitions, by a TTL, or not at all.',
+  },
   'outbox.retention.partition': unchosen(retention['inbox.retention.partition']),
   'outbox.retention.interval': alike(retention['inbox.retention.interval']),
   'outbox.retention.batch': alike(retention['inbox.retention.batch']),

@@ -62,7 +62,7 @@ export const practices = {
     kind: 'choice',
     choices: ['each-key', 'whole-set', 'none'],
     label: 'dedup key expiry',
-    note: 'Whether keys expire individually, as a whole set, or never.',
+    note: 'Whether keys expire individually, as a whole set, or never. A table that is never cleaned is sized and priced as it will be in one year. With effect.kind: none, that table is the outbox.',
   },
   'practices.callResults': {
     kind: 'choice',

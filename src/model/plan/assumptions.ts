@@ -162,14 +162,10 @@ function listQuantities(plan: Plan, design: Design, withDetails: boolean): reado
 function listChoices({ profile, decisions, findings, figures }: Plan, design: Design): readonly Assumption[] {
   const [isKindOpen, isHarmOpen] = [isOpen(profile, 'effect.kind'), isOpen(profile, 'effect.harm')];
   if (publishesOnly(profile)) return [];
-  const mayOnlyPublish = profile.inputs.has('outbox.store') && !profile.inputs.has('effect.system');
-  const kindText = mayOnlyPublish
-    ? 'A consumer changes a balance; use none if this service only publishes'
-    : 'Each message changes a value such as a balance';
   const partitions = decisions.find(({ input }) => input === 'source.partitions');
   const retries = decisions.find(({ input }) => input === 'consumer.retryScope');
   const effect: Assumption = isKindOpen
-    ? { input: 'effect.kind', text: kindText, weight: 3 }
+    ? { input: 'effect.kind', text: 'Each message changes a value such as a balance', weight: 3 }
     : { input: 'effect.harm', text: 'A duplicate costs money', weight: 0.25 };
   const hasState = design.tables.length > 0;
   // One partition decides only where it limits the consumers.

@@ -41,6 +41,7 @@ import { listRequirements } from '../verdict/requirements.ts';
 import { reachVerdict } from '../verdict/verdict.ts';
 import { assessDesign } from './assessment.ts';
 import { estimateCost } from './cost-estimate.ts';
+import { markGrowing } from './growing.ts';
 import { recommendOnQueue } from './on-queue.ts';
 import { once } from './once.ts';
 import { listDroppedInputs, selectProducerFigures } from './producer.ts';
@@ -126,6 +127,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   // These stay out of the context, where they would stand in for a metric that another design lacks.
   const figures = isProducer ? selectProducerFigures(all) : withoutUnjudged(all, judged);
   for (const figure of load.listFigures()) if (Number.isFinite(figure.value)) figures.set(figure.id, figure);
+  markGrowing(profile, figures);
   const shortWindow = checkShortWindow(context, selected) ?? checkShortWindow(context, designToBuild(choice));
   return {
     profile: withLookupsOf(stated, profile),

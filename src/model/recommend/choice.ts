@@ -1,11 +1,13 @@
 import { publishesOnly } from '../delivery/relay.ts';
 import { isCandidate, listDesignsNamed, simplestFirst } from '../designs/choices.ts';
 import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
+import { evaluateWith } from '../evaluation/evaluation.ts';
 import { chosen, isStated, type Profile } from '../inputs/profile.ts';
 import type { DesignReview } from '../results/plan.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import { findStatedLayout } from '../tables/inbox.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
+import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
 import { decide } from './decide.ts';
 
 /** The user's own design, and the input that names it. */
@@ -25,7 +27,10 @@ export interface DesignChoice {
 }
 
 export function chooseDesigns(context: DesignContext): DesignChoice {
-  const recommended = decide(context);
+  // Whatever is built will have a cleanup, so the size of an uncleaned table must not decide.
+  const recommended = decide(
+    keepsKeysForever(context.profile) ? evaluateWith(context.profile, { 'practices.expiry': 'each-key' }) : context,
+  );
   if (publishesOnly(context.profile))
     return { recommended, stated: undefined, selected: recommended, requested: undefined };
   const requested =
@@ -67,19 +72,20 @@ function findNamed(context: DesignContext, input: 'design' | 'practices.reliesOn
   return { input, design: inbox && named.includes(inbox) ? inbox : decide(context, named) };
 }
 
-/** A table that was read is the user's inbox. A cleanup method or a delete job chooses the layout of a recommended one. */
+/** A table that was read or is never cleaned is the user's inbox. A cleanup method or a delete job chooses the layout of a recommended one. */
 function findDescribed(context: DesignContext, recommended: Design): StatedDesign | undefined {
   const { profile, value } = context;
   // Next to stored offsets, the table that was read is their short-window table.
   const isRead = profile.inputs.has('inbox.table.columns') && findWindowInput(profile) === 'inbox.window';
   const isDescribed =
     hasTable(recommended, 'keys') && (statesCleanup(profile) || value('cleanup.ceiling') !== undefined);
-  if (!isDescribed && (!isRead || hasTable(recommended, 'call-results') || hasTable(recommended, 'claims')))
+  const exists = isRead || isUncleaned(profile, 'keys');
+  if (!isDescribed && (!exists || hasTable(recommended, 'call-results') || hasTable(recommended, 'claims')))
     return undefined;
   const design = configuredInbox(context);
   return design === recommended
     ? undefined
-    : { design, input: isDescribed ? 'inbox.retention.kind' : 'inbox.table.columns' };
+    : { design, input: isDescribed || !isRead ? 'inbox.retention.kind' : 'inbox.table.columns' };
 }
 
 const tableInputs = [

@@ -4,7 +4,7 @@ import { precedenceOf, type Profile, text, type Values, withValues } from '../in
 import { findStore } from '../stores/index.ts';
 
 const ofConsumer =
-  /^(?:consumer\.|effect\.|inbox\.|design$|workload\.handlers$|horizons\.(?:redelivery|replay|deadLetter)$|source\.(?:lease|deliveries|backoff|retryDelays|pushes)|practices\.(?:reliesOn|progress|handsOff|uniqueness|marker|duplicates|fence|expiry|callResults)$)/;
+  /^(?:consumer\.|effect\.|inbox\.|design$|workload\.handlers$|horizons\.(?:redelivery|replay|deadLetter)$|source\.(?:lease|deliveries|backoff|retryDelays|pushes)|practices\.(?:reliesOn|progress|handsOff|uniqueness|marker|duplicates|fence|callResults)$)/;
 
 /** Without a consumer, these describe the producer's database and its business transaction. */
 const ofDatabase = /^(?:effect\.(?:kind|system|cpuUnits|longestTransaction)|inbox\.(?:store|memory|maxWalSize))$/;

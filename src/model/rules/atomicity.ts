@@ -58,22 +58,6 @@ export const atomicityRules: readonly Rule[] = [
     advice: 'Acknowledge a duplicate like any completed message.',
   },
   {
-    id: 'inbox.set-never-expires',
-    level: 'failure',
-    needsConsumer: true,
-    when: 'Nothing in the dedup set expires.',
-    why: 'The set grows until memory runs out.',
-    check: (context) =>
-      chosen(context.profile, 'practices.expiry') === 'none'
-        ? {
-            message: `Nothing in the dedup set expires: it grows by {inbox.dayRows}${clause(context, 'inbox.dayBytes', ' ({inbox.dayBytes})')} per day without limit.`,
-            figures: ['inbox.dayRows'],
-            fix: { 'practices.expiry': 'each-key' },
-            advice: 'Give each key an expiry of at least the required window, or drop whole partitions.',
-          }
-        : undefined,
-  },
-  {
     id: 'inbox.set-expires-as-a-whole',
     level: 'warning',
     needsConsumer: true,

@@ -30,6 +30,7 @@ import { tableCapacityRules } from './table-capacity.ts';
 import { tableSchemaRules } from './table-schema.ts';
 import { tableStatisticsRules } from './table-statistics.ts';
 import { transactionRules } from './transactions.ts';
+import { uncleanedRules } from './uncleaned.ts';
 import { windowRules } from './window.ts';
 
 /** The rules that look at inputs only: they judge the settings of a file as well as a whole profile. */
@@ -53,6 +54,7 @@ export const rules: readonly Rule[] = [
   ...tableStatisticsRules,
   ...tableSchemaRules,
   ...tableCapacityRules,
+  ...uncleanedRules,
   ...loadRules,
   ...inboxRules,
   ...storeRules,

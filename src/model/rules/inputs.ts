@@ -6,6 +6,7 @@ import { isInputPath } from '../inputs/ids.ts';
 import { flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import type { MissingInput } from '../results/plan.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
+import { keepsKeysForever } from '../tables/uncleaned.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 import { unreadRule } from './unread-settings.ts';
 
@@ -258,7 +259,7 @@ export const inputRules: readonly Rule[] = [
     why: 'The profile does not describe the real table, so the storage estimate is unreliable.',
     check: ({ profile, value }) => {
       // The rows of a short-window dedup table say nothing about the inbox window.
-      if (findWindowInput(profile) !== 'inbox.window') return undefined;
+      if (findWindowInput(profile) !== 'inbox.window' || keepsKeysForever(profile)) return undefined;
       const implied = value('inbox.impliedThroughput');
       const throughput = quantity(profile, 'workload.throughput');
       if (implied === undefined || throughput === undefined || !differs(implied, throughput)) return undefined;

@@ -3,6 +3,7 @@ import { findStore, modelledStores, storeOf } from '../stores/index.ts';
 import { isIntegerPair } from '../stores/key-order.ts';
 import { hasFlatRowSize, rowSizeBasis, shapeOverridesRowSize, usesMeasuredSize } from '../tables/row-size-basis.ts';
 import { readColumns } from '../tables/stated-columns.ts';
+import { keepsKeysForever } from '../tables/uncleaned.ts';
 import type { Rule, RuleContext } from './rule.ts';
 
 /** At this multiple of a stated row size, the table stores more than keys. */
@@ -72,6 +73,7 @@ const measuredStoreRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The measured row count implies a different dedup window.',
     check: ({ profile, value }) => {
+      if (keepsKeysForever(profile)) return undefined;
       const rows = rowsAgainstWindow(value, quantity(profile, 'workload.throughput'));
       if (value('measured.window') === undefined || (rows <= sameWindow && rows >= 1 / sameWindow)) return undefined;
       return {

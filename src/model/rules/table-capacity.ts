@@ -1,11 +1,15 @@
 import { storeOf } from '../stores/index.ts';
+import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
 import { type Excess, reportCheck } from './report-check.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 
-function describeFullDisk({ problem, metric }: Excess, { value }: RuleContext): Found {
+function describeFullDisk({ rule, problem, metric }: Excess, { profile, value }: RuleContext): Found {
   const time = metric('timeToFull');
+  const grows = rule.startsWith('outbox.') ? isUncleaned(profile, 'outbox') : keepsKeysForever(profile);
   return {
-    message: `The disk fills up${value(time) === undefined ? '' : ` after {${time}}`}: ${problem}.`,
+    message: grows
+      ? `The disk is full in about {${time}}, because nothing removes rows and only {${metric('freeDisk')}} is free.`
+      : `The disk fills up${value(time) === undefined ? '' : ` after {${time}}`}: ${problem}.`,
     related: [time],
     advice: 'Add disk, retain rows for less time, or store less per row.',
   };

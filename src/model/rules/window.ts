@@ -4,6 +4,7 @@ import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { choice, flag, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
+import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { reportCheck } from './report-check.ts';
 import { clause, type Found, type Rule, type RuleContext } from './rule.ts';
 import { windowDesignOf } from './scope.ts';
@@ -136,6 +137,7 @@ export const windowRules: readonly Rule[] = [
     applies: ({ profile, value }) =>
       (value('window.coverage') ?? 0) > farTooLong &&
       !isOpen(profile, 'inbox.window') &&
+      !keepsKeysForever(profile) &&
       longestOnes.every((path) => isStated(profile, path)),
     message:
       'The window of {window.effective} is {window.coverage} times the required {window.required}, which wastes storage.',

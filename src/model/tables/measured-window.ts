@@ -1,6 +1,7 @@
 import { constants } from '../formula/constants.ts';
 import { chosen, type Profile, quantity } from '../inputs/profile.ts';
 import { inboxCleanup, partitionLength } from './inbox.ts';
+import { keepsKeysForever } from './uncleaned.ts';
 
 /** The input with the window of the table that runs today. */
 export const findWindowInput = (profile: Profile): 'inbox.window' | 'inbox.shortWindow.length' =>
@@ -12,7 +13,7 @@ const tolerance = 0.05;
 /** Compares the measured retention with the stated window plus one cleanup period. */
 export function judgeCleanup(profile: Profile): 'behind' | 'keeps-up' | 'shorter' | 'stopped' | undefined {
   const retention = quantity(profile, 'inbox.measured.retention');
-  if (retention === undefined) return undefined;
+  if (retention === undefined || keepsKeysForever(profile)) return undefined;
   const path = findWindowInput(profile);
   const stated = profile.inputs.get(path)?.isMeasured === true ? undefined : quantity(profile, path);
   const window = quantity(profile, 'inbox.rowRetention') ?? stated;

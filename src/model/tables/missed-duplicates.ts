@@ -3,7 +3,7 @@ import { sections } from '../formula/sections.ts';
 import { brokerRetention, logRetention, replayedBeyond, warehouseRetention } from '../delivery/broker-retention.ts';
 import { filters } from './filters.ts';
 import { claimFigures } from './claims.ts';
-import { retentionLimits, sharedKeys } from './retention-limits.ts';
+import { ownAge, retentionLimits, sharedKeys } from './retention-limits.ts';
 
 /** A message whose event-time partition was dropped is rejected, not applied twice. */
 const applied = 'either(0 * given(inbox.refusingPartition), 1)';
@@ -70,7 +70,7 @@ const escapes = cite(sections.missed, {
   'memory.replayWithin': {
     label: 'part of a replay within the key TTL',
     unit: 's',
-    expression: 'shortest(horizon.replay, window.configured * memory.expiresKeys)',
+    expression: `shortest(horizon.replay, ${ownAge})`,
     note: 'Keys up to this age may still be present. Older keys have expired.',
   },
   'escape.replayMean': {

@@ -35,7 +35,7 @@ export const outboxFigures = cite(sections.outbox, {
   'outbox.rows': {
     label: 'outbox rows',
     unit: 'row',
-    expression: `workload.throughput * total(outbox.keptFor, either(${waits}, (outbox.deletesAtOnce > 0 ? 1 : 0 / 0) * usualPollInterval)) * rowPerMessage`,
+    expression: `workload.throughput * total(either(outbox.isUncleaned * oneYear, outbox.keptFor), either(${waits}, (outbox.deletesAtOnce > 0 ? 1 : 0 / 0) * usualPollInterval)) * rowPerMessage`,
     note: 'Retained published rows plus unpublished rows. A row that is deleted on publishing waits for at least one poll.',
   },
   'outbox.pollsPerSecond': {
@@ -82,7 +82,7 @@ const routing = [
 
 function listIndexes({ profile, store, cleanup }: TableContext): readonly LayoutIndex[] {
   const mark = markedBy(profile);
-  if (cleanup !== 'delete') return [];
+  if (cleanup !== 'delete' && cleanup !== 'never') return [];
   if (mark === undefined) return [defineIndex([created], { isForCleanup: true })];
   const bySequence = defineIndex([sequence], { name: 'sequence', isForCleanup: mark === 'delete' });
   if (mark === 'delete') return [bySequence];

@@ -2,9 +2,11 @@ import { retentionInputs, warehouseInputs } from '../delivery/broker-retention.t
 import type { InputPath } from '../inputs/index.ts';
 import { choice, chosen, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
-import { inboxCleanup } from './inbox.ts';
+import { statedInbox } from './inbox.ts';
 import { claimInputs } from './claims.ts';
 import { sharedKeyInputs } from './retention-limits.ts';
+import { placeTable } from './table.ts';
+import { uncleanedPaths } from './uncleaned.ts';
 
 /** The fraction of capacity that sampled eviction reliably retains; 63% to 74% was measured on Redis 7. */
 const sampledLeast = 0.6;
@@ -15,7 +17,9 @@ function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random'
   if (policy === undefined) return 'none';
   // A volatile policy finds nothing to evict among keys without an expiry.
   const keepsAll =
-    policy.startsWith('volatile') && storeOf(profile).medium === 'memory' && inboxCleanup(profile) !== 'ttl';
+    policy.startsWith('volatile') &&
+    storeOf(profile).medium === 'memory' &&
+    placeTable(profile, statedInbox).cleanup !== 'ttl';
   if (policy === 'noeviction' || keepsAll) return 'refuses';
   return /-(?:lru|lrm|ttl)$/.test(policy) ? 'sampled' : 'random';
 }
@@ -87,7 +91,7 @@ const limitInputs = {
     label: 'fraction of capacity safe from eviction',
     unit: 'share',
     note: '60% for policies that sample old keys (63% to 74% measured on Redis 7), and 0% for random and LFU policies. Absent without eviction.',
-    from: ['inbox.eviction', 'inbox.store', 'inbox.retention.kind'],
+    from: ['inbox.eviction', 'inbox.store', 'inbox.retention.kind', ...uncleanedPaths],
     value: (profile) =>
       ({ none: Number.NaN, refuses: Number.NaN, sampled: sampledLeast, random: 0 })[evictionOf(profile)],
   },
@@ -95,7 +99,7 @@ const limitInputs = {
     label: 'writes fail at the memory limit',
     unit: '1',
     note: '1 with noeviction, or with a volatile policy and keys without a TTL. Otherwise absent.',
-    from: ['inbox.eviction', 'inbox.store', 'inbox.retention.kind'],
+    from: ['inbox.eviction', 'inbox.store', 'inbox.retention.kind', ...uncleanedPaths],
     value: (profile) => (evictionOf(profile) === 'refuses' ? 1 : Number.NaN),
   },
 } as const satisfies Record<string, DerivedInput>;

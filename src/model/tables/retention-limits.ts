@@ -37,8 +37,9 @@ export const sharedKeys = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** The TTL of a key, if keys expire individually. */
-const ownAge = 'window.configured * memory.expiresKeys';
+/** The TTL of a key, if keys expire individually. One that never expires outlasts every bounded delay. */
+export const ownAge =
+  'either(inbox.isUncleaned * longest(window.uncleaned, window.default), window.configured * memory.expiresKeys)';
 
 /** The limits on the retention of a dedup store, each as a window. The shortest one applies. */
 export const retentionLimits = cite(sections.limits, {
@@ -109,7 +110,7 @@ export const retentionLimits = cite(sections.limits, {
     label: 'maximum keys retained',
     unit: 'row',
     expression:
-      'shortest(inbox.insertsPerSecond * shortest(total(window.configured, inbox.lateness) * memory.expiresKeys, inbox.rowRetention, memory.generations * memory.period, memory.fits), inbox.countLimit * rowPerMessage, inbox.sizeLimit / inbox.bytesPerRow)',
+      'shortest(inbox.insertsPerSecond * shortest(either(inbox.isUncleaned * window.uncleaned, total(window.configured, inbox.lateness) * memory.expiresKeys), inbox.rowRetention, memory.generations * memory.period, memory.fits), inbox.countLimit * rowPerMessage, inbox.sizeLimit / inbox.bytesPerRow)',
     note: 'The key count at the mean rate, with allowed lateness and all generations full.',
   },
   'memory.bytes': {

@@ -63,13 +63,13 @@ export const shortWindowFigures = cite(sections.shortWindow, {
   'narrowCheck.window': {
     label: 'short-window dedup table: retention',
     unit: 's',
-    expression: `given(source.partitions) * either(inbox.shortWindow.length, longest(narrowCheck.safeWindow, given(narrowCheck.safeWindow) * ${longestUsual} * oneHour))`,
+    expression: `given(source.partitions) * either(narrowCheck.isUncleaned * window.uncleaned, inbox.shortWindow.length, longest(narrowCheck.safeWindow, given(narrowCheck.safeWindow) * ${longestUsual} * oneHour))`,
     note: 'The stated window, or the longest delay with its margin. For an unknown resend delay, at least the longest of 24 h, 6 h and 1 h that keeps the table small.',
   },
   'narrowCheck.otherWindow': {
     label: 'short-window dedup table: retention of other keys',
     unit: 's',
-    expression: `given(source.partitions) * narrowCheck.checksAll * either(inbox.shortWindow.length, ${withMargin('narrowCheck.transitDelay')})`,
+    expression: `given(source.partitions) * narrowCheck.checksAll * either(narrowCheck.isUncleaned * window.uncleaned, inbox.shortWindow.length, ${withMargin('narrowCheck.transitDelay')})`,
     note: 'For messages that upstream cannot resend, but that a client or relay can publish again.',
   },
   'narrowCheck.rows': {
@@ -95,7 +95,7 @@ export const shortWindowFigures = cite(sections.shortWindow, {
     label: 'short-window dedup table: peak rows',
     unit: 'row',
     expression:
-      'narrowCheck.rows + either(narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
+      'narrowCheck.rows + either(0 * narrowCheck.isUncleaned * oneRow, narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
     note: 'Includes keys that wait for TTL removal, or for a progress report and a cleanup run: a tenth of the window.',
   },
   'narrowCheck.backlogRows': {
@@ -199,7 +199,8 @@ export const shortTable: TableSpec = {
     'table.droppedPartition': {
       label: 'partition length',
       unit: 's',
-      expression: 'table.window * (table.deletesRows + table.expires > 0 ? 0 / 0 : narrowPartition)',
+      expression:
+        'table.window * (total(table.deletesRows + table.expires, narrowCheck.isUncleaned) > 0 ? 0 / 0 : narrowPartition)',
       note: 'A tenth of the window. Absent without partitions.',
       source: sections.shortWindow,
     },

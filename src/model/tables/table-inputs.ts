@@ -12,6 +12,7 @@ import { countShards } from './load-settings.ts';
 import { findLeastRowSize, hasFlatRowSize } from './row-size-basis.ts';
 import { labelFor, resolveName } from './scope.ts';
 import { addsNoCommit, placeTable, sectionOf, stepWrites, type TableContext, type TableSpec } from './table.ts';
+import { uncleanedPaths } from './uncleaned.ts';
 
 interface TableInput extends Omit<DerivedInput, 'from' | 'value'> {
   /** Further inputs that it reads, without their section. */
@@ -147,7 +148,7 @@ export function listTableInputs(table: TableSpec): readonly (readonly [string, D
   const section = sectionOf(table);
   const toPaths = (keys: readonly string[] = []): InputPath[] =>
     keys.map((key) => `${section}.${key}`).filter(isInputPath);
-  const own = [...toPaths(['store', 'retention.kind']), ...table.from];
+  const own = [...toPaths(['store', 'retention.kind']), ...uncleanedPaths, ...table.from];
   const layoutKeys = toPaths(['key.type', 'key.columns', 'key.groups', 'columns', 'indexes']);
   const ofLayout = [...own, ...layoutKeys, ...listDeclaredPaths(section), 'workload.handlers' as const];
   const layOut = memoize(ofLayout, (profile) => table.layOut(placeTable(profile, table)));

@@ -4,6 +4,7 @@ import { choice, type Intermediate, precedenceOf, type Profile, type TableSectio
 import type { CleanupMethod, Layout } from '../schema/layout.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import type { Store, TableRole } from '../stores/store.ts';
+import { isUncleaned } from './uncleaned.ts';
 
 /** What a handler or relay can do for each message to a table of each role. `ddl` must print every one of them. */
 export interface RoleSteps {
@@ -88,7 +89,9 @@ export function placeTable(
   const wanted = table.cleanup(profile, store);
   const isForeign = store !== storeOf(profile, sectionOf(table));
   const isMissing = wanted === 'ttl' ? store.ttl === undefined : wanted === 'drop-partitions' && !store.timePartitions;
-  const cleanup = isForeign && isMissing ? chooseRowCleanup(profile, store) : wanted;
+  const method = isForeign && isMissing ? chooseRowCleanup(profile, store) : wanted;
+  // Partitions are part of the layout, whether or not they are dropped.
+  const cleanup = method !== 'drop-partitions' && isUncleaned(profile, table.role) ? 'never' : method;
   const length = cleanup === 'drop-partitions' ? table.partitionLength?.value(profile) : undefined;
   const steps = table.steps(profile);
   return { profile, store, section: sectionOf(table), cleanup, partitionLength: length ?? Number.NaN, steps };

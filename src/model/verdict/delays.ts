@@ -2,7 +2,7 @@ import { printEstimate } from '../../units/index.ts';
 import { acknowledgesFirst, isQueue } from '../delivery/deliveries.ts';
 import { assumesReplay, listUnknownDelays } from '../delivery/unknown-delays.ts';
 import type { Coverage } from '../designs/coverage.ts';
-import { type Design, type DesignContext, usesWindow } from '../designs/design.ts';
+import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { horizonWords } from '../evaluation/horizons.ts';
 import { checkShortWindow, retainsDeadLetters } from '../evaluation/resend-window.ts';
@@ -170,10 +170,18 @@ function findOutageShare({ profile, read }: RuleContext): number {
   return share > 0 && (isQueue(profile) || read('memory.hasTtl') > 0) ? share : 1;
 }
 
+/** The window of an uncleaned table is only the time for which it is sized. A provider's keys still expire. */
+const outlastsAnyDelay = ({ read }: RuleContext, design: Design): boolean =>
+  hasShortWindow(design)
+    ? read('narrowCheck.isUncleaned') > 0
+    : read('window.effective') >= read('window.uncleaned') && usesWindow(design) && !hasTable(design, 'call-results');
+
 /** The longest delay of a cause that is safe; Infinity if the design does not depend on it. */
 function findLimit(context: RuleContext, design: Design, delay: Delay): number {
   const { value } = context;
-  const room = (hasShortWindow(design) ? limitByShortWindow : limitByWindow)(context, design, delay);
+  const room = outlastsAnyDelay(context, design)
+    ? Infinity
+    : (hasShortWindow(design) ? limitByShortWindow : limitByWindow)(context, design, delay);
   const ofDesign = delay.id === 'outage' ? room * findOutageShare(context) : room;
   // Beyond these, an outage loses messages whatever the design is.
   const ends = delay.id === 'outage' ? [value('retention.effective'), value('sender.retryTime')] : [];

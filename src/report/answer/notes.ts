@@ -1,12 +1,15 @@
 import {
   designOf,
   type Gate,
+  keepsKeysForever,
   listHeadlineFigures,
+  needsConsumer,
   type Plan,
   rowSizeBasis,
   type Uncertainty,
   usesOutbox,
 } from '../../model/index.ts';
+import { isStated } from '../../model/inputs.ts';
 import { printCount } from '../../units/index.ts';
 import { fewDigits, joinedByCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
@@ -46,7 +49,7 @@ function describeMeasured(stated: Plan, plan: Plan): readonly Text[] {
   );
   const count = printCount(logs.length, 'input');
   return present([
-    rowSizeBasis(profile) === 'measured' ? describeRowSize(plan) : undefined,
+    rowSizeBasis(profile) === 'measured' && !keepsKeysForever(profile) ? describeRowSize(plan) : undefined,
     logs.length === 0 ? undefined : `${count} by ${[...new Set(logs)].join('; ')}.`,
   ]);
 }
@@ -95,6 +98,17 @@ function describeUnsized({ profile, figures }: Plan): readonly Text[] {
     : [["The producer's outbox (", { code: 'outbox.rowRetention' }, ').']];
 }
 
+const ofBothSides = /^(?:workload\.|cost\.|provision\.|effect\.system$|practices\.expiry$)/;
+
+/** The plan assumes a consumer, which a user who describes only an outbox did not ask about. */
+function suggestProducer({ profile }: Plan): readonly Text[] {
+  const stated = [...profile.inputs.keys()].filter((path) => isStated(profile, path) && !ofBothSides.test(path));
+  const hasConsumer = stated.some((path) => needsConsumer(path) || ['effect.kind', 'inbox.store'].includes(path));
+  return hasConsumer || !stated.some((path) => path.startsWith('outbox.'))
+    ? []
+    : [['If this service only publishes, use ', { code: '--effect none' }, '.']];
+}
+
 /** More would not fit in a summary. */
 const mostIgnored = 10;
 
@@ -132,6 +146,7 @@ export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined): read
   const hasFailed = gate?.budgets.some(isBroken) === true;
   return present([
     labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(plan)]),
+    labelLine('ignored', 'Producer', suggestProducer(plan)),
     labelLine('ignored', 'Ignored', describeIgnored(plan, fixed)),
     labelLine('request', 'Observed', quoteNotes(plan, ['observed.unexplained'])),
     labelLine('request', 'Broker', detectsDuplicates ? quoteNotes(plan, ['broker.dedup-not-switched-on']) : []),

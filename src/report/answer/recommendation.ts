@@ -46,7 +46,8 @@ function describeOtherScale(plan: Plan): readonly string[] {
 /** @param stated the plan before its fixes, or `plan` itself if it has none */
 function describeReview(stated: Plan, plan: Plan, review: DesignReview): string | undefined {
   // A design that the fix names is not the user's.
-  if (stated.corrected?.changes.some(({ input }) => input === 'design') === true) return undefined;
+  if (stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review.key)
+    return undefined;
   const yours = `${stated === plan ? 'Your' : 'With the fix, your'} design (${review.name})`;
   const condition = describeKeyCondition(plan.profile, designOf(review));
   if (review.verdict === 'recommended')

@@ -1,6 +1,7 @@
 import {
   type Design,
   designOf,
+  findKeyTable,
   hasShortWindow,
   hasTable,
   inputNumber,
@@ -95,6 +96,11 @@ function describeProviderWindow(plan: Plan, design: Design, window: number): str
  * @param assumed the inputs whose values the summary gives as assumptions
  */
 export function describeRetention(plan: Plan, design: Design, assumed: ReadonlySet<string>): string {
+  if (
+    findKeyTable(design) &&
+    plan.figures.get(hasShortWindow(design) ? 'narrowCheck.window' : 'window.effective')?.grows
+  )
+    return 'As stated, keys are kept forever.';
   if (hasShortWindow(design)) return describeShortWindow(plan, assumed) + describeRedrive(plan);
   const provider = amountOf(plan, 'keys.window');
   if (provider !== undefined && reliesOnWindow(design, 'keys.window'))

@@ -12,12 +12,14 @@ import {
   outboxTable,
   partitionedTable,
   type Plan,
+  publishesOnly,
   shortTable,
   storeOf,
   type TableSpec,
   usesOutbox,
   usesWindow,
 } from '../../model/index.ts';
+import { quantity } from '../../model/inputs.ts';
 import { toDaily } from '../../units/index.ts';
 import {
   type Amount,
@@ -32,6 +34,7 @@ import { headlinePrice, printCost } from '../sections/cost.ts';
 import { differsBy } from '../sections/problem.ts';
 import { present, sentenceCase, templateText } from '../template.ts';
 import { explainRows, keepsExpired } from './added-rows.ts';
+import { describeKeysOnly } from './key-only.ts';
 import { type Comparison, labelLine, type Part } from './parts.ts';
 import { isAssumed } from './workload.ts';
 
@@ -134,6 +137,60 @@ function measureAlternative(plan: Plan, design: Design, recommended: Design): Fo
   return window === undefined ? footprint : { ...footprint, label: [footprint.label, ', ', window].flat() };
 }
 
+/** The label says when the size is reached, so it is not printed as a lower bound. */
+function dateFootprint(footprint: Footprint, label: string): Footprint {
+  const [rows, bytes] = [footprint.rows, footprint.bytes].map((amount) => {
+    if (amount === undefined) return undefined;
+    const { bound: _bound, ...exact } = amount;
+    return exact;
+  });
+  return { ...footprint, label, rows, bytes, isUnfixed: true };
+}
+
+const findGrowing = (plan: Plan, tables: readonly TableSpec[]): TableSpec | undefined =>
+  tables.find((table) => plan.figures.get(metricOf(table, 'bytes'))?.grows);
+
+/** An uncleaned table of dedup keys today, in a year and with cleanup. */
+function compareGrowth(stated: Plan, plan: Plan): readonly Footprint[] {
+  const { profile } = stated;
+  const year = measureDesign(stated, designOf(stated.assessment));
+  const rows = quantity(profile, 'inbox.measured.rows') ?? quantity(profile, 'inbox.rowsToday');
+  const bytes = quantity(profile, 'inbox.measured.bytes') ?? stated.figures.get('inbox.bytesToday')?.value;
+  const today: readonly Footprint[] =
+    rows === undefined || bytes === undefined
+      ? []
+      : [
+          {
+            label: 'today',
+            tables: [],
+            rows: { value: rows, unit: 'row' },
+            bytes: { value: bytes, unit: 'B' },
+            writes: year.writes,
+          },
+        ];
+  const fixed = measureDesign(plan, designOf(plan.assessment));
+  return [
+    ...today,
+    dateFootprint(year, 'in a year'),
+    ...(findGrowing(plan, fixed.tables) ? [] : [{ ...fixed, label: 'with the fix' }]),
+  ];
+}
+
+/** The outbox after the fixes, and in a year if it is never cleaned. */
+function measureOutboxes(stated: Plan, plan: Plan): readonly Footprint[] {
+  const measure = (each: Plan, label: string): Footprint => {
+    const isPriced = each.cost !== undefined && publishesOnly(each.profile);
+    const price = isPriced ? findPrice(each, designOf(each.assessment)) : each.provisioning.outbox?.usageMonthly;
+    return { ...measureTable(each, outboxTable), label, ...(price !== undefined && { price }) };
+  };
+  if (!usesOutbox(plan.profile) || !plan.figures.has('outbox.bytes')) return [];
+  if (!findGrowing(stated, [outboxTable])) return [measure(plan, "producer's outbox")];
+  return [
+    dateFootprint(measure(stated, ''), 'outbox in a year'),
+    ...(findGrowing(plan, [outboxTable]) ? [] : [measure(plan, 'outbox with the fix')]),
+  ];
+}
+
 /** A smaller change is not worth a table. */
 const notable = 0.1;
 
@@ -162,7 +219,8 @@ function compareDesigns(stated: Plan, plan: Plan, withAlternative: boolean): rea
   const recommended = designOf(plan.recommendation);
   const { review } = plan;
   const yours = review && review.verdict !== 'impossible' ? designOf(review) : undefined;
-  const fixed = stated === plan ? [] : compareFixed(stated, plan);
+  const isGrowing = findGrowing(stated, listOwnTables(designOf(stated.assessment))) !== undefined;
+  const fixed = isGrowing ? compareGrowth(stated, plan) : stated === plan ? [] : compareFixed(stated, plan);
   if (yours !== undefined && !haveSameTables(yours, recommended)) {
     const own = fixed.length > 0 ? fixed : [measureDesign(plan, yours, 'yours')];
     return [...own, measureDesign(plan, recommended, 'recommended')];
@@ -231,12 +289,8 @@ function describeUniqueKey(plan: Plan): readonly Text[] {
  * @param stated the plan before its fixes, or `plan` itself if it has none
  */
 export function summarizeSizes(stated: Plan, plan: Plan, withAlternative: boolean): Part | undefined {
-  const price = plan.provisioning.outbox?.usageMonthly;
-  const outbox = usesOutbox(plan.profile)
-    ? { ...measureTable(plan, outboxTable), label: "producer's outbox", ...(price !== undefined && { price }) }
-    : undefined;
   const compared = compareDesigns(stated, plan, withAlternative);
-  const sizedOutbox = outbox?.bytes === undefined ? [] : [outbox];
+  const sizedOutbox = measureOutboxes(stated, plan);
   const design = designOf(plan.recommendation);
   const own = [...(design.hasUniqueRow ? [] : measureTables(plan, design)), ...sizedOutbox];
   const explain = (footprints: readonly Footprint[]): readonly string[] =>
@@ -249,16 +303,18 @@ export function summarizeSizes(stated: Plan, plan: Plan, withAlternative: boolea
     ...own.flatMap((footprint) => describeFootprint(footprint, own.length > 1 || sizedOutbox.length > 0)),
     ...explain(own),
   ]);
-  if (compared.length === 0) return line;
-  const rows = [...compared, ...sizedOutbox];
+  const growing = findGrowing(stated, [...designOf(stated.assessment).tables, outboxTable]);
+  if (compared.length === 0 && growing === undefined) return line;
+  const rows = compared.length === 0 ? own : [...compared, ...sizedOutbox];
   const comparesFix = rows.some(({ isUnfixed }) => isUnfixed);
+  const notes = [...explain(rows), ...defendPrice(plan, compared)].map((note, at) =>
+    comparesFix && at === 0 ? `With the fix: ${note}` : note,
+  );
   return {
     ...tabulate(rows),
     comparesFix,
-    notes: [...explain(rows), ...defendPrice(plan, compared)].map((note, at) =>
-      comparesFix && at === 0 ? `With the fix: ${note}` : note,
-    ),
-    // Only the table has the price.
-    shorter: plan.cost === undefined ? line : undefined,
+    notes: present([...notes, growing && describeKeysOnly(stated, plan, growing)]),
+    // Only the table has the price and the growth.
+    shorter: plan.cost === undefined && growing === undefined ? line : undefined,
   };
 }

@@ -163,10 +163,10 @@ export function figureDocuments(
 ): Record<string, FigureDocument> {
   const documents: Record<string, FigureDocument> = {};
   const figures = Array.from(ids).flatMap((id) => plan.figures.get(id) ?? []);
-  for (const { id, value, unit, label, expression, reads, source, note, bound, without } of figures) {
+  for (const { id, value, unit, label, expression, reads, source, note, bound, without, grows } of figures) {
     const range = plan.uncertainty?.figures.get(id);
     const spread = range && { range: spreadDocument(range) };
-    const end = bound && without && { bound, without };
+    const end = bound && without && { bound, without, ...(grows && { grows }) };
     if (Number.isFinite(value))
       documents[id] = { value, unit, label, expression, reads, source, note, ...end, ...spread };
   }

@@ -142,7 +142,6 @@ export function describeProducer(plan: Plan, withPrice = true): Text | undefined
   if (outbox?.vcpus === undefined || outbox.walPerSecond === undefined) return undefined;
   const count = (value: number): Amount => ({ value, unit: '1', digits: 2 });
   const iops: readonly Inline[] = outbox.iops === undefined ? [] : [', ', count(Math.ceil(outbox.iops)), ' IOPS'];
-  const alone: readonly Inline[] = [' If this service only publishes, use ', { code: '--effect none' }, '.'];
   const price =
     outbox.usageMonthly === undefined || !withPrice
       ? ''
@@ -153,7 +152,6 @@ export function describeProducer(plan: Plan, withPrice = true): Text | undefined
     ' and ',
     { value: outbox.walPerSecond, unit: 'B/s', digits: 2 },
     ` of WAL.${price}`,
-    ...(plan.profile.inputs.get('effect.kind')?.origin.kind === 'default' ? alone : []),
   ];
 }
 

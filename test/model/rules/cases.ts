@@ -496,6 +496,11 @@ const inbox: readonly RuleCase[] = [
     says: '9,140 msg/day',
   },
   { rule: 'inbox.set-never-expires', ...practice('expiry', 'none', 'each-key'), says: '8,640,000 rows' },
+  {
+    rule: 'outbox.never-cleaned',
+    ...practice('expiry', 'none', 'each-key', { ...log, 'effect.kind': 'none' }),
+    says: '8,640,000 rows',
+  },
   { rule: 'inbox.set-expires-as-a-whole', ...practice('expiry', 'whole-set', 'each-key'), says: '60,480,000 rows' },
   { rule: 'fence.missing', ...practice('fence', 'none', 'conditional-update', log), says: '250 msg' },
 ];

@@ -1,0 +1,29 @@
+import type { Figure } from '../formula/figure.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { isUncleaned } from '../tables/uncleaned.ts';
+
+/** The windows and the row counts of the tables of each role. */
+const origins = [
+  ['keys', ['window.requested', 'window.effective', 'window.mean'], ['inbox.rows', 'inbox.coveringRows']],
+  ['short-window', ['narrowCheck.window'], ['narrowCheck.rows']],
+  ['outbox', [], ['outbox.rows']],
+] as const;
+
+const sizeUnits: ReadonlySet<string> = new Set(['row', 'page', 'B']);
+
+/** Marks the windows and the rows of the tables that are never cleaned, and every size that is computed from those rows. */
+export function markGrowing(profile: Profile, figures: Map<string, Figure>): void {
+  const uncleaned = origins.filter(([role]) => isUncleaned(profile, role));
+  const read = (id: string): number => figures.get(id)?.value ?? Number.NaN;
+  const ids = new Set<string>(uncleaned.flatMap(([, , rows]) => rows));
+  // Eviction can still limit a window, and the keys in memory.
+  if (ids.has('inbox.rows') && read('memory.rows') > 0.999 * read('inbox.rows')) ids.add('memory.rows');
+  const windows = uncleaned.flatMap(([, each]) => each).filter((id) => read(id) >= read('window.uncleaned'));
+  for (const grown of ids)
+    for (const { id, unit, value, reads } of figures.values())
+      if (sizeUnits.has(unit) && value > 0 && reads.includes(grown)) ids.add(id);
+  for (const id of [...ids, ...windows]) {
+    const figure = figures.get(id);
+    if (figure !== undefined) figures.set(id, { ...figure, bound: 'at-least', without: [], grows: true });
+  }
+}

@@ -1,0 +1,121 @@
+import { printEstimate, printQuantity } from '../../units/index.ts';
+import { publishesOnly } from '../delivery/relay.ts';
+import { findKeyTable, hasTable } from '../designs/design.ts';
+import { evaluateWith } from '../evaluation/evaluation.ts';
+import { inputNumber } from '../evaluation/input-values.ts';
+import { constants } from '../formula/constants.ts';
+import { choice, chosen, quantity, type TableSection } from '../inputs/profile.ts';
+import { storeOf } from '../stores/index.ts';
+import { statedInbox } from '../tables/inbox.ts';
+import { metricOf } from '../tables/metric-ids.ts';
+import { outboxTable } from '../tables/outbox.ts';
+import { shortTable } from '../tables/short-window.ts';
+import { cleanupOf, sectionOf, type TableSpec } from '../tables/table.ts';
+import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
+import type { Found, Rule, RuleContext } from './rule.ts';
+
+const day = constants.oneDay.value;
+
+/** The table of a section that nothing cleans, if there is one. */
+function findUncleaned(context: RuleContext, section: TableSection): TableSpec | undefined {
+  if (section === 'outbox') return isUncleaned(context.profile, 'outbox') ? outboxTable : undefined;
+  return keepsKeysForever(context.profile) ? (findKeyTable(context.choice().selected) ?? statedInbox) : undefined;
+}
+
+type Proposal = Required<Pick<Found, 'fix' | 'advice'>>;
+
+function proposeOutboxCleanup({ profile }: RuleContext): Proposal {
+  const retention = quantity(profile, 'outbox.rowRetention');
+  return {
+    fix: {
+      ...(choice(profile, 'outbox.retention.kind') === 'none' && {
+        'outbox.retention.kind': storeOf(profile, 'outbox').ttl === undefined ? 'delete' : 'ttl',
+      }),
+      ...(publishesOnly(profile) &&
+        chosen(profile, 'practices.expiry') === 'none' && { 'practices.expiry': 'each-key' }),
+      ...(retention === undefined && { 'outbox.rowRetention': day }),
+    },
+    advice: `Remove published rows after ${printQuantity(retention ?? day, 's')}, or delete each row as it is published.`,
+  };
+}
+
+const removals = {
+  ttl: 'Let keys expire by TTL after',
+  'drop-partitions': 'Add a job that drops partitions older than',
+  delete: 'Add a job that deletes rows older than',
+};
+
+function proposeKeyCleanup(context: RuleContext, table: TableSpec): Proposal {
+  const { profile } = context;
+  const { selected, stated } = context.choice();
+  const expiry = { 'practices.expiry': 'each-key' };
+  const window = evaluateWith(profile, expiry).value(table === shortTable ? 'narrowCheck.window' : 'window.configured');
+  const method = cleanupOf(profile, table);
+  // With a cleanup, nothing else would say that the service has this table.
+  const [design] =
+    stated?.input === 'inbox.retention.kind' && hasTable(selected, 'keys') ? (selected.choices ?? []) : [];
+  return {
+    fix: { ...expiry, ...(design !== undefined && { design }) },
+    advice: `${removals[method === 'never' ? 'delete' : method]} ${window === undefined ? 'the dedup window' : printEstimate(window, 's')}.`,
+  };
+}
+
+/** The cleanup that a table lacks. More capacity would only postpone the limits that its growth exceeds. */
+export function proposeCleanup(context: RuleContext, section: TableSection): Proposal | undefined {
+  const table = findUncleaned(context, section);
+  if (table === undefined) return undefined;
+  return section === 'outbox' ? proposeOutboxCleanup(context) : proposeKeyCleanup(context, table);
+}
+
+/** When the stated space is full. The check of the disk reports that itself if it is within a year. */
+function describeFilling({ profile, read }: RuleContext, table: TableSpec, bytesPerSecond: number): string {
+  const [section, time] = [sectionOf(table), metricOf(table, 'timeToFull')];
+  if (storeOf(profile, section).medium !== 'memory')
+    return read(time) > constants.oneYear.value
+      ? `, and fills the {${section}.freeDisk} of free disk in {${time}}`
+      : '';
+  const free =
+    inputNumber(profile, 'inbox.availableMemory') - (read('inbox.measured.bytes') || read('inbox.bytesToday') || 0);
+  return free > 0 ? `, and fills its memory within ${printEstimate(free / bytesPerSecond, 's')}` : '';
+}
+
+function describeGrowth(context: RuleContext, table: TableSpec): Pick<Found, 'message' | 'related'> {
+  const { value, profile } = context;
+  const [rate, size] = ['insertsPerSecond', 'bytesPerRow'].map((name) => value(metricOf(table, name)));
+  const subject =
+    table === outboxTable
+      ? 'The outbox is never cleaned, so it grows'
+      : storeOf(profile).medium === 'memory'
+        ? 'Keys never expire, so the store grows'
+        : 'The table is never cleaned, so it grows';
+  if (rate === undefined || size === undefined) return { message: `${subject} without limit.` };
+  return {
+    message: `${subject} by ${printEstimate(rate * day, 'row')} (${printEstimate(rate * day * size, 'B')}) per day without limit${describeFilling(context, table, rate * size)}. It is sized as it will be in a year.`,
+    related: [...(table === outboxTable ? [] : ['inbox.dayRows']), metricOf(table, 'bytes')],
+  };
+}
+
+const checkSection =
+  (section: TableSection) =>
+  (context: RuleContext): Found | undefined => {
+    const [table, proposal] = [findUncleaned(context, section), proposeCleanup(context, section)];
+    return table && proposal && { ...describeGrowth(context, table), ...proposal };
+  };
+
+export const uncleanedRules: readonly Rule[] = [
+  {
+    id: 'inbox.set-never-expires',
+    level: 'failure',
+    needsConsumer: true,
+    when: 'Nothing removes old dedup keys.',
+    why: 'The store grows until its disk or memory is full.',
+    check: checkSection('inbox'),
+  },
+  {
+    id: 'outbox.never-cleaned',
+    level: 'failure',
+    when: 'Nothing removes published rows from the outbox.',
+    why: "The table grows until the disk of the producer's database is full.",
+    check: checkSection('outbox'),
+  },
+];

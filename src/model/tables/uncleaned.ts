@@ -1,0 +1,66 @@
+import { markedBy, markFrom, publishesOnly } from '../delivery/relay.ts';
+import { cite } from '../formula/figure.ts';
+import { sections } from '../formula/sections.ts';
+import { type DerivedInput, type Profile } from '../inputs/profile.ts';
+import type { TableRole } from '../stores/store.ts';
+
+/** Each of these removes keys, although they have no expiry. */
+const caps = ['inbox.rowRetention', 'inbox.countLimit', 'inbox.sizeLimit', 'inbox.generations'] as const;
+
+/** The inputs that `isUncleaned` reads. */
+export const uncleanedPaths = [
+  'practices.expiry',
+  'practices.reliesOn',
+  'design',
+  'effect.kind',
+  'outbox.retention.kind',
+  ...markFrom,
+  ...caps,
+] as const;
+
+const saysNoExpiry = ({ inputs }: Profile): boolean => inputs.get('practices.expiry')?.value === 'none';
+
+export const keepsKeysForever = (profile: Profile): boolean =>
+  saysNoExpiry(profile) && !publishesOnly(profile) && !caps.some((path) => profile.inputs.has(path));
+
+function storesOffsets({ inputs }: Profile): boolean {
+  const name = (inputs.get('design') ?? inputs.get('practices.reliesOn'))?.value;
+  return name === 'stored-offsets' || name === 'stored-position';
+}
+
+/**
+ * Whether nothing removes the rows of a table. Its size then has no bound, and its metrics are those in one year.
+ * `practices.expiry` is about the table that the service has, which is an outbox only if there is no consumer.
+ */
+export function isUncleaned(profile: Profile, role: TableRole): boolean {
+  if (role !== 'outbox')
+    return keepsKeysForever(profile) && role !== 'offsets' && storesOffsets(profile) === (role === 'short-window');
+  const isSaid =
+    profile.inputs.get('outbox.retention.kind')?.value === 'none' || (saysNoExpiry(profile) && publishesOnly(profile));
+  return isSaid && markedBy(profile) !== 'delete';
+}
+
+const declareUncleaned = (role: TableRole, table: string): DerivedInput => ({
+  label: `the ${table} is never cleaned`,
+  unit: '1',
+  note: '1 if nothing removes its rows, otherwise absent.',
+  from: uncleanedPaths,
+  value: (profile) => (isUncleaned(profile, role) ? 1 : Number.NaN),
+});
+
+export const uncleanedInputs = {
+  'inbox.isUncleaned': declareUncleaned('keys', 'inbox'),
+  'narrowCheck.isUncleaned': declareUncleaned('short-window', 'short-window dedup table'),
+  'outbox.isUncleaned': declareUncleaned('outbox', 'outbox'),
+};
+
+export const uncleanedFigures = cite(sections.window, {
+  'window.uncleaned': {
+    label: 'traffic in the uncleaned table in one year',
+    unit: 's',
+    expression:
+      'either(inbox.isUncleaned, narrowCheck.isUncleaned) * total(oneYear, either(inbox.measured.rows, inbox.rowsToday) / inbox.insertsPerSecond)',
+    note: 'A table without cleanup is sized for the rows of today and those of one more year.',
+    isIntermediate: true,
+  },
+});
