@@ -19,8 +19,9 @@ if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== checksum()) {
   // The model imports the two modules that are generated from it. A copy from an older checkout may no longer load.
   writeFileSync('src/generated/formulas.ts', 'export const formulas = {};\n');
   writeFileSync('src/generated/design-choices.ts', 'export const designChoices = [];\n');
-  // The defaults of the systems are checked by the reader of profiles, which imports the systems.
+  // The defaults of the systems are checked by the reader of profiles, which imports the systems and libraries.
   writeFileSync('src/generated/systems.ts', 'export const systemRecords = [];\n');
+  writeFileSync('src/generated/libraries.ts', 'export const libraries = [];\n');
   await runTypeScript('scripts/generate/model.ts');
   await runTypeScript('scripts/generate/main.ts');
   writeFileSync(stamp, checksum());

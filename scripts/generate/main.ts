@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { generateHclGrammar, generatePageAsset } from './assets.ts';
 import { generateIds } from './ids.ts';
+import { generateLibraries } from './libraries.ts';
 import { generatePresets } from './presets.ts';
 import { generatePrices } from './prices.ts';
 import { generateSystems } from './systems.ts';
@@ -10,6 +11,7 @@ writeModule('ids', generateIds());
 const systems = generateSystems();
 writeModule('systems', systems.records);
 writeModule('sources', systems.sources);
+writeModule('libraries', generateLibraries());
 const presets = generatePresets();
 writeModule('presets', presets.texts);
 writeModule('bare-presets', presets.bareTexts);

@@ -3,20 +3,20 @@ import { designIds, inputAt, type InputPath, roles, systemTraits } from '../../s
 import { readDefault } from '../../src/profile/system-defaults.ts';
 import { convertedOptions, type FactGroup, type SystemRecord } from '../../src/systems/system.ts';
 
-const text = v.pipe(v.string(), v.nonEmpty('is empty'));
-const id = v.pipe(
+export const text = v.pipe(v.string(), v.nonEmpty('is empty'));
+export const id = v.pipe(
   v.string(),
   v.regex(/^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/, ({ received }) => `${received} is not in kebab-case`),
 );
 const count = v.exactOptional(v.pipe(v.number(), v.minValue(0)));
 
-const inputPath = v.custom<InputPath>(
+export const inputPath = v.custom<InputPath>(
   (path) => typeof path === 'string' && inputAt(path) !== undefined,
   ({ received }) => `unknown input ${received}`,
 );
 
 /** YAML reads `10` and `true` as a number and a boolean, but a record keeps a value as it is printed. */
-const scalar = v.pipe(v.union([text, v.number(), v.boolean()]), v.transform(String));
+export const scalar = v.pipe(v.union([text, v.number(), v.boolean()]), v.transform(String));
 
 const value = v.union([
   scalar,
@@ -114,7 +114,7 @@ const window = v.strictObject({
   countOf: v.exactOptional(v.picklist(['id', 'batch', 'block', 'producer'])),
 });
 
-const settingFields = { name: text, unit: v.exactOptional(v.picklist(['s', 'ms'])), maximum: count };
+export const settingFields = { name: text, unit: v.exactOptional(v.picklist(['s', 'ms'])), maximum: count };
 const settingName = v.strictObject({
   ...settingFields,
   extended: v.exactOptional(v.strictObject({ maximum: v.number(), where: text })),

@@ -1,4 +1,5 @@
 import { flaggedInputs, inputAt, type InputPath } from '../model/inputs.ts';
+import { libraries } from '../systems/libraries.ts';
 import type { Flag, FlagGroup, Positional } from './command.ts';
 import { formatNames, type DocumentKind, formats } from './output/formats.ts';
 import { failOnLevels, findingThresholds } from '../gate/fail-on.ts';
@@ -108,6 +109,11 @@ export const systemFlags = {
     describe: 'The database that the consumer writes to, which is also the default dedup store.',
     brief: 'The database that the handler writes to',
     example: 'postgres',
+  },
+  library: {
+    ...inputFlag('Workload', 'library'),
+    describe: `Review the table of a library: ${libraries.map(({ id }) => id).join(', ')}.`,
+    example: 'masstransit',
   },
   ...costFlags,
 } as const satisfies Record<string, Flag>;

@@ -1,11 +1,11 @@
 import { countShards, designOf, listTables, type Plan, publishesOnly, type TableSpec } from '../model/index.ts';
-import { choice } from '../model/inputs.ts';
+import { choice, findOwner } from '../model/inputs.ts';
 import type { Side } from './schema.ts';
 
-/** The tables of the selected design, and the producer's outbox. */
+/** The tables of the selected design, and the producer's outbox unless a library brings that. */
 export const listSpecs = ({ profile, selected }: Plan, side?: Side): readonly TableSpec[] =>
-  listTables(profile, designOf(selected)).filter(
-    ({ role }) => side === undefined || (role === 'outbox') === (side === 'producer'),
+  listTables(profile, designOf(selected)).filter(({ role }) =>
+    role === 'outbox' ? side !== 'consumer' && profile.library?.hasOutbox !== true : side !== 'producer',
   );
 
 /** Whether the handler stores the dedup key in the row that it inserts. An insert that becomes an upsert does too. */
@@ -14,9 +14,9 @@ export function keysOwnRow({ profile, selected }: Plan): boolean {
   return hasUniqueRow === true || (hasIdempotentEffect === true && choice(profile, 'effect.kind') === 'append');
 }
 
-/** The consumer if there is one, and the producer if it has an outbox. */
+/** The consumer if there is one and no library has its table, and the producer if it has an outbox. */
 export const listSides = (plan: Plan): readonly Side[] => [
-  ...(publishesOnly(plan.profile) ? [] : (['consumer'] as const)),
+  ...(publishesOnly(plan.profile) || findOwner(plan.profile) ? [] : (['consumer'] as const)),
   ...(listSpecs(plan, 'producer').length > 0 ? (['producer'] as const) : []),
 ];
 

@@ -125,6 +125,8 @@ export interface Dialect {
   /** Adds a CHECK constraint to a table whose rows may violate it. None of them is lost. */
   readonly addCheck: (table: string, constraint: string, condition: string) => readonly string[];
   readonly addUniqueKey: (key: UniqueKey) => { readonly statements: readonly string[]; readonly note: string };
+  /** Changes to a table that others write to. `insertTime` follows the name of a new column. */
+  readonly liveTable: { readonly createIndex: string; readonly insertTime: string; readonly note?: string };
   readonly types: {
     readonly key: (column: LayoutColumn, key: readonly LayoutColumn[]) => string;
     readonly value: (column: LayoutColumn) => string;

@@ -5,6 +5,7 @@ import { buildScript } from './design-script.ts';
 import type { Dialect } from './dialect.ts';
 import { type Alert, listAlerts } from './health/alerts.ts';
 import { buildHealthQuery, printAlertRules } from './health/print.ts';
+import { buildLibraryScript } from './library.ts';
 import { createDialect as createMysql } from './mysql.ts';
 import { createDialect as createPostgres } from './postgres.ts';
 import { printQueries } from './queries.ts';
@@ -81,6 +82,22 @@ export function renderDdl(
   return printStoreScript(plan, stores[target], options, problems);
 }
 
+/** The changes for the library of a plan, if it has one. They are in words unless the store has SQL. */
+export function renderLibraryFiles(
+  plan: Plan,
+  requested: DdlTarget | undefined,
+  options: DdlOptions,
+  problems: readonly string[],
+): readonly DdlFile[] {
+  const { library } = plan.profile;
+  if (library === undefined) return [];
+  const target = chooseTarget(plan, requested, 'consumer');
+  const sql = isDialect(target) ? createSql(target, options) : undefined;
+  const script = buildLibraryScript(plan, library, sql);
+  const text = printScript({ ...script, notes: [...problems, ...script.notes] });
+  return [sql ? { name: 'library.sql', text } : { name: 'library.txt', text: text.replaceAll(/^-- (?:-+\n)?/gm, '') }];
+}
+
 /** The files of one database, and the alerts that its health query feeds. */
 interface SideFiles {
   readonly files: readonly DdlFile[];
@@ -108,6 +125,7 @@ export function renderDdlFiles(
   problems: readonly string[] = [],
 ): readonly DdlFile[] {
   const sides = listSides(plan);
+  if (sides.length === 0) return [];
   checkOptions(
     sides.map((side) => chooseTarget(plan, requested, side)),
     options,

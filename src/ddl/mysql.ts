@@ -115,6 +115,7 @@ export function createDialect(schema: string | undefined): Dialect {
     store: mysql,
     qualify,
     bind: positional,
+    liveTable: { createIndex: 'CREATE INDEX', insertTime: 'timestamp(6) NOT NULL DEFAULT current_timestamp(6)' },
     begin: (idleSeconds) => [
       {
         name: 'begin',

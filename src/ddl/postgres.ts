@@ -94,6 +94,11 @@ export function createDialect(schema: string | undefined): Dialect {
     store: postgres,
     qualify,
     bind: numbered,
+    liveTable: {
+      createIndex: 'CREATE INDEX CONCURRENTLY',
+      insertTime: 'timestamptz NOT NULL DEFAULT now()',
+      note: 'Run this outside a transaction. If it fails, drop the invalid index and run it again.',
+    },
     begin: (idleSeconds) => [
       { name: 'begin', sql: 'BEGIN', notes: [] },
       {

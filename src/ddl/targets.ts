@@ -1,5 +1,6 @@
 import { InputError } from '../errors/input-error.ts';
 import { designOf, findStore, type Plan, type Step, type TableRole, type TableSpec } from '../model/index.ts';
+import { findOwner } from '../model/inputs.ts';
 import { keysOwnRow, listSpecs } from './design.ts';
 import type { DdlOptions, Side } from './schema.ts';
 
@@ -68,7 +69,8 @@ export function requireStore(plan: Plan, requested: DdlTarget | undefined, { sho
 
 /** Says why the tables of a design come in words although that was not requested. */
 export function explainSteps(plan: Plan, requested: DdlTarget | undefined): readonly string[] {
-  if (requested === 'steps' || chooseTarget(plan, requested, 'consumer') !== 'steps') return [];
+  if (requested === 'steps' || findOwner(plan.profile) || chooseTarget(plan, requested, 'consumer') !== 'steps')
+    return [];
   if (listSpecs(plan, 'consumer').length === 0 && designOf(plan.selected).hasUniqueRow !== true) return [];
   const store = findStore(requested ?? readStoreName(plan, 'consumer'));
   const reason =

@@ -43,5 +43,6 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
   }
   const { pricing: own, ...rest } = profile;
   const pricing = paths.includes('cost.service') || paths.includes('cost.prices') ? from.pricing : own;
-  return { ...rest, inputs, systems, ...(pricing && { pricing }) };
+  const { library } = paths.includes('library') ? from : profile;
+  return { ...rest, inputs, systems, library, ...(pricing && { pricing }) };
 }

@@ -1,9 +1,11 @@
 import { adaptPlan, explainUpgrade } from '../ddl/adapt.ts';
+import { listSides } from '../ddl/design.ts';
 import * as ddl from '../ddl/index.ts';
 import type { DdlOptions } from '../ddl/schema.ts';
-import { type DdlTarget, ddlTargets } from '../ddl/targets.ts';
+import { chooseTarget, type DdlTarget, ddlTargets } from '../ddl/targets.ts';
 import { InputError } from '../errors/input-error.ts';
 import type { Plan } from '../model/index.ts';
+import { findOwner } from '../model/inputs.ts';
 import { listDesignProblems } from '../report/plan/design-problems.ts';
 import { fillRounded } from '../report/template.ts';
 import { requireOneOf } from './arguments.ts';
@@ -35,7 +37,18 @@ function prepare(
  */
 export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = {}): string {
   const { printed, problems } = prepare(plan, target, options);
-  return ddl.renderDdl(printed, target, options, problems);
+  const sides = listSides(printed);
+  if (findOwner(plan.profile) !== undefined || sides.length === 0) {
+    const rest = sides.length > 0 ? ['For the SQL of your own outbox, use --directory.'] : [];
+    return ddl
+      .renderLibraryFiles(plan, target, options, [...problems, ...rest])
+      .map(({ text }) => text)
+      .join('');
+  }
+  // Words would break a module or a Lua script.
+  const isCode = !['postgres', 'mysql', 'steps'].includes(chooseTarget(printed, target, 'consumer'));
+  const changes = isCode || options.short === true ? [] : ddl.renderLibraryFiles(plan, target, options, []);
+  return [ddl.renderDdl(printed, target, options, problems), ...changes.map(({ text }) => text)].join('\n');
 }
 
 /**
@@ -44,5 +57,8 @@ export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = 
  */
 export function renderDdlFiles(plan: Plan, target?: DdlTarget, options: DdlOptions = {}): readonly ddl.DdlFile[] {
   const { printed, problems } = prepare(plan, target, options);
-  return ddl.renderDdlFiles(printed, target, options, problems);
+  return [
+    ...ddl.renderDdlFiles(printed, target, options, problems),
+    ...ddl.renderLibraryFiles(plan, target, options, problems),
+  ];
 }

@@ -48,7 +48,7 @@ export { describeBatch, describeShards } from './recommend/parameters.ts';
 export { findAlternative, haveSameTables, listOwnTables } from './recommend/alternative.ts';
 export { configure } from './recommend/configuration.ts';
 export { guarantees } from './recommend/guarantee.ts';
-export { describeKeyCondition, isKept } from './recommend/review.ts';
+export { describeTableConditions, isKept } from './recommend/review.ts';
 export type * from './results/check.ts';
 export type * from './results/cost.ts';
 export { resourceNames } from './results/cost.ts';
@@ -93,6 +93,7 @@ export { shortTable, usualShortHours } from './tables/short-window.ts';
 export { comparisonFigures, statedSizeFigures, tableFigures } from './tables/table-figures.ts';
 export {
   cleanupOf,
+  sectionOf,
   commitsWithEffect,
   placeTable,
   type RoleSteps,
@@ -105,3 +106,4 @@ export { describeUnread, unreadRule } from './rules/unread-settings.ts';
 export { isUncleaned, keepsKeysForever } from './tables/uncleaned.ts';
 export { findDeclaredTable, findPayload } from './schema/declared-table.ts';
 export { needsConsumer } from './recommend/producer.ts';
+export { hasAgeColumn, hasAgeIndex, hasLibraryLayout, isSameName } from './schema/library-table.ts';

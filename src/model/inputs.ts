@@ -13,6 +13,8 @@ export {
   type RecordListInput,
   type TextInput,
 } from './inputs/input.ts';
+export { lacksCleanup, type Library, type LibraryTable } from './inputs/library.ts';
+export { describeSetting } from './inputs/setting-names.ts';
 export {
   type BillingModel,
   billingModels,
@@ -28,6 +30,7 @@ export {
   choice,
   chosen,
   type DerivedInput,
+  findOwner,
   flag,
   type InputValue,
   type Origin,

@@ -38,6 +38,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
     title: 'Design',
     inputs: [
       { path: 'design' },
+      { path: 'library' },
       { path: 'inbox.window', stops: [...minutes, ...hours, ...days] },
       { path: 'inbox.rowSize', stops: [32, 48, 64, 80, 100, 120, 150, 200, 250, 300, 400, 500, 750, 1000, 2000] },
       { path: 'inbox.messagesPerTransaction', stops: whole(decades(0, 3)) },

@@ -13,6 +13,7 @@ import { type Fault, InputError } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';
 import { flagTree, type FlagValue, type ProfileValues, programTree } from './given-tree.ts';
 import { type Chain, type ProfileSources, type ProfileText, readFileChain, readPresetChain } from './layers.ts';
+import { resolveLibrary, withoutReplaced } from './library-defaults.ts';
 import { contradictions, type Layer, merge, unifyTimeouts } from './merge.ts';
 import { withoutOutdated } from './derived-horizons.ts';
 import { withMeasuredWindow } from './measured-window.ts';
@@ -65,9 +66,10 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   for (const deprecation of spoken.flatMap(({ deprecations }) => deprecations)) request.onDeprecation?.(deprecation);
   const said = merge(written);
   const systems = systemDefaults((path) => said.get(path));
+  const library = resolveLibrary(said);
   const merged = merge([
     ...written,
-    ...[...systems.layers, defaultStore(written), defaults].map((layer) => withoutUnknown(layer, said)),
+    ...[library.layer, ...systems.layers, defaultStore(written), defaults].map((layer) => withoutUnknown(layer, said)),
   ]);
   unifyTimeouts(merged, written);
   const faults: Fault[] = [
@@ -76,6 +78,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
     ...designConflicts(said),
     ...findTableFaults(merged),
     ...systems.faults,
+    ...library.faults,
     ...inconsistencies(merged, written),
     ...foreignCommitRule(merged, systems.named.source),
   ];
@@ -85,7 +88,11 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const { store, ...prices } = resolvePricing(merged, sources, request.base);
   if (store !== undefined) merged.set(store.path, store);
   const named = withTypedNames(systems.named, request.flags ?? []);
-  return { ...withMeasuredWindow(withoutOutdated(profileOf(merged, spoken, named, request.base))), ...prices };
+  return {
+    ...withMeasuredWindow(withoutOutdated(profileOf(merged, spoken, named, request.base))),
+    ...library.records,
+    ...prices,
+  };
 }
 
 /** What a request states, without defaults. Errors are left to `loadProfile`. */
@@ -129,7 +136,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ...found.inOrder(),
     ...extendsElsewhere([...flags, ...(program ? [program] : [])]),
   ];
-  return { written: omitInputs(layers, request.unset ?? []), spoken, faults };
+  return { written: withoutReplaced(omitInputs(layers, request.unset ?? [])), spoken, faults };
 }
 
 /** A profile that was written earlier must not hide a setting that the files have gained since. */

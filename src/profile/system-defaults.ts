@@ -1,6 +1,7 @@
 import { inputAt, type NamedSystem, type NamedSystems } from '../model/inputs.ts';
 import { findSettingNames, findSystem, type Role } from '../systems/index.ts';
 import type { Fault } from '../errors/input-error.ts';
+import { describeMisplacedLibrary } from './library-defaults.ts';
 import type { ValueReading } from './single-value.ts';
 import type { Statement } from './statements.ts';
 import { scalar, type Tree } from './tree.ts';
@@ -27,7 +28,7 @@ export function systemDefaults(named: (path: string) => Statement | undefined): 
     if (statement === undefined) continue;
     const system = findSystem(statement.written, role);
     if (system?.roles.includes(role) !== true) {
-      faults.push(describeUnlistedSystem(statement, role));
+      faults.push(describeMisplacedLibrary(statement) ?? describeUnlistedSystem(statement, role));
       continue;
     }
     layers.push(defaultsOf(statement.written, role, named));

@@ -1,6 +1,7 @@
 import { inputAt, type ChoiceInput, type InputDeclaration, parseSqlType, type QuantityInput } from '../model/inputs.ts';
 import { modelledStores, storeNames } from '../model/index.ts';
 import { findSystem, systemIds } from '../systems/index.ts';
+import { libraries } from '../systems/libraries.ts';
 import { parseQuantity, type Unit } from '../units/index.ts';
 import {
   accepted,
@@ -166,6 +167,7 @@ export function knownWords(path: string): readonly string[] {
   const declaration = inputAt(path);
   if (declaration?.kind === 'choice') return declaration.choices;
   if (declaration?.kind === 'switch') return ['true', 'false'];
+  if (path === 'library') return libraries.map(({ id }) => id);
   const [section, key] = path.split('.');
   if (key === 'store') return modelledStores.flatMap(storeNames);
   return key === 'system' ? systemIds.filter((id) => findSystem(id)?.roles.some((role) => role === section)) : [];

@@ -35,6 +35,8 @@ export interface Check {
   readonly ifUnknown?: { readonly input: InputPath; readonly limit: string };
   /** The inputs that raise the capacity. */
   readonly raisedBy: readonly QuantityPath[];
+  /** The inputs that take their place if the library of the profile has settings for them. */
+  readonly raisedInLibrary?: readonly QuantityPath[];
   /** The choices that may remove the limit. */
   readonly switches?: readonly (Omit<Choice, 'limit'> & { readonly input: InputPath })[];
   /** A change that is computed instead of searched for, such as a larger machine. It takes the place of shards. */

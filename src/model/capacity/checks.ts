@@ -44,6 +44,7 @@ function checkCleanup(rule: string, table: TableSpec, available: ValueId): Check
       limit: `${isOutbox ? 'Outbox cleanup' : 'Cleanup'} can delete {${deletes}}`,
     },
     raisedBy: [`${sectionOf(table)}.retention.workers`],
+    raisedInLibrary: [`${sectionOf(table)}.retention.batchesPerRun`, `${sectionOf(table)}.retention.batch`],
     threshold: byThroughput(`${isOutbox ? 'Outbox cleanup' : 'Cleanup'} ({${available}})`, 'keeps'),
   };
 }

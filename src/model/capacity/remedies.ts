@@ -4,6 +4,7 @@ import { evaluateWith } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { inputs, type QuantityPath } from '../inputs/index.ts';
 import { applies, choice, flag, isOpen, type Profile, quantity, type Values } from '../inputs/profile.ts';
+import { describeSetting } from '../inputs/setting-names.ts';
 import type { Change, Choice } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { mayUseClaims } from '../tables/claims.ts';
@@ -133,9 +134,11 @@ const implicitCounts: readonly QuantityPath[] = [
 export const canRaise = (profile: Profile, input: QuantityPath): boolean =>
   applies(profile, input) &&
   (profile.inputs.has(input) || implicitCounts.includes(input)) &&
-  // A sender that pushes waits for the answer to each message, and a call is claimed on its own.
+  // A sender that pushes waits for the answer to each message, a call is claimed on its own, and a library commits each message.
   (input !== 'inbox.messagesPerTransaction' ||
-    (flag(profile, 'source.pushes') !== true && choice(profile, 'effect.kind') !== 'external-call'));
+    (flag(profile, 'source.pushes') !== true &&
+      choice(profile, 'effect.kind') !== 'external-call' &&
+      profile.library === undefined));
 
 function raiseCapacity(context: DesignContext, check: Check, input: QuantityPath): Change | undefined {
   const { profile } = context;
@@ -202,7 +205,8 @@ function describeChange(profile: Profile, { rule }: Check, input: QuantityPath, 
     value,
     ...(time !== undefined && { with: { 'effect.transactionTime': time } }),
     limit: rule,
-    text: (phrases[input]?.(amount) ?? amount) + duration,
+    text:
+      describeSetting(profile, input, value)?.replace(' to ', ' = ') ?? (phrases[input]?.(amount) ?? amount) + duration,
   };
 }
 
@@ -244,7 +248,10 @@ export interface Remedies {
 export function findRemedies(context: DesignContext, check: Check): Remedies {
   const { profile } = context;
   const resized = resize(context, check);
-  const raisedBy = check.raisedBy.filter((input) => resized === undefined || input !== 'provision.shards');
+  const ofLibrary = check.raisedInLibrary?.filter((input) => profile.library?.settings?.[input]) ?? [];
+  const raisedBy = (ofLibrary.length > 0 ? ofLibrary : check.raisedBy).filter(
+    (input) => resized === undefined || input !== 'provision.shards',
+  );
   const raised = raisedBy.flatMap((input) => raiseCapacity(context, check, input) ?? []);
   return {
     changes: [

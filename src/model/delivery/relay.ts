@@ -1,6 +1,6 @@
 import { isInputPath } from '../inputs/ids.ts';
 import { type InputPath, inputPaths } from '../inputs/index.ts';
-import { type DerivedInput, chosen, type Profile, quantity } from '../inputs/profile.ts';
+import { chosen, type DerivedInput, findOwner, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 
 /** Whether the profile describes a producer alone, so that its only database is that of the outbox. */
@@ -65,6 +65,13 @@ export const outboxInputs = {
     note: '1 if the profile describes an outbox, otherwise absent.',
     from: outboxPaths,
     value: (profile) => (usesOutbox(profile) ? 1 : Number.NaN),
+  },
+  'outbox.rowsPerEvent': {
+    label: 'rows per event',
+    unit: '1',
+    note: 'workload.handlers if a library logs each event for each handler, otherwise absent.',
+    from: ['library', 'workload.handlers'],
+    value: (profile) => (findOwner(profile, 'outbox') && quantity(profile, 'workload.handlers')) ?? Number.NaN,
   },
   'outbox.keptFor': {
     label: 'retention of published rows',

@@ -2,7 +2,16 @@ import type { FigureId } from '../../generated/ids.ts';
 import { findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { listUnknownDelays } from '../delivery/unknown-delays.ts';
 import { type ChoicePath, type ChoiceWord, inputAt, type InputPath } from '../inputs/index.ts';
-import { choice, chosen, flag, isOpen, type Profile, quantity, type ResolvedInput } from '../inputs/profile.ts';
+import {
+  choice,
+  chosen,
+  findOwner,
+  flag,
+  isOpen,
+  type Profile,
+  quantity,
+  type ResolvedInput,
+} from '../inputs/profile.ts';
 import type { DesignId, Role } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
@@ -89,14 +98,19 @@ export function effectIsTransactional(context: DesignContext, design: DesignId):
   const { profile } = context;
   const kind = choice(profile, 'effect.kind');
   // Keys in a store of their own need no transaction. The pipeline ranks that as a weaker guarantee.
-  const keepsKeysElsewhere = design === 'keyed-inbox' && keysAreSeparate(profile) && !hasProviderKey(profile);
+  const keepsKeysElsewhere =
+    design === 'keyed-inbox' &&
+    keysAreSeparate(profile) &&
+    (!hasProviderKey(profile) || findOwner(profile) !== undefined);
+  // A library either publishes through its outbox, or keeps its keys apart from the effect.
+  const sendsAlone = kind === 'broker-write' && profile.library === undefined;
   return {
     id: 'effect-is-transactional',
     text: keepsKeysElsewhere
       ? 'The effect is a write or a call that the consumer makes.'
       : 'The effect is transactional, in a database that the consumer controls.',
     ...unless(
-      (kind === 'external-call' && !keepsKeysElsewhere) || kind === 'broker-write' ? because('effect.kind') : undefined,
+      (kind === 'external-call' && !keepsKeysElsewhere) || sendsAlone ? because('effect.kind') : undefined,
       keepsKeysElsewhere || flag(profile, 'effect.transactional') === true
         ? undefined
         : because('effect.transactional'),

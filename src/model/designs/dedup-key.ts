@@ -1,5 +1,5 @@
 import { usesOutbox } from '../delivery/relay.ts';
-import { flag, type Profile } from '../inputs/profile.ts';
+import { findOwner, flag, type Profile } from '../inputs/profile.ts';
 
 /** Which id of a message is its dedup key. The summary and the printed code use the same words. */
 export interface KeyAdvice {
@@ -13,12 +13,14 @@ function nameKey(profile: Profile): string {
   const stable = profile.systems?.source?.ids?.stable;
   if (stable !== undefined) return `${stable}, which is the same in every resend`;
   if (flag(profile, 'source.pushes') === true) return "the sender's event id, which must be the same in every resend";
-  return usesOutbox(profile)
+  return usesOutbox(profile) && !findOwner(profile, 'outbox')
     ? "the outbox's event id, which must be the same in every resend"
     : 'a unique event id that the producer keeps in every resend';
 }
 
 export function adviseKey(profile: Profile): KeyAdvice {
+  const own = profile.library?.key;
+  if (own !== undefined) return { use: own, avoid: undefined };
   const misleading = profile.systems?.source?.ids?.misleading;
   return { use: `Use ${nameKey(profile)}.`, avoid: misleading && `Do not use ${misleading}.` };
 }

@@ -5,6 +5,8 @@ import { describeSmallerValues } from '../capacity/remedies.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { designOf } from '../designs/index.ts';
 import { inputAt } from '../inputs/index.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { describeSetting } from '../inputs/setting-names.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import type { Correction, Cure } from '../results/cure.ts';
 import { levels } from '../results/finding.ts';
@@ -49,7 +51,9 @@ function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): 
   };
 }
 
-function describeValue(input: string, value: number | string | boolean): string {
+function describeValue(profile: Profile, input: string, value: number | string | boolean): string {
+  const setting = typeof value === 'boolean' ? undefined : describeSetting(profile, input, value);
+  if (setting !== undefined) return `set ${setting}`;
   const declaration = inputAt(input);
   const isQuantity = typeof value === 'number' && declaration?.kind === 'quantity';
   return `set ${input} to ${isQuantity ? printEstimate(value, declaration.unit) : String(value)}`;
@@ -62,9 +66,9 @@ function testProposal(
   { profile }: RuleContext,
 ): Fix | undefined {
   const option = Object.entries(proposed).map(([input, value]) =>
-    toCorrection(input, value, describeValue(input, value)),
+    toCorrection(input, value, describeValue(profile, input, value)),
   );
-  if (option.length === 0) return undefined;
+  if (option.length === 0 || profile.library?.fixed?.some((input) => input in proposed)) return undefined;
   const { context, evaluation, choice } = reconfigure(profile, toValues(option));
   const after = applyRule(
     rule,

@@ -1,3 +1,4 @@
+import { publishesOnly } from '../delivery/relay.ts';
 import { listTables } from '../designs/design.ts';
 import { derivedInputs } from '../evaluation/derived.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
@@ -97,6 +98,8 @@ function explain(base: Base, input: string): UnusedInput {
   const condition = inputAt(input)?.onlyWhen;
   if (condition !== undefined && !applies(profile, input))
     return { input, reason: `used only with ${condition.path}: ${condition.is.join(' or ')}` };
+  if (input === 'library')
+    return { input, reason: publishesOnly(profile) ? 'only its inbox is known' : 'it does not build this design' };
   const heads = listMissingHeads(profile, input);
   if (heads.length > 0) return describeLack(input, heads);
   if (changes(base, input, () => [describeConditions])) return { input, reason: 'used only by other designs' };
@@ -153,6 +156,7 @@ const matters = (base: Base, path: string): boolean =>
 
 function isUsed(base: Base, path: string): boolean {
   const { profile } = base;
+  if (path === 'library') return profile.library !== undefined;
   if (!applies(profile, path) || listMissingHeads(profile, path).length > 0) return matters(base, path);
   if (isReadElsewhere(base, path) || matters(base, path)) return true;
   // No other value of a text or list can be made up, so one that a rule reads counts as checked.

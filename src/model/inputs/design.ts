@@ -10,6 +10,12 @@ export const design = {
     label: 'design to review',
     note: 'The design you run or propose. The plan sizes, checks and prices it, and ddl, drill and measure use it.',
   },
+  library: {
+    kind: 'text',
+    label: 'library',
+    note: 'A library that brings its own table, such as masstransit. The plan reviews that table with its default window and cleanup.',
+    example: 'masstransit',
+  },
   'inbox.small.bytes': {
     kind: 'quantity',
     unit: 'B',

@@ -11,6 +11,7 @@ import {
   type InputPath,
 } from './index.ts';
 import { printExact, type QuantityRange, type Unit } from '../../units/index.ts';
+import type { Library } from './library.ts';
 import type { NamedSystems } from './system.ts';
 import type { Pricing } from './prices.ts';
 
@@ -80,6 +81,10 @@ export interface Profile {
   readonly inputs: IdMap<InputPath, ResolvedInput>;
   /** The systems of the catalogue that the profile names, by role. */
   readonly systems?: NamedSystems;
+  /** The record of `library`, unless the profile has a design that the library does not build. */
+  readonly library?: Library | undefined;
+  /** A library that the profile does not name, although it declares that library's table. */
+  readonly likelyLibrary?: Library | undefined;
   /** Present if `cost.service` is set. */
   readonly pricing?: Pricing;
   /** The content of `cost.prices`, so that the profile can be loaded again without the file. */
@@ -178,6 +183,10 @@ export function mustAgreeWith(profile: Profile, path: InputPath, others: readonl
 
 /** The section of a profile that describes a table and its store. */
 export type TableSection = 'inbox' | 'outbox';
+
+/** The library whose table the inputs of a section describe. */
+export const findOwner = ({ library }: Profile, section: TableSection = 'inbox'): Library | undefined =>
+  library?.section === section ? library : undefined;
 
 function printValue(path: string, value: InputValue): string {
   const declaration = inputAt(path);

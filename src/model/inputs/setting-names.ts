@@ -1,5 +1,5 @@
 import { printQuantity } from '../../units/index.ts';
-import { inputs, type QuantityPath } from './index.ts';
+import { inputAt, inputs, type QuantityPath } from './index.ts';
 import { flag, nameOf, type Profile } from './profile.ts';
 import type { NativeSetting } from './system.ts';
 
@@ -7,9 +7,13 @@ import type { NativeSetting } from './system.ts';
 export type SettingPath = QuantityPath | 'source.backoff';
 
 /** What the systems of a profile call an input, and the limits that they put on it. */
-export function findNativeSetting({ systems, inputs: given }: Profile, path: string): NativeSetting | undefined {
-  const setting = [systems?.source, systems?.producer, systems?.effect].find((system) => system?.settings?.[path])
-    ?.settings?.[path];
+export function findNativeSetting(
+  { systems, library, inputs: given }: Profile,
+  path: string,
+): NativeSetting | undefined {
+  const setting = [library, systems?.source, systems?.producer, systems?.effect].find(
+    (system) => system?.settings?.[path],
+  )?.settings?.[path];
   return given.has('consumer.functionTimeout') ? (setting?.inFunction ?? setting) : setting;
 }
 
@@ -31,11 +35,22 @@ export const markAssumed = (profile: Profile, path: SettingPath): string =>
 
 const perSecond = { s: 1, ms: 1000 } as const;
 
+function printDuration(seconds: number, unit: NativeSetting['unit']): string {
+  const duration = printQuantity(seconds, 's');
+  return unit === undefined ? duration : `${seconds * perSecond[unit]} (${duration})`;
+}
+
 /** A value as it is written for that setting. The unit of a name in a file is not known here, so that gets a duration. */
 export function printSetting(profile: Profile, path: SettingPath, value: number): string {
   const { unit } = inputs[path];
   if (unit !== 's') return String(value);
-  const duration = printQuantity(value, unit);
-  const native = isFromFile(profile, path) ? undefined : findNativeSetting(profile, path)?.unit;
-  return native === undefined ? duration : `${value * perSecond[native]} (${duration})`;
+  return printDuration(value, isFromFile(profile, path) ? undefined : findNativeSetting(profile, path)?.unit);
+}
+
+/** A new value under the name that the library has for it, such as `QueryDelay to 1 min`. Undefined if it has none. */
+export function describeSetting({ library }: Profile, path: string, value: number | string): string | undefined {
+  const [setting, input] = [library?.settings?.[path], inputAt(path)];
+  if (setting === undefined || setting.means !== undefined) return undefined;
+  const isTime = typeof value === 'number' && input?.kind === 'quantity' && input.unit === 's';
+  return `${setting.name} to ${isTime ? printDuration(value, setting.unit) : value}`;
 }

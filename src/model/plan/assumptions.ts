@@ -12,6 +12,7 @@ import { findNativeSetting } from '../inputs/setting-names.ts';
 import { partitionInput } from '../recommend/partitions.ts';
 import { batchInput, isBusy, shardInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
+import { findDeclaredTable } from '../schema/declared-table.ts';
 import { rowSizeBasis } from '../tables/row-size-basis.ts';
 import { withUsedDefaults } from './used-inputs.ts';
 
@@ -140,13 +141,17 @@ export function weighProblem(plan: Plan): readonly Assumption[] {
 
 function listQuantities(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
   const used = withUsedDefaults(plan);
-  // A row is sized either from its key or as a whole.
-  const unread = rowSizeBasis(plan.profile) === 'modelled' ? 'inbox.rowSize' : 'inbox.key.length';
+  // A row is sized from its key, from its columns or as a whole.
+  const isModelled = rowSizeBasis(plan.profile) === 'modelled';
+  const unread = [
+    isModelled && 'inbox.rowSize',
+    (!isModelled || findDeclaredTable(plan.profile)) && 'inbox.key.length',
+  ];
   const results = [...listResults(plan, design).map(([id]) => id), 'window.required'];
   const read = listRead(plan, results);
   const usual = [...phrases.keys()].filter(isQuantity).filter((input) => read.includes(input));
   return [...new Set([...usual, ...read])].flatMap((input) => {
-    if (input === unread || (!withDetails && isDetail(plan, input))) return [];
+    if (unread.includes(input) || (!withDetails && isDetail(plan, input))) return [];
     const decision = plan.decisions.find((each) => each.input === input && each.kind === 'assumed');
     const value = decision?.value ?? (isAssumed(plan, input) ? quantity(used, input) : undefined);
     if (typeof value !== 'number' || value === 0) return [];

@@ -1,9 +1,11 @@
 import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
+import { publishesOnly } from '../delivery/relay.ts';
 import { nameDesign } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
-import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
-import { applies, choice } from '../inputs/profile.ts';
+import { type Design, type DesignContext, hasSeparateKeys, type Rationale } from '../designs/design.ts';
+import { applies, choice, findOwner } from '../inputs/profile.ts';
 import type { DesignChoice, StatedDesign } from '../recommend/choice.ts';
+import { suitsLibrary } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { reviewDesign } from '../recommend/review.ts';
 import type { DesignPart } from '../results/design.ts';
@@ -29,7 +31,7 @@ export function recommend(
   const { profile, value } = context;
   const isKnown = (id: string): boolean => value(id) !== undefined || (profile.inputs.has(id) && applies(profile, id));
   const isSayable = (text: string): boolean => [...text.matchAll(placeholder)].every(([, id = '']) => isKnown(id));
-  const { headline, reason, reasons, decidedBy, uncovered } = explainDesign(context, design);
+  const { headline, reason, reasons, decidedBy, uncovered } = explainChoice(context, design);
   const feasibility = checkFeasibility(context, design, requirements);
   const price = describeOverhead(context, design);
   const instruction = hasSeparateKeys(profile, design)
@@ -55,6 +57,17 @@ export function recommend(
     },
     uncovered,
   };
+}
+
+/** The design of a library was not chosen among others, and nobody has to build it. */
+function explainChoice(context: DesignContext, design: Design): Rationale {
+  const [rationale, library] = [
+    explainDesign(context, design),
+    findOwner(context.profile, publishesOnly(context.profile) ? 'outbox' : 'inbox'),
+  ];
+  if (library === undefined || !suitsLibrary(context.profile, design)) return rationale;
+  const reasons = [`This is the design of ${library.name}. To compare it with others, plan without the library.`];
+  return { ...rationale, headline: library.summary, reason: undefined, reasons };
 }
 
 function uncheckedThroughput({ profile }: DesignContext, design: Design, { feasible }: Feasibility): readonly string[] {

@@ -8,7 +8,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
-import { choice, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
+import { choice, findOwner, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { batchInput } from '../recommend/scale.ts';
@@ -38,9 +38,10 @@ function listChanges(
   { service, read }: Quote,
 ): readonly Correction[] {
   const changes: Correction[] = [];
-  const { timePartitions } = storeOf(profile);
+  const isOwnTable = findOwner(profile) === undefined;
+  const timePartitions = isOwnTable && storeOf(profile).timePartitions;
   const table = findKeyTable(design);
-  if (isDatabaseServer(service) && choice(profile, 'inbox.key.order') === 'random') {
+  if (isOwnTable && isDatabaseServer(service) && choice(profile, 'inbox.key.order') === 'random') {
     changes.push(proposeChange('inbox.key.order', 'time-ordered', 'Use time-ordered keys, such as UUIDv7'));
   }
   if (timePartitions && table === plainTable) {
@@ -118,7 +119,7 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
   const effect = findStore(named)?.id ?? (keysAreSeparate(profile) ? named : current);
   const rows = pricing.compared.flatMap((service) => {
     const inUse = [effect, current].find((id) => id !== undefined && runsStore(service, id));
-    if (inUse === undefined && publishesOnly(profile)) return [];
+    if (inUse === undefined && (publishesOnly(profile) || findOwner(profile))) return [];
     // A second SQL engine next to the one in use is not an alternative.
     if (inUse === undefined && isDatabaseServer(service) && isDatabaseServer(pricing.service)) return [];
     const store = service === pricing.service ? current : (inUse ?? service.stores[0] ?? current);

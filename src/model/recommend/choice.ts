@@ -2,7 +2,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { isCandidate, listDesignsNamed, simplestFirst } from '../designs/choices.ts';
 import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
-import { chosen, isStated, type Profile } from '../inputs/profile.ts';
+import { chosen, findOwner, isStated, type Profile } from '../inputs/profile.ts';
 import type { DesignReview } from '../results/plan.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import { findStatedLayout } from '../tables/inbox.ts';
@@ -29,7 +29,9 @@ export interface DesignChoice {
 export function chooseDesigns(context: DesignContext): DesignChoice {
   // Whatever is built will have a cleanup, so the size of an uncleaned table must not decide.
   const recommended = decide(
-    keepsKeysForever(context.profile) ? evaluateWith(context.profile, { 'practices.expiry': 'each-key' }) : context,
+    keepsKeysForever(context.profile) && !findOwner(context.profile)
+      ? evaluateWith(context.profile, { 'practices.expiry': 'each-key' })
+      : context,
   );
   if (publishesOnly(context.profile))
     return { recommended, stated: undefined, selected: recommended, requested: undefined };

@@ -2,13 +2,15 @@ import { type Check, listNeeded, makesInfeasible, runCheck } from '../capacity/c
 import { listStoreChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
 import { statesDatabase } from '../capacity/machines.ts';
+import { listDesignsNamed } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
-import { quantity } from '../inputs/profile.ts';
+import { type Profile, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
 import { storeName, storeOf } from '../stores/index.ts';
+import { findStatedLayout } from '../tables/inbox.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
 import { bytesPerWriteUnit, clearlyBelow } from './price.ts';
@@ -72,6 +74,21 @@ function meetsConditions(step: 'possible' | 'correct'): Criterion {
     },
   };
 }
+
+/** A library builds one design. One that removes no duplicates still owns the consumer loop, and with it the offsets. */
+export function suitsLibrary(profile: Profile, design: Design): boolean {
+  const { library } = profile;
+  if (library === undefined) return true;
+  if (library.section === 'outbox') return !hasTable(design, 'offsets') && design.id !== 'broker-transactions';
+  const isNamed = listDesignsNamed(library.defaults.design ?? '').includes(design);
+  return isNamed && (!hasTable(design, 'keys') || design.tables.includes(findStatedLayout(profile)));
+}
+
+const builtByLibrary: Criterion = {
+  step: 'possible',
+  penalty: ({ profile }, { design }) => Number(!suitsLibrary(profile, design)),
+  explain: ({ profile }) => ({ reason: `${profile.library?.name} does not build this design.` }),
+};
 
 const residuals = ['hop2Left', 'hop1Left', 'lost'] as const;
 
@@ -224,6 +241,7 @@ const cheapEnough: Criterion = {
 /** Possible on these systems, correct for this effect, fits, cheap enough. Simplicity breaks ties. */
 export const criteria: readonly Criterion[] = [
   meetsConditions('possible'),
+  builtByLibrary,
   meetsConditions('correct'),
   strongestGuarantee,
   leastToReconcile,

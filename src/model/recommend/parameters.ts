@@ -13,6 +13,7 @@ import { storeName } from '../stores/index.ts';
 import { partitionLength } from '../tables/inbox.ts';
 import { assumeDelay, listAssumedDelays } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
+import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { designToBuild } from './choice.ts';
 import type { Configuration } from './configuration.ts';
 import { costsLikeInbox } from './criteria.ts';
@@ -51,7 +52,7 @@ function explainWindow({ value }: DesignContext): string {
 
 function decideCleanup({ profile }: DesignContext, design: Design): Decided | undefined {
   const table = findKeyTable(design);
-  if (table === undefined || !usesWindow(design)) return undefined;
+  if (table === undefined || !usesWindow(design) || keepsKeysForever(profile)) return undefined;
   const value = cleanupOf(profile, table);
   if (value === 'ttl')
     return { value, text: 'Let keys expire by TTL.', reason: `${storeName(profile)} needs no cleanup job for that.` };

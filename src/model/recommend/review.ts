@@ -1,13 +1,15 @@
 import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
 import { isQueue } from '../delivery/deliveries.ts';
 import { nameDesign } from '../designs/choices.ts';
-import { type Design, type DesignContext, findKeyTable } from '../designs/design.ts';
+import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
+import { nameFlagOrKey } from '../inputs/flags.ts';
 import type { Profile } from '../inputs/profile.ts';
 import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
 import type { Requirement } from '../results/verdict.ts';
 import { findDeclaredTable, findUnconfirmedKey } from '../schema/declared-table.ts';
 import { findPosition } from '../schema/message-key.ts';
 import { storeName } from '../stores/index.ts';
+import { findWindowInput, isCleanupUnknown } from '../tables/measured-window.ts';
 import type { StatedDesign } from './choice.ts';
 import { candidateOf, rankDesign, rejectionOf } from './decide.ts';
 import { compareDeployed } from './deployment.ts';
@@ -28,6 +30,18 @@ export function describeKeyCondition(profile: Profile, design: Design): string |
   // Braces in a user's names must not become placeholders.
   return column && `only if ${column.name.replaceAll(/[{}]/g, '')} is the same in every delivery of a message`;
 }
+
+/** The same for the cleanup of that table. */
+export function describeCleanupCondition(profile: Profile, design: Design): string | undefined {
+  if (findKeyTable(design) === undefined || !isCleanupUnknown(profile)) return undefined;
+  const window = hasTable(design, 'short-window') ? 'narrowCheck.window' : 'window.effective';
+  return `only if its cleanup, which was not read, keeps rows for {${window}} (${nameFlagOrKey(findWindowInput(profile))})`;
+}
+
+/** A template with both conditions. */
+export const describeTableConditions = (profile: Profile, design: Design): string | undefined =>
+  [describeKeyCondition(profile, design), describeCleanupCondition(profile, design)].filter(Boolean).join(', and ') ||
+  undefined;
 
 /** Whether the user can keep their own design. */
 export const isKept = ({ verdict }: DesignReview): boolean => verdict === 'recommended' || verdict === 'acceptable';
@@ -83,7 +97,7 @@ function verdictOf(
     const headline = `This design gives a weaker guarantee: keys in ${storeName(profile)} do not commit with the effect.`;
     return { verdict: 'weaker', headline };
   }
-  const condition = describeKeyCondition(profile, design);
+  const condition = describeTableConditions(profile, design);
   if (rejection === undefined) {
     const caveat = condition === undefined ? '' : ` It is correct ${condition}.`;
     return { verdict: 'recommended', headline: `This is the recommended design.${caveat}` };

@@ -143,6 +143,6 @@ export const inboxRules: readonly Rule[] = [
     message:
       'After {inbox.retention.outage} without cleanup, a backlog of {cleanup.outageRows} ({cleanup.outageBytes}) never drains: cleanup deletes at most {cleanup.ceiling}, and {inbox.insertsPerSecond} are inserted.',
     figures: ['cleanup.outageRows', 'cleanup.outageBytes', 'cleanup.ceiling', 'inbox.insertsPerSecond'],
-    advice: 'Raise cleanup capacity well above the insert rate, or drop partitions.',
+    advice: 'Raise cleanup capacity well above the insert rate.',
   },
 ];

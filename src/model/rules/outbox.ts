@@ -117,12 +117,14 @@ export const outboxRules: readonly Rule[] = [
     level: 'warning',
     when: 'A long transaction leaves more dead rows than live rows in the outbox.',
     why: 'The relay has to scan dead index entries, so polls take seconds instead of milliseconds.',
-    applies: ({ value }) => (value('outbox.deadRows') ?? 0) > (value('outbox.rows') ?? Infinity),
+    applies: ({ profile: { inputs }, value }) =>
+      (inputs.has('outbox.longestTransaction') || inputs.has('effect.longestTransaction')) &&
+      (value('outbox.deadRows') ?? 0) > (value('outbox.rows') ?? Infinity),
     message:
       'During the longest transaction, dead rows in the outbox reach {outbox.deadRows}, compared with {outbox.rows} live. Dead entries per index reach {outbox.deadEntries}.',
     figures: ['outbox.deadRows', 'outbox.deadEntries', 'outbox.rows'],
     advice:
-      'Avoid long transactions (reports, backups, idle sessions) in the outbox database, or drop partitions instead of deleting rows.',
+      'Avoid long transactions (reports, backups, idle sessions) in the outbox database. If the table is your own, you can also drop partitions instead of deleting rows.',
   },
   {
     id: 'outbox.slot-lost',

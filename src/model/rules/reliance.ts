@@ -50,15 +50,25 @@ export const relianceRules: readonly Rule[] = [
     concerns: 'design',
     when: 'There is no deduplication, although duplicates have an impact and the effect is not idempotent.',
     why: 'At-least-once delivery applies every duplicate.',
-    applies: ({ profile }) => {
+    check: ({ profile, choice: choose }) => {
       const kind = choice(profile, 'effect.kind');
       const forgiving = kind === 'absolute' || kind === 'versioned';
-      return isHarmful(profile) && !forgiving && reliesOn(profile) === 'nothing';
+      if (!isHarmful(profile) || forgiving || reliesOn(profile) !== 'nothing') return undefined;
+      const figures = ['duplicates.total', 'duplicates.shareOfUnique'] as const;
+      if (profile.library === undefined) {
+        const message =
+          'There is no deduplication: {duplicates.total} are applied twice ({duplicates.shareOfUnique} of unique messages).';
+        return { message, figures, advice: 'Use the recommended design.' };
+      }
+      const { id, choices } = choose().recommended;
+      const fix = { design: choices?.[0] ?? id };
+      return {
+        message: profile.library.summary,
+        figures,
+        fix,
+        advice: 'Deduplicate in your handler, with the recommended design.',
+      };
     },
-    message:
-      'There is no deduplication: {duplicates.total} are applied twice ({duplicates.shareOfUnique} of unique messages).',
-    figures: ['duplicates.total', 'duplicates.shareOfUnique'],
-    advice: 'Use the recommended design.',
   },
   {
     id: 'reliance.position-on-a-queue',

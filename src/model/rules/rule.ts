@@ -133,7 +133,13 @@ export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
   if (found === undefined) return undefined;
   const counts = [...(found.figures ?? []), ...(found.related ?? [])].filter((id) => counted.test(id));
   if (counts.length > 0 && counts.every((id) => isKnownZero(context, id))) return undefined;
-  return withSettings(found, context.profile);
+  return withSettings(reword(rule.id, found, context.profile), context.profile);
+}
+
+/** A finding in the words of the profile's library, if it has any for this rule. */
+export function reword<Texts extends Partial<Found>>(rule: string, found: Texts, { library }: Profile): Texts {
+  const own = library?.findings?.[rule];
+  return own === undefined ? found : { ...found, ...own };
 }
 
 function withSettings(found: Found, profile: Profile): Found {

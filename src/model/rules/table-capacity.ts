@@ -1,3 +1,5 @@
+import { printEstimate } from '../../units/index.ts';
+import { findOwner } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
 import { type Excess, reportCheck } from './report-check.ts';
@@ -24,8 +26,8 @@ export const tableCapacityRules: readonly Rule[] = [
     when: 'Rows expire faster than cleanup can delete them.',
     why: 'The table grows until the disk is full.',
     hasCapacity: ({ inputs }) => inputs.has('inbox.retention.batch'),
-    describe: ({ problem }) => ({
-      message: `The table grows without limit: ${problem}, which is {cleanup.utilisation} of its capacity.`,
+    describe: ({ problem }, { read }) => ({
+      message: `The table grows without limit: ${problem}, so it falls behind by ${printEstimate(read('inbox.insertsPerSecond') - read('cleanup.ceiling'), 'row/s')}. The load is {cleanup.utilisation} of its capacity.`,
       figures: ['cleanup.ceiling', 'inbox.insertsPerSecond', 'cleanup.utilisation'],
       advice: 'Run more batches, shorten the interval, add workers, or drop partitions.',
     }),
@@ -67,13 +69,13 @@ export const tableCapacityRules: readonly Rule[] = [
     concerns: 'window',
     when: 'The index pages that inserts touch do not fit in memory.',
     hasCapacity: ({ inputs }) => inputs.has('inbox.memory'),
-    describe: ({ problem, metric }) => {
+    describe: ({ problem, metric }, { profile }) => {
       const related = ['missShare', 'readsPerSecond'].map(metric);
       const [misses, reads] = related;
       return {
         message: `The hot index does not fit: ${problem}, so {${misses}} of inserts must read a page ({${reads}}). That costs IOPS, and little throughput if the disk has them.`,
         related,
-        advice: `Provision the IOPS, use a time-ordered key, partition the table by time, or increase memory to {${metric('hotBytes')}}.`,
+        advice: `Provision the IOPS, ${findOwner(profile) ? '' : 'use a time-ordered key, partition the table by time, '}or increase memory to {${metric('hotBytes')}}.`,
       };
     },
   }),

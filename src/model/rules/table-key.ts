@@ -1,4 +1,4 @@
-import { chosen } from '../inputs/profile.ts';
+import { chosen, findOwner } from '../inputs/profile.ts';
 import { findUnconfirmedKey } from '../schema/declared-table.ts';
 import { findPosition, isArrivalTime } from '../schema/message-key.ts';
 import { nameWithPlace, type SchemaRule } from './schema-rule.ts';
@@ -121,7 +121,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     when: 'The inbox table has a unique constraint on the columns that were taken as the dedup key.',
     why: 'SQL does not say which columns identify a message, so the choice needs a check.',
     inspect: ({ table: { keyIndex }, role, profile }) => {
-      if (role !== 'inbox' || keyIndex === undefined) return undefined;
+      if (role !== 'inbox' || keyIndex === undefined || findOwner(profile)) return undefined;
       const columns = keyIndex.columns.map(({ name }) => name).join(', ');
       const open = findUnconfirmedKey(profile)?.name;
       if (open !== undefined) {

@@ -1,10 +1,12 @@
 import { printEstimate } from '../../units/index.ts';
-import { chosen, quantity } from '../inputs/profile.ts';
+import { chosen, findOwner, quantity } from '../inputs/profile.ts';
 import { isNamedLike } from '../schema/column-names.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
+import { isSameName } from '../schema/library-table.ts';
 import type { TableColumn } from '../schema/shape.ts';
 import { storeOf } from '../stores/index.ts';
 import { findClusteredIndex } from '../stores/mysql-layout.ts';
+import { isUncleaned } from '../tables/uncleaned.ts';
 import type { Rule } from './rule.ts';
 import { nameWithPlace, type Problem, type SchemaRule, type Subject } from './schema-rule.ts';
 import { tableKeyRules } from './table-key.ts';
@@ -47,7 +49,7 @@ function inspectUuid({ profile, table, role, rows }: Subject): Problem | undefin
         isNamedLike('uuid', column) ||
         (!column.isLengthAssumed && isNamedLike('identifier', column))),
   );
-  if (columns.length === 0) return undefined;
+  if (columns.length === 0 || findOwner(profile, role)) return undefined;
   const clustered = storeOf(profile, role).isClustered ? findClusteredIndex(table) : undefined;
   const entries = table.indexes
     .filter((index) => index !== clustered)
@@ -65,6 +67,9 @@ function inspectCleanupIndex({ profile, table: { columns, indexes, arrival }, ro
   if (chosen(profile, `${role}.retention.kind`) === 'drop-partitions') return undefined;
   // Many relays delete a row by its id as soon as it is published.
   if (role === 'outbox' && quantity(profile, 'outbox.rowRetention') === undefined) return undefined;
+  const known = (findOwner(profile, role) ?? profile.likelyLibrary)?.table;
+  // The fix for the missing cleanup includes the index.
+  if (findOwner(profile, role) && isUncleaned(profile, 'keys')) return undefined;
   const isTime = (column: TableColumn): boolean =>
     column.sqlType.isTime ||
     (column.type === 'bigint' && (isNamedLike('arrival', column) || /expir|time/i.test(column.name)));
@@ -72,7 +77,7 @@ function inspectCleanupIndex({ profile, table: { columns, indexes, arrival }, ro
     index.rows === 0 ? [] : (index.columns.find((column) => isTime(column) || column.values !== 'few') ?? []),
   );
   if (leading.some(isTime)) return undefined;
-  const time = arrival ?? columns.find(isTime);
+  const time = columns.find(({ name }) => isSameName(name, known?.age.column)) ?? arrival ?? columns.find(isTime);
   const at = (time ?? columns[0])?.at;
   return {
     at,

@@ -1,5 +1,6 @@
 import { printEstimate } from '../../units/index.ts';
-import { findWindowInput, judgeCleanup } from '../tables/measured-window.ts';
+import type { Library } from '../inputs/library.ts';
+import { findWindowInput, isCleanupUnknown, judgeCleanup } from '../tables/measured-window.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
@@ -26,7 +27,35 @@ function describeDisk(profile: Profile): string {
   return ` If no rows are removed, it grows by ${printEstimate(growth * 86_400, 'B')} per day${full}.`;
 }
 
+function describeDefault({ section, defaults }: Library): string {
+  if (section === 'outbox') return 'removes no duplicates';
+  const window = defaults['inbox.window'];
+  return window === undefined ? 'never cleans it' : `keeps keys for ${window} by default`;
+}
+
 export const tableStatisticsRules: readonly Rule[] = [
+  {
+    id: 'table.cleanup-unknown',
+    level: 'warning',
+    when: 'A table was read, but its cleanup was not. Unless a known library creates that table, this is a note.',
+    why: 'The table may keep its keys for minutes or forever, and not for the window of the plan.',
+    check: ({ profile }) => {
+      const { likelyLibrary: library } = profile;
+      if (library !== undefined) {
+        return {
+          level: library.section === 'outbox' || isCleanupUnknown(profile) ? 'warning' : 'info',
+          message: `A table that was read looks like that of ${library.name}, which ${describeDefault(library)}.`,
+          advice: `Plan with --library ${library.id}.`,
+        };
+      }
+      if (!isCleanupUnknown(profile)) return undefined;
+      return {
+        level: 'info',
+        message: 'The definition of the table does not show how long it keeps its rows.',
+        advice: `Set ${findWindowInput(profile)} to the retention of your cleanup, or practices.expiry to none if there is none.`,
+      };
+    },
+  },
   {
     id: 'table.window-measured',
     level: 'warning',
@@ -43,7 +72,7 @@ export const tableStatisticsRules: readonly Rule[] = [
       return {
         level: hasNoDeletes ? 'warning' : 'info',
         message: `The dedup window is taken from the table, which holds {${path}} of rows.${doubt}${describeDisk(profile)}`,
-        advice: `Set ${path} to the retention of your cleanup job, to check that the job keeps up.`,
+        advice: `Set ${path} to the retention of your cleanup job, to check that the job keeps up.${hasNoDeletes ? ' If there is none, set practices.expiry to none.' : ''}`,
       };
     },
   },

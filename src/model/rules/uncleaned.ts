@@ -4,7 +4,9 @@ import { findKeyTable, hasTable } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import { constants } from '../formula/constants.ts';
-import { choice, chosen, quantity, type TableSection } from '../inputs/profile.ts';
+import { lacksCleanup } from '../inputs/library.ts';
+import { choice, chosen, findOwner, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
+import { hasAgeColumn } from '../schema/library-table.ts';
 import { storeOf } from '../stores/index.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
@@ -12,7 +14,7 @@ import { outboxTable } from '../tables/outbox.ts';
 import { shortTable } from '../tables/short-window.ts';
 import { cleanupOf, sectionOf, type TableSpec } from '../tables/table.ts';
 import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
-import type { Found, Rule, RuleContext } from './rule.ts';
+import { type Found, reword, type Rule, type RuleContext } from './rule.ts';
 
 const day = constants.oneDay.value;
 
@@ -45,18 +47,27 @@ const removals = {
   delete: 'Add a job that deletes rows older than',
 };
 
+function adviseRemoval(profile: Profile, table: TableSpec, age: string): string {
+  const [method, library] = [cleanupOf(profile, table), findOwner(profile)];
+  const removal = `${removals[method === 'never' ? 'delete' : method]} ${age}`;
+  if (library?.table === undefined) return `${removal}.`;
+  if (!lacksCleanup(library)) return `Enable the cleanup of ${library.name}.`;
+  const { columns, age: by } = library.table;
+  const index = hasAgeColumn(library.table, columns) ? `an index on ${by.column}` : 'an indexed time column';
+  return `${removal}, and ${index}; ddl prints both.`;
+}
+
 function proposeKeyCleanup(context: RuleContext, table: TableSpec): Proposal {
   const { profile } = context;
   const { selected, stated } = context.choice();
   const expiry = { 'practices.expiry': 'each-key' };
   const window = evaluateWith(profile, expiry).value(table === shortTable ? 'narrowCheck.window' : 'window.configured');
-  const method = cleanupOf(profile, table);
   // With a cleanup, nothing else would say that the service has this table.
   const [design] =
     stated?.input === 'inbox.retention.kind' && hasTable(selected, 'keys') ? (selected.choices ?? []) : [];
   return {
     fix: { ...expiry, ...(design !== undefined && { design }) },
-    advice: `${removals[method === 'never' ? 'delete' : method]} ${window === undefined ? 'the dedup window' : printEstimate(window, 's')}.`,
+    advice: adviseRemoval(profile, table, window === undefined ? 'the dedup window' : printEstimate(window, 's')),
   };
 }
 
@@ -64,7 +75,9 @@ function proposeKeyCleanup(context: RuleContext, table: TableSpec): Proposal {
 export function proposeCleanup(context: RuleContext, section: TableSection): Proposal | undefined {
   const table = findUncleaned(context, section);
   if (table === undefined) return undefined;
-  return section === 'outbox' ? proposeOutboxCleanup(context) : proposeKeyCleanup(context, table);
+  return section === 'outbox'
+    ? reword('outbox.never-cleaned', proposeOutboxCleanup(context), context.profile)
+    : proposeKeyCleanup(context, table);
 }
 
 /** When the stated space is full. The check of the disk reports that itself if it is within a year. */
@@ -82,12 +95,10 @@ function describeFilling({ profile, read }: RuleContext, table: TableSpec, bytes
 function describeGrowth(context: RuleContext, table: TableSpec): Pick<Found, 'message' | 'related'> {
   const { value, profile } = context;
   const [rate, size] = ['insertsPerSecond', 'bytesPerRow'].map((name) => value(metricOf(table, name)));
-  const subject =
-    table === outboxTable
-      ? 'The outbox is never cleaned, so it grows'
-      : storeOf(profile).medium === 'memory'
-        ? 'Keys never expire, so the store grows'
-        : 'The table is never cleaned, so it grows';
+  const owned = findOwner(profile, sectionOf(table))?.table;
+  const name = owned ? `The table ${owned.name}` : table === outboxTable ? 'The outbox' : 'The table';
+  const isInMemory = storeOf(profile, sectionOf(table)).medium === 'memory';
+  const subject = isInMemory ? 'Keys never expire, so the store grows' : `${name} is never cleaned, so it grows`;
   if (rate === undefined || size === undefined) return { message: `${subject} without limit.` };
   return {
     message: `${subject} by ${printEstimate(rate * day, 'row')} (${printEstimate(rate * day * size, 'B')}) per day without limit${describeFilling(context, table, rate * size)}. It is sized as it will be in a year.`,

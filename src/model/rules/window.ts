@@ -2,6 +2,7 @@ import { printQuantity } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { choice, flag, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import { describeSetting } from '../inputs/setting-names.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
@@ -71,10 +72,13 @@ function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pi
       ? `limit ${actions} to {window.effective}`
       : `to ${printQuantity(least, 's')} if you limit ${actions} to that`;
   const isDeletedEarly = (quantity(context.profile, 'inbox.rowRetention') ?? Infinity) < window;
-  return {
-    fix: { 'inbox.window': window, ...(isDeletedEarly && { 'inbox.rowRetention': window }) },
-    advice: `Lengthen the window${isDeletedEarly ? ' and the row retention' : ''} to ${printQuantity(window, 's')}${manual.length === 0 ? '' : `, or ${other}`}.`,
-  };
+  const fix = { 'inbox.window': window, ...(isDeletedEarly && { 'inbox.rowRetention': window }) };
+  const settings = Object.keys(fix).flatMap((path) => describeSetting(context.profile, path, window) ?? []);
+  const change =
+    settings.length === Object.keys(fix).length
+      ? `Raise ${settings.join(' and ')}`
+      : `Lengthen the window${isDeletedEarly ? ' and the row retention' : ''} to ${printQuantity(window, 's')}`;
+  return { fix, advice: `${change}${manual.length === 0 ? '' : `, or ${other}`}.` };
 }
 
 export const windowRules: readonly Rule[] = [

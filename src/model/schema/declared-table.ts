@@ -1,7 +1,15 @@
 import { parseQuantity, type Unit } from '../../units/index.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { type InputValue, memoize, precedenceOf, type Profile, type TableSection } from '../inputs/profile.ts';
+import {
+  findOwner,
+  type InputValue,
+  memoize,
+  precedenceOf,
+  type Profile,
+  type TableSection,
+} from '../inputs/profile.ts';
 import { isNamedLike } from './column-names.ts';
+import { describeContent, isSameName, listAdditions } from './library-table.ts';
 import { findMessageKey, findPosition } from './message-key.ts';
 import {
   columnDefaults,
@@ -21,6 +29,10 @@ export const listDeclaredPaths = (section: TableSection): readonly InputPath[] =
   ...(['columns', 'indexes', 'overrides', 'key'] as const).map((name) => `${section}.table.${name}` as const),
   `${section}.key.length`,
   `${section}.key.order`,
+  `${section}.indexes`,
+  'library',
+  'source.messageSize',
+  'practices.expiry',
   ...(section === 'outbox' ? (['outbox.payload'] as const) : []),
 ];
 
@@ -124,7 +136,8 @@ export const findDeclaredTable = (profile: Profile, section: TableSection = 'inb
  */
 export function findUnconfirmedKey(profile: Profile): TableColumn | undefined {
   const { key, keyIndex } = findDeclaredTable(profile) ?? {};
-  if (key === undefined || keyIndex === undefined || profile.inputs.has('inbox.table.key')) return undefined;
+  if (key === undefined || keyIndex === undefined || profile.inputs.has('inbox.table.key') || findOwner(profile))
+    return undefined;
   const isNamed = isNamedLike('key', key) || isNamedLike('externalKey', key) || findPosition(keyIndex) !== undefined;
   return keyIndex.columns.find((column) => isNamedLike('rowId', column)) ?? (isNamed ? undefined : key);
 }
@@ -134,10 +147,13 @@ export const findPayload = ({ columns }: DeclaredTable): TableColumn | undefined
 
 function completeTable(profile: Profile, role: TableSection): DeclaredTable {
   const { inputs } = profile;
-  const columns = listRecords(inputs.get(`${role}.table.columns`)?.value);
-  const indexes = listRecords(inputs.get(`${role}.table.indexes`)?.value);
+  const added = listAdditions(profile, role);
+  const columns = [...listRecords(inputs.get(`${role}.table.columns`)?.value), ...added.columns];
+  const indexes = [...listRecords(inputs.get(`${role}.table.indexes`)?.value), ...added.indexes];
   const overrides = listRecords(inputs.get(`${role}.table.overrides`)?.value);
-  const table = resolveTable(columns, indexes, inputs.get(`${role}.table.key`)?.value);
+  const known = findOwner(profile, role)?.table;
+  const key = known && columns.find(({ name }) => isSameName(name, known.key))?.['name'];
+  const table = resolveTable(columns, indexes, inputs.get(`${role}.table.key`)?.value ?? key);
   const stated = (path: `${TableSection}.key.${'length' | 'order'}` | 'outbox.payload'): InputValue | undefined =>
     precedenceOf(profile, path) >= precedenceOf(profile, `${role}.table.columns`) ? inputs.get(path)?.value : undefined;
   const [length, order, size] = [stated(`${role}.key.length`), stated(`${role}.key.order`), stated('outbox.payload')];
@@ -145,6 +161,7 @@ function completeTable(profile: Profile, role: TableSection): DeclaredTable {
   const completed = columns.map((column): Fields => {
     const isKey = column['name'] === table.key?.name;
     return {
+      ...describeContent(profile, role, column['name']),
       ...(isKey && typeof length === 'number' && { length: String(length) }),
       ...(isKey && order !== undefined && { values: order === 'random' ? 'random' : 'ascending' }),
       ...(column['name'] === payload?.name && typeof size === 'number' && { length: String(size) }),

@@ -66,6 +66,9 @@ export function storeName(profile: Profile): string {
 export function keysAreSeparate(profile: Profile): boolean {
   if (choice(profile, 'effect.kind') === 'external-call') return true;
   if (choice(profile, 'effect.kind') === 'none') return false;
+  const { library } = profile;
+  if (library?.defaults.design === 'claim') return true;
+  if (library !== undefined && choice(profile, 'effect.kind') === 'broker-write') return library.hasOutbox !== true;
   const name = text(profile, 'inbox.store');
   if (name === undefined) return false;
   if (flag(profile, 'effect.transactional') === false) return true;

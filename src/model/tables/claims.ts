@@ -1,6 +1,6 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, chosen, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, chosen, type DerivedInput, findOwner, flag, type Profile, quantity } from '../inputs/profile.ts';
 import { defineColumn, type Layout } from '../schema/layout.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import { layOutKeys, plainTable } from './inbox.ts';
@@ -67,6 +67,13 @@ export const claimInputs = {
     from: claimPaths,
     value: (profile) => (hasClaims(profile) ? 1 : Number.NaN),
   },
+  'claim.endsWithRun': {
+    label: 'a claim ends with the invocation',
+    unit: '1',
+    note: '1 if a library makes the claims, otherwise absent.',
+    from: ['library'],
+    value: (profile) => (findOwner(profile) && asksForClaims(profile) ? 1 : Number.NaN),
+  },
   'inbox.claim.held': {
     label: 'required claim duration',
     unit: 's',
@@ -89,7 +96,7 @@ export const claimFigures = cite(sections.claims, {
     label: 'claim expiry',
     unit: 's',
     expression:
-      'claim.applies * either(inbox.claim.expiry, longest(either((2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held), run.timeLimit), shortest(longest(oneMinute, 2 * lease.ofTheDead), lease.waits - either(lease.ofTheDead, lease.waits) / 2)))',
+      'claim.applies * either(inbox.claim.expiry, claim.endsWithRun * run.timeLimit, longest(either((2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held), run.timeLimit), shortest(longest(oneMinute, 2 * lease.ofTheDead), lease.waits - either(lease.ofTheDead, lease.waits) / 2)))',
     note: 'inbox.claim.expiry, or else a minute and at least twice the visibility timeout, but ending half a timeout before the last delivery. It is never below twice the longest processing time, or else the time limit of the handler.',
   },
   'claim.atOnce': {

@@ -17,7 +17,7 @@ export const outboxFigures = cite(sections.outbox, {
   'outbox.insertsPerSecond': {
     label: 'outbox inserts',
     unit: 'row/s',
-    expression: 'outbox.present * workload.throughput * rowPerMessage',
+    expression: 'outbox.present * workload.throughput * either(outbox.rowsPerEvent, 1) * rowPerMessage',
     note: 'One row per event, written in the business transaction.',
   },
   'outbox.backlog': {
@@ -35,7 +35,7 @@ export const outboxFigures = cite(sections.outbox, {
   'outbox.rows': {
     label: 'outbox rows',
     unit: 'row',
-    expression: `workload.throughput * total(either(outbox.isUncleaned * oneYear, outbox.keptFor), either(${waits}, (outbox.deletesAtOnce > 0 ? 1 : 0 / 0) * usualPollInterval)) * rowPerMessage`,
+    expression: `workload.throughput * total(either(outbox.isUncleaned * oneYear, outbox.keptFor), either(${waits}, (outbox.deletesAtOnce > 0 ? 1 : 0 / 0) * usualPollInterval)) * either(outbox.rowsPerEvent, 1) * rowPerMessage`,
     note: 'Retained published rows plus unpublished rows. A row that is deleted on publishing waits for at least one poll.',
   },
   'outbox.pollsPerSecond': {
@@ -151,8 +151,8 @@ export const outboxTable: TableSpec = {
   figures: cite(sections.outbox, {
     ...declareLoadMetric(
       'commitsPerSecond',
-      `(1 + outbox.leasesRows) * shortest(outbox.pollsPerSecond, ${countRows('outbox.insertsPerSecond')})`,
-      'A poll that finds events commits once, or twice with a lease. The insert joins the business transaction.',
+      `table.ownCommits > 0 ? table.ownCommits * ${countRows('outbox.insertsPerSecond')} : (1 + outbox.leasesRows) * shortest(outbox.pollsPerSecond, ${countRows('outbox.insertsPerSecond')})`,
+      'A poll that finds events commits once, or twice with a lease. The insert joins the business transaction. A library commits for each row.',
     ),
     'table.backlogRows': {
       label: 'dead rows held by the longest transaction',

@@ -1,7 +1,8 @@
-import { publishesOnly } from '../delivery/relay.ts';
+import { markedBy, publishesOnly } from '../delivery/relay.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { choice, type DerivedInput, memoize, type Profile, quantity } from '../inputs/profile.ts';
+import type { Library } from '../inputs/library.ts';
+import { choice, chosen, type DerivedInput, findOwner, memoize, type Profile, quantity } from '../inputs/profile.ts';
 import { findInsertOrder, listDeclaredPaths } from '../schema/declared-table.ts';
 import { findCleanupIndex, findSizedShape } from '../schema/layout.ts';
 import { storeOf, stores } from '../stores/index.ts';
@@ -25,20 +26,33 @@ interface TableInput extends Omit<DerivedInput, 'from' | 'value'> {
 const findUsedModel = ({ profile, store, section }: TableContext): SizeModel | undefined =>
   hasFlatRowSize(profile, section) ? undefined : store.model;
 
+/** A delete takes the place of the last update, and a key that is stored apart from the effect commits on its own. */
+function findLibraryWrites({ profile, section }: TableContext, { role }: TableSpec): Library['writes'] | undefined {
+  const writes = role === 'offsets' ? undefined : findOwner(profile, section)?.writes;
+  if (writes === undefined) return undefined;
+  if (section === 'outbox') return { ...writes, updates: writes.updates - Number(markedBy(profile) === 'delete') };
+  const isApart = (chosen(profile, 'practices.marker') ?? 'same-transaction') !== 'same-transaction';
+  return { ...writes, ownCommits: Math.max(writes.ownCommits, Number(isApart)) };
+}
+
 const tableInputs: Readonly<Record<string, TableInput>> = {
   'table.updatesPerRow': {
     label: 'updates per row',
     unit: '1',
-    note: 'The number of steps that update the row.',
-    value: ({ steps }) => steps.filter((step) => stepWrites[step] === 'update').length,
+    note: 'The number of steps that update the row, or the updates of the library that owns the table.',
+    paths: ['library'],
+    value: (context, table) =>
+      findLibraryWrites(context, table)?.updates ??
+      context.steps.filter((step) => stepWrites[step] === 'update').length,
   },
   'table.ownCommits': {
     label: 'commits of its own per batch',
     unit: '1',
     note: "0 if its writes join the effect's transaction, otherwise one for each step.",
-    paths: ['effect.system', 'effect.kind', 'effect.transactional'],
-    value: ({ profile, steps, section }, table) =>
-      section === 'outbox' || addsNoCommit(profile, table) ? 0 : steps.length,
+    paths: ['effect.system', 'effect.kind', 'effect.transactional', 'library', 'practices.marker'],
+    value: (context, table) =>
+      findLibraryWrites(context, table)?.ownCommits ??
+      (context.section === 'outbox' || addsNoCommit(context.profile, table) ? 0 : context.steps.length),
   },
   'table.shards': {
     label: 'shards',

@@ -3,12 +3,13 @@ import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../d
 import { chosen, isOpen } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
-import { compareWith, describeKeyCondition } from '../recommend/review.ts';
+import { compareWith, describeCleanupCondition, describeKeyCondition } from '../recommend/review.ts';
 import type { Condition } from '../results/design.ts';
 import { rules } from '../rules/index.ts';
 import { findingOf, type RuleContext, runRule } from '../rules/rule.ts';
 import { listSettlingInputs, listUnread, nameUnread, unreadRule } from '../rules/unread-settings.ts';
 import { storeName } from '../stores/index.ts';
+import { findWindowInput } from '../tables/measured-window.ts';
 import { lateDuplicateRules } from './delays.ts';
 import { leaveOpen, type Need } from './need.ts';
 
@@ -52,12 +53,30 @@ function requireStrength(context: RuleContext, design: Design): readonly Need[] 
   ];
 }
 
-/** The definition of the user's table may not show that its key identifies a message. */
-function requireTableKey({ profile }: DesignContext, design: Design): readonly Need[] {
-  const condition = describeKeyCondition(profile, design);
-  if (condition === undefined) return [];
-  const [text, inputs] = [`Your table is correct ${condition}.`, ['inbox.table.key']];
-  return [{ id: 'table-key', kind: 'guarantee', state: 'open', text, inputs, doubtedBy: 'table.message-key' }];
+/** The definition of the user's table shows no cleanup, and may not show that its key identifies a message. */
+function requireOfTable({ profile }: DesignContext, design: Design): readonly Need[] {
+  const doubt = (id: string, condition: string | undefined, input: string, doubtedBy: string): readonly Need[] =>
+    condition === undefined
+      ? []
+      : [
+          {
+            id,
+            kind: 'guarantee',
+            state: 'open',
+            text: `Your table is correct ${condition}.`,
+            inputs: [input],
+            doubtedBy,
+          },
+        ];
+  return [
+    ...doubt('table-key', describeKeyCondition(profile, design), 'inbox.table.key', 'table.message-key'),
+    ...doubt(
+      'table-cleanup',
+      describeCleanupCondition(profile, design),
+      findWindowInput(profile),
+      'table.cleanup-unknown',
+    ),
+  ];
 }
 
 /** No design is known to be safe with settings that the plan does not contain. */
@@ -70,6 +89,12 @@ function requireSettingsRead({ profile }: DesignContext): readonly Need[] {
   const limit = `What was not read adds no delay or loss: ${nameUnread(first)}${more}`;
   return [{ ...leaveOpen(heading, limit), doubtedBy: unreadRule.id }];
 }
+
+/** A library removes duplicates only if it is set up to, which no input shows. */
+const requireLibrarySetup = ({ profile }: DesignContext): readonly Need[] =>
+  (profile.library?.requires ?? []).map((limit, at) =>
+    leaveOpen({ id: `library-setup-${at + 1}`, kind: 'rule', inputs: [] }, limit),
+  );
 
 /** A design protects one effect. Without a transaction around the handler, even a stated kind of effect leaves that open. */
 function requireOneEffect({ profile }: DesignContext, design: Design): readonly Need[] {
@@ -110,10 +135,11 @@ export function listDesignNeeds(context: RuleContext, design: Design): readonly 
     conditions.some((each) => each.state === 'broken' && each.inputs.some((input) => inputs.includes(input)));
   return [
     ...requireSettingsRead(context),
+    ...requireLibrarySetup(context),
     ...requireStrength(context, design),
     ...conditions,
     ...listSilencedRisks(context).filter((need) => !isCondition(need)),
-    ...requireTableKey(context, design),
+    ...requireOfTable(context, design),
     ...requireLateCommit(context, design),
     ...requireOneEffect(context, design),
   ];

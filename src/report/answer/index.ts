@@ -10,6 +10,7 @@ import {
   planCorrected,
   publishesOnly,
 } from '../../model/index.ts';
+import { describeLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { markFixed } from './after-fix.ts';
@@ -107,6 +108,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
     afterFix((each) => labelLine('outbox', 'Outbox', summarizeOutbox(each, size?.kind !== 'table'))),
     afterFix((each) => labelLine('request', attribute(each, 'Growth'), summarizeGrowth(each))),
     afterFix((each) => labelLine('cost', attribute(each, 'Cost'), summarizeCost(each, size?.kind !== 'table'))),
+    labelRanked('configure', 'Library', describeLibrary(plan)),
     labelLine('configure', 'Configure', subject ? listSettings(subject) : []),
     labelLine('safe-if', 'Safe if', limits.sentences),
     labelRanked(

@@ -4,24 +4,24 @@ import {
   findPayload,
   metricOf,
   type Plan,
+  sectionOf,
   type TableSpec,
 } from '../../model/index.ts';
-import { listRecords, type Profile, withValues } from '../../model/inputs.ts';
+import { findOwner, listRecords, type Profile, type TableSection, withValues } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 
 /** The default of `inbox.rowSize`, for a store without a size model. */
 const leanRow = 120;
 
 /** The profile without anything that makes the rows of a table wider than their key. */
-function emptyBodies(profile: Profile, { role }: TableSpec): Profile {
-  const section = role === 'outbox' ? role : 'inbox';
+function emptyBodies(profile: Profile, section: TableSection): Profile {
   const declared = findDeclaredTable(profile, section);
   const body = declared && findPayload(declared);
   const overrides = `${section}.table.overrides` as const;
   const values = {
     [`${section}.rowSize`]: leanRow,
     [`${section}.columns`]: undefined,
-    [role === 'outbox' ? 'outbox.payload' : 'inbox.measured.bytes']: undefined,
+    [section === 'outbox' ? 'outbox.payload' : 'inbox.measured.bytes']: undefined,
     ...(body && {
       [overrides]: [{ name: body.name, length: '0' }, ...listRecords(profile.inputs.get(overrides)?.value)],
     }),
@@ -34,8 +34,10 @@ function emptyBodies(profile: Profile, { role }: TableSpec): Profile {
  * @param plan the plan after its fixes, or `stated` itself if it has none
  */
 export function describeKeysOnly(stated: Plan, plan: Plan, table: TableSpec): string | undefined {
+  // A library reads the bodies that it stores.
+  if (findOwner(stated.profile, sectionOf(table)) !== undefined) return undefined;
   const id = metricOf(table, 'bytes');
-  const measure = ({ profile }: Plan): number => evaluateProfile(emptyBodies(profile, table)).read(id);
+  const measure = ({ profile }: Plan): number => evaluateProfile(emptyBodies(profile, sectionOf(table))).read(id);
   const year = measure(stated);
   if (!(year < (stated.figures.get(id)?.value ?? 0) / 2)) return undefined;
   const fixed = plan.figures.get(id)?.grows ? '' : `, or ${printEstimate(measure(plan), 'B')} with the fix`;

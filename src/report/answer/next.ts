@@ -7,9 +7,10 @@ import {
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
-import { inputAt, nameFlagOrKey, type Origin } from '../../model/inputs.ts';
+import { findOwner, inputAt, lacksCleanup, type Library, nameFlagOrKey, type Origin } from '../../model/inputs.ts';
 import { printExact } from '../../units/index.ts';
 import type { Inline } from '../content.ts';
+import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
@@ -31,8 +32,11 @@ function findArgument({ profile }: Plan): string | undefined {
   return new Set(origins).size === 1 ? origins[0] : undefined;
 }
 
-/** @param typed the flag with which the user set this input */
-function writeFlag({ input, value }: Correction, typed: string | undefined): string {
+/**
+ * @param typed the flag with which the user set this input
+ * @param library its name for the input is preferred
+ */
+function writeFlag({ input, value }: Correction, typed: string | undefined, library: Library | undefined): string {
   const declaration = inputAt(input);
   const text =
     typeof value === 'number' && declaration?.kind === 'quantity'
@@ -41,13 +45,15 @@ function writeFlag({ input, value }: Correction, typed: string | undefined): str
           '',
         )
       : String(value);
+  const setting = typed === '--window' ? undefined : library?.settings?.[input];
+  if (setting !== undefined && setting.means === undefined) return `--set ${setting.name}=${quoteForShell(text)}`;
   // With stored offsets, --window also sets the window of their dedup table.
   const name = typed === '--window' ? typed : nameFlagOrKey(input);
   return name === input ? `--set ${input}=${quoteForShell(text)}` : `${name} ${quoteForShell(text)}`;
 }
 
 /** The flags that tell the planner of a fix, or how to accept a problem that no input removes. */
-function describeReplanning({ profile: { inputs } }: Plan, { rule, fix }: Finding): readonly Inline[] {
+function describeReplanning({ profile: { inputs, library } }: Plan, { rule, fix }: Finding): readonly Inline[] {
   // A larger database comes with its new utilization, which is 0 unless one is stated.
   const option = fix?.options[0]?.filter(({ input, value }) => value !== 0 || inputs.has(input));
   if (option === undefined)
@@ -60,7 +66,7 @@ function describeReplanning({ profile: { inputs } }: Plan, { rule, fix }: Findin
     const origin = inputs.get(input)?.origin;
     return origin?.kind === 'flag' ? origin.flag : undefined;
   });
-  const code = option.map((correction, at) => writeFlag(correction, typed[at])).join(' ');
+  const code = option.map((correction, at) => writeFlag(correction, typed[at], library)).join(' ');
   const replaced = present(typed);
   // A setting under the broker's own name would not be recognized as the same input.
   const old = replaced.every((flag) => code.includes(flag)) ? 'your value' : replaced.join(' and ');
@@ -83,6 +89,11 @@ function askForStore({ profile }: Plan): string | undefined {
  */
 export function describeNextStep(plan: Plan, ownFlags: readonly string[]): readonly Inline[] {
   const problem = findProblem(plan);
+  const { likelyLibrary } = plan.profile;
+  if (likelyLibrary && awaitsLibrary(plan))
+    return ['Next: plan again with ', { code: `--library ${likelyLibrary.id}` }, '. '];
+  const owner = findOwner(plan.profile);
+  if (problem === undefined && owner && !lacksCleanup(owner)) return [];
   if (problem !== undefined) return describeReplanning(plan, problem);
   const { tables, hasUniqueRow } = designOf(plan.selected);
   if ((tables.length === 0 && hasUniqueRow !== true) || (plan.review && !isKept(plan.review))) return [];

@@ -10,10 +10,12 @@ import {
   usesOutbox,
 } from '../../model/index.ts';
 import { isStated } from '../../model/inputs.ts';
+import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
 import { fewDigits, joinedByCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
+import { awaitsLibrary } from '../sections/library.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
 import { describeIdleWindow } from './retention.ts';
@@ -103,10 +105,20 @@ const ofBothSides = /^(?:workload\.|cost\.|provision\.|effect\.system$|practices
 /** The plan assumes a consumer, which a user who describes only an outbox did not ask about. */
 function suggestProducer({ profile }: Plan): readonly Text[] {
   const stated = [...profile.inputs.keys()].filter((path) => isStated(profile, path) && !ofBothSides.test(path));
-  const hasConsumer = stated.some((path) => needsConsumer(path) || ['effect.kind', 'inbox.store'].includes(path));
+  const hasConsumer = stated.some(
+    (path) => needsConsumer(path) || ['effect.kind', 'inbox.store', 'library'].includes(path),
+  );
   return hasConsumer || !stated.some((path) => path.startsWith('outbox.'))
     ? []
     : [['If this service only publishes, use ', { code: '--effect none' }, '.']];
+}
+
+/** For a library that is named as the database, or whose table was read with a known window. */
+function suggestLibrary(plan: Plan): readonly Text[] {
+  const { profile } = plan;
+  const library = profile.likelyLibrary ?? findLibrary(profile.systems?.effect?.id);
+  if (library === undefined || awaitsLibrary(plan) || profile.inputs.has('library')) return [];
+  return [[`For the table of ${library.name}, use `, { code: `--library ${library.id}` }, '.']];
 }
 
 /** More would not fit in a summary. */
@@ -146,6 +158,7 @@ export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined): read
   const hasFailed = gate?.budgets.some(isBroken) === true;
   return present([
     labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(plan)]),
+    labelLine('request', 'Library', suggestLibrary(plan)),
     labelLine('ignored', 'Producer', suggestProducer(plan)),
     labelLine('ignored', 'Ignored', describeIgnored(plan, fixed)),
     labelLine('request', 'Observed', quoteNotes(plan, ['observed.unexplained'])),

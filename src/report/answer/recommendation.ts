@@ -1,6 +1,6 @@
 import {
   describeBatch,
-  describeKeyCondition,
+  describeTableConditions,
   describeShards,
   designOf,
   type DesignReview,
@@ -8,8 +8,9 @@ import {
   type Plan,
   storeName,
 } from '../../model/index.ts';
-import { isOpen, quantity } from '../../model/inputs.ts';
+import { findOwner, isOpen, quantity } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
+import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
 import { describeResidual } from './limits.ts';
@@ -49,7 +50,7 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
   if (stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review.key)
     return undefined;
   const yours = `${stated === plan ? 'Your' : 'With the fix, your'} design (${review.name})`;
-  const condition = describeKeyCondition(plan.profile, designOf(review));
+  const condition = describeTableConditions(plan.profile, designOf(review));
   if (review.verdict === 'recommended')
     return `${yours} is the recommended one.${condition === undefined ? '' : ` It is correct ${condition}.`}`;
   if (review.verdict === 'acceptable') return `${yours} is ${present(['correct', condition]).join(' ')}.`;
@@ -70,7 +71,7 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
 export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlySet<string>): readonly Statement[] {
   const { recommendation, review } = plan;
   const hasProblem = findProblem(stated) !== undefined;
-  const condition = describeKeyCondition(plan.profile, designOf(review ?? recommendation));
+  const condition = describeTableConditions(plan.profile, designOf(review ?? recommendation));
   const say = (templates: readonly (string | undefined)[]): readonly Text[] =>
     present(templates).flatMap((template) => (template === '' ? [] : [templateText(template, plan)]));
   const state = (isVerdict: boolean, ...templates: readonly (string | undefined)[]): Statement => ({
@@ -108,6 +109,16 @@ export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlyS
     ...explain('reason', hasProblem ? [] : usual),
     ...explain('simpler-design', isInsert ? [recommendation.reason] : []),
   ];
+  if (awaitsLibrary(stated))
+    return [
+      state(
+        false,
+        'Without the library, this plan knows neither its cleanup nor its writes, and sizes a table of your own.',
+      ),
+    ];
+  // The design of a library was neither chosen by the user nor compared with others.
+  if (findOwner(plan.profile) && isSelected)
+    return [withResidual(state(true, recommendation.instruction, retention, ...details))];
   if (review?.verdict === 'acceptable') {
     const own = describeRetention(plan, designOf(review), assumed);
     const recommend = (opening: string): Statement =>

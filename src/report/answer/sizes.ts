@@ -19,7 +19,7 @@ import {
   usesOutbox,
   usesWindow,
 } from '../../model/index.ts';
-import { quantity } from '../../model/inputs.ts';
+import { findOwner, quantity } from '../../model/inputs.ts';
 import { toDaily } from '../../units/index.ts';
 import {
   type Amount,
@@ -31,6 +31,7 @@ import {
   type Text,
 } from '../content.ts';
 import { headlinePrice, printCost } from '../sections/cost.ts';
+import { awaitsLibrary } from '../sections/library.ts';
 import { differsBy } from '../sections/problem.ts';
 import { present, sentenceCase, templateText } from '../template.ts';
 import { explainRows, keepsExpired } from './added-rows.ts';
@@ -130,9 +131,9 @@ function measureDesign(plan: Plan, design: Design, role?: string): Footprint {
 }
 
 /** The window of an alternative is not in the recommendation, so its label has it. */
-function measureAlternative(plan: Plan, design: Design, recommended: Design): Footprint {
+function measureAlternative(plan: Plan, design: Design, withWindow: boolean): Footprint {
   const footprint = measureDesign(plan, design);
-  const id = hasShortWindow(design) ? 'narrowCheck.window' : usesWindow(recommended) ? '' : 'window.effective';
+  const id = hasShortWindow(design) ? 'narrowCheck.window' : withWindow ? 'window.effective' : '';
   const window = usesWindow(design) || hasShortWindow(design) ? amountOf(plan, id) : undefined;
   return window === undefined ? footprint : { ...footprint, label: [footprint.label, ', ', window].flat() };
 }
@@ -184,10 +185,12 @@ function measureOutboxes(stated: Plan, plan: Plan): readonly Footprint[] {
     return { ...measureTable(each, outboxTable), label, ...(price !== undefined && { price }) };
   };
   if (!usesOutbox(plan.profile) || !plan.figures.has('outbox.bytes')) return [];
-  if (!findGrowing(stated, [outboxTable])) return [measure(plan, "producer's outbox")];
+  const library = findOwner(plan.profile, 'outbox');
+  const name = library && `${library.name}'s table`;
+  if (!findGrowing(stated, [outboxTable])) return [measure(plan, name ?? "producer's outbox")];
   return [
-    dateFootprint(measure(stated, ''), 'outbox in a year'),
-    ...(findGrowing(plan, [outboxTable]) ? [] : [measure(plan, 'outbox with the fix')]),
+    dateFootprint(measure(stated, ''), `${name ?? 'outbox'} in a year`),
+    ...(findGrowing(plan, [outboxTable]) ? [] : [measure(plan, `${name ?? 'outbox'} with the fix`)]),
   ];
 }
 
@@ -217,6 +220,7 @@ const mark = (footprint: Footprint): Footprint => ({ ...footprint, label: ['→ 
 /** The rows of a comparison, if there is one. An arrow marks what to build, unless the rows say whose they are. */
 function compareDesigns(stated: Plan, plan: Plan, withAlternative: boolean): readonly Footprint[] {
   const recommended = designOf(plan.recommendation);
+  if (awaitsLibrary(stated)) return [measureAlternative(plan, designOf(plan.assessment), true)];
   const { review } = plan;
   const yours = review && review.verdict !== 'impossible' ? designOf(review) : undefined;
   const isGrowing = findGrowing(stated, listOwnTables(designOf(stated.assessment))) !== undefined;
@@ -231,7 +235,7 @@ function compareDesigns(stated: Plan, plan: Plan, withAlternative: boolean): rea
   // Unless the designs are compared for their own sake, a row for an unknown number of offsets says nothing.
   const isWhole = plan.cost !== undefined || (plan.systems.length > 0 && isAssumed(plan, 'source.partitions'));
   const own = isWhole ? [measureDesign(plan, recommended)] : measureTables(plan, recommended);
-  return [...own.map(mark), measureAlternative(plan, alternative, recommended)];
+  return [...own.map(mark), measureAlternative(plan, alternative, !usesWindow(recommended))];
 }
 
 const printAmount = (amount: Amount | undefined, suffix = ''): Cell =>
@@ -304,11 +308,16 @@ export function summarizeSizes(stated: Plan, plan: Plan, withAlternative: boolea
     ...explain(own),
   ]);
   const growing = findGrowing(stated, [...designOf(stated.assessment).tables, outboxTable]);
-  if (compared.length === 0 && growing === undefined) return line;
+  const hasLog = findOwner(plan.profile, 'outbox') !== undefined && sizedOutbox.length > 0;
+  if (compared.length === 0 && growing === undefined && !hasLog) return line;
   const rows = compared.length === 0 ? own : [...compared, ...sizedOutbox];
   const comparesFix = rows.some(({ isUnfixed }) => isUnfixed);
+  const before = explainRows(
+    stated,
+    rows.flatMap(({ tables, isUnfixed }) => (isUnfixed ? tables : [])),
+  );
   const notes = [...explain(rows), ...defendPrice(plan, compared)].map((note, at) =>
-    comparesFix && at === 0 ? `With the fix: ${note}` : note,
+    comparesFix && at === 0 && !before.includes(note) ? `With the fix: ${note}` : note,
   );
   return {
     ...tabulate(rows),

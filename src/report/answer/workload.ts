@@ -1,4 +1,4 @@
-import { chosen } from '../../model/inputs.ts';
+import { chosen, findOwner } from '../../model/inputs.ts';
 import { findStore, type Plan, publishesOnly, storeOf, usesOutbox } from '../../model/index.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
@@ -70,9 +70,10 @@ function listStages({ profile, systems }: Plan): readonly string[] {
   const isFunction = profile.inputs.has('consumer.functionTimeout');
   const isOnAws = /^(?:Amazon|AWS) /.test(source?.name ?? '');
   return present([
-    usesOutbox(profile) ? 'outbox' : undefined,
+    usesOutbox(profile) && !findOwner(profile, 'outbox') ? 'outbox' : undefined,
     broker,
     isFunction ? (isOnAws ? 'Lambda' : 'function') : undefined,
+    profile.library?.name,
     effect === undefined || isStore ? kind : shortenName(effect.name),
   ]).filter((stage, index, stages) => stage !== stages[index - 1]);
 }

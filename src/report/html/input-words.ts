@@ -2,6 +2,7 @@ import { listPriceFiles } from '../../generated/prices.ts';
 import { allDesigns, modelledStores } from '../../model/index.ts';
 import { inputAt, type Role } from '../../model/inputs.ts';
 import { findSystem, systemIds } from '../../systems/index.ts';
+import { libraries } from '../../systems/libraries.ts';
 import { sentenceCase } from '../template.ts';
 
 /** The values of an input, each with the words for it. */
@@ -60,6 +61,8 @@ export function listOptions(path: string): Options | undefined {
       return new Map(modelledStores.map(({ id, name }) => [id, name]));
     case 'cost.service':
       return new Map(listPriceFiles().map(({ provider = '' }) => [provider, provider.toUpperCase()]));
+    case 'library':
+      return new Map(libraries.map(({ id, name }) => [id, name]));
     case 'design':
       return listDesigns();
     default:

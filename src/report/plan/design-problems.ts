@@ -11,5 +11,8 @@ export function listDesignProblems(plan: Plan): readonly string[] {
       ({ level, rule, message, advice }) =>
         `${level === 'failure' ? 'Failure' : 'Warning'} (${rule}): ${message} ${advice}`,
     );
-  return problems.map((problem) => fillRounded(problem, plan));
+  const ignored = plan.unused
+    .filter(({ input }) => input === 'library')
+    .map(({ reason }) => `Ignored: library (${reason}). The library does not use these tables.`);
+  return [...problems, ...ignored].map((problem) => fillRounded(problem, plan));
 }

@@ -5,6 +5,7 @@ import { decisionsSection } from '../sections/decisions.ts';
 import { findingsSection } from '../sections/findings.ts';
 import type { Review, Section } from '../content.ts';
 import { designsSection } from '../sections/designs.ts';
+import { librarySection } from '../sections/library.ts';
 import { problemSection } from '../sections/problem.ts';
 import { recommendationSection } from '../sections/recommendation.ts';
 import { duplicatesSection } from '../sections/duplicates.ts';
@@ -37,6 +38,7 @@ const listOpening = ({ findings }: Plan): readonly Builder[] =>
 
 /** What the design rests on, and what it takes. */
 const conclusions: readonly Builder[] = [
+  librarySection,
   decisionsSection,
   duplicatesSection,
   observedSection,

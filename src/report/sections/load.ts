@@ -11,6 +11,7 @@ import {
   storeName,
   storeOf,
 } from '../../model/index.ts';
+import { findOwner } from '../../model/inputs.ts';
 import { printCount, printEstimate, printPercent, printSignificant } from '../../units/index.ts';
 import {
   type Amount,
@@ -147,7 +148,7 @@ export function describeProducer(plan: Plan, withPrice = true): Text | undefined
       ? ''
       : ` The outbox costs ${printCost(outbox.usageMonthly)} per month.`;
   return [
-    `Producer's database: ${printVcpus(outbox.vcpus)}`,
+    `${findOwner(plan.profile, 'outbox')?.name ?? 'Producer'}'s database: ${printVcpus(outbox.vcpus)}`,
     ...iops,
     ' and ',
     { value: outbox.walPerSecond, unit: 'B/s', digits: 2 },

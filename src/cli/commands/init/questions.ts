@@ -1,6 +1,7 @@
 import { modelledStores, publishesOnly } from '../../../model/index.ts';
 import { applies, choice, type InputPath, inputs, type Profile, quantity, type Role } from '../../../model/inputs.ts';
 import { findSystem, systems } from '../../../systems/index.ts';
+import { findLibrary, libraries } from '../../../systems/libraries.ts';
 import { parseQuantity } from '../../../units/index.ts';
 import { convertPeak, isLikelyRate } from '../../profile/peak-rate.ts';
 
@@ -101,7 +102,13 @@ function listDesigns(profile: Profile | undefined): Choices {
     ...byTarget[findTarget(profile)],
     'broker-dedup': "the broker's deduplication",
     'at-least-once': 'no deduplication',
+    ...Object.fromEntries(libraries.map(({ id, name }) => [id, `the table of ${name}`])),
   };
+}
+
+function toDesignInputs(answer: string): Readonly<Record<string, string>> {
+  if (answer === redisKeys) return { design: 'inbox-table', 'inbox.store': 'redis' };
+  return findLibrary(answer) === undefined ? { design: answer } : { library: answer };
 }
 
 const parses = (text: string, unit: 'msg/s' | '1'): boolean => parseQuantity(text, unit).ok;
@@ -217,7 +224,7 @@ export const questions: readonly Question[] = [
     path: 'design',
     asks: 'How do you handle duplicates today?',
     choices: listDesigns,
-    toInputs: (design) => (design === redisKeys ? { design: 'inbox-table', 'inbox.store': 'redis' } : { design }),
+    toInputs: toDesignInputs,
   },
   askDeploys('consumer.rebalanceRate', 'rebalance'),
   askDeploys('consumer.crashRate', 'restart'),

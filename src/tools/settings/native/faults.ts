@@ -13,6 +13,7 @@ import { plain } from '../tree.ts';
 import type { Candidate } from './candidates.ts';
 import { findImpliedInputs } from './evaluate.ts';
 import { findStorePath, judgeFit, type SystemInputs } from './fit.ts';
+import { findLibraryWith } from './options.ts';
 import { readInputs } from './values.ts';
 
 const locate = ({ path }: FlagValue): string => `--set ${path}`;
@@ -49,6 +50,13 @@ export function describeUnused(typed: FlagValue, candidates: readonly Candidate[
 
 /** A misspelled setting, if the name is closer to one than to a profile key. */
 export function describeUnknown(typed: FlagValue): Fault | undefined {
+  const library = findLibraryWith(typed);
+  if (library !== undefined)
+    return {
+      place: locate(typed),
+      message: `"${typed.path}" is a setting of ${library.name}, which the profile does not name`,
+      example: `--library ${library.id}`,
+    };
   const near = settingsKinds.flatMap((kind) => findNearestSetting(kind, typed.path) ?? []);
   const [key] = suggestPaths(typed.path);
   const names = settingsKinds.flatMap(({ settings }) => settings.flatMap((setting) => setting.names));

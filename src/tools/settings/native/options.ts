@@ -1,9 +1,10 @@
-import { inputAt, type InputPath, type Role } from '../../../model/inputs.ts';
+import { inputAt, type InputPath, type Library, type Role } from '../../../model/inputs.ts';
 import type { FlagValue } from '../../../profile/index.ts';
 import { systemRoles } from '../../../profile/system-names.ts';
 import { findSettingNames, findSystem } from '../../../systems/index.ts';
+import { findLibrary, libraries } from '../../../systems/libraries.ts';
 import { listOptions } from '../../../systems/options.ts';
-import type { Setting, SettingsKind } from '../../../systems/setting.ts';
+import { plainly, type Setting, type SettingsKind, timeSpan } from '../../../systems/setting.ts';
 import { plain, scalar } from '../tree.ts';
 import { type Candidate, flagPlace } from './candidates.ts';
 import type { SystemInputs } from './fit.ts';
@@ -23,24 +24,44 @@ function listAccepted(id: string, role: Role): readonly Setting[] {
   return [...(role === 'source' ? listOptions(id) : []), ...advised];
 }
 
-/** The meaning of a name as an option of a system that the profile names. Words such as `timeout` need that context. */
-export function findOption(typed: FlagValue, inputs: SystemInputs): Candidate | undefined {
+/** The settings of a library. A duration without a unit of its own is a TimeSpan. */
+const listLibrarySettings = ({ settings = {} }: Library): readonly Setting[] =>
+  Object.entries(settings).flatMap(([input, { name, unit, means }]): Setting[] => {
+    if (!isInputPath(input)) return [];
+    const declaration = inputAt(input);
+    if (declaration?.kind !== 'quantity')
+      return [
+        { names: [name], measure: 'word', reads: [{ input, as: (value) => means ?? String(value).toLowerCase() }] },
+      ];
+    return [
+      unit === undefined && declaration.unit === 's' ? timeSpan(name, input) : plainly(name, unit ?? 'count', input),
+    ];
+  });
+
+function findAmong(
+  typed: FlagValue,
+  { id, name: product }: Pick<Library, 'id' | 'name'>,
+  settings: readonly Setting[],
+): Candidate | undefined {
   const { path: name, text } = typed;
+  const setting = settings.find(({ names }) => names.some((each) => plain(each) === plain(name)));
+  if (setting === undefined) return undefined;
+  const kind: SettingsKind = { id, name: product, system: id, part: 'consumer', settings: [setting] };
+  const line = { setting, name, label: name, node: scalar(text, flagPlace), place: flagPlace };
+  return { typed, kind, client: undefined, lines: [line] };
+}
+
+/** The library that has a setting of this name. */
+export const findLibraryWith = (typed: FlagValue): Library | undefined =>
+  libraries.find((library) => findAmong(typed, library, listLibrarySettings(library)));
+
+/** The meaning of a name as an option of a system or library that the profile names. Words such as `timeout` need that context. */
+export function findOption(typed: FlagValue, inputs: SystemInputs): Candidate | undefined {
   for (const role of systemRoles) {
     const system = findSystem(inputs.get(`${role}.system`) ?? '', role);
-    const setting = listAccepted(system?.id ?? '', role).find(({ names }) =>
-      names.some((each) => plain(each) === plain(name)),
-    );
-    if (system === undefined || setting === undefined) continue;
-    const kind: SettingsKind = {
-      id: system.id,
-      name: system.name,
-      system: system.id,
-      part: 'consumer',
-      settings: [setting],
-    };
-    const line = { setting, name, label: name, node: scalar(text, flagPlace), place: flagPlace };
-    return { typed, kind, client: undefined, lines: [line] };
+    const candidate = system && findAmong(typed, system, listAccepted(system.id, role));
+    if (candidate !== undefined) return candidate;
   }
-  return undefined;
+  const library = findLibrary(inputs.get('library'));
+  return library && findAmong(typed, library, listLibrarySettings(library));
 }

@@ -8,6 +8,7 @@ import {
 } from '../../../model/inputs.ts';
 import { schemaRules } from '../../../model/index.ts';
 import type { SettingsValue } from '../../../profile/index.ts';
+import { recognizeTable } from '../../../systems/libraries.ts';
 import { printExact } from '../../../units/index.ts';
 import type { SettingsFinding, SettingsReading, SettingsVariant } from '../index.ts';
 import type { Place } from '../tree.ts';
@@ -32,6 +33,14 @@ export const listNotes = ({ table, notes = [] }: TableReading): string[] => [
     assumption === undefined ? [] : `Index ${sanitizeName(name)} ${assumption}.`,
   ),
 ];
+
+function suggestLibrary({ table }: TableReading): readonly string[] {
+  const library = recognizeTable(
+    table.name,
+    table.columns.map(({ name }) => name),
+  );
+  return library ? [`This looks like the table of ${library.name}. Plan with --library ${library.id}.`] : [];
+}
 
 /** The files that define the table. */
 export const listFiles = ({ table, copies = [] }: TableReading): string =>
@@ -120,6 +129,9 @@ export function addTable(
     }),
     files: [...reading.files.filter(({ file }) => files.every((each) => each.file !== file)), ...files],
     values: [...reading.values, ...first.values],
-    questions: [...reading.questions, ...listNotes(source).map((why) => ({ setting, place, why }))],
+    questions: [
+      ...reading.questions,
+      ...[...listNotes(source), ...suggestLibrary(source)].map((why) => ({ setting, place, why })),
+    ],
   };
 }

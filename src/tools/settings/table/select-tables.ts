@@ -1,12 +1,14 @@
 import { quoteForShell } from '../../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { type TableSection, toSnakeCase } from '../../../model/inputs.ts';
+import { libraries, recognizeTable } from '../../../systems/libraries.ts';
 import { nearest } from '../../../units/index.ts';
 import type { Place } from '../tree.ts';
 import { qualifyName, type TableName, type TableReading } from './definition.ts';
 
 type Candidate = TableName & {
   readonly place?: Place;
+  readonly columns?: readonly { readonly name: string }[];
   /** A path that reads this table and no other of its name. */
   readonly path?: string;
 };
@@ -16,11 +18,26 @@ const inboxWords =
 
 export const isInboxName = (name: string): boolean => inboxWords.test(toSnakeCase(name));
 
+/** A database lists only the names of its tables. */
+function isLibraryInbox({ name, columns }: Candidate): boolean {
+  const named = libraries.filter(
+    ({ section, table }) => section === 'inbox' && table && name.toLowerCase().endsWith(table.name.toLowerCase()),
+  );
+  const recognized =
+    columns &&
+    recognizeTable(
+      name,
+      columns.map((column) => column.name),
+    );
+  return named.some((library) => columns === undefined || library === recognized);
+}
+
 /** The role that a table's name suggests. */
-function guessRole(table: TableName, all: readonly TableName[]): TableSection | undefined {
+function guessRole(table: Candidate, all: readonly TableName[]): TableSection | undefined {
   if (findPrintedDesign(table, all) !== undefined) return 'inbox';
   const words = toSnakeCase(table.name);
   if (/_(?:archive|history|old|backup|locks?|seq|watermark|partitions?)$|outbox_state/.test(words)) return undefined;
+  if (isLibraryInbox(table)) return 'inbox';
   if (/outbox|outgoing_(?:env|mes|ev)|event_publication|(?:^|[._])published$/.test(words)) return 'outbox';
   return isInboxName(table.name) ? 'inbox' : undefined;
 }

@@ -1,0 +1,132 @@
+import {
+  findStore,
+  hasAgeColumn,
+  hasAgeIndex,
+  outboxTable,
+  placeTable,
+  type Plan,
+  statedInbox,
+} from '../model/index.ts';
+import {
+  describeSetting,
+  isStated,
+  lacksCleanup,
+  type Library,
+  type LibraryTable,
+  listRecords,
+} from '../model/inputs.ts';
+import { printEstimate, printQuantity } from '../units/index.ts';
+import { printTitle } from './design.ts';
+import type { Dialect } from './dialect.ts';
+import { dayInSeconds, deletes, readMetric } from './schedule.ts';
+import type { DdlPart, DdlScript } from './script.ts';
+
+/** A library's table in one database. Without a dialect, the work on it is given in words. */
+interface Subject {
+  readonly plan: Plan;
+  readonly library: Library;
+  readonly table: LibraryTable;
+  readonly sql: Dialect | undefined;
+}
+
+const findCorrection = ({ corrected }: Plan, path: string): number | string | undefined =>
+  corrected?.changes.find(({ input }) => input === path)?.value;
+
+/** The settings that a fix changes or the profile states. */
+function buildSettings(plan: Plan, { settings = {}, requires = [] }: Library): DdlPart {
+  const { profile } = plan;
+  const changes = Object.entries(settings).flatMap(([path, { name }]) => {
+    const value = findCorrection(plan, path) ?? (isStated(profile, path) ? profile.inputs.get(path)?.value : undefined);
+    const isSet = typeof value === 'number' || typeof value === 'string';
+    return isSet ? `Set ${describeSetting(profile, path, value) ?? name}.` : [];
+  });
+  const notes = [...changes, ...requires.map((limit) => `Required: ${limit}.`)];
+  return {
+    title: 'Settings',
+    notes: notes.length > 0 ? notes : ['No setting needs to change.'],
+    setup: [],
+    application: [],
+  };
+}
+
+/** A requested schema replaces that of the library. */
+function nameTable({ table: { schema, name }, sql }: Subject): string {
+  const qualified = sql?.qualify(name) ?? name;
+  return qualified === name && schema !== undefined ? `${schema}.${name}` : qualified;
+}
+
+function buildIndex(subject: Subject): readonly DdlPart[] {
+  const { plan, library, table, sql } = subject;
+  const { inputs } = plan.profile;
+  const [columns, indexes] = [
+    inputs.get(`${library.section}.table.columns`),
+    inputs.get(`${library.section}.table.indexes`),
+  ];
+  // The library's own migration restores an index that it defines.
+  const isIndexed = hasAgeIndex(table, [...table.indexes, ...listRecords(indexes?.value)]);
+  if (isIndexed || inputs.has(`${library.section}.indexes`)) return [];
+  const [name, { column }] = [nameTable(subject), table.age];
+  const isNew = !hasAgeColumn(table, listRecords(columns?.value));
+  const notes = [
+    ...(isNew
+      ? [`Add the column ${column}, with the time of the insert as its default. Existing rows get the present time.`]
+      : []),
+    `Cleanup needs an index on ${column}, or it scans the whole table.`,
+    library.findings?.['table.no-cleanup-index']?.advice ?? [],
+    sql?.liveTable.note ?? [],
+  ].flat();
+  const setup = sql && [
+    ...(isNew ? [`ALTER TABLE ${name} ADD ${column} ${sql.liveTable.insertTime}`] : []),
+    `${sql.liveTable.createIndex} ${`${table.name}_${column}`.toLowerCase()} ON ${name} (${column})`,
+  ];
+  return [{ title: 'Missing index', notes, setup: setup ?? [], application: [] }];
+}
+
+function printOld({ age }: LibraryTable, seconds: number, sql: Dialect): string {
+  const cutoff = age.isEpochMillis
+    ? `(${sql.health.epoch(sql.now)} - ${seconds}) * 1000`
+    : `current_timestamp - interval '${seconds}' second`;
+  return [`${age.column} < ${cutoff}`, age.where ?? []].flat().join(' AND ');
+}
+
+function buildCleanup(subject: Subject): DdlPart {
+  const { plan, library, table, sql } = subject;
+  const [spec, window] =
+    library.section === 'inbox'
+      ? [statedInbox, findCorrection(plan, 'inbox.window') ?? plan.figures.get('window.configured')?.value]
+      : [outboxTable, readMetric(plan, outboxTable, 'window')];
+  const seconds = Math.ceil(Number(window ?? dayInSeconds));
+  const { batch, intervalSeconds, rowsDue } = deletes(
+    placeTable(plan.profile, spec),
+    readMetric(plan, spec, 'insertsPerSecond') ?? 0,
+  );
+  const rows = printQuantity(batch, 'row');
+  const notes = [
+    `${library.name} removes no rows. Every ${printQuantity(intervalSeconds, 's')}, delete those whose ${table.age.column}${table.age.isEpochMillis ? ', in milliseconds since 1970,' : ''} is more than ${printQuantity(seconds, 's')} old, ${rows} at a time.`,
+    `Commit each batch, and repeat until one is smaller.${rowsDue >= 1 ? ` About ${printEstimate(rowsDue, 'row')} are due per run.` : ''} The first run also deletes the backlog. That frees space for new rows, but does not shrink the files.`,
+    table.age.note ?? [],
+  ].flat();
+  const statement = sql?.deleteBatch(nameTable(subject), printOld(table, seconds, sql), table.age.column, batch);
+  const application = sql && statement ? sql.bind([{ name: 'clean', sql: statement, notes: [] }]) : [];
+  return { title: 'Cleanup job', notes, setup: [], application };
+}
+
+/** What to change around the table of a library, which creates that table itself. */
+export function buildLibraryScript(plan: Plan, library: Library, sql: Dialect | undefined): DdlScript {
+  const { name, version, table, store } = library;
+  const subject = table && { plan, library, table, sql };
+  const work = subject ? [...buildIndex(subject), ...(lacksCleanup(library) ? [buildCleanup(subject)] : [])] : [];
+  return {
+    design: plan.selected.design,
+    title: printTitle(plan, `Changes for ${name}`),
+    notes: [
+      library.summary,
+      `${name} owns its table, so this does not create it. The facts are for ${name} ${version} on ${findStore(store)?.name}.`,
+      ...(subject && work.length > 0
+        ? [`If your table is not ${nameTable(subject)}, use --schema or edit the name.`]
+        : []),
+    ],
+    tables: [],
+    parts: [buildSettings(plan, library), ...work],
+  };
+}

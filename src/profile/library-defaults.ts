@@ -1,0 +1,140 @@
+import type { Fault } from '../errors/input-error.ts';
+import { findStore, listDesignsNamed } from '../model/index.ts';
+import { inputAt, type Library, listRecords, type Origin, type Profile, type TableSection } from '../model/inputs.ts';
+import { findLibrary, libraries, recognizeTable } from '../systems/libraries.ts';
+import { nearest } from '../units/index.ts';
+import { FaultList } from './fault-list.ts';
+import { flagTree } from './given-tree.ts';
+import { type Layer, merge } from './merge.ts';
+import { inSystem, whereOf } from './provenance.ts';
+import type { Statement } from './statements.ts';
+import { readValue } from './value.ts';
+
+const filterLayer = (layer: Layer, keeps: (statement: Statement) => boolean): Layer =>
+  new Map([...layer].filter(([, statement]) => keeps(statement)));
+
+/** The library that the profile names, unless the user states a design that it does not build. */
+function selectLibrary(said: Layer): Library | undefined {
+  const library = findLibrary(said.get('library')?.written);
+  if (library?.section !== 'inbox') return library;
+  const stated = [said.get('design'), said.get('practices.reliesOn')].find(
+    (each) => each && each.origin.kind !== 'preset',
+  );
+  const own = listDesignsNamed(library.defaults.design ?? '');
+  const isBuilt = stated === undefined || listDesignsNamed(String(stated.value)).some((design) => own.includes(design));
+  return isBuilt && said.get('effect.kind')?.value !== 'none' ? library : undefined;
+}
+
+function recognize(said: Layer, section: TableSection): Library | undefined {
+  const columns = said.get(`${section}.table.columns`);
+  const names = listRecords(columns?.value).map(({ name = '' }) => name);
+  return columns && recognizeTable(nameTable(columns.origin), names);
+}
+
+const nameTable = (origin: Origin | undefined): string => (origin?.kind === 'setting' ? origin.setting : '');
+
+/** The inputs in which a preset describes a table and a handler of its own. */
+const ofOwnTable: Readonly<Record<TableSection, RegExp>> = {
+  inbox:
+    /^(?:design|inbox\.(?:store|window|row|key|columns|indexes|table|retention|shortWindow|claim|messagesPer|unique)|practices\.(?:reliesOn|marker|uniqueness|expiry|fence))/,
+  outbox: /^(?:design|outbox\.(?:store|row|key|columns|indexes|table|retention|mark|payload))/,
+};
+
+/** The layers without what a library replaces: the table of a preset, and its own log if that was read as an inbox. */
+export function withoutReplaced(layers: readonly Layer[]): readonly Layer[] {
+  if (!layers.some((layer) => layer.has('library'))) return layers;
+  const said = merge(layers);
+  const library = selectLibrary(said);
+  if (library === undefined) return layers;
+  const isLog = library.section === 'outbox' && recognize(said, 'inbox') === library;
+  const log = nameTable(said.get('inbox.table.columns')?.origin);
+  const isReplaced = ({ path, origin }: Statement): boolean =>
+    origin.kind === 'preset'
+      ? ofOwnTable[library.section].test(path) || path in library.defaults
+      : isLog && nameTable(origin) === log && /^inbox\.(?:table|measured|rowsToday|key)/.test(path);
+  return layers.map((layer) => filterLayer(layer, (statement) => !isReplaced(statement)));
+}
+
+/** A default that says what a library lacks gives way to inputs that show that the user has added it. */
+const addedBy: Readonly<Record<string, RegExp>> = {
+  'practices.expiry': /^inbox\.(?:window|retention\.(?:kind|interval|batch))/,
+  'outbox.retention.kind': /^outbox\.rowRetention/,
+  'practices.reliesOn': /^(?:design|inbox\.window|inbox\.table\.columns)/,
+};
+
+function listValues(library: Library, said: Layer): Readonly<Record<string, string>> {
+  const { section, table, defaults, defaultsOn } = library;
+  const [own, effect] = [`${section}.store`, 'effect.system'].map((path) => findStore(said.get(path)?.value));
+  // A handler that writes to a cache still has the table in a database.
+  const store = (own ?? (effect?.transactions ? effect : undefined))?.id ?? library.store;
+  const typed = [...filterLayer(said, ({ origin }) => origin.kind !== 'preset').keys()];
+  // A few deletes are no cleanup, because a library may remove the key of a message that failed.
+  const [deleted = 0, rows = 0] = ['deletedRows', 'rows'].map((name) =>
+    Number(said.get(`inbox.measured.${name}`)?.value),
+  );
+  if (deleted > rows / 10) typed.push('inbox.retention.kind');
+  const kept = Object.entries(defaults).filter(([path]) => !typed.some((each) => addedBy[path]?.test(each)));
+  return {
+    'inbox.store': store,
+    [`${section}.store`]: store,
+    ...Object.fromEntries(kept),
+    ...defaultsOn?.[store],
+    // The model adds the widths, as it does to a table that was read.
+    ...(table &&
+      !said.has(`${section}.table.columns`) && {
+        [`${section}.table.columns`]: JSON.stringify(table.columns.map(({ name, type }) => ({ name, type }))),
+        [`${section}.table.indexes`]: JSON.stringify(table.indexes),
+      }),
+  };
+}
+
+function readDefaults(library: Library, said: Layer): Layer {
+  const provenance = inSystem(library.id, library.version, library.source);
+  const statements = Object.entries(listValues(library, said)).map(([path, text]): [string, Statement] => {
+    const declaration = inputAt(path);
+    const tree = flagTree(text, declaration, provenance, new FaultList());
+    const reading = declaration && tree && readValue(path, declaration, tree);
+    if (reading?.ok !== true) throw new Error(`library ${library.id} has an invalid value for ${path}: ${text}`);
+    const { value, written } = reading;
+    return [path, { path, value, written, origin: provenance.origin(undefined), ...provenance.where(undefined, path) }];
+  });
+  return new Map(statements);
+}
+
+function rejectUnknown(statement: Statement): Fault {
+  const [given, ids] = [statement.written, libraries.map(({ id }) => id)];
+  const suggestion = nearest(given, ids);
+  return {
+    ...whereOf(statement),
+    given,
+    message: `"${given}" is not a known library. For another one, read its table with --from`,
+    expected: `one of ${ids.join(', ')}`,
+    ...(suggestion !== undefined && { suggestion }),
+  };
+}
+
+/** For a library that is given as the source or the database. */
+export function describeMisplacedLibrary(statement: Statement): Fault | undefined {
+  const library = findLibrary(statement.written);
+  const example = `${statement.origin.kind === 'flag' ? '--library' : 'library:'} ${library?.id}`;
+  return (
+    library && { ...whereOf(statement), given: statement.written, message: `${library.name} is a library`, example }
+  );
+}
+
+/** What `library` adds to a profile. */
+interface LibraryDefaults {
+  readonly layer: Layer;
+  readonly faults: readonly Fault[];
+  readonly records: Pick<Profile, 'library' | 'likelyLibrary'>;
+}
+
+export function resolveLibrary(said: Layer): LibraryDefaults {
+  const [name, library] = [said.get('library'), selectLibrary(said)];
+  const likelyLibrary = recognize(said, 'inbox') ?? recognize(said, 'outbox');
+  return {
+    layer: library === undefined ? new Map() : readDefaults(library, said),
+    faults: name !== undefined && findLibrary(name.written) === undefined ? [rejectUnknown(name)] : [],
+    records: { ...(library && { library }), ...(likelyLibrary && name === undefined && { likelyLibrary }) },
+  };
+}

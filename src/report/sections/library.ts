@@ -1,0 +1,53 @@
+import {
+  findDeclaredTable,
+  findStore,
+  hasLibraryLayout,
+  isSameName,
+  type Plan,
+  rowSizeBasis,
+  storeName,
+  storeOf,
+} from '../../model/index.ts';
+import type { Library } from '../../model/inputs.ts';
+import { printEstimate } from '../../units/index.ts';
+import type { Section, Text } from '../content.ts';
+import { paragraph, present, sentence, templateText } from '../template.ts';
+
+function describeVersion({ profile }: Plan, { name, version, store, section, table }: Library): string {
+  const isRead = table !== undefined && !hasLibraryLayout(profile, section);
+  const engine = isRead ? '' : ` on ${findStore(store)?.name}`;
+  const other =
+    isRead || storeOf(profile, section).id === store ? '' : ` On ${storeName(profile)}, its table can differ.`;
+  return `The facts are for ${name} ${version}${engine}.${other}`;
+}
+
+function describeBody({ profile }: Plan, { section, table }: Library): string | undefined {
+  const body = findDeclaredTable(profile, section)?.columns.find(({ name }) => isSameName(name, table?.body));
+  if (body?.length === undefined || (section === 'inbox' && rowSizeBasis(profile) !== 'modelled')) return undefined;
+  const size = printEstimate(body.length, 'B');
+  return profile.inputs.has('source.messageSize')
+    ? `Each row keeps its message of ${size}.`
+    : `Each row keeps its message, taken as ${size} (source.messageSize).`;
+}
+
+/** What a reader must know about the library of a plan, the most important first. */
+export function describeLibrary(plan: Plan): readonly Text[] {
+  const { library } = plan.profile;
+  if (library === undefined) return [];
+  const basis = present([describeVersion(plan, library), describeBody(plan, library)]).join(' ');
+  return present([
+    templateText(basis, plan),
+    ...(library.notes ?? []).map((note) => sentence(plan, [note.slice(0, -1)])?.text),
+  ]);
+}
+
+export function librarySection(plan: Plan): Section | undefined {
+  const { library } = plan.profile;
+  if (library === undefined) return undefined;
+  const source = `Source: ${library.source} (${library.files.join(', ')}).`;
+  return { title: 'Library', blocks: [library.summary, ...describeLibrary(plan), source].map(paragraph) };
+}
+
+/** Whether the user's table is probably that of a library, so that a verdict on it as their own would mislead. */
+export const awaitsLibrary = ({ findings }: Plan): boolean =>
+  findings.some(({ rule, level }) => rule === 'table.cleanup-unknown' && level !== 'info');
