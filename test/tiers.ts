@@ -27,7 +27,7 @@ export const slow: readonly string[] = [
   'model/rules/figures',
   'model/soundness/*',
   'model/stores/{dimensions,innodb-load,outbox,postgres-load,second-derivation,store-properties}',
-  'model/tables/{retention-limits,row-size,stated-retention}',
+  'model/tables/{retention-limits,row-size,stated-retention,uncleaned}',
   'page/{controls,profile-files}',
   'profile/{any-text,hostile-text,precedence,presets}',
   'project/dependencies.built',
@@ -35,6 +35,7 @@ export const slow: readonly string[] = [
   'report/diagram/diagram',
   'report/fleet/{machine-forms,read-forms}',
   'report/plan/{answer,ranges,sayable}',
+  'systems/libraries/libraries',
   'systems/{reach-the-plan,redelivery}',
   'tools/measure/{errors,measure-command,row-source,tables}',
   'tools/observe/{command,counts,engines,estimate,exports,files,key-order,process.built,row-filter,set-aside}',
@@ -52,7 +53,7 @@ const toIntegration = (name: string): string => `test/${name}.integration.test.t
 export const independent: readonly string[] = [
   // Of the files that create the fixed DynamoDB tables, only this one may be listed.
   'ddl/conformance/{row,servers,spelling}',
-  'ddl/{claims,exactly-once,invalid-keys,queries,shapes,stated-indexes,transactions}',
+  'ddl/{claims,exactly-once,invalid-keys,libraries,queries,shapes,stated-indexes,transactions}',
   'ddl/{row-size,upgrade,upgrade-design,upgrade-in-place,upgrade-window}',
   'ddl/health/*',
   'ddl/kafka/operations',

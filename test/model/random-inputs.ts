@@ -12,6 +12,8 @@ export type Inputs = Readonly<Record<string, number>>;
 /** The formulas without a store model. */
 export const statedSheet = sheetWith(() => [unnamedStore, 'stated']);
 
+const overrides = ['inbox.isUncleaned', 'narrowCheck.isUncleaned', 'outbox.isUncleaned', 'claim.endsWithRun'];
+
 const declared: ReadonlyMap<string, { readonly unit: Unit }> = new Map(Object.entries(derivedInputs));
 
 /** The unit of an input of the sheet; a switch is a plain 1 or 0. */
@@ -51,6 +53,8 @@ const sensible: Readonly<Partial<Record<Unit, fc.Arbitrary<number>>>> = {
 /** The only values that a choice gives; absent is one of them for most, and comes in by itself. */
 const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['memory.windowSaid', [1]],
+  // These would hide other branches, so only `withOverrides` sets them.
+  ...overrides.map((name): [string, number[]] => [name, [Number.NaN]]),
   ['memory.expiresKeys', [1]],
   ['memory.refuses', [1]],
   ['memory.hasTtl', [1]],
@@ -329,6 +333,15 @@ export const partialInputs = (): fc.Arbitrary<Inputs> =>
     withPollingRelay(),
     withRetries(),
   );
+
+/** Tables without cleanup, delays on both sides of the year for which they are sized, and claims of a library. */
+export const withOverrides = (): fc.Arbitrary<Inputs> =>
+  fc
+    .tuple(
+      fc.oneof(partialInputs(), withOneEnd(record(6, [60, 2e7, 5e7, 1e9]))),
+      fc.subarray(overrides, { minLength: 1 }),
+    )
+    .map(([inputs, names]) => ({ ...inputs, ...Object.fromEntries(names.map((name) => [name, 1])) }));
 
 /** Every figure of the sheet at these inputs. */
 export const evaluated = (inputs: Inputs): Inputs => evaluatedBy(statedSheet, inputs);

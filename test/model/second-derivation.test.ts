@@ -1,7 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { unaryVocabulary } from '../../src/model/formula/vocabulary.ts';
-import { agree, completeInputs, evaluated, type Inputs, partialInputs, statedSheet } from './random-inputs.ts';
+import {
+  agree,
+  completeInputs,
+  evaluated,
+  type Inputs,
+  partialInputs,
+  statedSheet,
+  withOverrides,
+} from './random-inputs.ts';
 import { derive } from './second-derivation.ts';
 
 const ids = statedSheet.figures.map(({ id }) => id);
@@ -32,8 +40,14 @@ describe('the sheet and the second derivation', () => {
     );
   });
 
+  test('agree on tables without cleanup', () => {
+    expect(fc.sample(withOverrides(), { seed: 1, numRuns: 200 }).flatMap(differing)).toEqual([]);
+  });
+
   test('have no figure that the random inputs never reach', () => {
-    const samples = fc.sample(partialInputs(), { seed: 1, numRuns: 100 }).map(derive);
+    const samples = [partialInputs(), withOverrides()]
+      .flatMap((inputs) => fc.sample(inputs, { seed: 1, numRuns: 100 }))
+      .map(derive);
     expect(ids.filter((id) => samples.every((figures) => Number.isNaN(figures[id])))).toEqual([]);
   });
 
@@ -237,7 +251,7 @@ const linear = words(`
   design.{outboxKeyedInbox,externalKeyStoredResults}.{hop1Left,hop2Left,rows,bytes,writesPerSecond}
   design.{reconcileProviderKey,providerKeyIdempotentProducer}.{hop1Left,hop2Left,rows,bytes,writesPerSecond}
   design.providerKeyBrokerDedup.{hop1Left,hop2Left,rows,bytes,writesPerSecond}
-  design.brokerTransactionsNarrow.{rows,bytes,writesPerSecond}
+  design.brokerTransactionsNarrow.{rows,bytes,writesPerSecond} shortTable.growthPerSecond
   design.{storedPosition,storedPositionNarrow,outboxStoredPosition}.writesPerSecond
   design.{storedPositionUnnumbered,outboxStoredPositionUnnumbered}.writesPerSecond design.reconcileBrokerDedup.rows
   design.storedPositionIdempotentProducer.{hop1Left,writesPerSecond} design.sinkPosition.hop1Left
@@ -288,7 +302,7 @@ const unmoved = words(`
 
 /** Neither: a difference, a sum of both kinds, an inverse, a least number, or absent without the inputs taken away. */
 const neither = words(`
-  inbox.surplusRows uniqueKey.limit narrowCheck.smallWindow
+  window.{uncleaned,withoutExpiry} shortTable.timeToFull inbox.surplusRows uniqueKey.limit narrowCheck.smallWindow
   position.batchedCeiling outbox.{backlogPerHour,timeToFull} {plain,partitioned,expiring,calls,claims}Table.timeToFull
   duplicates.{lateRun,lateRunWorst,handlerError,handlerErrorWorst} error.failuresPerDay
   lease.{backlog,bufferTime} duplicates.fullBufferWorst claim.{interruptedPerDay,retriedPerDay,repeatedPerDay} design.claim.hop2Left

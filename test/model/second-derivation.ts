@@ -224,9 +224,18 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
     'outage.atRisk': rate * read(inputs, 'producer.requestTimeout'),
     'window.default': chosen,
     'window.configured': configured,
-    'window.requested': windowAsked(inputs, rate, configured),
+    'window.uncleaned': firstGiven(heldInAYear(inputs, 'inbox'), heldInAYear(inputs, 'narrowCheck')),
+    'window.withoutExpiry': Math.max(heldInAYear(inputs, 'inbox'), chosen),
+    'window.requested': firstGiven(heldInAYear(inputs, 'inbox'), windowAsked(inputs, rate, configured)),
     'window.required': required,
   };
+}
+
+/** The seconds of traffic that a table without cleanup holds 365 days from now. */
+function heldInAYear(inputs: Inputs, table: string): number {
+  const today = firstGiven(read(inputs, 'inbox.measured.rows'), read(inputs, 'inbox.rowsToday'));
+  const age = today / read(inputs, 'workload.handlers') / read(inputs, 'workload.throughput');
+  return onlyWith(read(inputs, `${table}.isUncleaned`), 365 * DAY + firstGiven(age, 0));
 }
 
 const statedWindow = (inputs: Inputs): number =>
@@ -289,10 +298,12 @@ function outboxOf(inputs: Inputs, traffic: Traffic) {
   const rate = traffic['traffic.perSecond'];
   const oldest = read(inputs, 'outbox.oldestUnpublished');
   const restart = read(inputs, 'outbox.restartTime');
-  const inserts = rate * read(inputs, 'outbox.present');
+  const logged = rate * firstGiven(read(inputs, 'outbox.rowsPerEvent'), 1);
+  const inserts = logged * read(inputs, 'outbox.present');
   const onePoll = read(inputs, 'outbox.deletesAtOnce') === 1 ? 1 : Number.NaN;
   const waits = firstGiven(longestOf(oldest, restart, read(inputs, 'outbox.outage')), onePoll);
-  const rows = rate * sumOf(read(inputs, 'outbox.keptFor'), waits);
+  const rows =
+    logged * sumOf(read(inputs, 'outbox.isUncleaned') === 1 ? 365 * DAY : read(inputs, 'outbox.keptFor'), waits);
   const polls = longestOf(rate / read(inputs, 'outbox.batch'), firstGiven(read(inputs, 'outbox.relays'), 1));
   const bytesPerRow =
     read(inputs, 'outbox.present') * sumOf(read(inputs, 'outbox.rowSize'), read(inputs, 'outbox.payload'));
@@ -450,7 +461,7 @@ function shortWindowsOf(inputs: Inputs, retry: number, lag: number, small: numbe
   const longest = read(inputs, 'narrowCheck.upstreamDelay') + transit;
   const padded = (seconds: number): number => (seconds < 300 ? seconds + 60 : seconds * 1.2);
   const retained = (seconds: number): number =>
-    onLog(firstGiven(read(inputs, 'inbox.shortWindow.length'), padded(seconds)));
+    onLog(firstGiven(heldInAYear(inputs, 'narrowCheck'), read(inputs, 'inbox.shortWindow.length'), padded(seconds)));
   return {
     'narrowCheck.relayDelay': onLog(relay),
     'narrowCheck.transitDelay': onLog(transit),
@@ -489,7 +500,8 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
   const narrowRows = Number.isNaN(partitions) ? Number.NaN : updates * again;
   const backlog =
     updates * checkedShare * (read(inputs, 'memory.hasTtl') === 1 ? read(inputs, 'horizons.outage') : lag);
-  const expired = updates * checkedShare * read(inputs, 'shortTable.ttlLag');
+  const expired =
+    read(inputs, 'narrowCheck.isUncleaned') === 1 ? 0 : updates * checkedShare * read(inputs, 'shortTable.ttlLag');
   const peakRows = Number.isNaN(expired) ? (narrowRows * 11) / 10 : narrowRows + expired;
   const perCommit = firstGiven(read(inputs, 'inbox.messagesPerTransaction'), 1);
   const moves = updates / perCommit;

@@ -37,9 +37,8 @@ export const sharedKeys = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** The TTL of a key, if keys expire individually. One that never expires outlasts every bounded delay. */
-export const ownAge =
-  'either(inbox.isUncleaned * longest(window.uncleaned, window.default), window.configured * memory.expiresKeys)';
+/** The TTL of a key, if keys expire individually. */
+export const ownAge = 'either(window.withoutExpiry, window.configured * memory.expiresKeys)';
 
 /** The limits on the retention of a dedup store, each as a window. The shortest one applies. */
 export const retentionLimits = cite(sections.limits, {

@@ -95,7 +95,7 @@ export const shortWindowFigures = cite(sections.shortWindow, {
     label: 'short-window dedup table: peak rows',
     unit: 'row',
     expression:
-      'narrowCheck.rows + either(0 * narrowCheck.isUncleaned * oneRow, narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
+      'narrowCheck.isUncleaned > 0 ? narrowCheck.rows : narrowCheck.rows + either(narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
     note: 'Includes keys that wait for TTL removal, or for a progress report and a cleanup run: a tenth of the window.',
   },
   'narrowCheck.backlogRows': {
@@ -200,7 +200,7 @@ export const shortTable: TableSpec = {
       label: 'partition length',
       unit: 's',
       expression:
-        'table.window * (total(table.deletesRows + table.expires, narrowCheck.isUncleaned) > 0 ? 0 / 0 : narrowPartition)',
+        'table.window * (narrowCheck.isUncleaned > 0 ? 0 / 0 : table.deletesRows + table.expires > 0 ? 0 / 0 : narrowPartition)',
       note: 'A tenth of the window. Absent without partitions.',
       source: sections.shortWindow,
     },

@@ -63,4 +63,11 @@ export const uncleanedFigures = cite(sections.window, {
     note: 'A table without cleanup is sized for the rows of today and those of one more year.',
     isIntermediate: true,
   },
+  'window.withoutExpiry': {
+    label: 'least window of keys that never expire',
+    unit: 's',
+    expression: 'inbox.isUncleaned * longest(window.uncleaned, window.default)',
+    note: 'Such a key outlasts every delay that has a bound.',
+    isIntermediate: true,
+  },
 });

@@ -44,6 +44,8 @@ function lessUsual(plan: Plan): string[] {
 /** Figures that say something only where they differ from another one, or from a number. */
 const sameAs: readonly (readonly [id: string, other: string | number])[] = [
   ['window.shortfall', 1],
+  ['window.uncleaned', 'window.requested'],
+  ['window.withoutExpiry', 'window.effective'],
   ['window.mean', 'window.effective'],
   ['memory.rows', 'inbox.rows'],
   ['memory.bytes', 'inbox.bytes'],

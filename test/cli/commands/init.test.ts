@@ -72,6 +72,12 @@ test('a source that is not on the list is asked for its kind, and a queue for no
   expect(written).toHaveProperty('source', { kind: 'queue' });
 });
 
+test('a library is written in place of a design', async () => {
+  const { written } = await runInit({ 'workload.throughput': '5/s', design: down.repeat(8) });
+  expect(written).toHaveProperty('library', 'masstransit');
+  expect(written).not.toHaveProperty('design');
+});
+
 test('keys in Redis are an inbox in another store', async () => {
   const { written } = await runInit({ 'workload.throughput': '5/s', design: down.repeat(3) });
   expect(written).toMatchObject({ design: 'inbox-table', effect: { system: 'postgres' }, inbox: { store: 'redis' } });

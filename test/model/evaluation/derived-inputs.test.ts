@@ -61,7 +61,11 @@ function drawProfiles(base: Readonly<Record<string, string>>, options: Options):
     .map((entries) => profileOf({ ...base, ...Object.fromEntries(entries.flat()) }));
 }
 
-const profiles = [...drawProfiles({}, { ...anySource, ...onQueue }), ...drawProfiles(log, { ...anySource, ...onLog })];
+const profiles = [
+  ...drawProfiles({}, { ...anySource, ...onQueue }),
+  ...drawProfiles(log, { ...anySource, ...onLog }),
+  profileOf({ library: 'powertools' }),
+];
 
 /** Records the paths that a calculation looks up in a profile. */
 function watch(profile: Profile) {

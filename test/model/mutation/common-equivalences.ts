@@ -2,6 +2,28 @@ import type { Equivalence } from './judge.ts';
 
 export const commonEquivalences: readonly Equivalence[] = [
   {
+    figures: /^window\.uncleaned$/,
+    change:
+      /^either\(.+\) → (?:longest|shortest|either)\((?:inbox\.isUncleaned, narrowCheck|narrowCheck\.isUncleaned, inbox)\.isUncleaned\)$/,
+    because: 'each is 1 or absent',
+  },
+  {
+    figures: /^(?:window\.withoutExpiry|memory\.rows|narrowCheck\.otherWindow)$/,
+    change:
+      /window\.uncleaned.* → (?:longest\(window\.requested, window\.default\)|inbox\.isUncleaned \* window\.requested|narrowCheck\.isUncleaned \* narrowCheck\.window)$/,
+    because: 'that is the window of a table without cleanup',
+  },
+  {
+    figures: /^memory\.(?:missedShare|replayWithin)$/,
+    change: /→ (?:window\.required > )?longest\(window\.withoutExpiry, window\.configured \* memory\.expiresKeys\)$/,
+    because: 'keys that never expire already outlast every bounded delay',
+  },
+  {
+    figures: /^outbox\.(?:insertsPerSecond|rows)$/,
+    change: /→ longest\(outbox\.rowsPerEvent, 1\)$/,
+    because: 'there is at least one handler',
+  },
+  {
     figures: /^(?:narrowCheck\.window|uniqueKey\.limit)$/,
     change:
       /^given\((?:narrowCheck\.safeWindow|uniqueKey\.keyBytes)\) → given\((?:narrowCheck\.(?:upstreamDelay|required)|uniqueKey\.bytesPerRow)\)$/,

@@ -10,6 +10,7 @@ import {
   sampleInputs,
   statedSheet,
   unitOfInput,
+  withOverrides,
 } from '../random-inputs.ts';
 import { derive, deriveWith } from '../second-derivation.ts';
 import { findDerivation } from '../stores/derivations/index.ts';
@@ -136,6 +137,7 @@ const samples = [
   ...everyAbsence(1, 3),
   ...fc.sample(withOnePartition, { seed: 4, numRuns: 10 }),
   ...fc.sample(partialInputs(), { seed: 2, numRuns: 2000 }),
+  ...fc.sample(withOverrides(), { seed: 7, numRuns: 1000 }),
 ];
 
 /** Only a stated row size is known without partitions, which the formulas of the short-window table guard against. */

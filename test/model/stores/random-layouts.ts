@@ -29,6 +29,7 @@ const values: readonly (readonly [RegExp, fc.Arbitrary<number>])[] = [
   [/key\.streams$/, fc.constantFrom(1, 2, 3, 24)],
   [/key\.jitter$/, fc.oneof(around(1, 10, 200, 5000, 100_000), fc.constantFrom(50, 1000, 30_000, 1e6))],
   [/key\.groups$/, fc.constantFrom(Number.NaN, Number.NaN, 1, 100)],
+  [/^narrowCheck\.isUncleaned$/, fc.constantFrom(1, Number.NaN, Number.NaN, Number.NaN)],
   [/\.ownCommits$/, fc.constantFrom(0, 1, 2)],
   [/\.shards$/, fc.constantFrom(1, 1, 2, 16)],
   [/\.(?:cacheBytes|walLimit)$/, scale(2 ** 20, 2 ** 42)],

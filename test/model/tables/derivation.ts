@@ -111,7 +111,7 @@ function describeTable(of: Reader, role: TableRole) {
   const rows = of('rows');
   const inserts = role === 'offsets' ? onlyWith(rows, 0) : of('insertsPerSecond');
   const removesSingleRows = of('deletesRows') + of('expires') >= 1;
-  const shortPartition = removesSingleRows ? Number.NaN : of('window') / 10;
+  const shortPartition = removesSingleRows || of('narrowCheck.isUncleaned') === 1 ? Number.NaN : of('window') / 10;
   return {
     of,
     role,
@@ -162,9 +162,9 @@ function deriveCleanup({ of, inserts }: Table): Inputs {
   };
 }
 
-/** An empty poll has nothing to commit, and a lease commits before the mark. */
+/** An empty poll has nothing to commit, and a lease commits before the mark. A library commits row by row. */
 export const countRelayCommits = (of: Reader, events: number): number =>
-  shortestOf(events, of('pollsPerSecond')) * 2 ** of('leasesRows');
+  of('ownCommits') > 0 ? events * of('ownCommits') : shortestOf(events, of('pollsPerSecond')) * 2 ** of('leasesRows');
 
 /** Walks through a week whose busiest days come first, each with its traffic as early as the peak allows. In mean days. */
 function countBusiestDays(span: number, peak: number): number {

@@ -45,7 +45,10 @@ function inboxMemoryOf(inputs: Inputs, known: Inputs) {
   const bytesPerRow = read(known, 'inbox.bytesPerRow');
   const window = read(known, 'window.configured');
   const asked = read(known, 'window.requested');
-  const ownAge = onlyWith(read(inputs, 'memory.expiresKeys'), window);
+  const isUncleaned = read(inputs, 'inbox.isUncleaned') === 1;
+  const ownAge = isUncleaned
+    ? read(known, 'window.withoutExpiry')
+    : onlyWith(read(inputs, 'memory.expiresKeys'), window);
   const rows = read(inputs, 'inbox.rowRetention');
   const sender = read(inputs, 'producer.keyLifetime');
 
@@ -90,7 +93,7 @@ function inboxMemoryOf(inputs: Inputs, known: Inputs) {
   );
 
   const longestStay = shortestOf(
-    onlyWith(read(inputs, 'memory.expiresKeys'), sumOf(window, read(inputs, 'inbox.lateness'))),
+    isUncleaned ? asked : onlyWith(read(inputs, 'memory.expiresKeys'), sumOf(window, read(inputs, 'inbox.lateness'))),
     rows,
     turns * period,
     fits,
@@ -347,7 +350,8 @@ function defaultExpiryOf(inputs: Inputs): number {
 /** "a claim with an end" and "many handlers, one table". */
 function claimsOf(inputs: Inputs, known: Inputs) {
   const withClaims = (value: number): number => onlyWith(read(inputs, 'claim.applies'), value);
-  const expiry = withClaims(firstGiven(read(inputs, 'inbox.claim.expiry'), defaultExpiryOf(inputs)));
+  const invocation = onlyWith(read(inputs, 'claim.endsWithRun'), read(inputs, 'run.timeLimit'));
+  const expiry = withClaims(firstGiven(read(inputs, 'inbox.claim.expiry'), invocation, defaultExpiryOf(inputs)));
   const held = read(inputs, 'inbox.claim.held');
   const atOnce = onlyWith(held, shortestOf(roundedUp(held / expiry), read(inputs, 'source.deliveries')));
   const stops = firstGiven(read(inputs, 'consumer.crashRate'), read(inputs, 'consumer.rebalanceRate'));

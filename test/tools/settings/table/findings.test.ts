@@ -9,7 +9,16 @@ const sound = {
 };
 
 test('a sound table has no findings', async () => {
-  expect((await planTable(sound)).findings).toEqual({});
+  expect((await planTable(sound, ['inbox.window=7d'])).findings).toEqual({});
+});
+
+test('a table is not called correct for a window that nothing states', async () => {
+  const { plan, findings } = await planTable(sound);
+  expect(Object.keys(findings)).toEqual(['table.cleanup-unknown']);
+  expect(plan.verdict.safe).toBe(false);
+  expect(renderText(plan).replaceAll(/\s+/g, ' ')).toContain(
+    'only if its cleanup, which was not read, keeps rows for 7 d',
+  );
 });
 
 test.each([
@@ -97,7 +106,7 @@ test.each([
   ['id uuid primary key, message_id uuid not null unique', [], undefined],
   ['stripe_event_id uuid primary key', [], undefined],
 ])('the verdict on (%s) with %j depends on the column %s', async (items, set, column) => {
-  const { plan } = await planTable(withKey(items), set);
+  const { plan } = await planTable(withKey(items), [...set, 'inbox.window=7d']);
   const text = renderText(plan).replaceAll(/\s+/g, ' ');
   const condition = /correct only if (\w+) is the same in every delivery/;
   expect(condition.exec(text)?.[1]).toBe(column);

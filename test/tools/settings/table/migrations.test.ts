@@ -78,7 +78,7 @@ ALTER TABLE inbox CHANGE \`key\` event_id char(26) NOT NULL, DROP x, MODIFY user
     const { value, findings, notes } = await planTable({ 'a.sql': stdout });
     expect(value('inbox.store')).toBe(store);
     expect(notes).not.toContain('Skipped');
-    expect(Object.keys(findings)).toEqual(['table.assumed-width']);
+    expect(Object.keys(findings)).toEqual(['table.cleanup-unknown', 'table.assumed-width']);
   });
 });
 

@@ -1,0 +1,72 @@
+import { randomUUID } from 'node:crypto';
+import { describe, expect, test } from 'vitest';
+import { libraries } from '../../src/systems/libraries.ts';
+import { cases, readTable } from '../systems/libraries/cases.ts';
+import { run } from '../systems/libraries/run.ts';
+import { createSchema, day, hour, printTime } from './database.ts';
+import { type Server, servers } from './servers.ts';
+import { statementsOf } from './statements-of.ts';
+
+const toMysql = (sql: string): string =>
+  sql.replaceAll(' uuid', ' char(36)').replaceAll('timestamptz', 'timestamp NULL').replaceAll('bytea', 'blob');
+
+const all = libraries.flatMap(({ id, section, table }) => (table ? { id, section, table, ...cases[id] } : []));
+
+/** Creates a table like the library's, and runs the script for a retention of 7 d and batches of two rows. */
+async function install(server: Server, id: string, section: string) {
+  const { schema, connect } = await createSchema(server);
+  const connection = await connect();
+  const isMysql = server.dialect === 'mysql';
+  if (isMysql) await connection.query("SET time_zone = '+00:00'");
+  await connection.runScript(isMysql ? toMysql(readTable(id)) : readTable(id));
+  const retention = section === 'inbox' ? '--window 7d' : '--effect none --set outbox.rowRetention=7d';
+  const { stdout: script } = await run(
+    `ddl --source sqs --throughput 1/s --library ${id} --database ${server.dialect} --schema ${schema} ${retention} --set ${section}.retention.batch=2`,
+  );
+  for (const statement of statementsOf(script)) await connection.query(statement);
+  return { schema, connection, script };
+}
+
+describe.each(servers)('$name', (server) => {
+  test.each(all.filter(({ index }) => index))('adds the index that $id lacks', async ({ id, section, index }) => {
+    const { schema, connection } = await install(server, id, section);
+    const { rows } = await connection.query(
+      server.dialect === 'postgres'
+        ? `SELECT 1 FROM pg_indexes WHERE schemaname = '${schema}' AND replace(indexdef, '"', '') ILIKE '%(${index})'`
+        : `SELECT 1 FROM information_schema.statistics WHERE table_schema = '${schema}' AND column_name = '${index}'`,
+    );
+    expect(rows).toHaveLength(1);
+  });
+
+  test.each(all.filter(({ job }) => job))(
+    'deletes only the old rows of $id, in batches',
+    async ({ id, section, table, job }) => {
+      const { connection, script } = await install(server, id, section);
+      const insert = async (age: number, other = {}): Promise<string> => {
+        const [key, time] = [randomUUID(), Date.now() - age];
+        const row = {
+          ...job?.row,
+          ...other,
+          [table.key]: key,
+          [table.age.column]: table.age.isEpochMillis ? time : printTime(time),
+        };
+        await connection.query(
+          `INSERT INTO ${table.name} (${Object.keys(row).join()}) VALUES ('${Object.values(row).join("', '")}')`,
+        );
+        return key;
+      };
+      for (const age of [7 * day + hour, 8 * day, 400 * day]) await insert(age);
+      const kept = [
+        await insert(0),
+        await insert(7 * day - hour),
+        ...(job?.kept ? [await insert(9 * day, job.kept)] : []),
+      ];
+      const statement = /DELETE FROM[^;]*/.exec(script)?.[0].replaceAll(/^--/gm, '') ?? '';
+      const clean = async () =>
+        (await connection.query(statement, /\$1|\?/.test(statement) ? ['billing'] : [])).changed;
+      expect([await clean(), await clean(), await clean()]).toEqual([2, 1, 0]);
+      const { rows } = await connection.query(`SELECT ${table.key} AS kept FROM ${table.name}`);
+      expect(new Set(rows.map((row) => row['kept']))).toEqual(new Set(kept));
+    },
+  );
+});
