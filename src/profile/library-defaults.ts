@@ -21,7 +21,8 @@ function selectLibrary(said: Layer): Library | undefined {
     (each) => each && each.origin.kind !== 'preset',
   );
   const own = listDesignsNamed(library.defaults.design ?? '');
-  const isBuilt = stated === undefined || listDesignsNamed(String(stated.value)).some((design) => own.includes(design));
+  const isBuilt =
+    typeof stated?.value !== 'string' || listDesignsNamed(stated.value).some((design) => own.includes(design));
   return isBuilt && said.get('effect.kind')?.value !== 'none' ? library : undefined;
 }
 
@@ -59,7 +60,7 @@ export function withoutReplaced(layers: readonly Layer[]): readonly Layer[] {
 const addedBy: Readonly<Record<string, RegExp>> = {
   'practices.expiry': /^inbox\.(?:window|retention\.(?:kind|interval|batch))/,
   'outbox.retention.kind': /^outbox\.rowRetention/,
-  'practices.reliesOn': /^(?:design|inbox\.window|inbox\.table\.columns)/,
+  'practices.reliesOn': /^(?:design|inbox\.table\.columns)/,
 };
 
 function listValues(library: Library, said: Layer): Readonly<Record<string, string>> {

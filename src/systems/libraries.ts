@@ -3,7 +3,11 @@ import type { Library } from '../model/inputs.ts';
 
 export { libraries };
 
-const fold = (name: string): string => name.toLowerCase().replaceAll(/[^a-z\d]/g, '');
+const fold = (name: string): string =>
+  name
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/[^a-z\d]/g, '');
 
 /** Finds a library by its id or name, in any spelling. */
 export const findLibrary = (name: string | undefined): Library | undefined =>

@@ -53,6 +53,8 @@ const phrases: ReadonlyMap<string, string> = new Map<QuantityPath, string>([
 
 /** Of the values that a system supplies, only its settings and its limit for a replay depend on the user. */
 function isAssumed({ profile }: Plan, path: QuantityPath): boolean {
+  // A declared table has a key length of its own.
+  if (path === 'inbox.key.length' && findDeclaredTable(profile) !== undefined) return false;
   const kind = profile.inputs.get(path)?.origin.kind;
   if (kind !== 'system') return kind === 'default' || kind === 'preset';
   const isOfSender = flag(profile, 'source.pushes') === true && findNativeSetting(profile, path) === undefined;
@@ -141,17 +143,13 @@ export function weighProblem(plan: Plan): readonly Assumption[] {
 
 function listQuantities(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
   const used = withUsedDefaults(plan);
-  // A row is sized from its key, from its columns or as a whole.
-  const isModelled = rowSizeBasis(plan.profile) === 'modelled';
-  const unread = [
-    isModelled && 'inbox.rowSize',
-    (!isModelled || findDeclaredTable(plan.profile)) && 'inbox.key.length',
-  ];
+  // A row is sized either from its key or as a whole.
+  const unread = rowSizeBasis(plan.profile) === 'modelled' ? 'inbox.rowSize' : 'inbox.key.length';
   const results = [...listResults(plan, design).map(([id]) => id), 'window.required'];
   const read = listRead(plan, results);
   const usual = [...phrases.keys()].filter(isQuantity).filter((input) => read.includes(input));
   return [...new Set([...usual, ...read])].flatMap((input) => {
-    if (unread.includes(input) || (!withDetails && isDetail(plan, input))) return [];
+    if (input === unread || (!withDetails && isDetail(plan, input))) return [];
     const decision = plan.decisions.find((each) => each.input === input && each.kind === 'assumed');
     const value = decision?.value ?? (isAssumed(plan, input) ? quantity(used, input) : undefined);
     if (typeof value !== 'number' || value === 0) return [];

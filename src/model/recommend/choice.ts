@@ -1,6 +1,6 @@
 import { publishesOnly } from '../delivery/relay.ts';
 import { isCandidate, listDesignsNamed, simplestFirst } from '../designs/choices.ts';
-import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
+import { type Design, type DesignContext, hasTable, isPossible } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { chosen, findOwner, isStated, type Profile } from '../inputs/profile.ts';
 import type { DesignReview } from '../results/plan.ts';
@@ -81,7 +81,7 @@ function findDescribed(context: DesignContext, recommended: Design): StatedDesig
   const isRead = profile.inputs.has('inbox.table.columns') && findWindowInput(profile) === 'inbox.window';
   const isDescribed =
     hasTable(recommended, 'keys') && (statesCleanup(profile) || value('cleanup.ceiling') !== undefined);
-  const exists = isRead || isUncleaned(profile, 'keys');
+  const exists = isRead || (isUncleaned(profile, 'keys') && isPossible(configuredInbox(context).conditions(context)));
   if (!isDescribed && (!exists || hasTable(recommended, 'call-results') || hasTable(recommended, 'claims')))
     return undefined;
   const design = configuredInbox(context);

@@ -18,7 +18,9 @@ function lackedCleanup(profile: Profile): string | undefined {
 
 /** Whether the effect's own database could commit a key with the effect. */
 const couldHoldKeys = (context: DesignContext): boolean =>
-  flag(context.profile, 'effect.transactional') === true && offered(context, 'effect', 'keyed-inbox') !== false;
+  choice(context.profile, 'effect.kind') !== 'broker-write' &&
+  flag(context.profile, 'effect.transactional') === true &&
+  offered(context, 'effect', 'keyed-inbox') !== false;
 
 export const designRules: readonly Rule[] = [
   {

@@ -115,7 +115,8 @@ function describeSpace(
   const saving: readonly Inline[] = isShortenable ? ['; a shorter window needs less (', { code: '--window' }, ')'] : [];
   const wal = publishesOnly(plan.profile) ? amountOf(plan, 'outbox.walPerSecond') : undefined;
   const log: readonly Inline[] = wal === undefined ? [] : ['; the outbox writes ', wal, ' of WAL'];
-  return ['Provision ', toBytes(space), medium, ...basis, ...caveat, ...saving, ...log, '.'].flat();
+  const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
+  return ['Provision ', toBytes(space), medium + period, ...basis, ...caveat, ...saving, ...log, '.'].flat();
 }
 
 /** What the selected design needs of its store. */

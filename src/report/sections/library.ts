@@ -34,7 +34,8 @@ function describeBody({ profile }: Plan, { section, table }: Library): string | 
 export function describeLibrary(plan: Plan): readonly Text[] {
   const { library } = plan.profile;
   if (library === undefined) return [];
-  const basis = present([describeVersion(plan, library), describeBody(plan, library)]).join(' ');
+  const limit = library.section === 'outbox' ? 'It removes no duplicates.' : undefined;
+  const basis = present([describeVersion(plan, library), limit, describeBody(plan, library)]).join(' ');
   return present([
     templateText(basis, plan),
     ...(library.notes ?? []).map((note) => sentence(plan, [note.slice(0, -1)])?.text),

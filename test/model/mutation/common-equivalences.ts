@@ -2,9 +2,15 @@ import type { Equivalence } from './judge.ts';
 
 export const commonEquivalences: readonly Equivalence[] = [
   {
+    figures: /^(?:narrowCheck\.peakRows|memory\.missedShare)$/,
+    change:
+      /→ (?:narrowCheck\.isUncleaned >= 0|window\.required > either\(window\.withoutExpiry, window\.configured \/ memory\.expiresKeys\))$/,
+    because: 'that input is 1 or absent',
+  },
+  {
     figures: /^window\.uncleaned$/,
     change:
-      /^either\(.+\) → (?:longest|shortest|either)\((?:inbox\.isUncleaned, narrowCheck|narrowCheck\.isUncleaned, inbox)\.isUncleaned\)$/,
+      /^either\([^()]+\) → (?:longest|shortest|either)\((?:inbox\.isUncleaned, narrowCheck|narrowCheck\.isUncleaned, inbox)\.isUncleaned\)$/,
     because: 'each is 1 or absent',
   },
   {

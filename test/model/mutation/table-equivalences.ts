@@ -1,6 +1,7 @@
 import type { Equivalence } from './judge.ts';
 
 export const tableEquivalences: readonly Equivalence[] = [
+  { figures: /droppedPartition$/, change: /→ narrowCheck\.isUncleaned >= 0$/, because: 'it is 1 or absent' },
   {
     figures: /cleanup\.ceiling$/,
     change: /^either\((?<ceilings>.+)\) → shortest\(\k<ceilings>\)$/,

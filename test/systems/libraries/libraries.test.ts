@@ -135,6 +135,7 @@ test.each([
   [`plan ${sqs} --library nservicebus --database redis`, /! Keys in PostgreSQL cannot commit/],
   [`plan ${sqs} --library pg-transactional-outbox --set horizons.replay=70d`, /and messageCleanupAllInSec to/],
   [`plan ${sqs} --library masstransit --design time-partitioned-inbox`, /Ignored library/],
+  [`plan ${sqs} --library cap --window 30d`, /✗ CAP removes no duplicates/],
   [`plan ${sqs} --database masstransit`, /window of 30 min.*--library masstransit/],
   [`ddl ${sqs} --library masstransit`, /Set DuplicateDetectionWindow to 5 d/],
   [`ddl ${sqs} --library eventuate --window 1d`, /more than 5 d old/],
