@@ -1,14 +1,16 @@
-// Lists the slowest files of vitest's JSON reports, adds the reports up in one line, and fails if any test was skipped.
+// Lists the slowest files and the failures in vitest's JSON reports, adds them up, and fails if any test was skipped.
 import { readFileSync } from 'node:fs';
 
 /** @type {[file: string, seconds: number][]} */
 const times = [];
+/** @type {string[]} */
+const failures = [];
 let [passed, failed, skipped] = [0, 0, 0];
 for (const file of process.argv.slice(2)) {
   /**
    * @type {{
    *   numPassedTests: number, numFailedTests: number, numPendingTests: number, numTodoTests: number,
-   *   testResults: { status: string, assertionResults: unknown[] }[],
+   *   testResults: { name: string, status: string, assertionResults: { status: string, fullName: string }[] }[],
    * }}
    */
   const report = JSON.parse(readFileSync(file, 'utf8'));
@@ -19,6 +21,10 @@ for (const file of process.argv.slice(2)) {
   /** @type {typeof times} */
   const own = JSON.parse(readFileSync(`${file}.times`, 'utf8'));
   times.push(...own);
+  for (const { name, assertionResults } of report.testResults.filter(({ status }) => status === 'failed')) {
+    const tests = assertionResults.filter(({ status }) => status === 'failed');
+    failures.push(`Failed: ${name}`, ...tests.map(({ fullName }) => `  ${fullName}`));
+  }
   passed += report.numPassedTests;
   failed += report.numFailedTests + unloaded.length;
   skipped += report.numPendingTests + report.numTodoTests;
@@ -26,5 +32,6 @@ for (const file of process.argv.slice(2)) {
 console.log('The slowest files:');
 for (const [file, seconds] of times.toSorted((one, other) => other[1] - one[1]).slice(0, 20))
   console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
+for (const line of failures) console.log(line);
 console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
 if (passed === 0 || failed + skipped > 0) process.exitCode = 1;
