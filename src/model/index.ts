@@ -34,6 +34,8 @@ export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/f
 export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
+export { headlineDeclarations, keepsExpired, measureHeadline, readHeadline } from './plan/headline.ts';
+export { type Headline, type HeadlineFigure, type HeadlineId, headlineIds } from './results/headline.ts';
 export { once } from './plan/once.ts';
 export { type Assumption, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';

@@ -1,10 +1,11 @@
 import type { Unit } from '../../units/index.ts';
+import type { Figure } from '../formula/figure.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
 import type { Acceptance } from './finding.ts';
 import type { Protection, ProtectionSummary } from './protection.ts';
 
 /** A metric on one side of a diff; the unit is absent where this version does not know it. */
-export interface SnapshotFigure {
+export interface SnapshotFigure extends Pick<Figure, 'bound' | 'grows'> {
   readonly value: number;
   readonly unit?: Unit;
   readonly label: string;

@@ -1,0 +1,135 @@
+import type { Unit } from '../../units/index.ts';
+import { headlineMetric } from '../cost/headline.ts';
+import { type Design, reliesOnWindow, usesWindow } from '../designs/design.ts';
+import { designOf, designs, hasShortWindow } from '../designs/index.ts';
+import { inputNumber } from '../evaluation/input-values.ts';
+import { listOwnTables } from '../recommend/alternative.ts';
+import { type Headline, type HeadlineFigure, type HeadlineId, headlineIds } from '../results/headline.ts';
+import type { PlanSnapshot } from '../results/diff.ts';
+import type { Plan } from '../results/plan.ts';
+import { storeOf } from '../stores/index.ts';
+import { expiringTable } from '../tables/inbox.ts';
+import { metricOf } from '../tables/metric-ids.ts';
+import { offsetsTable } from '../tables/offsets.ts';
+import { shortTable } from '../tables/short-window.ts';
+import type { TableSpec } from '../tables/table.ts';
+
+/** A plan, or what was saved of one. */
+type Source = Pick<PlanSnapshot, 'profile' | 'figures'>;
+
+/** Some or all of the tables of a design. */
+interface Subject extends Source {
+  readonly design: Design;
+  readonly tables: readonly TableSpec[];
+}
+
+interface Declaration {
+  readonly label: string;
+  readonly unit: Unit;
+  /** The metrics whose sum it is. */
+  readonly select: (subject: Subject) => readonly string[];
+}
+
+/** A smaller addition is lost in the three digits of a size. */
+const noticeable = 0.01;
+
+export function keepsExpired({ figures }: Source, table: TableSpec): boolean {
+  const [peak = 0, steady = 0] = ['peakBytes', 'bytes'].map((name) => figures.get(metricOf(table, name))?.value);
+  return peak > (1 + noticeable) * steady;
+}
+
+const isUncounted = ({ profile }: Source, table: TableSpec): boolean =>
+  table === offsetsTable && profile.inputs.get('source.partitions')?.origin.kind === 'default';
+
+const isPerPartition = (subject: Subject): boolean =>
+  subject.tables.length === 1 && subject.tables.every((table) => isUncounted(subject, table));
+
+function selectState(subject: Subject, name: 'rows' | 'bytes' | 'writesPerSecond'): readonly string[] {
+  const { design, tables } = subject;
+  if (design.hasUniqueRow) return name === 'bytes' ? ['uniqueKey.bytes'] : [];
+  // A stream processor keeps the keys in its own state.
+  if (tables.length === 0) return hasShortWindow(design) ? [`narrowCheck.${name}`] : [];
+  if (name === 'writesPerSecond') return tables.map((table) => metricOf(table, name));
+  if (isPerPartition(subject)) return [`position.${name}PerPartition`];
+  return tables
+    .filter((table) => !isUncounted(subject, table))
+    .map((table) => metricOf(table, name === 'bytes' && keepsExpired(subject, table) ? 'peakBytes' : name));
+}
+
+function selectWindow({ design }: Subject): readonly string[] {
+  if (design === designs.outboxAlone) return ['outbox.rowRetention'];
+  if (hasShortWindow(design)) return ['narrowCheck.window'];
+  return usesWindow(design)
+    ? ['window.effective']
+    : ['keys.window', 'broker.window'].filter((id) => reliesOnWindow(design, id));
+}
+
+/** A design without tables needs nothing of a store. */
+const selectDemand =
+  (id: string, medium?: 'disk' | 'memory'): Declaration['select'] =>
+  ({ profile, tables }) =>
+    tables.length > 0 && (medium === undefined || storeOf(profile).medium === medium) ? [id] : [];
+
+/** What every command reports of a design, unless the user names other metrics. */
+export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
+  duplicates: { label: 'duplicates', unit: 'msg/day', select: () => ['duplicates.total'] },
+  window: { label: 'window', unit: 's', select: selectWindow },
+  rows: { label: 'rows', unit: 'row', select: (subject) => selectState(subject, 'rows') },
+  size: { label: 'size', unit: 'B', select: (subject) => selectState(subject, 'bytes') },
+  disk: { label: 'disk', unit: 'B', select: selectDemand('provision.diskBytes', 'disk') },
+  ram: { label: 'RAM', unit: 'B', select: selectDemand('provision.memoryBytes', 'memory') },
+  writes: { label: 'writes', unit: 'row/s', select: (subject) => selectState(subject, 'writesPerSecond') },
+  vcpus: { label: 'vCPUs', unit: '1', select: selectDemand('provision.vcpus') },
+  iops: { label: 'IOPS', unit: '1', select: selectDemand('provision.iops') },
+  cost: {
+    label: 'cost per month',
+    unit: 'USD',
+    select: ({ profile, design }) => (design.hasUniqueRow ? [] : [headlineMetric(profile)]),
+  },
+};
+
+function findBasis(subject: Subject, id: HeadlineId): HeadlineFigure['basis'] {
+  if (id !== 'rows' && id !== 'size') return undefined;
+  if (isPerPartition(subject)) return 'per partition';
+  return subject.design.hasUniqueRow && !subject.profile.inputs.has('inbox.rowRetention') ? 'per 30 d' : undefined;
+}
+
+function readFigure(subject: Subject, id: HeadlineId): HeadlineFigure | undefined {
+  const { label, unit, select } = headlineDeclarations[id];
+  const read = (metric: string): number => subject.figures.get(metric)?.value ?? inputNumber(subject.profile, metric);
+  const metrics = select(subject).filter((metric) => Number.isFinite(read(metric)));
+  if (metrics.length === 0) return undefined;
+  const { bound, grows } = metrics.map((metric) => subject.figures.get(metric)).find((each) => each?.bound) ?? {};
+  const basis = findBasis(subject, id);
+  const value = metrics.reduce((sum, metric) => sum + read(metric), 0);
+  return { label, unit, metrics, value, ...(bound && { bound }), ...(grows && { grows }), ...(basis && { basis }) };
+}
+
+/** A design by what it stores, which is short enough for a table. */
+function nameState({ profile, design, tables }: Subject): string {
+  if (design.hasUniqueRow) return 'unique key';
+  const names = tables.map((table) => {
+    if (table === offsetsTable && tables.length > 1) return 'offsets';
+    const isKeys = storeOf(profile).medium === 'memory' && (table === expiringTable || table === shortTable);
+    return isKeys ? 'dedup keys' : table.label;
+  });
+  return names.join(' + ') || design.name;
+}
+
+/** The headline of a design, or of some of its tables. Disk, RAM, load and cost are always those of the assessed design. */
+export function measureHeadline(
+  { profile, figures }: Source,
+  design: Design,
+  tables: readonly TableSpec[] = design === designs.outboxAlone ? design.tables : listOwnTables(design),
+): Headline {
+  const subject = { profile, figures, design, tables };
+  const known: Partial<Record<HeadlineId, HeadlineFigure>> = {};
+  for (const id of headlineIds) {
+    const figure = readFigure(subject, id);
+    if (figure !== undefined) known[id] = figure;
+  }
+  return { design: nameState(subject), ...known };
+}
+
+/** The headline of the user's design, or else of the recommended one, without any fix. */
+export const readHeadline = (plan: Plan): Headline => measureHeadline(plan, designOf(plan.assessment));
