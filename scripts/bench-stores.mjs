@@ -75,7 +75,7 @@ const shapes = [
   ],
   ['time-partitioned inbox', set('design=time-partitioned-inbox', 'inbox.window=7d'), [...postgres, ...innodb]],
   [
-    'short-window dedup table',
+    'dedup table',
     set('source.kind=log', 'source.partitions=12', 'design=stored-offsets', 'producer.upstreamHorizon=1h'),
     [...relational, ...redis],
   ],

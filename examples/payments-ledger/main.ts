@@ -1,4 +1,4 @@
-// Posts each payment of a Kafka topic to PostgreSQL once, with stored offsets and a short-window dedup table.
+// Posts each payment of a Kafka topic to PostgreSQL once, with stored offsets and a dedup table.
 // It exits on any error. That rolls back its transaction, and a restart resumes from the stored offsets.
 import { Client } from 'pg';
 import * as v from 'valibot';

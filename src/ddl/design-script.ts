@@ -53,7 +53,7 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
       `This design keeps no dedup state in a SQL database: ${parts.length === 0 ? 'there is no SQL to run' : 'only the outbox follows'}.`,
     );
     if (hasShortWindow(design))
-      notes.push("Keep the short-window dedup keys in a state store that commits with the broker's transaction.");
+      notes.push("Keep the dedup keys in a state store that commits with the broker's transaction.");
   }
   if (parts.length > 0) {
     notes.push(

@@ -21,7 +21,7 @@ export function buildInbox(sql: Dialect, plan: Plan, inbox: KeyTable): readonly 
 }
 
 function nameTable({ table, spec }: KeyTable): string {
-  if (table === 'retried_inbox') return 'Short-window dedup table for messages that upstream cannot resend';
+  if (table === 'retried_inbox') return 'Dedup table for messages that upstream cannot resend';
   const { label } = spec === expiringTable ? plainTable : spec;
   return label.charAt(0).toUpperCase() + label.slice(1);
 }

@@ -13,14 +13,14 @@ import { addColumn, addRequiredColumn } from './upgrade.ts';
 
 export interface OffsetsDesign {
   readonly log: Log;
-  /** The short-window dedup tables, if the design has any. */
+  /** The dedup tables, if the design has any. */
   readonly tables: readonly KeyTable[];
   readonly pause: PauseLimit;
   /** The messages per transaction, if there are several. */
   readonly batch: number | undefined;
 }
 
-/** Stored offsets, with the short-window dedup tables that the design needs. */
+/** Stored offsets, with the dedup tables that the design needs. */
 export function buildStoredOffsets(sql: Dialect, plan: Plan, design: OffsetsDesign): readonly DdlPart[] {
   const { log, tables, pause, batch: size } = design;
   const [keys] = tables;

@@ -88,7 +88,7 @@ function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: Ro
 export function buildWindowCheck(sql: Dialect, tables: readonly KeyTable[]): readonly DdlPart[] {
   const [first] = tables;
   if (first === undefined) return [];
-  // One stated window would merge the two short-window tables, which is another layout.
+  // One stated window would merge the two dedup tables, which is another layout.
   const hasInput = tables.filter(({ spec }) => spec.role === 'short-window').length < 2;
   const input = nameWindowInput(first);
   const upgrade = sql.runOnce({

@@ -331,10 +331,7 @@ export const planSchema = documentSchema(
     verdict: v.exactOptional(verdict),
     window: v.exactOptional(window),
     shortWindow: v.exactOptional(
-      described(
-        shortWindow,
-        'The check of narrowCheck.window. Present if the selected design has a short-window dedup table.',
-      ),
+      described(shortWindow, 'The check of narrowCheck.window. Present if the selected design has a dedup table.'),
     ),
     onQueue: v.exactOptional(onQueue),
     provisioning: v.exactOptional(provisioning),

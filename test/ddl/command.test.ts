@@ -23,7 +23,7 @@ describe.each(['postgres', 'mysql'])('ddl --for %s', (dialect) => {
     },
   );
 
-  test('partitions the short-window table only on request and with a stable event time', async () => {
+  test('partitions the dedup table only on request and with a stable event time', async () => {
     const flags = '--preset payments-ledger --set inbox.shortWindow.retention=drop-partitions';
     expect(await print(flags)).toContain('the event time must be identical in every resend');
     expect(await print(`${flags} --set producer.stableEventTime=false`)).not.toContain('PARTITION BY');

@@ -80,13 +80,8 @@ describe.each(servers)('each message is applied once or is older than the waterm
       3,
       ['no-partition', 'expired'],
     ],
-    ['short-window dedup table', () => planOffsets('delete'), 8, ['fenced']],
-    [
-      'partitioned short-window dedup table',
-      () => planOffsets('drop-partitions'),
-      2,
-      ['fenced', 'no-partition', 'expired'],
-    ],
+    ['dedup table', () => planOffsets('delete'), 8, ['fenced']],
+    ['partitioned dedup table', () => planOffsets('drop-partitions'), 2, ['fenced', 'no-partition', 'expired']],
   ])('%s', async (_, createPlan, numRuns, expected) => {
     const plan = createPlan();
     const outcomes = new Set<string>();

@@ -14,7 +14,7 @@ describe.each(servers)('on $name', (server) => {
 
   test.each([
     ['a time-partitioned inbox', queuePlan(), 'remember'],
-    ['a short-window table', logPlan(), 'remember'],
+    ['a dedup table', logPlan(), 'remember'],
     ['a claim', planClaims(), 'claim'],
     ['a provider call', planPreset('notifications'), 'claim'],
   ])('the comments of %s list the error of every invalid key', async (_name, plan, statement) => {

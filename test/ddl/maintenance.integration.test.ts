@@ -104,7 +104,7 @@ describe.each(servers)('partition maintenance on $name', (server) => {
   });
 });
 
-describe.each(servers)('cleanup of the short-window dedup table on $name', (server) => {
+describe.each(servers)('cleanup of the dedup table on $name', (server) => {
   test('waits for the slowest partition, accepts an idle one, and does not wait for open transactions', async () => {
     const database = await install(server, logPlan());
     const [session, consumer] = [await database.session(), await database.session()];

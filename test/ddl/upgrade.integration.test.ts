@@ -41,7 +41,7 @@ describe.each(servers)('the documented upgrade on $name', (server) => {
           ),
         ],
         logPlan(),
-        readUpgrade('Offsets') + readUpgrade('Inbox table or short-window dedup table'),
+        readUpgrade('Offsets') + readUpgrade('Inbox table or dedup table'),
       );
       await session.execute('start', { offset: -1 });
       await session.execute('clean');

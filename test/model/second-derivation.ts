@@ -476,7 +476,7 @@ function shortWindowsOf(inputs: Inputs, retry: number, lag: number, small: numbe
 }
 
 /**
- * Stored offsets and the short-window dedup table. Handlers multiply rows and writes; a queue has neither table. An
+ * Stored offsets and the dedup table. Handlers multiply rows and writes; a queue has neither table. An
  * offset is updated once per transaction. Behind an outbox every key is kept for an outage of the relay. The
  * cleanup runs ten times per window, so the peak is eleven tenths, unless the store expires keys itself.
  */

@@ -145,7 +145,7 @@ describe('a changed input', () => {
     await write(opened.page, 'workload.throughput', '4000 msg/s');
     const plan = await commandLinePlan([...stream, '--set', 'workload.throughput=4000 msg/s']);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));
-    expect(plan.recommendation.name).toBe('stored offsets + short-window dedup table');
+    expect(plan.recommendation.name).toBe('stored offsets + dedup table');
     await opened.close();
   });
 

@@ -281,7 +281,7 @@ function checkRows(table: TableSpec, { name, itemSizeLimit = Number.NaN }: Store
     problem: () => `an item of {${size}} exceeds the ${name} limit of ${printQuantity(itemSizeLimit, 'B')}`,
     raisedBy: [],
   };
-  // The short-window table has its own schedule.
+  // The dedup table has its own schedule.
   const usesDeleteJob = table.role !== 'short-window' && table.role !== 'offsets';
   return usesDeleteJob ? [itemSize, checkCleanup('cleanup.cannot-keep-up', table, 'cleanup.ceiling')] : [itemSize];
 }

@@ -44,7 +44,7 @@ const delayPaths = [
   ...checksAllPaths,
 ] as const;
 
-/** Which causes of duplicates reach the short-window dedup table. */
+/** Which causes of duplicates reach the dedup table. */
 export const shortWindowInputs = {
   'narrowCheck.checksRetries': {
     label: 'producer retries reach the consumer',

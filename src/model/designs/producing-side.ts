@@ -106,7 +106,7 @@ const shortWindowCovers = defineCoverage(
 const confirmIfStated = (context: DesignContext, condition: Condition): Condition =>
   condition.holds === true && listAssumedDelays(context).length > 0 ? { ...condition, holds: undefined } : condition;
 
-/** What the short-window dedup table needs in order to still hold a key when its resend arrives. */
+/** What the dedup table needs in order to still hold a key when its resend arrives. */
 const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
   keysExpire(context),
   ...listEvictionConditions(context),
@@ -116,7 +116,7 @@ const listRetentionConditions = (context: DesignContext): readonly Condition[] =
 
 export const shortWindowKeys: Mechanism = {
   id: 'narrow-key-check',
-  name: 'short-window dedup table',
+  name: 'dedup table',
   summary: 'A small table of recent keys detects resends from upstream or from a restarted relay.',
   passes: letsThrough({ upstreamResend: 'none', outboxRelay: 'none' }),
   tables: [shortTable],
@@ -127,7 +127,7 @@ export const shortWindowKeys: Mechanism = {
   crossings: () => [keyTableCrossing('producer.upstreamHorizon')],
 };
 
-/** Without an idempotent producer, the short-window dedup table also detects producer retries. */
+/** Without an idempotent producer, the dedup table also detects producer retries. */
 export const retryKeyCheck: Mechanism = {
   ...shortWindowKeys,
   summary: 'A small table of recent keys detects client retries and resends from upstream or from a restarted relay.',

@@ -2,7 +2,7 @@ import type { InputPath } from '../inputs/index.ts';
 import { quantity } from '../inputs/profile.ts';
 import type { DesignContext, Crossing } from './design.ts';
 
-/** The delay at which a short-window dedup table is as large as an inbox. */
+/** The delay at which a dedup table is as large as an inbox. */
 export const keyTableCrossing = (input: InputPath): Crossing => ({
   input,
   larger: 'narrowCheck.peakRows',

@@ -20,7 +20,7 @@ export const listMissingDelays = (context: DesignContext): readonly InputPath[] 
 export const retainsDeadLetters = (profile: Profile, design: Design): boolean =>
   hasTable(design, 'offsets') && cleanupOf(profile, shortTable) === 'delete' && !hasSeparateKeys(profile, design);
 
-/** Checks the short-window dedup table of a design against every delay. Undefined if it has no such table. */
+/** Checks the dedup table of a design against every delay. Undefined if it has no such table. */
 export function checkShortWindow(context: DesignContext, design: Design): ShortWindow | undefined {
   if (!hasShortWindow(design)) return undefined;
   const { profile, value } = context;

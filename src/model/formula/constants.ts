@@ -21,7 +21,7 @@ export const constants = {
   narrowPartition: {
     value: 0.1,
     unit: 'share',
-    note: 'cleanup interval or partition length of the short-window dedup table, as a fraction of its window',
+    note: 'cleanup interval or partition length of the dedup table, as a fraction of its window',
   },
   indexEntryOverhead: { value: 15, unit: 'B/row', note: 'header, row pointer and padding of a B-tree entry' },
   randomIndexFill: { value: 0.69, unit: 'share', note: 'mean fill of B-tree pages under random inserts, ln 2' },

@@ -18,7 +18,7 @@ export const sections = {
   inbox: 'docs/model.md#inbox-table',
   cleanup: 'docs/model.md#cleanup',
   offsets: 'docs/model.md#stored-offsets',
-  shortWindow: 'docs/model.md#short-window-dedup-table',
+  shortWindow: 'docs/model.md#dedup-table',
   uniqueKey: 'docs/model.md#unique-key',
   rowSize: 'docs/row-sizes.md#row-size',
   postgres: 'docs/row-sizes.md#postgresql',

@@ -140,7 +140,7 @@ export const outbox = {
     kind: 'quantity',
     unit: 's',
     label: 'longest relay outage',
-    note: 'Longest time that the relay or connector may be unable to publish. If it is not set, the short-window dedup table allows for horizons.outage, and at least 1 h.',
+    note: 'Longest time that the relay or connector may be unable to publish. If it is not set, the dedup table allows for horizons.outage, and at least 1 h.',
     example: '2 h',
     positive: true,
   },

@@ -79,7 +79,7 @@ export const producer = {
     kind: 'quantity',
     unit: 'share',
     label: 'fraction subject to upstream resends',
-    note: 'Fraction of traffic that upstream callers could resend. It determines the size of the short-window dedup table.',
+    note: 'Fraction of traffic that upstream callers could resend. It determines the size of the dedup table.',
     example: '20%',
     default: '100%',
   },

@@ -151,15 +151,15 @@ export const retention = {
     kind: 'quantity',
     unit: 's',
     label: 'short dedup window',
-    note: 'How long the short-window dedup table retains a key. By default, the longest resend delay plus a margin; if that delay is not set, up to 24 h while the table stays small.',
+    note: 'How long the dedup table retains a key. By default, the longest resend delay plus a margin; if that delay is not set, up to 24 h while the table stays small.',
     example: '1 h',
     positive: true,
   },
   'inbox.shortWindow.retention': {
     kind: 'choice',
     choices: ['delete', 'drop-partitions'],
-    label: 'short-window table cleanup',
-    note: 'How keys leave the short-window dedup table next to stored offsets. Partitions require an event time that is identical in every resend. A store with a TTL always uses it.',
+    label: 'dedup table cleanup',
+    note: 'How keys leave the dedup table next to stored offsets. Partitions require an event time that is identical in every resend. A store with a TTL always uses it.',
     default: 'delete',
   },
 } as const satisfies Record<string, InputDeclaration>;

@@ -59,7 +59,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
     decidedBy: ['duplicates.hop2', 'position.rows', 'inbox.rows', 'duplicates.hop1'],
     uncovered: [
       ...when(hasSeparateKeys(profile, design), crashBetweenWrites),
-      ...when(hasKeys, 'Resends that arrive after their key has left the short-window dedup table.'),
+      ...when(hasKeys, 'Resends that arrive after their key has left the dedup table.'),
       'A recreated topic or a failover, after which offsets mean other records. Store the id of the log with each offset, and stop if it changes.',
       'Retry topics, unless every message has a dedup key and each retry topic has its own offset rows.',
       outsideTransaction,
@@ -88,7 +88,7 @@ function explainKeyTable(context: DesignContext): readonly string[] {
   const { profile } = context;
   const coversRetries = lacksIdempotentProducer(profile);
   return [
-    `The short-window dedup table holds ${rowsAndBytes(context, 'narrowCheck.rows', 'narrowCheck.bytes')}.`,
+    `The dedup table holds ${rowsAndBytes(context, 'narrowCheck.rows', 'narrowCheck.bytes')}.`,
     ...when(coversRetries, 'It retains every key for the {horizon.producerRetry} in which clients retry.'),
     ...when(
       resendsNothing(profile) === undefined,

@@ -77,7 +77,7 @@ function findNamed(context: DesignContext, input: 'design' | 'practices.reliesOn
 /** A table that was read or is never cleaned is the user's inbox. A cleanup method or a delete job chooses the layout of a recommended one. */
 function findDescribed(context: DesignContext, recommended: Design): StatedDesign | undefined {
   const { profile, value } = context;
-  // Next to stored offsets, the table that was read is their short-window table.
+  // Next to stored offsets, the table that was read is their dedup table.
   const isRead = profile.inputs.has('inbox.table.columns') && findWindowInput(profile) === 'inbox.window';
   const isDescribed =
     hasTable(recommended, 'keys') && (statesCleanup(profile) || value('cleanup.ceiling') !== undefined);

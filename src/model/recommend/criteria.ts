@@ -214,7 +214,7 @@ const cheapEnough: Criterion = {
       const writes = designFigure(design, 'writesPerSecond');
       const batch = quantity(context.profile, 'inbox.messagesPerTransaction') ?? 1;
       return {
-        reason: `Writes {${writes}}${batch > 1 ? ` even in batches of ${batch}` : ''}, against {expiringTable.writesPerSecond} for an inbox with TTL.`,
+        reason: `Writes {${writes}}${batch > 1 ? ` even in batches of ${batch}` : ''}, against {expiringTable.writesPerSecond} for an inbox table with TTL.`,
         ...evidenceOf(context, writes, context.value('expiringTable.writesPerSecond')),
       };
     }

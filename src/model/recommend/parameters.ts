@@ -87,7 +87,7 @@ const declareDelay = (input: InputPath, subject: string): Parameter => ({
       ? {
           value: assumeDelay(context, input),
           text: `${subject} for up to ${printTime(assumeDelay(context, input))}.`,
-          reason: 'The size of the short-window dedup table depends on this delay.',
+          reason: 'The size of the dedup table depends on this delay.',
         }
       : undefined,
 });

@@ -58,7 +58,7 @@ const delayCheck = v.object({
   covered: v.exactOptional(flag),
 });
 
-/** The window of a short-window dedup table (`narrowCheck.window`), checked against each delay. */
+/** The window of a dedup table (`narrowCheck.window`), checked against each delay. */
 export type ShortWindow = Shape<typeof shortWindow>;
 
 export const shortWindow = v.object({
@@ -380,7 +380,7 @@ export interface Plan {
   readonly selected: SelectedDesign;
   /** The design that `horizons` and the `window.*` metrics concern. */
   readonly windowDesign: ConcernedDesign;
-  /** Present if the selected design has a short-window dedup table. */
+  /** Present if the selected design has a dedup table. */
   readonly shortWindow?: ShortWindow;
   /** Present if the source is a log and no broker is named. */
   readonly onQueue?: QueueAlternative;

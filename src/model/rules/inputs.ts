@@ -258,7 +258,7 @@ export const inputRules: readonly Rule[] = [
     when: 'The measured row count does not match the throughput and dedup window.',
     why: 'The profile does not describe the real table, so the storage estimate is unreliable.',
     check: ({ profile, value }) => {
-      // The rows of a short-window dedup table say nothing about the inbox window.
+      // The rows of a dedup table say nothing about the inbox window.
       if (findWindowInput(profile) !== 'inbox.window' || keepsKeysForever(profile)) return undefined;
       const implied = value('inbox.impliedThroughput');
       const throughput = quantity(profile, 'workload.throughput');

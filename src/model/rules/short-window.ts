@@ -27,7 +27,7 @@ export const shortWindowRules: readonly Rule[] = [
     id: 'window.resend-not-covered',
     level: 'failure',
     needsConsumer: true,
-    when: 'A resend can arrive after its key has left the short-window dedup table. If only the margin or an assumed delay is not covered, this is a warning.',
+    when: 'A resend can arrive after its key has left the dedup table. If only the margin or an assumed delay is not covered, this is a warning.',
     why: 'A resend has a new offset, so only its key identifies it as a duplicate.',
     check: withShortWindow(
       ({ profile }) => profile.inputs.has('inbox.shortWindow.length'),
@@ -51,7 +51,7 @@ export const shortWindowRules: readonly Rule[] = [
     id: 'window.resend-delay-unknown',
     level: 'warning',
     needsConsumer: true,
-    when: 'Upstream resends reach a short-window dedup table, and their maximum delay is not set.',
+    when: 'Upstream resends reach a dedup table, and their maximum delay is not set.',
     why: 'The window rests on an assumed delay.',
     check: withShortWindow(
       ({ value }) => (value('duplicates.upstreamResend') ?? 0) > 0,

@@ -100,11 +100,11 @@ export const tableCapacityRules: readonly Rule[] = [
     level: 'failure',
     needsConsumer: true,
     concerns: 'design',
-    when: 'The short-window dedup table does not fit in an in-memory store.',
+    when: 'The dedup table does not fit in an in-memory store.',
     why: 'The store rejects new keys or evicts recent ones, so resends are applied again.',
     hasCapacity: ({ inputs }) => inputs.has('inbox.memory'),
     describe: ({ problem }) => ({
-      message: `The short-window dedup table does not fit: ${problem}.`,
+      message: `The dedup table does not fit: ${problem}.`,
       advice: "Add memory, or keep the table in the effect's database.",
     }),
   }),

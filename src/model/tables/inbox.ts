@@ -94,7 +94,7 @@ export const partitionedTable: TableSpec = {
 export const expiringTable: TableSpec = {
   ...plainTable,
   key: 'expiringTable',
-  label: 'inbox with TTL',
+  label: 'inbox table with TTL',
   cleanup: () => 'ttl',
   isComparedAtPeak: true,
   appliesTo: (profile) => storeOf(profile).ttl !== undefined,

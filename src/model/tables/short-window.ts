@@ -28,102 +28,102 @@ const longestUsual = usualShortHours.reduceRight(
 /** The table next to stored offsets that detects messages published twice. */
 export const shortWindowFigures = cite(sections.shortWindow, {
   'narrowCheck.relayDelay': {
-    label: 'short-window dedup table: delay by a relay outage',
+    label: 'dedup table: delay by a relay outage',
     unit: 's',
     expression:
       'given(source.partitions) * outbox.present * longest(horizon.outbox, total(either(outbox.outage, longest(horizons.outage, oneHour)), outbox.flushInterval))',
     note: 'A relay republishes when it returns. Without outbox.outage, it is assumed to be down for as long as a consumer, and at least one hour.',
   },
   'narrowCheck.transitDelay': {
-    label: 'short-window dedup table: delay of any message',
+    label: 'dedup table: delay of any message',
     unit: 's',
     expression:
       'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? either(horizon.producerRetry, assumedRetryDelay) : noTime) + total(noTime, narrowCheck.relayDelay, memory.hasTtl * either(outage.recoveryTime, memory.assumesOutage * oneHour)))',
     note: 'Retries without an idempotent producer, by default 2 min, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage and its drain, by default one hour.',
   },
   'narrowCheck.required': {
-    label: 'short-window dedup table: longest delay',
+    label: 'dedup table: longest delay',
     unit: 's',
     expression: 'narrowCheck.upstreamDelay + narrowCheck.transitDelay',
     note: 'The delays add up, because the last upstream resend can itself be delayed.',
   },
   'narrowCheck.safeWindow': {
-    label: 'short-window dedup table: delay with margin',
+    label: 'dedup table: delay with margin',
     unit: 's',
     expression: withMargin('narrowCheck.required'),
     note: 'The longest delay plus 20%, and at least one minute more.',
   },
   'narrowCheck.smallWindow': {
-    label: 'short-window dedup table: retention that fills a small inbox',
+    label: 'dedup table: retention that fills a small inbox',
     unit: 's',
     expression: `narrowCheck.assumesDelay * either(positive(${smallTableTime} - shortTable.ttlLag), ${smallTableTime} / (1 + narrowPartition))`,
     note: 'At this retention, the keys and those that await cleanup take inbox.small.bytes. Absent if the resend delay is known.',
     isIntermediate: true,
   },
   'narrowCheck.window': {
-    label: 'short-window dedup table: retention',
+    label: 'dedup table: retention',
     unit: 's',
     expression: `given(source.partitions) * either(narrowCheck.isUncleaned * window.uncleaned, inbox.shortWindow.length, longest(narrowCheck.safeWindow, given(narrowCheck.safeWindow) * ${longestUsual} * oneHour))`,
     note: 'The stated window, or the longest delay with its margin. For an unknown resend delay, at least the longest of 24 h, 6 h and 1 h that keeps the table small.',
   },
   'narrowCheck.otherWindow': {
-    label: 'short-window dedup table: retention of other keys',
+    label: 'dedup table: retention of other keys',
     unit: 's',
     expression: `given(source.partitions) * narrowCheck.checksAll * either(narrowCheck.isUncleaned * window.uncleaned, inbox.shortWindow.length, ${withMargin('narrowCheck.transitDelay')})`,
     note: 'For messages that upstream cannot resend, but that a client or relay can publish again.',
   },
   'narrowCheck.rows': {
-    label: 'short-window dedup table: rows',
+    label: 'dedup table: rows',
     unit: 'row',
     expression:
       'inbox.insertsPerSecond * (producer.upstreamShare * narrowCheck.window + (1 - producer.upstreamShare) * either(narrowCheck.otherWindow, noTime))',
     note: 'One key per handler for each message that can still be published again.',
   },
   'shortTable.sizedRows': {
-    label: 'short-window dedup table: rows assumed for its row size',
+    label: 'dedup table: rows assumed for its row size',
     unit: 'row',
     expression: 'narrowCheck.rows > 0 * oneRow ? narrowCheck.rows : inbox.rows',
     note: 'The rows of the inbox stand in if the table is empty.',
   },
   'narrowCheck.bytesPerRow': {
-    label: 'short-window dedup table: bytes per row',
+    label: 'dedup table: bytes per row',
     unit: 'B/row',
     expression: 'given(source.partitions) * shortTable.bytesPerRow',
     note: 'One row and its index entries.',
   },
   'narrowCheck.peakRows': {
-    label: 'short-window dedup table: peak rows',
+    label: 'dedup table: peak rows',
     unit: 'row',
     expression:
       'narrowCheck.isUncleaned > 0 ? narrowCheck.rows : narrowCheck.rows + either(narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
     note: 'Includes keys that wait for TTL removal, or for a progress report and a cleanup run: a tenth of the window.',
   },
   'narrowCheck.backlogRows': {
-    label: 'short-window dedup table: rows added by an outage',
+    label: 'dedup table: rows added by an outage',
     unit: 'row',
     expression: 'narrowCheck.insertsPerSecond * either(memory.hasTtl * horizons.outage, outage.recoveryTime)',
     note: 'Cleanup waits for the slowest partition, so keys accumulate until the backlog is drained. With a TTL, the keys of the backlog are inserted late and expire late.',
   },
   'narrowCheck.rowsPerMinute': {
-    label: 'short-window dedup table: rows per minute of retention',
+    label: 'dedup table: rows per minute of retention',
     unit: 'row',
     expression: 'narrowCheck.insertsPerSecond * oneMinute',
     note: 'The rows needed for each minute of the window.',
   },
   'narrowCheck.bytesPerMinute': {
-    label: 'short-window dedup table: size per minute of retention',
+    label: 'dedup table: size per minute of retention',
     unit: 'B',
     expression: 'narrowCheck.rowsPerMinute * narrowCheck.bytesPerRow',
     note: 'The storage needed for each minute of the window.',
   },
   'narrowCheck.share': {
-    label: 'short-window dedup table: messages checked',
+    label: 'dedup table: messages checked',
     unit: 'share',
     expression: 'given(source.partitions) * either(narrowCheck.checksAll, producer.upstreamShare)',
     note: 'The messages that upstream can resend, or all messages if a client or relay can publish them again.',
   },
   'narrowCheck.insertsPerSecond': {
-    label: 'short-window dedup table: inserts',
+    label: 'dedup table: inserts',
     unit: 'row/s',
     expression: 'inbox.insertsPerSecond * narrowCheck.share',
     note: 'One insert per checked message and handler.',
@@ -162,7 +162,7 @@ const chooseRemoval = ({ ttl }: Store): CleanupMethod => (ttl === undefined ? 'd
 export const shortTable: TableSpec = {
   key: 'shortTable',
   name: 'inbox',
-  label: 'short-window dedup table',
+  label: 'dedup table',
   role: 'short-window',
   from: [
     'inbox.shortWindow.retention',

@@ -50,7 +50,7 @@ const declareUncleaned = (role: TableRole, table: string): DerivedInput => ({
 
 export const uncleanedInputs = {
   'inbox.isUncleaned': declareUncleaned('keys', 'inbox'),
-  'narrowCheck.isUncleaned': declareUncleaned('short-window', 'short-window dedup table'),
+  'narrowCheck.isUncleaned': declareUncleaned('short-window', 'dedup table'),
   'outbox.isUncleaned': declareUncleaned('outbox', 'outbox'),
 };
 

@@ -28,7 +28,7 @@ const ticks = [0.001, 1, 60, 3600, day, 30 * day, 3650 * day];
 
 /** The windows other than that of the inbox. */
 const otherWindows = [
-  { figure: 'narrowCheck.window', label: 'Short-window dedup table', isUsed: hasShortWindow },
+  { figure: 'narrowCheck.window', label: 'Dedup table', isUsed: hasShortWindow },
   { figure: 'broker.window', label: 'Window: broker dedup', isUsed: reliesOnWindow },
   { figure: 'keys.window', label: 'Window: keys at the provider', isUsed: reliesOnWindow },
 ] as const;

@@ -63,7 +63,7 @@ export function storesSection(plan: Plan): Section | undefined {
       'Compared with stored offsets, the inbox has {comparison.rowsRatio} times the rows and {comparison.bytesRatio} times the size',
     ]),
     sentence(plan, [
-      'A short-window dedup table adds {narrowCheck.rows} ({narrowCheck.bytes}) to the offsets, and writes {narrowCheck.writesPerSecond}',
+      'A dedup table adds {narrowCheck.rows} ({narrowCheck.bytes}) to the offsets, and writes {narrowCheck.writesPerSecond}',
     ]),
     sentence(plan, ['Just before a cleanup, that table reaches {narrowCheck.peakRows} ({narrowCheck.peakBytes})']),
   ]);

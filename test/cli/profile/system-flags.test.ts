@@ -4,7 +4,7 @@ import { runInMemory } from '../program.ts';
 const plan = ['plan', '--throughput', '2000/s', '--format', 'json'];
 
 test.each([
-  ['kafka', 'postgres', 'stored offsets + idempotent producer + short-window dedup table'],
+  ['kafka', 'postgres', 'stored offsets + idempotent producer + dedup table'],
   ['sqs', 'postgresql', 'time-partitioned inbox'],
   ['queue', 'mongodb', 'inbox table with TTL'],
 ])('--source %s --database %s recommends: %s', async (source, database, name) => {

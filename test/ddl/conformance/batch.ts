@@ -171,6 +171,6 @@ export function describeBatches(database: BatchDatabase): void {
     describe.each([inbox, `${inbox} --short`, partitioned])('%s', (flags) => describeKeys(database, flags));
     describe('keys', () => describeKeyTypes(database));
     describe.each([offsets, shortWindow])('%s', (flags) => describeOffsets(database, flags));
-    describe('a short-window dedup table', () => describeShortWindow(database));
+    describe('a dedup table', () => describeShortWindow(database));
   });
 }

@@ -63,7 +63,7 @@ describe('size', () => {
     expect(problemsOf(planned)).toEqual([]);
   });
 
-  test('the hot index of the short-window table is checked', () => {
+  test('the hot index of the dedup table is checked', () => {
     const planned = kafka({ design: 'stored-offsets', 'producer.upstreamHorizon': '1 h', 'inbox.memory': '100 MB' });
     expect(planned.findings.find(({ rule }) => rule === 'store.index-exceeds-memory')?.figures).toContain(
       'shortTable.hotBytes',

@@ -127,7 +127,7 @@ describe('the verdict', () => {
       .findings.map(({ rule }) => rule)
       .filter((rule) => rule === 'store.overloaded' || rule === 'store.near-capacity');
 
-  // Offsets and a short-window table take 0.735 CPU units per message. The largest node has 192 vCPUs. A priced
+  // Offsets and a dedup table take 0.735 CPU units per message. The largest node has 192 vCPUs. A priced
   // instance may use 70% of them, which carry 182,900 msg/s.
   test.each([
     [20_000, [], []],

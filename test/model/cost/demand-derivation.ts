@@ -11,7 +11,7 @@ export function deriveDemand(inputs: Inputs, tables: readonly string[], medium: 
   const withKeys = tables.filter((table) => table !== 'offsetsTable');
   const peak = sumOver(tables, (table) => of(table, 'maxBytes'));
   const hotIndexes = sumOver(withKeys, (table) => of(table, 'hotBytes'));
-  // Stored offsets remove the redeliveries before they reach a short-window table.
+  // Stored offsets remove the redeliveries before they reach a dedup table.
   const rejected = sumOver(withKeys, (table) => {
     if (table === 'outbox') return 0;
     const perDay = read(inputs, table === 'shortTable' ? 'duplicates.hop1' : 'duplicates.total');

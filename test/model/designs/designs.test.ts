@@ -132,14 +132,14 @@ describe('the external call', () => {
 });
 
 describe('combinations', () => {
-  test('stored offsets, idempotent producer and short-window dedup table: what each keeps and writes', () => {
+  test('stored offsets, idempotent producer and dedup table: what each keeps and writes', () => {
     const planned = planOf({
       ...everyCause,
       'outbox.restartRate': '0/day',
       'producer.upstreamShare': '20%',
       'producer.upstreamHorizon': '10 min',
     });
-    const numbers = numbersOf(planned, 'stored offsets + idempotent producer + short-window dedup table');
+    const numbers = numbersOf(planned, 'stored offsets + idempotent producer + dedup table');
     // 12 positions, and 20 % of 100 msg/s for ten minutes with a margin of two, plus a tenth until the cleanup.
     expect(numbers).toMatchObject({ hop1Left: 0, hop2Left: 0, lost: 0, writesPerSecond: 140 });
     expect(numbers.rows).toBeCloseTo(12 + 15_840, 6);
@@ -149,12 +149,12 @@ describe('combinations', () => {
     expect(numbers.throughputHigh).toBeCloseTo(0.95 / (0.8 + 0.2 / 0.76), 9);
   });
 
-  test('a queue has no short-window dedup table, since it has no position beside which it could stand', () => {
+  test('a queue has no dedup table, since it has no position beside which it could stand', () => {
     const { figures } = planOf({ 'producer.upstreamHorizon': '10 min', 'outbox.restartTime': '1 min' });
     expect([...figures.keys()].filter((id) => id.startsWith('narrowCheck.'))).toEqual([]);
   });
 
-  test('behind an outbox the short-window dedup table knows every message while the relay restarts', () => {
+  test('behind an outbox the dedup table knows every message while the relay restarts', () => {
     const planned = planOf({
       ...everyCause,
       'producer.upstreamShare': '20%',
@@ -167,7 +167,7 @@ describe('combinations', () => {
     expect(planned.figures.get('narrowCheck.rows')?.value).toBeCloseTo(15_840 + 9600, 6);
     // An hour of published rows and a minute of waiting ones.
     expect(planned.figures.get('outbox.rows')?.value).toBeCloseTo(100 * 3660, 6);
-    const numbers = numbersOf(planned, 'outbox + stored offsets + idempotent producer + short-window dedup table');
+    const numbers = numbersOf(planned, 'outbox + stored offsets + idempotent producer + dedup table');
     expect(numbers.rows).toBeCloseTo(12 + 25_440 * 1.1 + 366_000, 6);
     // Position 100, check 200 (insert and delete), outbox 300: in, marked and out.
     expect(numbers.writesPerSecond).toBeCloseTo(600, 6);

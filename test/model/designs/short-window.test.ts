@@ -59,7 +59,7 @@ describe('behind a log that does not number what producers send', () => {
     const planned = planOf({ ...kinesis, 'source.system': 'kafka' });
     expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(2000 * 0.01 * 3600 * 1.2, 6);
     expect(planned.recommendation.parts).toEqual(['idempotent-producer', 'narrow-key-check']);
-    expect(planned.designs.map(({ name }) => name)).not.toContain('stored offsets + short-window dedup table');
+    expect(planned.designs.map(({ name }) => name)).not.toContain('stored offsets + dedup table');
   });
 
   test('its size is that of two kinds of messages, each known for as long as it can come again', () => {

@@ -140,7 +140,7 @@ const samples = [
   ...fc.sample(withOverrides(), { seed: 7, numRuns: 1000 }),
 ];
 
-/** Only a stated row size is known without partitions, which the formulas of the short-window table guard against. */
+/** Only a stated row size is known without partitions, which the formulas of the dedup table guard against. */
 const basisOf = (key: string) => (key === 'shortTable' ? 'stated' : 'model');
 
 const modelled = sheetWith(({ key }) => [postgres, basisOf(key)]);

@@ -33,7 +33,7 @@ function compileTable(table: TableSpec, store: Store, basis: SizeBasis): Sheet {
   return { ...sheet, figures };
 }
 
-/** A short-window table is empty if no message needs it. */
+/** A dedup table is empty if no message needs it. */
 const withoutKeys = (inputs: Inputs): Inputs => ({ ...inputs, 'table.insertsPerSecond': 0, 'table.rows': 0 });
 
 /** Each distinct table formula, in the first scope that has it. */

@@ -3,7 +3,7 @@ import type { Plan } from '../../../src/model/results/plan.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, planOf } from '../given.ts';
 
-/** The worked example, with upstream resends for ten minutes and a partitioned short-window table. */
+/** The worked example, with upstream resends for ten minutes and a partitioned dedup table. */
 const example: Given = {
   'workload.throughput': '2000 msg/s',
   'source.kind': 'log',

@@ -118,6 +118,6 @@ test.each<Given>([{}, { 'cost.service': 'aws' }])('offsets on DynamoDB are compa
   expect(recommendation.key).toBe('keyedInboxExpiring');
   expect(offsets?.writesPerSecond).toBeCloseTo(4000 + 4000 / 49);
   expect(recommendation.rejected.map(({ reason }) => reason)).toContain(
-    'Writes 4,080 rows/s even in batches of 49, against {expiringTable.writesPerSecond} for an inbox with TTL.',
+    'Writes 4,080 rows/s even in batches of 49, against {expiringTable.writesPerSecond} for an inbox table with TTL.',
   );
 });

@@ -165,7 +165,7 @@ test('the worked example turns where its formulas do', () => {
   const value = (input: string): number | undefined => flipPoints.find((crossing) => crossing.input === input)?.value;
   // 2,000 msg/s over 24 partitions are 83.3 a partition: 12 ms each.
   expect(value('effect.transactionTime')).toBeCloseTo(0.012, 9);
-  // The short-window table peaks at 1.1 times its window, which is 1.2 times the delay.
+  // The dedup table peaks at 1.1 times its window, which is 1.2 times the delay.
   expect(value('producer.upstreamHorizon')).toBeCloseTo(604_800 / 1.1 / 1.2, 0);
   // 20 GB of 120 B rows over seven days.
   expect(value('workload.throughput')).toBeCloseTo(20e9 / 120 / 604_800, 3);

@@ -3,7 +3,7 @@ import { type Given, unscaled } from '../given.ts';
 import { failuresOf, findingOf, planned, rejectionOf } from './planned.ts';
 import { stores } from '../../../src/model/stores/index.ts';
 
-const offsets = 'stored offsets + idempotent producer + short-window dedup table';
+const offsets = 'stored offsets + idempotent producer + dedup table';
 const queue: Given = {
   'workload.throughput': '1000/s',
   'source.kind': 'queue',

@@ -14,7 +14,7 @@ const relativeError = (estimate: number, measured: number): number => Math.abs(e
 const postgres = { 'inbox.store': 'postgres' };
 const partitioned = { 'inbox.retention.kind': 'drop-partitions' };
 
-describe('short-window dedup table', () => {
+describe('dedup table', () => {
   const requested = { 'inbox.shortWindow.retention': 'drop-partitions' };
 
   test.each<[string, Inputs, number]>([

@@ -127,7 +127,7 @@ function describeTable(of: Reader, role: TableRole) {
   };
 }
 
-/** Offsets never expire, and the short-window table counts its expired keys as rows. */
+/** Offsets never expire, and the dedup table counts its expired keys as rows. */
 function findExpiredShare(of: Reader, role: TableRole): number {
   if (role === 'offsets') return onlyWith(of('rows'), 0);
   if (role === 'short-window') return onlyWith(of('sizedRows'), 0);

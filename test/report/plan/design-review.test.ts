@@ -202,10 +202,10 @@ describe('a large service', () => {
 
   it('gets the same recommendation with another design under review, which keeps its own batch', async () => {
     const flags = '--source kafka --database dynamodb --throughput 4000/s --peak 2 --partitions 64';
-    expect(await run(flags)).toMatch(/^(?!.*Commit).*→ inbox with TTL/);
+    expect(await run(flags)).toMatch(/^(?!.*Commit).*→ inbox table with TTL/);
     const [yours, recommended] = (await run(`${flags} --design stored-offsets`)).split('Recommended:');
     expect(yours).toContain('Commit 49 messages');
-    expect(recommended).toMatch(/^(?!.*Commit).* Duplicates .*recommended: inbox with TTL/);
+    expect(recommended).toMatch(/^(?!.*Commit).* Duplicates .*recommended: inbox table with TTL/);
   });
 });
 

@@ -30,7 +30,7 @@ test('Markdown and the page compare the designs on one machine', () => {
   const planned = planOf({ 'inbox.store': 'postgres', 'inbox.freeDisk': '1 TB' });
   const report = renderMarkdown(planned, undefined, { full: true });
   expect(report).toContain('| design | CPU | IOPS | bandwidth | memory | disk | runs out first |');
-  expect(report).toMatch(/^\| stored offsets \+ .*short-window dedup table \| 37% \| 7% \|.* \| CPU \|$/m);
+  expect(report).toMatch(/^\| stored offsets \+ .*dedup table \| 37% \| 7% \|.* \| CPU \|$/m);
   expect(report).toMatch(/^\| inbox table \| 38% \| 6\d% \|.* \| IOPS \|$/m);
   const page = renderHtml(planned);
   expect(page).toContain('Runs out first: CPU');

@@ -39,7 +39,7 @@ export const designedTables: readonly (readonly [string, object])[] = [
   ['time-partitioned inbox', {}],
   ['time-partitioned inbox', { design: 'time-partitioned-inbox', inbox: { ...inbox, window: '6 h' } }],
   [
-    'short-window dedup table',
+    'dedup table',
     { design: 'stored-offsets', source: { kind: 'log', partitions: 12 }, producer: { upstreamHorizon: '1 h' } },
   ],
   ['claims (claim)', { design: 'claim' }],

@@ -125,7 +125,7 @@ export function selectTables<Table extends Candidate>(
   return selected;
 }
 
-/** Recognizes the short-window dedup table and the claim table that `ddl` prints, by the tables next to them. */
+/** Recognizes the dedup table and the claim table that `ddl` prints, by the tables next to them. */
 export function findPrintedDesign(table: TableName, all: readonly TableName[]): TableReading['design'] {
   const has = (other: string): boolean => all.some(({ schema, name }) => schema === table.schema && name === other);
   if (table.name === 'claim' && has('consumer_source')) return 'claim';

@@ -40,7 +40,7 @@ test('the retention of a running table is its window', async () => {
   expect(findings['table.window-measured']).not.toContain('filling');
 });
 
-test('the retention of a printed short-window table is not taken for that of an inbox', async () => {
+test('the retention of a printed dedup table is not taken for that of an inbox', async () => {
   const script = renderDdl(planPreset('payments-ledger'), 'postgres');
   const { url, remove } = await createDecoys('postgres', {}, [script, fill(720), 'analyze inbox']);
   onTestFinished(remove);
