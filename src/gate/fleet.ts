@@ -18,6 +18,7 @@ import {
   type Level,
   listObjections,
   type Plan,
+  readHeadline,
   summarizeProtection,
 } from '../model/index.ts';
 import { fleetFigures, levels, summedFigures } from '../model/inputs.ts';
@@ -79,6 +80,7 @@ export function fleetRow(
     passes: refusals.length === 0 && !budgets.some(({ refused }) => refused),
     safe: plan.verdict.safe,
     figures: figuresOf(plan),
+    headline: readHeadline(plan),
     ...(headlineCost !== undefined && { headlineCost }),
     ...(atLeast.length > 0 && { atLeast }),
     recommendation: recommendationOf(plan),

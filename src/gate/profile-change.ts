@@ -42,7 +42,7 @@ export function compareVersions(
     change.status === 'changed' &&
     renamedFrom === undefined &&
     came.length + went.length + change.inputs.length === 0 &&
-    JSON.stringify(change.base) === JSON.stringify(change.head);
+    JSON.stringify({ ...change.base, headline: null }) === JSON.stringify({ ...change.head, headline: null });
   return isSame ? undefined : change;
 }
 
@@ -52,7 +52,7 @@ const withBaselineTerms = (base: PlanSnapshot | undefined, head: PlanSnapshot): 
     : head;
 
 function summarizeDesign(
-  { selected, recommendation, figures, protection }: PlanSnapshot,
+  { selected, recommendation, figures, protection, headline }: PlanSnapshot,
   price: string,
 ): DesignSummary {
   const [bytes, monthlyCost, headlineCost] = ['provision.dataBytes', 'cost.monthly', price].map(
@@ -64,5 +64,6 @@ function summarizeDesign(
     ...(monthlyCost !== undefined && { monthlyCost }),
     ...(headlineCost !== undefined && { headlineCost }),
     ...(protection && { protection: summarizeProtection(protection) }),
+    ...(headline && { headline }),
   };
 }

@@ -2,8 +2,11 @@ import { type PlanDocument, planSchema } from '../documents/plan.ts';
 import { readSaved, type SavedReading } from '../documents/saved.ts';
 import { InputError } from '../errors/input-error.ts';
 import {
+  allDesigns,
   assessProtection,
+  type Design,
   isBaselineRule,
+  measureHeadline,
   plan,
   type Plan,
   type PlanSnapshot,
@@ -43,17 +46,20 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
   const { version, figures, recommendation, assessment, findings, accepted } = reading.document;
   const profile = profileOf(reading.document.profile);
   const again = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
-  const { design, parts, name } = assessment ?? recommendation;
+  const saved = {
+    profile: again === undefined ? profile : withDeclaredDefaults(profile, again.profile),
+    figures: new Map(Object.entries(figures).map(([id, figure]) => [id, figureOf(figure)])),
+  };
   // A design that was only renamed has not changed.
-  const isSame = again?.assessment.design === design && again.assessment.parts.join() === parts.join();
+  const selected = findDesign(assessment ?? recommendation);
   return {
     ok: true,
     document: {
       version,
-      profile: again === undefined ? profile : withDeclaredDefaults(profile, again.profile),
-      figures: new Map(Object.entries(figures).map(([id, figure]) => [id, figureOf(figure)])),
-      recommendation,
-      selected: isSame ? again.assessment.name : name,
+      ...saved,
+      recommendation: { ...recommendation, name: (findDesign(recommendation) ?? recommendation).name },
+      selected: (selected ?? assessment ?? recommendation).name,
+      ...(selected && { headline: measureHeadline(saved, selected) }),
       // What it says about its own baseline does not concern the next comparison.
       findings: findings.filter(({ rule }) => !isBaselineRule(rule)),
       ...(accepted && { accepted: accepted.filter(({ rule }) => !isBaselineRule(rule)) }),
@@ -61,6 +67,16 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
     },
   };
 }
+
+/** The first release saved no key. */
+const findDesign = ({
+  key,
+  design,
+  parts,
+}: Pick<PlanDocument['recommendation'], 'key' | 'design' | 'parts'>): Design | undefined =>
+  allDesigns.find((each) =>
+    key === undefined ? each.id === design && each.parts.join() === parts.join() : each.key === key,
+  );
 
 /** A saved plan has no price list, and its service may come from one. */
 const priceInputs = ['cost.prices', 'cost.service'];
@@ -88,8 +104,8 @@ export function planSavedAgain({ profile, savedBy }: PlanSnapshot, head: Profile
   return planAgain(borrowsPrices ? { priceFile, ...profile } : profile, [], true);
 }
 
-function figureOf({ value, unit, label }: PlanDocument['figures'][string]): SnapshotFigure {
-  return { value, label, ...(isUnit(unit) ? { unit } : {}) };
+function figureOf({ value, unit, label, bound, grows }: PlanDocument['figures'][string]): SnapshotFigure {
+  return { value, label, ...(isUnit(unit) ? { unit } : {}), ...(bound && { bound }), ...(grows && { grows }) };
 }
 
 function profileOf({ name, description, inputs }: PlanDocument['profile']): Profile {

@@ -1,9 +1,17 @@
 // Plans with changed inputs: solve, sweep and ranges.
 export { SplitMix64 } from './explore/draws.ts';
+export { type HeadlineSweep, sweepHeadlines } from './explore/headline-sweep.ts';
+export { chooseRoundSteps, roundSteps } from './explore/round-steps.ts';
 export { drawsOf, type Sampling, usualSampling } from './explore/ranges.ts';
 export { sampleFigures } from './explore/sample.ts';
 export { selectedSheetFor } from './explore/selected-sheet.ts';
-export { type FigureSensitivity, type Influence, type Sensitivity, sensitivityOf } from './explore/sensitivity.ts';
+export {
+  analyzeHeadline,
+  type FigureSensitivity,
+  type Influence,
+  type Sensitivity,
+  sensitivityOf,
+} from './explore/sensitivity.ts';
 export { type Constraint, type Solution, solve, type SolvedPoint } from './explore/solve.ts';
 export {
   mostCells,

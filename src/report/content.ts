@@ -199,8 +199,6 @@ export interface Table {
 export interface Paragraph {
   readonly kind: 'paragraph';
   readonly text: Text;
-  /** Figures that it tells in words of its own. */
-  readonly figures?: readonly string[];
   /** The sentence to remember of its section. */
   readonly strong?: true;
 }
@@ -236,28 +234,11 @@ export type Block = Table | Paragraph | Heading | BulletList | FindingBlock;
 
 /** A part of a report; a format decides how it looks. */
 export interface Section {
+  /** Empty for the part that directly follows the title of the report. */
   readonly title: string;
   readonly blocks: readonly Block[];
-  /** Figures that it tells without a cell of their own: a repeated number, a cause that never happens. */
-  readonly tells?: readonly string[];
   /** Reference matter, which a format may fold away. */
   readonly reference?: true;
-}
-
-/** A report as it reads, before any format. */
-export interface Review {
-  readonly title: string;
-  readonly description?: string;
-  readonly sections: readonly Section[];
-}
-
-/** The ids of the figures whose numbers a section gives in a table or a paragraph. */
-export function figuresIn({ blocks, tells = [] }: Section): string[] {
-  const texts = blocks.flatMap((block): readonly Text[] => {
-    if (block.kind === 'paragraph') return [block.text];
-    return block.kind === 'table' ? block.rows.flat() : [];
-  });
-  return [...texts.flatMap(amountsIn).flatMap(({ figure }) => figure ?? []), ...tells];
 }
 
 /** A table whose numbers are printed. */
@@ -293,6 +274,9 @@ function sharedUnit([first, ...others]: readonly Amount[]): string | undefined {
 export function noteHidden(count: number, what: string): Block[] {
   if (count <= 0) return [];
   return [
-    { kind: 'paragraph', text: `${count.toLocaleString('en')} more ${what}. Use --format json for the full list.` },
+    {
+      kind: 'paragraph',
+      text: `${count.toLocaleString('en')} more ${count === 1 ? what.replace('s are ', ' is ') : what}. Use --format json for the full list.`,
+    },
   ];
 }

@@ -4,16 +4,16 @@ import { printQuantity, toDaily, type Unit } from '../units/index.ts';
 import {
   type Amount,
   amountOf,
+  type Block,
   type Cell,
-  type TableColumn,
-  type Heading,
-  type BulletList,
   isVacuous,
   type ListItem,
   type Paragraph,
   plainText,
+  type Section,
   type Stated,
   type Table,
+  type TableColumn,
   type Text,
   withExactAmounts,
 } from './content.ts';
@@ -185,28 +185,25 @@ export function sentence(plan: Plan, clauses: readonly string[]): Paragraph | un
 
 export const paragraph = (text: Text): Paragraph => ({ kind: 'paragraph', text });
 
-/** A list under its heading; nothing when there are no items. */
-export function listOf(heading: string, items: readonly ListItem[]): [] | [Heading, BulletList] {
-  return items.length === 0
-    ? []
-    : [
-        { kind: 'heading', text: heading },
-        { kind: 'list', items },
-      ];
+export const toItem = (text: Text): ListItem => ({ mark: '•', text });
+
+/** A list under its heading, if it has one; nothing when there are no items. */
+export function listOf(heading: string | undefined, items: readonly ListItem[]): Block[] {
+  if (items.length === 0) return [];
+  return present<Block>([
+    heading === undefined ? undefined : { kind: 'heading', text: heading },
+    { kind: 'list', items },
+  ]);
+}
+
+/** A section of the blocks that exist; undefined when none does. */
+export function sectionOf(title: string, blocks: readonly (Block | undefined)[]): Section | undefined {
+  return present(blocks).length === 0 ? undefined : { title, blocks: present(blocks) };
 }
 
 /** Words at the beginning of a sentence. */
 export function sentenceCase(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
-}
-
-/** What a table shows for a figure that does not apply. */
-const absent = '–';
-
-/** A row of figures under a label; undefined when the plan has none of them. An empty id leaves its cell empty. */
-export function figureRow(plan: Plan, label: Cell, ids: readonly string[]): Cell[] | undefined {
-  if (!ids.some((id) => plan.figures.has(id))) return undefined;
-  return [label, ...ids.map((id) => (id === '' ? '' : (amountOf(plan, id) ?? absent)))];
 }
 
 /** A table of the rows that exist; undefined when none does. */
@@ -223,24 +220,6 @@ export const labelColumns: readonly TableColumn[] = [
   { head: '', align: 'left' },
   { head: '', align: 'left' },
 ];
-
-/** The ids of the plan's figures that begin with one of these words, in reading order. */
-export function idsUnder(plan: Plan, ...words: readonly string[]): string[] {
-  return [...plan.figures.keys()].filter((id) => words.some((word) => id.startsWith(`${word}.`)));
-}
-
-/** A figure beside its label in the sheet. */
-export function labelledRow(plan: Plan, id: string): Cell[] | undefined {
-  return figureRow(plan, plan.figures.get(id)?.label ?? id, [id]);
-}
-
-/** Figures one below the other. */
-export function labelledFigures(plan: Plan, ids: readonly string[]): Table | undefined {
-  return tableOf(
-    labelColumns,
-    ids.map((id) => labelledRow(plan, id)),
-  );
-}
 
 /** Those that exist. */
 export function present<Value>(values: readonly (Value | undefined)[]): Value[] {

@@ -1,12 +1,15 @@
-import { listHeadlineFigures, plan } from '../../model/index.ts';
+import { listUsualMetrics, plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
-import { drawsOf, sensitivityOf } from '../../model/explore.ts';
+import { analyzeHeadline, drawsOf, sensitivityOf } from '../../model/explore.ts';
 import { InputError } from '../../profile/index.ts';
 import { command } from '../command.ts';
 import { figureList, samplingOf } from '../parsing/numbers.ts';
 import { profileFlags, profilePositional, reportFlags, samplingFlags, systemFlags, workloadFlags } from '../flags.ts';
 import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
+
+/** Each sample sizes the load and chooses an instance, which takes far longer than the formulas. */
+const headlineSamples = 1000;
 
 /** `dedup-planner sensitivity`: which of the inputs that nobody knows exactly is worth measuring. */
 export const sensitivity = command({
@@ -15,10 +18,11 @@ export const sensitivity = command({
     of: {
       type: 'string',
       group: 'Ranges',
-      describe: 'Comma-separated metrics to analyze (default: the headline metrics).',
+      describe: 'Comma-separated metrics to analyze (default: the figures of the summary).',
       example: 'inbox.bytes,duplicates.total',
     },
     ...samplingFlags,
+    samples: { ...samplingFlags.samples, defaultDescription: `${headlineSamples}, or 10000 with --of or JSON` },
     ...workloadFlags,
     ...systemFlags,
     ...profileFlags,
@@ -38,13 +42,18 @@ export const sensitivity = command({
     report(
       {
         document: 'sensitivity',
-        read: async () => {
+        read: async (forms) => {
           const sampling = samplingOf(args);
           const profile = await profileOf(args, io);
           if (drawsOf(profile).length === 0) throw withoutRanges();
-          return { profile, sampling, asked: figureList('--of', args.of, profile) };
+          return { profile, sampling, forms, asked: figureList('--of', args.of, profile) };
         },
-        compute: ({ profile, sampling, asked }) => {
+        compute: ({ profile, sampling, forms, asked }) => {
+          if (asked === undefined && !forms.includes('json'))
+            return analyzeHeadline(
+              plan(profile, { comparison: false, unused: false }),
+              args.samples === undefined ? { ...sampling, samples: headlineSamples } : sampling,
+            );
           const figures = sensitivityOf(profile, asked ?? usualFigures(profile), sampling);
           const moved = figures.figures.filter(({ because }) => because !== 'constant');
           return asked === undefined ? { ...figures, figures: moved } : figures;
@@ -55,10 +64,10 @@ export const sensitivity = command({
     ),
 });
 
-/** The headline figures that this plan has. */
+/** The default metrics of JSON that this plan has. */
 function usualFigures(profile: Profile): readonly string[] {
   const { figures } = plan(profile);
-  return listHeadlineFigures(profile).filter((id) => figures.has(id));
+  return listUsualMetrics(profile).filter((id) => figures.has(id));
 }
 
 function withoutRanges(): InputError {

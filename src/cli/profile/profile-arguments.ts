@@ -18,6 +18,7 @@ import { loadWithNativeSettings } from './native-settings.ts';
 import { withPeakFactor } from './peak-rate.ts';
 import { rejectRepeats } from '../parsing/repeated-flags.ts';
 import { InputError } from '../../errors/input-error.ts';
+import { migratePath } from '../../profile/migration.ts';
 
 /** What of the arguments makes a profile. */
 export interface ProfileArguments {
@@ -93,14 +94,16 @@ async function profileText(file: string, io: Io): Promise<ProfileText> {
 
 const inputFlags: Flags = { ...workloadFlags, ...systemFlags, ...keyFlags };
 
-/** The values that flags give, each path by one of them. */
+/** The values that flags give, each path by one of them. A varied input replaces its flag. */
 function flagsOf(args: ProfileArguments, others: readonly FlagValue[]): readonly FlagValue[] {
   const inputs = Object.entries(args).flatMap(([name, value]): FlagValue[] => {
     const path = inputFlags[name]?.path;
     return path === undefined || typeof value !== 'string' ? [] : [{ flag: `--${name}`, path, text: value }];
   });
   for (const input of inputs) rejectSystemUrl(input);
-  const flags = [...inputs, ...(args.set ?? []).map(readSetting), ...others];
+  const isVaried = ({ path }: FlagValue): boolean =>
+    others.some((other) => other.flag === '--vary' && other.path === migratePath(path));
+  const flags = [...[...inputs, ...(args.set ?? []).map(readSetting)].filter((flag) => !isVaried(flag)), ...others];
   rejectRepeats(flags);
   return flags;
 }

@@ -19,8 +19,8 @@ export function headlineMetric(profile: Profile): PriceMetric {
 
 const producerFigures = ['cost.monthly', 'duplicates.total', 'outbox.bytes', 'outbox.walPerSecond'];
 
-/** The most important metrics, led by the share where that is the headline and can differ from `cost.monthly`. */
-export function listHeadlineFigures(profile: Profile): readonly string[] {
+/** The default metrics of JSON and CSV, led by the share where that is the headline and can differ from `cost.monthly`. */
+export function listUsualMetrics(profile: Profile): readonly string[] {
   const hasShare = profile.pricing !== undefined && billing[profile.pricing.service.billing].usage !== undefined;
   const figures = publishesOnly(profile) ? producerFigures : headlineFigures;
   return hasShare ? [...new Set([headlineMetric(profile), ...figures])] : figures;

@@ -9,12 +9,14 @@ import { inputPaths } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
 import { narrowToProducer } from '../recommend/configuration.ts';
+import { type Design } from '../designs/design.ts';
 
 /**
  * The sheet of a profile, followed by the metrics of the selected design. Each evaluation selects the design and the
  * instance again from `profile`, which a Variation updates in place.
+ * @param kept a design that stays selected
  */
-export function selectedSheetFor(stated: Profile): Sheet {
+export function selectedSheetFor(stated: Profile, kept?: Design): Sheet {
   // A profile that is already narrowed stays the same object.
   const profile = publishesOnly(stated) ? narrowToProducer(stated) : stated;
   const base = sheetFor(profile);
@@ -27,7 +29,7 @@ export function selectedSheetFor(stated: Profile): Sheet {
     (inputs, results) => {
       evaluate(inputs, results);
       const context = contextOf(profile, (id) => results[base.positions.get(id) ?? -1] ?? Number.NaN);
-      const { read } = evaluateDesign(context, chooseDesigns(context).selected);
+      const { read } = evaluateDesign(context, kept ?? chooseDesigns(context).selected);
       for (const [index, { id }] of added.entries()) results[base.figures.length + index] = read(id);
     };
   return {

@@ -6,7 +6,12 @@ import type { FigureRange } from '../results/uncertainty.ts';
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import { setDraws } from './sample.ts';
-import { chooseSheet } from './selected-sheet.ts';
+import { chooseSheet, selectedSheetFor } from './selected-sheet.ts';
+import { withUncertainty } from './uncertainty.ts';
+import { designOf } from '../designs/index.ts';
+import { readHeadline } from '../plan/headline.ts';
+import { type HeadlineFigure, headlineIds } from '../results/headline.ts';
+import { type Plan } from '../results/plan.ts';
 
 /** How much of the variance of an output one input explains. */
 export interface SobolIndices {
@@ -87,6 +92,13 @@ export interface Sensitivity {
   readonly samples: number;
   readonly seed: number;
   readonly figures: readonly FigureSensitivity[];
+  /** If the figures are those of its headline: the plan at the likely values, with its sampled ranges. */
+  readonly plan?: Plan;
+}
+
+/** A sum of metrics. */
+interface Output extends Pick<HeadlineFigure, 'label' | 'unit' | 'metrics'> {
+  readonly figure: string;
 }
 
 /**
@@ -95,19 +107,45 @@ export interface Sensitivity {
  * evaluations to compute sensitivity indices" (Computer Physics Communications 145, 2002).
  * @param figureIds metrics of the sheet of this profile
  */
-export function sensitivityOf(stated: Profile, figureIds: readonly string[], { samples, seed }: Sampling): Sensitivity {
+export function sensitivityOf(stated: Profile, figureIds: readonly string[], sampling: Sampling): Sensitivity {
   const { profile } = configure(stated).context;
+  const sheetOf = chooseSheet(profile, figureIds);
+  const outputs = figureIds.map((figure): Output => {
+    const declared = sheetOf(profile).figures.find(({ id }) => id === figure);
+    if (declared === undefined) throw new Error(`${figure} is not a figure of this profile`);
+    return { figure, label: declared.label, unit: declared.unit, metrics: [figure] };
+  });
+  return analyze(profile, outputs, sheetOf, sampling);
+}
+
+/** The same for the headline figures. The design stays the same in all samples, because it is built before they are known. */
+export function analyzeHeadline(plan: Plan, sampling: Sampling): Sensitivity {
+  const headline = readHeadline(plan);
+  const outputs = headlineIds.flatMap((figure) => (headline[figure] ? { figure, ...headline[figure] } : []));
+  const sheetOf: SheetOf = (profile) => selectedSheetFor(profile, designOf(plan.assessment));
+  return { ...analyze(plan.profile, outputs, sheetOf, sampling), plan: withUncertainty(plan, sampling) };
+}
+
+type SheetOf = ReturnType<typeof chooseSheet>;
+
+function analyze(
+  profile: Profile,
+  outputs: readonly Output[],
+  sheetOf: SheetOf,
+  { samples, seed }: Sampling,
+): Sensitivity {
   const draws = drawsOf(profile);
-  const runner = new Runner(profile, draws, figureIds, samples);
+  const runner = new Runner(profile, draws, outputs, sheetOf, samples);
   const generator = new SplitMix64(seed);
   const a = Float64Array.from({ length: samples * draws.length }, () => generator.next());
   const b = Float64Array.from({ length: samples * draws.length }, () => generator.next());
   const atA = runner.run(a);
   const atB = runner.run(b);
-  const mixed = draws.map((_, changed) => runner.run(withColumn(a, b, changed, draws.length)));
+  const mixed = draws.map((_, changed) =>
+    draws.length === 1 ? atB : runner.run(withColumn(a, b, changed, draws.length)),
+  );
   const ends = draws.map((draw) => runner.ends(draw));
-  const figures = figureIds.map((figure, index): FigureSensitivity => {
-    const { label, unit } = runner.declaration(figure);
+  const figures = outputs.map(({ figure, label, unit }, index): FigureSensitivity => {
     const [outputA, outputB] = [atA[index] ?? none, atB[index] ?? none];
     const influences = draws.flatMap((draw, at): readonly Influence[] => {
       const indices = sobolIndices(outputA, outputB, mixed[at]?.[index] ?? none);
@@ -142,28 +180,22 @@ class Runner {
   readonly #evaluate: () => void;
   readonly #likely: Variation;
   readonly #draws: readonly Draw[];
-  readonly #positions: readonly number[];
+  readonly #outputs: readonly Output[];
   readonly #samples: number;
 
-  constructor(profile: Profile, draws: readonly Draw[], figureIds: readonly string[], samples: number) {
+  constructor(profile: Profile, draws: readonly Draw[], outputs: readonly Output[], sheetOf: SheetOf, samples: number) {
     const paths = draws.flat().map(({ path }) => path);
-    this.#variation = new Variation(profile, paths, chooseSheet(profile, figureIds));
-    this.#likely = new Variation(profile, paths, chooseSheet(profile, figureIds));
+    this.#variation = new Variation(profile, paths, sheetOf);
+    this.#likely = new Variation(profile, paths, sheetOf);
     this.#draws = draws;
     this.#samples = samples;
-    this.#positions = figureIds.map((id) => this.#variation.position(id) ?? -1);
-    this.#evaluate = this.#variation.evaluatorOf(figureIds);
-  }
-
-  declaration(figure: string): { readonly label: string; readonly unit: Unit } {
-    const declared = this.#variation.figures[this.#variation.position(figure) ?? -1];
-    if (declared === undefined) throw new Error(`${figure} is not a figure of this profile`);
-    return declared;
+    this.#outputs = outputs;
+    this.#evaluate = this.#variation.evaluatorOf(outputs.flatMap(({ metrics }) => metrics));
   }
 
   /** One output of each metric a sample, from the draws of all samples one after the other. */
   run(uniforms: Float64Array): readonly Float64Array[] {
-    const outputs = this.#positions.map(() => new Float64Array(this.#samples));
+    const outputs = this.#outputs.map(() => new Float64Array(this.#samples));
     const width = this.#draws.length;
     for (let sample = 0; sample < this.#samples; sample++) {
       setDraws(this.#variation, this.#draws, uniforms.subarray(sample * width, (sample + 1) * width));
@@ -180,13 +212,13 @@ class Runner {
     const [low, high] = [0, 1].map((u) => {
       for (const [index, input] of draw.entries()) this.#likely.set(first + index, valueAt(input, u));
       this.#likely.evaluate();
-      return this.#positions.map((_, index) => this.#number(this.#likely, index));
+      return this.#outputs.map((_, index) => this.#number(this.#likely, index));
     });
     for (const [index, value] of likely.entries()) this.#likely.set(first + index, value);
-    return this.#positions.map((_, index) => [low?.[index] ?? Number.NaN, high?.[index] ?? Number.NaN]);
+    return this.#outputs.map((_, index) => [low?.[index] ?? Number.NaN, high?.[index] ?? Number.NaN]);
   }
 
   #number(variation: Variation, index: number): number {
-    return variation.numbers[this.#positions[index] ?? -1] ?? Number.NaN;
+    return this.#outputs[index]?.metrics.reduce((sum, id) => sum + variation.read(id), 0) ?? Number.NaN;
   }
 }

@@ -1,5 +1,5 @@
 import type { Unit } from '../../units/index.ts';
-import { listHeadlineFigures } from '../cost/headline.ts';
+import { listUsualMetrics } from '../cost/headline.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { reopen } from '../recommend/configuration.ts';
 import { prepareScenarios, type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
@@ -82,7 +82,7 @@ export const mostCells = 10_000;
 /** The number of metrics shown by default, for one input and for two. */
 const mostUsual = { 1: 4, 2: 2 } as const;
 
-/** Plans a profile at every value of one or two inputs. By default it reports the headline metrics that vary. */
+/** Plans a profile at every value of one or two inputs. By default it reports the usual metrics that vary. */
 export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figureIds?: readonly string[]): Sweep {
   const [paths, sheetOf] = [axes.map(({ path }) => path), chooseSheet(profile, figureIds)];
   const [scenario, planAt] = [new Scenario(profile, paths, sheetOf), prepareScenarios(profile, paths, sheetOf)];
@@ -91,45 +91,40 @@ export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figur
     const declared = scenario.figures[scenario.position(id) ?? -1];
     return declared === undefined ? [] : [{ id, label: declared.label, unit: declared.unit }];
   });
-  const verdicts = new Verdicts();
-  const [first, second] = axes;
-  const cells = (second?.values ?? [undefined]).flatMap((outer) =>
-    cellsAlong(first?.values ?? [], outer, planAt, figures, verdicts),
-  );
+  const { cells, verdicts } = evaluateCells(axes, (at) => {
+    const point = planAt(...at);
+    const numbers = figures.map(({ id }) => point.numbers[point.position(id) ?? -1] ?? Number.NaN);
+    return { answer: point.answer(), findings: point.findings(), numbers };
+  });
   const kept =
     figureIds === undefined
-      ? varying(cells, figures).slice(0, mostUsual[second === undefined ? 1 : 2])
+      ? varying(cells, figures).slice(0, mostUsual[axes.length === 1 ? 1 : 2])
       : figures.map((_, index) => index);
   return {
     profile,
     axes,
     figures: figures.filter((_, index) => kept.includes(index)),
     cells: cells.map((cell) => ({ ...cell, numbers: kept.map((index) => cell.numbers[index] ?? Number.NaN) })),
-    verdicts: verdicts.all,
+    verdicts,
   };
 }
 
-function cellsAlong(
-  values: readonly number[],
-  outer: number | undefined,
-  planAt: (...values: readonly number[]) => Scenario,
-  figures: readonly SweepFigure[],
-  verdicts: Verdicts,
-): SweepCell[] {
-  let before: SweepVerdict | undefined;
-  return values.map((value) => {
-    const at = outer === undefined ? [value] : [value, outer];
-    const scenario = planAt(...at);
-    const verdict: SweepVerdict = { answer: scenario.answer(), findings: scenario.findings() };
-    const changes = before === undefined ? [] : changesBetween(before, verdict);
-    before = verdict;
-    return {
-      at,
-      numbers: figures.map(({ id }) => scenario.numbers[scenario.position(id) ?? -1] ?? Number.NaN),
-      verdict: verdicts.indexOf(verdict),
-      changes,
-    };
+export function evaluateCells(
+  [first, second]: readonly SweepAxis[],
+  evaluate: (at: readonly number[]) => SweepVerdict & Pick<SweepCell, 'numbers'>,
+): Pick<Sweep, 'cells' | 'verdicts'> {
+  const verdicts = new Verdicts();
+  const cells = (second?.values ?? [undefined]).flatMap((outer) => {
+    let before: SweepVerdict | undefined;
+    return (first?.values ?? []).map((value): SweepCell => {
+      const at = outer === undefined ? [value] : [value, outer];
+      const { numbers, ...verdict } = evaluate(at);
+      const changes = before === undefined ? [] : changesBetween(before, verdict);
+      before = verdict;
+      return { at, numbers, verdict: verdicts.indexOf(verdict), changes };
+    });
   });
+  return { cells, verdicts: verdicts.all };
 }
 
 function changesBetween(before: SweepVerdict, after: SweepVerdict): readonly SweepChange[] {
@@ -152,7 +147,9 @@ class Verdicts {
   readonly #places = new Map<string, number>();
 
   indexOf(verdict: SweepVerdict): number {
-    const key = [answerKey(verdict.answer), ...verdict.findings.map(({ rule }) => rule)].join('\n');
+    const key = [answerKey(verdict.answer), ...verdict.findings.map(({ rule, level }) => `${rule} ${level}`)].join(
+      '\n',
+    );
     const known = this.#places.get(key);
     if (known !== undefined) return known;
     this.#places.set(key, this.all.length);
@@ -161,13 +158,13 @@ class Verdicts {
   }
 }
 
-/** The headline metrics that depend on the inputs, starting with those that depend on all of them. */
+/** The usual metrics that depend on the inputs, starting with those that depend on all of them. */
 function usualFigures(profile: Profile, axes: readonly SweepAxis[]): readonly string[] {
   const reached = axes.map(
     ({ path }) => new Set(new Scenario(profile, [path], chooseSheet(profile)).reached().map(([id]) => id)),
   );
   const reachedBy = (count: number): readonly string[] =>
-    listHeadlineFigures(reopen(profile)).filter((id) => reached.filter((ids) => ids.has(id)).length === count);
+    listUsualMetrics(reopen(profile)).filter((id) => reached.filter((ids) => ids.has(id)).length === count);
   return axes.length === 1 ? reachedBy(1) : [...reachedBy(2), ...reachedBy(1)];
 }
 

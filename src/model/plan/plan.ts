@@ -164,13 +164,13 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
 /** Each format of a report asks for it. The key survives the copies of a plan that add ranges or regressions. */
 const correctedPlans = new WeakMap<CorrectedPlan, Plan>();
 
-/** The plan of the same profile with the corrections of `corrected`, without details. Undefined if there are none. */
-export function planCorrected({ profile, corrected }: Plan): Plan | undefined {
+/** The plan of the same profile with the corrections of `corrected`. Undefined if there are none. */
+export function planCorrected({ profile, corrected }: Plan, details = false): Plan | undefined {
   if (corrected === undefined) return undefined;
   const planned =
-    correctedPlans.get(corrected) ??
-    plan(restate(profile, toValues(corrected.changes)), { details: false, unused: false });
-  correctedPlans.set(corrected, planned);
+    (details ? undefined : correctedPlans.get(corrected)) ??
+    plan(restate(profile, toValues(corrected.changes)), { details, unused: false });
+  if (!details) correctedPlans.set(corrected, planned);
   return planned;
 }
 

@@ -88,7 +88,7 @@ function explainKeyTable(context: DesignContext): readonly string[] {
   const { profile } = context;
   const coversRetries = lacksIdempotentProducer(profile);
   return [
-    `The dedup table holds ${rowsAndBytes(context, 'narrowCheck.rows', 'narrowCheck.bytes')}.`,
+    'The dedup table holds {narrowCheck.rows}.',
     ...when(coversRetries, 'It retains every key for the {horizon.producerRetry} in which clients retry.'),
     ...when(
       resendsNothing(profile) === undefined,
@@ -137,7 +137,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
       `It takes {${listTerms(table).bytes}} at {inbox.insertsPerSecond}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'It rejects {duplicates.total} as duplicates.'),
       `The window is ${isShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
-      'Each day of window adds {inbox.dayBytes}.',
+      ...when(method !== 'drop-partitions', 'Each day of window adds {inbox.dayBytes}.'),
     ],
     decidedBy: ['window.required', 'inbox.coveringBytes', 'inbox.insertsPerSecond', 'duplicates.total'],
     uncovered: [

@@ -4,6 +4,7 @@ import type { DesignId } from '../inputs/system.ts';
 import type { ProfileChange, SnapshotAcceptance } from './diff.ts';
 import type { Level } from './finding.ts';
 import type { ProtectionSummary } from './protection.ts';
+import { type Headline } from './headline.ts';
 
 export type BudgetLevel = Exclude<Level, 'info'>;
 
@@ -128,6 +129,7 @@ export interface FleetRow {
   readonly safe?: boolean;
   /** In the units of `fleetFigures`; one that does not apply is absent. */
   readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
+  readonly headline?: Headline;
   /** The price that a report leads with, in USD per month; absent if it is unknown. */
   readonly headlineCost?: number;
   /** The metrics that are lower bounds, because a cause has no rate. */

@@ -3,6 +3,7 @@ import type { Figure } from '../formula/figure.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
 import type { Acceptance } from './finding.ts';
 import type { Protection, ProtectionSummary } from './protection.ts';
+import { type Headline } from './headline.ts';
 
 /** A metric on one side of a diff; the unit is absent where this version does not know it. */
 export interface SnapshotFigure extends Pick<Figure, 'bound' | 'grows'> {
@@ -37,6 +38,8 @@ export interface PlanSnapshot {
   readonly recommendation: SnapshotRecommendation;
   /** The name of the design that size and cost describe; by default, the recommended one. */
   readonly selected?: string;
+  /** Absent for a saved plan with a design that this version does not know. */
+  readonly headline?: Headline;
   readonly findings: readonly SnapshotFinding[];
   readonly accepted?: readonly SnapshotAcceptance[];
   /** Absent for a saved plan whose inputs this version cannot plan. */
@@ -90,6 +93,7 @@ export interface PlanDiff {
 /** The design of one version of a profile, with its peak size in bytes and its cost in USD per month. */
 export interface DesignSummary {
   readonly design?: string;
+  readonly headline?: Headline;
   readonly bytes?: number;
   readonly monthlyCost?: number;
   /** The price that a report leads with. Both versions give the same metric. */

@@ -30,10 +30,7 @@ const listed = (words: readonly string[]): string =>
     ', ',
   );
 
-function howToGive({ input, readOff, changes }: MissingInput): string {
-  const figures = changes.slice(0, 2).map(labelOf).join(', ');
-  return `${input} (${readOff})${figures === '' ? '' : `, to compute ${figures}`}`;
-}
+const howToGive = ({ input, readOff }: MissingInput): string => `${input} (${readOff})`;
 
 /** If observed and estimated duplicates differ by this factor, a cause is wrong. */
 const unexplained = 3;

@@ -1,15 +1,17 @@
-import { cleanupOf, inputNumber, metricOf, type Plan, shortTable, type TableSpec } from '../../model/index.ts';
+import {
+  cleanupOf,
+  inputNumber,
+  keepsExpired,
+  metricOf,
+  type Plan,
+  shortTable,
+  type TableSpec,
+} from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import { present } from '../template.ts';
 
-/** A smaller addition is lost in the three digits of a size. */
-const noticeable = 0.01;
-
 const read = ({ figures }: Plan, table: TableSpec, name: string): number =>
   figures.get(metricOf(table, name))?.value ?? Number.NaN;
-
-export const keepsExpired = (plan: Plan, table: TableSpec): boolean =>
-  read(plan, table, 'peakBytes') > (1 + noticeable) * read(plan, table, 'bytes');
 
 /** What expired rows add to the sizes of these tables, as a time at the mean rate. */
 function describeExpired(plan: Plan, tables: readonly TableSpec[]): string | undefined {
@@ -26,8 +28,7 @@ function describeExpired(plan: Plan, tables: readonly TableSpec[]): string | und
   if (keyed.length === grown.length && new Set(times).size === 1)
     return `${tables.length > 1 ? 'Sizes include' : 'The size includes'} ${times[0]} of expired rows that await ${removal}.`;
   const isOnlyInbox = (table: TableSpec): boolean => keyed.every((each) => (each.role === 'keys') === (each === table));
-  const name = (table: TableSpec): string =>
-    table === shortTable ? 'dedup table' : isOnlyInbox(table) ? 'inbox' : table.label;
+  const name = (table: TableSpec): string => (isOnlyInbox(table) ? 'inbox' : table.label);
   return `Sizes include expired rows: ${grown.map((table, at) => `${times[at]} in the ${name(table)}`).join(', ')}.`;
 }
 

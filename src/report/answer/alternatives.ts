@@ -2,6 +2,10 @@ import { designOf, type DesignVerdict, findAlternative, type Plan } from '../../
 import type { ListItem } from '../content.ts';
 import { templateText } from '../template.ts';
 
+/** A part of the recommended design would seem to be rejected under its plain name. */
+export const nameAlternative = ({ recommendation }: Plan, { name }: DesignVerdict): string =>
+  name !== recommendation.name && recommendation.name.split(' + ').includes(name) ? `${name} alone` : name;
+
 /**
  * The designs that a reviewer would ask about, each with the reason against it: the nearest one that is as safe, and the
  * recommended design without its additions.
@@ -21,7 +25,7 @@ export function listAlternatives(plan: Plan): readonly ListItem[] {
     .filter((verdict) => verdict.key === nearest?.key || verdict.key === review?.key || isPlainer(verdict))
     .flatMap((verdict) =>
       verdict.rejected !== undefined && saysMore(verdict)
-        ? { mark: '•', about: verdict.name, text: templateText(verdict.rejected, plan) }
+        ? { mark: '•', about: nameAlternative(plan, verdict), text: templateText(verdict.rejected, plan) }
         : [],
     );
 }

@@ -1,9 +1,9 @@
 import type { Plan } from '../../model/index.ts';
-import type { Amount, Cell, Inline, Text } from '../content.ts';
+import type { Amount, Cell, Inline, Section, Table, Text } from '../content.ts';
 import { listCauses } from '../sections/duplicates.ts';
 import { sentenceCase } from '../template.ts';
 import { assumesBacklog, describeInterruption, type Interruption } from './interruption.ts';
-import { labelRanked, type Part } from './parts.ts';
+import { type Answer, labelRanked, type Part } from './parts.ts';
 
 /** The mean and the worst case per day: Infinity if unbounded, undefined if unknown. */
 type Counts = readonly (number | undefined)[];
@@ -13,6 +13,8 @@ interface Cause {
   readonly ids: readonly string[];
   readonly counts: Counts;
 }
+
+const title = 'Duplicates per day';
 
 /** The smallest of more causes share a row. */
 const mostCauses = 4;
@@ -110,9 +112,20 @@ export function summarizeDuplicates(plan: Plan, isBrief: boolean): Part | undefi
     ...(each === undefined ? [] : [describeEach(each, counted.length === 0)]),
   ]);
   if (isBrief || counted.length < 2 || each !== undefined) return line;
-  const unknown = describeUnknown(plan, each);
-  const causes = roundAlike(counted);
-  const others = causes.length > mostCauses ? causes.toSorted(bySize).slice(mostCauses - 1) : [];
+  return { kind: 'table', topic: 'duplicates', shorter: line, table: tabulateCauses(plan, title, mostCauses) };
+}
+
+/** Every cause, unless the summary already has them all. */
+export function duplicatesSection(plan: Plan, { parts }: Answer): Section | undefined {
+  const form = parts.find(({ topic }) => topic === 'duplicates')?.kind;
+  const shown = form === 'table' ? mostCauses : Number(form !== undefined);
+  return listCounted(plan).length > shown ? { title, blocks: [tabulateCauses(plan, 'cause', Infinity)] } : undefined;
+}
+
+function tabulateCauses(plan: Plan, head: string, most: number): Table {
+  const unknown = describeUnknown(plan, undefined);
+  const causes = roundAlike(listCounted(plan));
+  const others = causes.length > most ? causes.toSorted(bySize).slice(most - 1) : [];
   const total = countTotal(plan, causes);
   const isLimited = sumCounts(causes).some((sum, column) => sum !== total[column]);
   const rows: readonly Cause[] = [
@@ -127,17 +140,12 @@ export function summarizeDuplicates(plan: Plan, isBrief: boolean): Part | undefi
   ];
   return {
     kind: 'table',
-    topic: 'duplicates',
-    shorter: line,
-    table: {
-      kind: 'table',
-      columns: [
-        { head: 'Duplicates per day', align: 'left' },
-        { head: 'mean', align: 'right' },
-        { head: 'worst', align: 'right' },
-        ...(unknown === '' ? [] : [{ head: '', align: 'left', prose: true } as const]),
-      ],
-      rows: rows.map(toCells),
-    },
+    columns: [
+      { head, align: 'left' },
+      { head: 'mean', align: 'right' },
+      { head: 'worst', align: 'right' },
+      ...(unknown === '' ? [] : [{ head: '', align: 'left', prose: true } as const]),
+    ],
+    rows: rows.map(toCells),
   };
 }

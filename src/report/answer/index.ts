@@ -34,6 +34,8 @@ const mostAssumed = 3;
 export interface FullAnswer extends Answer {
   /** The plan after its fixes. */
   readonly plan: Plan;
+  /** The design that the labelled lines describe. */
+  readonly key: string;
   /** All of them, weighed when they are first read. The line "Assumed" has the first three that are no details. */
   readonly assumptions: readonly ListedAssumption[];
 }
@@ -125,6 +127,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
     workload: describeWorkload(stated),
     parts,
     plan,
+    key: design.key,
     get assumptions() {
       return listAll();
     },

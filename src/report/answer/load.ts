@@ -1,15 +1,16 @@
 import {
   countShards,
   defaultHeadroom,
-  inputNumber,
-  metricOf,
-  storeOf,
   designOf,
   type DesignResources,
   hasShortWindow,
+  inputNumber,
+  metricOf,
   type Plan,
   publishesOnly,
+  readHeadline,
   storeName,
+  storeOf,
 } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import { printQuantity } from '../../units/index.ts';
@@ -17,7 +18,6 @@ import { amountOf, type Inline, type Text } from '../content.ts';
 import { describeBill, headlinePrice, printCost } from '../sections/cost.ts';
 import { describeLoad, describeProducer, introduceLoad } from '../sections/load.ts';
 import { present, templateText } from '../template.ts';
-import { findPrice } from './sizes.ts';
 
 const findSelected = ({ provisioning }: Plan): DesignResources | undefined =>
   provisioning.designs.find(({ selected }) => selected);
@@ -150,7 +150,7 @@ export function summarizeCost(plan: Plan, withPrice: boolean): readonly Text[] {
   const bill = describeBill(plan, !withPrice);
   if (bill === undefined) return [];
   if (designOf(plan.assessment).hasUniqueRow) return ['The key is stored in your own rows, which are not priced.'];
-  const price = findPrice(plan, designOf(plan.assessment));
+  const price = readHeadline(plan).cost?.value ?? null;
   if (!withPrice || price === null || plan.cost?.lines.length === 0) return [bill];
   return [[{ strong: printCost(price) }, ` per month: ${bill.charAt(0).toLowerCase()}${bill.slice(1)}`]];
 }

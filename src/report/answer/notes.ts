@@ -1,8 +1,8 @@
 import {
   designOf,
   type Gate,
+  headlineDeclarations,
   keepsKeysForever,
-  listHeadlineFigures,
   needsConsumer,
   type Plan,
   rowSizeBasis,
@@ -12,13 +12,14 @@ import {
 import { isStated } from '../../model/inputs.ts';
 import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
-import { fewDigits, joinedByCommas, type Text } from '../content.ts';
+import { joinedByCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
 import { describeIdleWindow } from './retention.ts';
+import { listSpreads } from '../sections/ranges.ts';
 
 /** Notes that answer what a user asks about their own table: its message key, widths, window and cleanup. */
 const tableNotes: readonly string[] = [
@@ -67,26 +68,18 @@ function describeBudgets({ budgets }: Gate): readonly Text[] {
 }
 
 /** How sure the recommendation is, and how far the metrics reach that a review asks for first. */
-function describeRanges(plan: Plan, { figures, designs }: Uncertainty): Text {
-  const spreads = listHeadlineFigures(plan.profile).flatMap((id): readonly Text[] => {
-    const [range, figure] = [figures.get(id), plan.figures.get(id)];
-    if (range === undefined || figure === undefined) return [];
-    const namesUnit = figure.unit === 'msg/day' && figure.label.endsWith(' per day');
-    const end = (value: number): Text => ({
-      value,
-      unit: figure.unit,
-      digits: fewDigits,
-      ...(namesUnit && { bare: true }),
-    });
-    return [[`${figure.label} `, end(range.low), ' to ', end(range.high)].flat()];
-  });
+function describeRanges(plan: Plan, { designs }: Uncertainty): Text {
+  const leading = (['cost', 'duplicates', 'size'] as const).map((id) => headlineDeclarations[id].label);
+  const spreads = listSpreads(plan)
+    .filter(([label]) => leading.includes(label))
+    .map(([label, low = '', , high = '']): Text => [`${label} `, low, ' to ', high]);
   const { design, parts } = plan.recommendation;
   const share = designs.find((other) => other.design === design && other.parts.join() === parts.join())?.share ?? 0;
   return [
     'The same design is recommended in ',
     { value: share, unit: 'share', digits: 3 },
     ' of the samples',
-    ...spreads.slice(0, 2).flatMap((spread) => ['; ', spread].flat()),
+    ...spreads.flatMap((spread) => ['; ', spread].flat()),
     '.',
   ];
 }

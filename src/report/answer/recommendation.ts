@@ -16,7 +16,7 @@ import { present, templateText } from '../template.ts';
 import { describeResidual } from './limits.ts';
 import type { Statement, Topic } from './parts.ts';
 import { describeIdleWindow, describeRetention } from './retention.ts';
-import { findResources } from './sizes.ts';
+import { findResources } from '../headline.ts';
 
 /** The other chosen values are in the headline or in the sentence on the window. */
 const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);

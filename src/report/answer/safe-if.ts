@@ -45,15 +45,28 @@ function writeLimit(plan: Plan, group: Group, withInputs = true, inputsOfOthers 
   return [templateText(limit, plan), nameInputs(own), '.', rest].flat();
 }
 
-/** Every open limit of a design, the minor ones last. */
-export function listOpenLimits(plan: Plan, key: string): readonly Text[] {
-  const ranked = findRequirements(plan, key).toSorted(
-    (one, other) => Number(one.minor ?? 0) - Number(other.minor ?? 0),
-  );
-  return groupLimits(ranked).map((group) => writeLimit(plan, group));
+const mostLimits = 3;
+
+/** The open limits that the summary has no room for, the minor ones last. */
+export function listOtherLimits(plan: Plan, key: string): readonly Text[] {
+  const group = (isMinor: boolean): readonly Group[] =>
+    groupLimits(findRequirements(plan, key).filter(({ minor = false }) => minor === isMinor));
+  return [...group(false).slice(mostLimits), ...group(true)].map((each) => writeLimit(plan, each));
 }
 
-const mostLimits = 3;
+/** A requirement that is not met, in the words of its finding: what goes wrong, and not what should hold. */
+function describeUnmet(plan: Plan, key: string, { rule, problem, text }: Requirement): Text {
+  const findings = [...plan.findings, ...(plan.accepted ?? []).flatMap(({ finding }) => finding ?? [])];
+  const own = findings.find((finding) => finding.rule === rule && (finding.concerns?.key ?? key) === key);
+  return templateText(own?.message ?? problem ?? text, plan);
+}
+
+/** The unmet conditions of the selected or the recommended design. Those with the same finding are given once. */
+export const listUnmet = (plan: Plan, key: string): readonly Text[] =>
+  findRequirements(plan, key)
+    .filter(({ kind, state }) => kind === 'condition' && state === 'broken')
+    .filter(({ rule }, at, all) => rule === undefined || all.findIndex((each) => each.rule === rule) === at)
+    .map((requirement) => describeUnmet(plan, key, requirement));
 
 /** The limits that a summary has room for. */
 export interface SafeIf {

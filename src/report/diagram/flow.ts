@@ -12,7 +12,8 @@ import { chosen, type Role } from '../../model/inputs.ts';
 import { isAssumed } from '../answer/workload.ts';
 import { amountOf, joinedByCommas, type Text, type Tone } from '../content.ts';
 import { fillTemplate, present, sentenceCase, templateText } from '../template.ts';
-import { classifyCause, countMissed, hasUnmetCondition, qualifyMissed } from './missed.ts';
+import { classifyCause, countMissed, isFailing, qualifyMissed } from './missed.ts';
+import { listUnmet } from '../answer/safe-if.ts';
 
 /** A box of the message flow diagram, with the hop that leaves it. */
 export interface Stage {
@@ -125,7 +126,7 @@ function describeRemoval(plan: Plan, verdict: DesignVerdict, figure: string): Ho
   const mayExpire = design.passes?.[cause] !== 'none' && (missed?.value ?? 0) > 0;
   const verb = design.hasIdempotentEffect === true ? 'Made harmless by ' : 'Removed by ';
   return {
-    tone: mayExpire || hasUnmetCondition(verdict) ? 'warning' : 'good',
+    tone: mayExpire || isFailing(plan, verdict) ? 'warning' : 'good',
     text: [verb, ...joinedByCommas(removers)],
   };
 }
@@ -138,14 +139,11 @@ function nameRemover(plan: Plan, name: string, passage: Passage = 'all'): Text |
 }
 
 function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
-  const unmet = verdict.conditions
-    .filter(({ holds }) => holds === false)
-    .map(({ text }): HopNote => ({ tone: 'failure', text: templateText(`Condition not met: ${text}`, plan) }));
+  const unmet = listUnmet(plan, verdict.key).map((text): HopNote => ({ tone: 'failure', text }));
   const missed = countMissed(plan, verdict);
-  const proviso = unmet.length > 0 && missed?.value === 0 ? [' once the conditions are met'] : qualifyMissed(verdict);
   return {
     title: 'Missed duplicates',
-    total: [missed ?? 'unknown', ...proviso],
+    total: missed === undefined ? 'unknown' : [missed, ...qualifyMissed(verdict)],
     notes: present([...unmet, describeRisk(plan, verdict), { text: `Not covered: ${verdict.uncovered}.` }]),
   };
 }

@@ -8,9 +8,10 @@ const producerCauses = ['producerRetry', 'upstreamResend', 'outboxRelay'] as con
 export const classifyCause = (figure: string): keyof Coverage =>
   producerCauses.find((cause) => figure === `duplicates.${cause}`) ?? 'redelivery';
 
-/** The counts of missed duplicates assume that every condition is met. */
-export const hasUnmetCondition = ({ conditions }: DesignVerdict): boolean =>
-  conditions.some(({ holds }) => holds === false);
+/** The counts of missed duplicates assume that every condition is met, and that the plan has no failure. */
+export const isFailing = ({ findings }: Plan, { key, conditions }: DesignVerdict): boolean =>
+  conditions.some(({ holds }) => holds === false) ||
+  findings.some(({ level, concerns }) => level === 'failure' && (concerns?.key ?? key) === key);
 
 /** Keys that commit separately can lose or repeat a message in a crash, which only the count of a claim includes. */
 export const qualifyMissed = ({ key, guarantee }: DesignVerdict): readonly string[] =>
@@ -36,9 +37,10 @@ function removesCause(plan: Plan, passes: Coverage, cause: keyof Coverage): bool
 
 /**
  * Duplicates per day that a design lets through. A cause that it removes adds none, whatever its rate. Undefined if the
- * count depends entirely on rates that are not set.
+ * count depends entirely on rates that are not set, or if the design fails in a way that has no count.
  */
-export function countMissed(plan: Plan, { key, figures }: DesignVerdict): Amount | undefined {
+export function countMissed(plan: Plan, verdict: DesignVerdict): Amount | undefined {
+  const { key, figures } = verdict;
   const { passes } = designOf({ key });
   // A design without a rule for the producer side removes nothing there.
   const fallback = passes === undefined ? 'duplicates.hop1' : '';
@@ -48,6 +50,6 @@ export function countMissed(plan: Plan, { key, figures }: DesignVerdict): Amount
   const isComplete =
     sides.every((side) => side !== undefined && side.bound === undefined) ||
     (passes !== undefined && uncounted.every((figure) => removesCause(plan, passes, classifyCause(figure))));
-  if (isComplete) return { value, unit: 'msg/day' };
+  if (isComplete && (value > 0 || !isFailing(plan, verdict))) return { value, unit: 'msg/day' };
   return value === 0 ? undefined : { value, unit: 'msg/day', bound: 'at-least' };
 }

@@ -1,11 +1,11 @@
-import type { DesignVerdict, Plan } from '../../model/index.ts';
-import { recommendedName } from '../sections/recommendation.ts';
+import { type DesignVerdict, nameWithParts, type Plan, planCorrected } from '../../model/index.ts';
 import { present } from '../template.ts';
 
 /** A design that the diagrams and the checklist describe. */
 export interface Subject {
   readonly title: string;
   readonly verdict: DesignVerdict;
+  readonly plan: Plan;
 }
 
 const findRecommended = ({ designs }: Plan): DesignVerdict | undefined =>
@@ -20,11 +20,14 @@ export function findReviewed({ designs, review }: Plan): DesignVerdict | undefin
 export const labelRecommendation = ({ recommendation }: Plan): string =>
   recommendation.feasible === false ? 'Recommended after changes' : 'Recommended';
 
-/** The user's design, then the recommended one. */
-export function listSubjects(plan: Plan): readonly Subject[] {
-  const [reviewed, recommended] = [findReviewed(plan), findRecommended(plan)];
+/** The user's design as stated, then the recommended one with the fixes. */
+export function listSubjects(stated: Plan): readonly Subject[] {
+  const plan = planCorrected(stated) ?? stated;
+  const isFixed = plan !== stated && stated.review?.key === stated.recommendation.key;
+  const [reviewed, recommended] = [isFixed ? findRecommended(stated) : findReviewed(stated), findRecommended(plan)];
+  const label = plan === stated ? labelRecommendation(plan) : 'Recommended, with the fix';
   return present([
-    reviewed && { title: `Your design: ${reviewed.name}`, verdict: reviewed },
-    recommended && { title: `${labelRecommendation(plan)}: ${recommendedName(plan)}`, verdict: recommended },
+    reviewed && { title: `Your design: ${reviewed.name}`, verdict: reviewed, plan: stated },
+    recommended && { title: `${label}: ${nameWithParts(plan.recommendation)}`, verdict: recommended, plan },
   ]);
 }

@@ -35,14 +35,15 @@ export function printSigned(value: number, unit: Unit): string {
 export const leastChange = 0.005;
 
 /** Whether only one side has the value, or it changes by at least `leastChange` and a byte or a cent. */
-export function isNoticeable(base: number | undefined, head: number | undefined, unit: 'B' | 'USD'): boolean {
+export function isNoticeable(base: number | undefined, head: number | undefined, unit: Unit): boolean {
   if (base === undefined || head === undefined) return base !== head;
-  return Math.abs(head - base) >= Math.max(unit === 'B' ? 1 : 0.01, base * leastChange);
+  return Math.abs(head - base) >= Math.max(unit === 'B' ? 1 : unit === 'USD' ? 0.01 : 0, base * leastChange);
 }
 
-/** `+$6.14 (+50%)`; empty if a side is absent. */
-export function printChange(base: number | undefined, head: number | undefined, unit: 'B' | 'USD'): string {
+/** `+$6.14 (+50%)` for a size or a price, and otherwise `+50%`; empty if a side is absent. */
+export function printChange(base: number | undefined, head: number | undefined, unit: Unit): string {
   if (base === undefined || head === undefined) return '';
-  const relative = base === 0 ? '' : ` (${printRelative((head - base) / base)})`;
-  return printSigned(head - base, unit) + relative;
+  if (base === 0) return printSigned(head, unit);
+  const relative = printRelative((head - base) / base);
+  return unit === 'B' || unit === 'USD' ? `${printSigned(head - base, unit)} (${relative})` : relative;
 }

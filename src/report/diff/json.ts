@@ -1,6 +1,7 @@
 import type { ChangesDocument } from '../../documents/changes.ts';
 import type { DiffDocument } from '../../documents/diff.ts';
 import {
+  type DesignSummary,
   type DirectoryDiff,
   type InputChange,
   type PlanDiff,
@@ -82,10 +83,14 @@ const acceptanceDocument = ({ finding, ...entry }: SnapshotAcceptance): Snapshot
   ...(finding && { finding: findingDocument(finding) }),
 });
 
+const omitHeadline = ({ headline: _headline, ...side }: DesignSummary): DesignSummary => side;
+
 export function changeDocument(change: ProfileChange): ChangesDocument['changes'][number] {
   const { came, went } = change.findings;
   return {
     ...change,
+    ...(change.base && { base: omitHeadline(change.base) }),
+    ...(change.head && { head: omitHeadline(change.head) }),
     findings: { came: came.map(findingDocument), went: went.map(findingDocument) },
     accepted: change.accepted.map(acceptanceDocument),
     inputs: change.inputs.map(inputChangeDocument),

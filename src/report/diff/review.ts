@@ -1,3 +1,4 @@
+import { Chalk } from 'chalk';
 import {
   chooseComparedMetric,
   type FigureChange,
@@ -7,12 +8,10 @@ import {
   type PlanSnapshot,
   type RecommendationCause,
   type SnapshotFinding,
-  summarizeProtection,
 } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
 import type { Cell, TableColumn, ListItem, Section } from '../content.ts';
-import { absent, describeInput, isNoticeable, leastChange, printRelative, printSides, printSigned } from './cells.ts';
-import { describeAtRisk, describeGuarantee } from '../fleet/guarantees.ts';
+import { absent, describeInput, leastChange, printRelative, printSides, printSigned } from './cells.ts';
 import { describeFinding } from '../fleet/remarks.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import { listAccepted } from '../sections/accepted.ts';
@@ -22,6 +21,9 @@ import type { Layout } from '../text/wrap.ts';
 import { isNegligible } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { printCost } from '../sections/cost.ts';
+import { listNewlyAccepted } from '../../gate/judge-change.ts';
+import { compareVersions } from '../../gate/profile-change.ts';
+import { reviewChange } from '../fleet/changes.ts';
 
 /** Whether the answer changed, and because of what, in sentences. */
 export function recommendationText(diff: PlanDiff): string[] {
@@ -76,39 +78,58 @@ function sideName({ name, savedBy }: PlanSnapshot): string {
   return savedBy === undefined ? name : `${name} (saved by ${savedBy})`;
 }
 
-/**
- * A diff as it reads, whatever the format: new findings, what was changed, what came of it.
- * @param withDesigns Whether to list the figures of every design as well.
- */
-export function diffReview(diff: PlanDiff, withDesigns: boolean): Section[] {
+/** A diff, and whether to print all of it. */
+export interface PrintedDiff extends PlanDiff {
+  readonly full?: boolean | undefined;
+}
+
+/** What `check` prints for a changed profile, with at most this many entries in each list. */
+function summarizeDiff(diff: PrintedDiff, most: number): Section {
+  const { base, head, findings, cause, full } = diff;
+  const change = compareVersions(head.name, base, head);
+  // The head has already been judged against the base.
+  const accepted = listNewlyAccepted(base.profile, head.accepted);
+  const blocks = change ? reviewChange({ ...change, findings, accepted }, undefined, most).blocks : [];
+  const isSame = diff.inputs.length + diff.figures.length + findings.came.length + findings.went.length === 0;
+  const notes = present([
+    cause &&
+      recommendationText(diff)
+        .join(' ')
+        .replace(/^Changed/, 'The recommendation changed'),
+    blocks.length > 0 ? undefined : isSame ? 'No changes.' : 'No input was edited, and the main figures are the same.',
+    full === true || isSame ? undefined : '--full has every finding, input and metric that changed.',
+  ]);
+  return { title: '', blocks: [...blocks, ...notes.map(paragraph)] };
+}
+
+const mostLines = 40;
+
+/** It has the same content in every format and at every width. */
+function fitSummary(diff: PlanDiff): Section {
+  const layout = { width: 80, color: new Chalk({ level: 0 }) };
+  const fits = (most: number): boolean =>
+    renderSections(headingOf(diff), [summarizeDiff(diff, most)], layout)
+      .trimEnd()
+      .split('\n').length <= mostLines;
+  return summarizeDiff(diff, [20, 12, 8, 5, 3, 2, 1].find(fits) ?? 0);
+}
+
+/** @param withDesigns whether the full form lists the metrics of every design as well */
+function reviewDiff(diff: PrintedDiff, withDesigns: boolean): Section[] {
+  if (diff.full !== true) return [fitSummary(diff)];
   const visible = diff.figures.filter(isVisible);
   const ofDesigns = visible.filter(({ id }) => id.startsWith('design.'));
-  const price = chooseComparedMetric([diff.base, diff.head]);
-  const ofModel = visible.filter((change) => !ofDesigns.includes(change));
   return present([
+    summarizeDiff(diff, Infinity),
     findingsSection(diff),
     listAccepted(diff.head.accepted ?? []),
-    inputsSection(
-      'Inputs',
-      diff.inputs.filter(({ path, isEdit }) => isEdit && (path !== 'accept' || diff.head.accepted === undefined)),
-    ) ?? { title: 'Inputs', blocks: [paragraph('No changes.')] },
-    guaranteeSection(diff),
-    { title: 'Recommendation', blocks: recommendationText(diff).map(paragraph) },
-    figuresSection(
-      'Size and cost',
-      diff.figures.filter(
-        ({ id, base, head }) =>
-          (id === 'provision.dataBytes' && isNoticeable(base, head, 'B')) ||
-          (id === price && isNoticeable(base, head, 'USD')),
-      ),
-    ),
+    folded(inputsSection('Inputs', diff.inputs)),
     folded(
-      inputsSection(
-        'Defaults and dependent inputs',
-        diff.inputs.filter(({ isEdit }) => !isEdit),
+      figuresSection(
+        'Metrics',
+        visible.filter((change) => !ofDesigns.includes(change)),
       ),
     ),
-    folded(figuresSection('Metrics', ofModel)) ?? { title: 'Metrics', blocks: [paragraph('No changes.')] },
     withDesigns ? folded(figuresSection('Metrics by design', ofDesigns)) : undefined,
   ]);
 }
@@ -121,14 +142,6 @@ function isVisible({ base, head, absolute, relative, unit = '1' }: FigureChange)
 }
 
 const folded = (section: Section | undefined): Section | undefined => section && { ...section, reference: true };
-
-function guaranteeSection({ base, head }: PlanDiff): Section | undefined {
-  const [before, after] = [base, head].map(({ protection }) => {
-    const summary = protection && summarizeProtection(protection);
-    return summary ? `${describeGuarantee(summary)} (at risk: ${describeAtRisk(summary)})` : 'unknown';
-  });
-  return before === after ? undefined : { title: 'Guarantee', blocks: [paragraph(`${before} → ${after}`)] };
-}
 
 function inputsSection(title: string, inputs: readonly InputChange[]): Section | undefined {
   if (inputs.length === 0) return undefined;
@@ -180,14 +193,14 @@ function findingItem(mark: string, { rule, level }: SnapshotFinding, text: strin
 }
 
 /** A diff for a terminal, without the many figures of designs that nobody chose; ends with a line break. */
-export function renderDiffText(diff: PlanDiff, layout: Layout): string {
-  return renderSections(headingOf(diff), diffReview(diff, false), layout);
+export function renderDiffText(diff: PrintedDiff, layout: Layout): string {
+  return renderSections(headingOf(diff), reviewDiff(diff, false), layout);
 }
 
 /** A diff as a comment in GitHub-flavoured Markdown, without the metrics that barely move; ends with a line break. */
-export function renderDiffMarkdown(diff: PlanDiff): string {
+export function renderDiffMarkdown(diff: PrintedDiff): string {
   const figures = diff.figures.filter(({ relative }) => relative === undefined || Math.abs(relative) >= leastChange);
-  return markdownSections(headingOf(diff), diffReview({ ...diff, figures }, true));
+  return markdownSections(headingOf(diff), reviewDiff({ ...diff, figures }, true));
 }
 
 const mostCauses = 3;

@@ -1,13 +1,27 @@
 import type { SensitivityDocument } from '../../documents/sweep.ts';
 import type { FigureSensitivity, Influence, Sensitivity } from '../../model/explore.ts';
-import { printQuantity } from '../../units/index.ts';
-import { type Block, type Cell, type TableColumn, fewDigits, type Section } from '../content.ts';
+import { printPercent, printQuantity } from '../../units/index.ts';
+import {
+  type Block,
+  type Cell,
+  fewDigits,
+  isVacuous,
+  joinedByCommas,
+  type ListItem,
+  plainText,
+  type Section,
+  type TableColumn,
+  type Text,
+} from '../content.ts';
 import { spreadDocument } from '../plan/json.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
-import { paragraph } from '../template.ts';
+import { listOf, paragraph, toItem } from '../template.ts';
+import { type HeadlineFigure, headlineIds, type Plan, readHeadline } from '../../model/index.ts';
+import { printBesideLabel } from '../headline.ts';
+import { levelMarks } from '../sections/findings.ts';
 
 /** A sensitivity as plain values. */
 function sensitivityDocument({ profile, samples, seed, figures }: Sensitivity, version: string): SensitivityDocument {
@@ -43,9 +57,91 @@ function figureDocument({
   };
 }
 
-/** A sensitivity as a report reads, a section a figure. */
+/** A sensitivity as a report reads, with a section for each metric that the user named. */
 export function sensitivityReview(sensitivity: Sensitivity): readonly Section[] {
-  return [...sensitivity.figures.map(figureSection), methodSection(sensitivity)];
+  const { figures, plan } = sensitivity;
+  return plan
+    ? [{ title: '', blocks: summarize(plan, sensitivity) }]
+    : [...figures.map(figureSection), methodSection(sensitivity)];
+}
+
+/** An input that causes less of the variance is not worth measuring. */
+const notable = 0.05;
+
+function describeCauses(influences: readonly Influence[]): string {
+  const [first, ...others] = influences.filter(({ total }) => total > 0);
+  if (first === undefined) return '.';
+  if (others.length === 0) return `, due to ${inputsText(first)}.`;
+  const rest = others
+    .filter((each) => each.first >= notable)
+    .slice(0, 2)
+    .map((each) => `, ${inputsText(each)} ${printPercent(each.first)}`);
+  return `. ${inputsText(first)} causes ${printPercent(Math.min(first.first, 0.99))} of the variance${rest.join('')}.`;
+}
+
+/** A percentile of samples has fewer digits than a count. */
+function printPercentile({ label, unit }: HeadlineFigure, value: number): Text {
+  if (!Number.isFinite(value)) return 'unbounded';
+  return printBesideLabel({
+    label,
+    unit,
+    metrics: [],
+    value: unit === 's' ? value : Number(value.toPrecision(fewDigits)),
+  });
+}
+
+/** A sentence or two for each headline figure, and what else the ranges can change. */
+function summarize(plan: Plan, { figures, samples }: Sensitivity): readonly Block[] {
+  const headline = readHeadline(plan);
+  const [items, constant]: [ListItem[], Text[]] = [[], []];
+  for (const id of headlineIds) {
+    const [figure, found] = [headline[id], figures.find((each) => each.figure === id)];
+    if (figure === undefined || found === undefined || isVacuous(figure)) continue;
+    const [low = '', high = ''] = [found.range?.low ?? 0, found.range?.high ?? 0].map((value) =>
+      printPercentile(figure, value),
+    );
+    const [{ label }, planned] = [figure, printBesideLabel(figure)];
+    if (plainText(low) === plainText(high)) constant.push([`${label} (`, planned, ')'].flat());
+    else
+      items.push(
+        toItem(
+          [
+            { strong: `${label}: ` },
+            planned,
+            ' (',
+            low,
+            ' to ',
+            high,
+            ')',
+            found.influences.length > 1 ? describeCauses(found.influences) : '.',
+          ].flat(),
+        ),
+      );
+  }
+  const { designs = [], findings = [], inputs = [] } = plan.uncertainty ?? {};
+  const changes: readonly ListItem[] = [
+    ...designs
+      .filter(({ name }) => name !== plan.recommendation.name)
+      .map(({ name, share }) => ({
+        mark: '→',
+        text: `In ${printPercent(share)} of the samples, the recommendation is: ${name}.`,
+      })),
+    ...findings.map(({ rule, level, share }) => ({
+      mark: levelMarks[level],
+      text: `${printPercent(share)} of the samples have the ${level} ${rule}.`,
+    })),
+  ];
+  const basis = plan.corrected === undefined ? '' : ', as stated and without the fix';
+  return [
+    paragraph(
+      `Design: ${headline.design}${basis}. Each figure is for the likely inputs, followed by its range in 90% of ${printQuantity(samples, '1')} samples${inputs.length === 1 ? ` of ${inputs.flat().join(' with ')}` : ''}.`,
+    ),
+    ...listOf(undefined, items),
+    ...(constant.length === 0 ? [] : [paragraph(['Not affected: ', ...joinedByCommas(constant), '.'])]),
+    ...(changes.length === 0
+      ? [paragraph('The recommendation and the findings are the same in every sample.')]
+      : listOf(undefined, changes)),
+  ];
 }
 
 /** What the report is called. */

@@ -1,6 +1,9 @@
 import {
   type DesignSummary,
   type FleetRow,
+  headlineDeclarations,
+  type HeadlineFigure,
+  headlineIds,
   type InputChange,
   isBaselineRule,
   type ProfileChange,
@@ -8,13 +11,14 @@ import {
 } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
-import { type Block, type Cell, type Section, type TableColumn, noteHidden } from '../content.ts';
-import { describeInput, isNoticeable, printChange, printSides } from '../diff/cells.ts';
+import { type Block, type Cell, isVacuous, noteHidden, plainText, type Section, type TableColumn } from '../content.ts';
+import { describeInput, isNoticeable, printChange } from '../diff/cells.ts';
 import { budgetSentence } from '../sections/budgets.ts';
 import { paragraph, present } from '../template.ts';
 import { describeAtRisk, describeGuarantee, describeUnpinned } from './guarantees.ts';
 import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';
 import { markVerdict } from './verdict.ts';
+import { printBesideLabel } from '../headline.ts';
 
 /** The new findings that a reviewer must read: failures, and any others that fail the run. */
 export function listNewFailures({ findings }: ProfileChange, row: FleetRow | undefined): readonly SnapshotFinding[] {
@@ -64,7 +68,7 @@ function describeStatus({ status, renamedFrom, findings }: ProfileChange): strin
   return findings.came.some(({ rule }) => rule === 'baseline.invalid') ? ' (not compared)' : statusWords[status];
 }
 
-function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: number): Section {
+export function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: number): Section {
   const { profile, status, findings, accepted, pricesChanged, base, head } = change;
   const inputs = change.inputs.filter(({ path, isEdit }) => isEdit && (path !== 'accept' || accepted.length === 0));
   const failures = listNewFailures(change, row);
@@ -73,7 +77,11 @@ function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: nu
   const resolved = status === 'removed' ? [] : findings.went.filter(({ level }) => level !== 'info');
   // Extending another preset changes many inputs, which must not push out what the author wrote.
   const shownInputs = inputs.toSorted((one, other) => Number(isStated(other)) - Number(isStated(one))).slice(0, most);
-  const lines = [...shownInputs.map(compareInput), ...compareDesigns(base, head)];
+  const edits = shownInputs.map(compareInput);
+  const repeatsEdit = ([label, ...sides]: readonly Cell[]): boolean =>
+    label === headlineDeclarations.window.label &&
+    edits.some((edit) => [0, 1].every((at) => edit[at + 1] === plainText(sides[at] ?? '')));
+  const lines = [...edits, ...compareDesigns(base, head).filter((line) => !repeatsEdit(line))];
   const notes = [
     ...(change.renamedFrom !== undefined && lines.length === 0 ? ['Only the path changed.'] : []),
     ...(pricesChanged ? ['The price file changed.'] : []),
@@ -134,22 +142,35 @@ function showFinding({ rule, level, message, advice = '' }: SnapshotFinding): Bl
 const nameRules = (label: string, findings: readonly SnapshotFinding[]): string[] =>
   findings.length === 0 ? [] : [`${label}: ${[...new Set(findings.map(({ rule }) => rule))].join(', ')}.`];
 
+/** Both sides must give the same price metric, so the cost is compared on its own. */
+const compared = headlineIds.filter((id) => id !== 'cost');
+
+function compareFigure(base: HeadlineFigure | undefined, head: HeadlineFigure | undefined): Cell[][] {
+  const { label, unit } = head ?? base ?? {};
+  const [before = '', after = ''] = [base, head].map((side) =>
+    side && isVacuous(side) ? '–' : printBesideLabel(side),
+  );
+  if (label === undefined || unit === undefined || plainText(before) === plainText(after)) return [];
+  const isComparable = base?.basis === head?.basis && base?.grows === head?.grows;
+  if (isComparable && !isNoticeable(base?.value, head?.value, unit)) return [];
+  return [[label, before, after, isComparable ? printChange(base?.value, head?.value, unit) : '']];
+}
+
 /** Only the rows that differ. */
 function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}): Cell[][] {
   const compare = (label: string, describe: (side: DesignSummary) => string | undefined): Cell[][] => {
     const [before = '–', after = '–'] = [base, head].map(describe);
     return before === after ? [] : [[label, before, after, '']];
   };
+  const isRestructured = base.headline && head.headline && base.headline.design !== head.headline.design;
   const costs = [base.headlineCost, head.headlineCost].map((cost) => (cost === undefined ? '–' : printMoney(cost)));
   return [
-    ...compare('design', ({ design }) => design),
+    ...compare('design', ({ design, headline }) => (isRestructured ? headline?.design : design)),
     ...compare('guarantee', ({ protection }) => protection && describeGuarantee(protection)),
     ...compare('at risk', ({ protection }) => protection && describeAtRisk(protection)),
-    ...(isNoticeable(base.bytes, head.bytes, 'B')
-      ? [['size', ...printSides(base.bytes, head.bytes, 'B'), printChange(base.bytes, head.bytes, 'B')]]
-      : []),
+    ...compared.flatMap((id) => compareFigure(base.headline?.[id], head.headline?.[id])),
     ...(isNoticeable(base.headlineCost, head.headlineCost, 'USD')
-      ? [['cost per month', ...costs, printChange(base.headlineCost, head.headlineCost, 'USD')]]
+      ? [[headlineDeclarations.cost.label, ...costs, printChange(base.headlineCost, head.headlineCost, 'USD')]]
       : []),
   ];
 }

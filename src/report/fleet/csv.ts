@@ -77,7 +77,7 @@ export function renderFleetJson({ rows, totals, changes }: Fleet, { version }: R
   return jsonWithLines(head, 'profiles', rows.map(profileDocument));
 }
 
-function profileDocument(row: FleetRow): ProfileDocument {
+function profileDocument({ headline: _headline, ...row }: FleetRow): ProfileDocument {
   return { ...row, budgets: row.budgets.map(budgetOf) };
 }
 

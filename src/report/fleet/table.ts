@@ -1,9 +1,17 @@
-import type { Fleet, FleetFigure, FleetRow, FleetTotals } from '../../model/index.ts';
-import { fleetFigures } from '../../model/inputs.ts';
+import {
+  type Fleet,
+  type FleetRow,
+  type FleetTotals,
+  type Headline,
+  headlineDeclarations,
+  type HeadlineFigure,
+  type HeadlineId,
+} from '../../model/index.ts';
 import type { Cell, Table, TableColumn } from '../content.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { printCost } from '../sections/cost.ts';
 import { markVerdict } from './verdict.ts';
+import { listHeadlineColumns } from '../headline.ts';
 
 /** What a table shows for a number that does not apply. */
 const absent = '–';
@@ -16,18 +24,20 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]):
   const priceOf = ({ figures, headlineCost }: FleetRow | FleetTotals): number | undefined =>
     isBudgeted ? figures['cost.monthly'] : headlineCost;
   const cost = priceOf(totals);
+  const total = addHeadlines(rows);
+  const figures = listHeadlineColumns(shownFigures, [total]);
   const columns: TableColumn[] = [
     { head: 'profile', align: 'left' },
-    { head: 'duplicates', align: 'right', oneUnit: true },
-    { head: 'peak size', align: 'right' },
-    { head: 'writes', align: 'right', oneUnit: true },
-    ...(cost === undefined ? [] : [{ head: 'per month', align: 'right' } as const]),
+    ...figures,
+    ...(cost === undefined
+      ? []
+      : [{ head: isBudgeted ? 'cost.monthly' : headlineDeclarations.cost.label, align: 'right' } as const]),
     { head: 'findings', align: 'right' },
     ...(withBudgets ? [{ head: 'budgets', align: 'right' } as const] : []),
   ];
   const lines = shown.map((row): Cell[] => [
     `${markVerdict(row)} ${row.profile}`,
-    ...numbers(row.figures, row.atLeast),
+    ...figures.map(({ print }) => print(row.headline ?? {})),
     ...(cost === undefined ? [] : [printCost(priceOf(row) ?? null, mayCostMore(row))]),
     findingsOf(row),
     ...(withBudgets ? [budgetsMet(row)] : []),
@@ -35,10 +45,7 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]):
   const { met, broken, unknown, new: unjudged } = totals.budgets;
   const sum: Cell[] = [
     `total (${rows.length.toLocaleString('en')})`,
-    ...numbers(
-      totals.figures,
-      shownFigures.filter((id) => rows.some((row) => mayBeMore(row, id))),
-    ),
+    ...figures.map(({ print }) => print(total)),
     ...(cost === undefined ? [] : [printCost(cost, rows.some(mayCostMore))]),
     remarkCounts(totals.findings.failure, totals.findings.warning),
     ...(withBudgets ? [`${met + unjudged} of ${met + broken + unknown + unjudged}`] : []),
@@ -46,22 +53,26 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]):
   return { kind: 'table', columns, rows: [...lines, sum] };
 }
 
-const mayBeMore = ({ figures, atLeast = [] }: FleetRow, id: FleetFigure): boolean =>
-  figures[id] === undefined || atLeast.includes(id);
+const mayCostMore = ({ figures, atLeast = [] }: FleetRow): boolean =>
+  figures['cost.monthly'] === undefined || atLeast.includes('cost.monthly');
 
-const mayCostMore = (row: FleetRow): boolean => mayBeMore(row, 'cost.monthly');
+const shownFigures = ['duplicates', 'size', 'writes'] as const;
 
-/** Size and writes are those of the selected design; `inbox.*` describes an inbox even if none is built. */
-const shownFigures: readonly FleetFigure[] = ['duplicates.total', 'provision.dataBytes', 'provision.writesPerSecond'];
-
-function numbers(figures: FleetRow['figures'], atLeast: readonly FleetFigure[] = []): Cell[] {
-  return shownFigures.map((id) => amount(id, figures[id], atLeast.includes(id)));
-}
-
-function amount(figure: FleetFigure, value: number | undefined, isLeast = false): Cell {
-  if (value === undefined) return absent;
-  if (value === 0 && isLeast) return 'unknown';
-  return { value, unit: fleetFigures[figure], ...(isLeast && { bound: 'at-least' }) };
+/** A design without a table adds no size, but an invalid profile or an unknown count leaves a sum open. */
+function addHeadlines(rows: readonly FleetRow[]): Partial<Headline> {
+  const total: Partial<Record<HeadlineId, HeadlineFigure>> = {};
+  for (const id of shownFigures) {
+    const known = rows.flatMap(({ headline }) => headline?.[id] ?? []);
+    const isOpen = rows.some(({ headline, figures }) =>
+      headline?.[id]
+        ? (headline[id].bound ?? headline[id].basis) !== undefined
+        : id === 'duplicates' || figures['provision.dataBytes'] !== 0,
+    );
+    const value = known.reduce((sum, figure) => sum + figure.value, 0);
+    if (known.length > 0)
+      total[id] = { ...headlineDeclarations[id], metrics: [], value, ...(isOpen && { bound: 'at-least' }) };
+  }
+  return total;
 }
 
 function findingsOf({ findings }: FleetRow): string {

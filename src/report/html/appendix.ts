@@ -1,57 +1,33 @@
 import type { DesignResources, Plan, ResourceName } from '../../model/index.ts';
-import { figuresIn, type Section } from '../content.ts';
-import { review } from '../plan/review.ts';
-import { formulasSection } from '../sections/figures.ts';
-import {
-  describeBasis,
-  labelResources,
-  listUtilized,
-  printUtilization,
-  resourceLabels,
-  utilizationTitle,
-} from '../sections/load.ts';
-import { labelledFigures, sentenceCase } from '../template.ts';
+import { amountOf, type Section } from '../content.ts';
+import { listDetails, type PlanSection } from '../plan/review.ts';
+import { describeBasis, labelResources, listUtilized, printUtilization, resourceLabels } from '../sections/load.ts';
+import { labelColumns, sentenceCase } from '../template.ts';
 import { renderBar } from './bar.ts';
-import { sectionHtml, sectionId } from './blocks.ts';
-import { type Html, html } from './markup.ts';
+import { sectionHtml } from './blocks.ts';
+import { type Html, html, scopeTo } from './markup.ts';
+import { type FullAnswer } from '../answer/index.ts';
 
-/** The ids of the sections in each folded part, in reading order. All other sections are calculations. */
-const reasons: readonly string[] = [
-  'worst-problem',
-  'findings',
-  'accepted-findings',
-  'recommendation',
-  'open-inputs',
-  'ranges',
-];
-const capacity: readonly string[] = ['monthly-cost', 'services', 'peak-load', 'provisioning', 'growth'];
-
-/** A number opens its formula, so the page needs no table of formulas as long as it shows every metric somewhere. */
-function withAllMetrics(plan: Plan, sections: readonly Section[]): readonly Section[] {
-  const shown = new Set(sections.flatMap((section) => figuresIn({ ...section, tells: [] })));
-  const all = formulasSection(plan);
-  const table =
-    all &&
-    labelledFigures(
-      plan,
-      figuresIn(all).filter((id) => !shown.has(id)),
-    );
-  return table === undefined ? sections : [...sections, { title: 'Intermediate results', blocks: [table] }];
+/** Each number opens its calculation. */
+function listMetrics(plan: Plan): Section {
+  const rows = Array.from(plan.figures.values(), ({ id, label }) => [label, amountOf(plan, id) ?? '']);
+  return { title: 'All metrics', blocks: [{ kind: 'table', columns: labelColumns, rows }] };
 }
 
 /** The full report, sorted into the parts that the page folds. */
-export function renderAppendix(plan: Plan): Readonly<Record<'reasons' | 'capacity' | 'calculations', Html>> {
-  const sections = withAllMetrics(plan, review(plan).sections);
-  const render = (section: Section): Html => sectionHtml(plan, section, 3);
-  const pick = (ids: readonly string[]): readonly Html[] =>
-    ids.flatMap((id) => sections.filter((section) => sectionId(section) === id)).map(render);
-  const others = sections.filter(
-    (section) => section.title !== utilizationTitle && ![...reasons, ...capacity].includes(sectionId(section)),
-  );
+export function renderAppendix(
+  stated: Plan,
+  answer: FullAnswer,
+): Readonly<Record<'reasons' | 'capacity' | 'calculations', Html>> {
+  const sections = listDetails(stated, answer);
+  const render = (topic: PlanSection['topic']): readonly Html[] =>
+    sections
+      .filter((section) => section.topic === topic)
+      .map((section) => scopeTo(section.plan, stated, sectionHtml(section.plan, section, 3)));
   return {
-    reasons: html`${pick(reasons)}`,
-    capacity: html`${renderUtilization(plan)}${pick(capacity)}`,
-    calculations: html`${others.map(render)}`,
+    reasons: html`${render('reasons')}`,
+    capacity: html`${renderUtilization(answer.plan, answer.plan !== stated)}${render('capacity')}`,
+    calculations: html`${render('inputs')}${sectionHtml(stated, listMetrics(stated), 3)}`,
   };
 }
 
@@ -68,9 +44,11 @@ function renderResource(design: DesignResources, resource: ResourceName): Html {
 }
 
 /** Bars for how much of the same machine each design uses; empty if the store's capacity is not checked. */
-function renderUtilization(plan: Plan): Html {
+function renderUtilization(plan: Plan, isFixed: boolean): Html {
   const { designs, resources } = listUtilized(plan);
   if (designs.length === 0) return html``;
+  const disk = plan.profile.inputs.has('inbox.freeDisk') ? 'the free disk' : 'the largest volume';
+  const legend = `Disk is relative to ${disk}. Memory is the hot index relative to the cache; above 100% it costs IOPS.`;
   const rows = designs.map(
     (design) =>
       html`<div class="design ${design.selected ? 'chosen' : ''}">
@@ -82,9 +60,9 @@ function renderUtilization(plan: Plan): Html {
       </div>`,
   );
   return html`<section class="section" id="utilization">
-    <h3>Utilization</h3>
+    <h3>Utilization${isFixed ? ', with the fix' : ''}</h3>
     <div class="diagram">
-      <p>${describeBasis(plan)}</p>
+      <p>${describeBasis(plan)} ${plan.provisioning.machine && legend}</p>
       <div class="design heads" aria-hidden="true">
         <span></span>${resources.map((resource) => html`<span>${nameColumn(resource)}</span>`)}
       </div>

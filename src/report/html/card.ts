@@ -57,4 +57,4 @@ export const renderCard = (plan: Plan, { workload, parts, plan: fixed }: FullAns
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
     ${parts.map((part) => renderPart(plan, fixed, part))}
-    ${fixed === plan ? undefined : html`<p class="notice">The rest of this page describes the inputs without the fix.</p>`}`;
+    ${fixed === plan ? undefined : html`<p class="notice">The parts below include the fix only where they say so.</p>`}`;

@@ -1,17 +1,16 @@
 import type { Plan } from '../../model/index.ts';
 import { type Hop, type Stage, traceFlow } from '../diagram/flow.ts';
 import { listSubjects } from '../diagram/subjects.ts';
-import { type Html, html, textHtml } from './markup.ts';
+import { type Html, html, scopeTo, textHtml } from './markup.ts';
 
 /** The message flow diagrams. They are HTML rather than SVG so that text wraps and the boxes stack on narrow screens. */
-export function renderFlows(plan: Plan): Html {
-  const subjects = listSubjects(plan);
-  const isCaptioned = plan.review !== undefined || plan.recommendation.feasible === false;
-  return html`${subjects.map(
-    ({ title, verdict }) =>
+export function renderFlows(stated: Plan): Html {
+  const isCaptioned = (stated.review ?? stated.corrected) !== undefined || stated.recommendation.feasible === false;
+  return html`${listSubjects(stated).map(
+    ({ title, verdict, plan }) =>
       html`<figure>
         <figcaption class="${isCaptioned ? '' : 'unseen'}">${title}</figcaption>
-        <div class="flow">${traceFlow(plan, verdict).map((stage) => renderStage(plan, stage))}</div>
+        ${scopeTo(plan, stated, html`<div class="flow">${traceFlow(plan, verdict).map((stage) => renderStage(plan, stage))}</div>`)}
       </figure>`,
   )}`;
 }

@@ -126,3 +126,7 @@ function flowing(pieces: readonly (Html | string)[]): Html {
     return before + after === '' ? piece : html`<span class="together">${before}${piece}${after}</span>`;
   })}`;
 }
+
+/** The numbers in this part open the formulas of `plan`, which is the stated one or the one with the fixes. */
+export const scopeTo = (plan: Plan, stated: Plan, part: Html): Html =>
+  plan === stated || part.text === '' ? part : html`<div data-fixed>${part}</div>`;

@@ -5,7 +5,7 @@ import { renderCard } from './card.ts';
 import { renderComparison } from './comparison.ts';
 import { renderFlows } from './flow.ts';
 import { renderHeading } from './heading.ts';
-import { type Html, html } from './markup.ts';
+import { type Html, html, scopeTo } from './markup.ts';
 import { renderPrintedInputs } from './printed-inputs.ts';
 import { printScript, titleScript } from './script.ts';
 import { renderTimeline } from './timeline.ts';
@@ -29,12 +29,12 @@ export function regions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readon
     heading: renderHeading(plan),
     answer: renderCard(plan, answer),
     flow: renderFlows(plan),
-    'side-by-side': renderComparison(plan),
+    'side-by-side': scopeTo(answer.plan, plan, renderComparison(answer.plan, plan)),
     timeline: renderTimeline(plan),
     'printed-inputs': renderPrintedInputs(plan, answer.assumptions),
     'script-title': html`${titleScript(plan)}`,
     script: html`${printScript(plan)}`,
     'window-table': renderWindowTable(plan),
-    ...renderAppendix(plan),
+    ...renderAppendix(plan, answer),
   };
 }

@@ -13,7 +13,7 @@ import { describeDelayCheck } from '../sections/short-window.ts';
 import { present, sentenceCase } from '../template.ts';
 import { renderBar, toPercent } from './bar.ts';
 import { type Html, html, textHtml } from './markup.ts';
-import { describeWindow, usesInboxWindow } from './window-verdict.ts';
+import { describeWindow, usesInboxWindow } from '../sections/window-verdict.ts';
 
 /** One bar on the time axis: a window or a duplicate delay. */
 interface Span {

@@ -100,7 +100,7 @@ export function markdownSection({ title, blocks, reference }: Section): string {
   const body = blocks.map(markdownBlock).join('\n\n');
   // GitHub reads Markdown inside an element only after an empty line.
   if (reference) return `<details>\n<summary>${markdownText(title)}</summary>\n\n${body}\n\n</details>`;
-  return `### ${markdownText(title)}\n\n${body}`;
+  return title === '' ? body : `### ${markdownText(title)}\n\n${body}`;
 }
 
 /** A whole text of a title and sections; ends with a line break. */

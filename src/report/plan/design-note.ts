@@ -2,16 +2,15 @@ import type { Gate, Plan } from '../../model/index.ts';
 import { listAlternatives } from '../answer/alternatives.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import { describeRest, type Part, selectParts } from '../answer/parts.ts';
-import { findRequirements } from '../answer/safe-if.ts';
+import { findRequirements, listUnmet } from '../answer/safe-if.ts';
 import type { Text, Tone } from '../content.ts';
 import { listDifferences } from '../diagram/differences.ts';
 import { traceFlow } from '../diagram/flow.ts';
 import { renderMermaid } from '../diagram/mermaid.ts';
-import { listSubjects } from '../diagram/subjects.ts';
+import { listSubjects, type Subject } from '../diagram/subjects.ts';
 import { markdownBlock, markdownSection, markdownText } from '../markdown/blocks.ts';
-import { review } from './review.ts';
-import { formulasSection } from '../sections/figures.ts';
-import { present, templateText } from '../template.ts';
+import { listDetails } from './review.ts';
+import { templateText } from '../template.ts';
 
 export interface MarkdownOptions {
   /** Adds the whole report in folded sections. */
@@ -27,22 +26,21 @@ export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: Markdo
   const answer = answerOf(plan, gate);
   // These have sections of their own.
   const parts = answer.parts.filter(({ topic }) => topic !== 'assumed');
-  // A review shows the user's design as it is, with the conditions that it does not meet.
-  const drawn = plan.review === undefined ? answer.plan : plan;
+  const subjects = listSubjects(plan);
   const assumed = answer.assumptions.map(({ text }) => text);
   const hidden = full ? 0 : assumed.splice(mostAssumptions).length;
   const sections = [
-    ...renderSection('Message flow', renderDiagram(drawn)),
+    ...renderSection('Message flow', renderDiagram(subjects)),
     ...renderSection('Alternatives', renderAlternatives(answer.plan)),
     ...renderSection(
       'Assumptions',
       renderList(hidden === 0 ? assumed : [...assumed, [`${hidden} more with `, { code: '--full' }, '.']]),
     ),
-    ...renderSection('Code review checklist', renderChecklist(drawn)),
+    ...renderSection('Code review checklist', renderChecklist(subjects)),
   ];
   const render = (selected: readonly Part[], end: readonly string[]): string =>
     `${[...renderAnswer(answer, selected), ...sections, ...end].join('\n\n')}\n`;
-  if (full) return render(parts, renderSection('Details', [renderDetails(plan, gate)]));
+  if (full) return render(parts, renderSection('Details', [renderDetails(plan, answer, gate)]));
   const renderNote = (selected: readonly Part[]): string =>
     render(selected, [`\`dedup-planner plan --full\` has ${describeRest(parts, selected)}.`]);
   return renderNote(selectParts(parts, (selected) => renderNote(selected).length <= mostCharacters));
@@ -54,8 +52,8 @@ const renderSection = (title: string, blocks: readonly string[]): readonly strin
 const renderList = (texts: readonly Text[]): readonly string[] =>
   texts.length === 0 ? [] : [texts.map((text) => `- ${markdownText(text)}`).join('\n')];
 
-const renderDetails = (plan: Plan, gate: Gate | undefined): string =>
-  present([...review(plan, gate).sections, formulasSection(plan, { withConstants: false })])
+const renderDetails = (plan: Plan, answer: FullAnswer, gate: Gate | undefined): string =>
+  listDetails(plan, answer, gate)
     .map((section) => markdownSection({ ...section, reference: true }))
     .join('\n');
 
@@ -84,24 +82,24 @@ function renderAlternatives(plan: Plan): readonly string[] {
 }
 
 /** Names the design below it, where the report discusses more than one. */
-const renderCaption = (plan: Plan, title: string): readonly string[] =>
-  plan.review?.rejection === undefined ? [] : [markdownText({ strong: title })];
+const renderCaption = (subjects: readonly Subject[], title: string): readonly string[] =>
+  subjects.length < 2 ? [] : [markdownText({ strong: title })];
 
 /** The diagram of the first design, and how another one differs from it. */
-function renderDiagram(plan: Plan): readonly string[] {
-  const [first, other] = listSubjects(plan);
+function renderDiagram(subjects: readonly Subject[]): readonly string[] {
+  const [first, other] = subjects;
   if (first === undefined) return [];
-  const flow = traceFlow(plan, first.verdict);
-  const diagram = [...renderCaption(plan, first.title), renderMermaid(flow)];
+  const flow = traceFlow(first.plan, first.verdict);
+  const diagram = [...renderCaption(subjects, first.title), renderMermaid(flow)];
   if (other === undefined) return diagram;
-  const items = listDifferences(flow, traceFlow(plan, other.verdict));
+  const items = listDifferences(flow, traceFlow(other.plan, other.verdict));
   const differences = items.length === 0 ? 'The diagram is the same.' : markdownBlock({ kind: 'list', items });
-  return [...diagram, ...renderCaption(plan, other.title), differences];
+  return [...diagram, ...renderCaption(subjects, other.title), differences];
 }
 
 /** Conditions that the designs share are listed once, before those of each design. */
-function renderChecklist(plan: Plan): readonly string[] {
-  const lists = listSubjects(plan).map(({ title, verdict }) => ({
+function renderChecklist(subjects: readonly Subject[]): readonly string[] {
+  const lists = subjects.map(({ title, verdict, plan }) => ({
     title,
     tasks: listTasks(plan, verdict.key),
   }));
@@ -112,16 +110,16 @@ function renderChecklist(plan: Plan): readonly string[] {
       tasks: lists[0]?.tasks.filter(isShared) ?? [],
     },
     ...lists.map(({ title, tasks }) => ({ title, tasks: tasks.filter((task) => !isShared(task)) })),
-  ].flatMap(({ title, tasks }) => (tasks.length === 0 ? [] : [...renderCaption(plan, title), tasks.join('\n')]));
+  ].flatMap(({ title, tasks }) => (tasks.length === 0 ? [] : [...renderCaption(subjects, title), tasks.join('\n')]));
   const legend = 'Checked items follow from the profile and its defaults. Verify the others in the code.';
   return groups.length === 0 ? [] : [legend, ...groups];
 }
 
 /** The other open requirements are under "Safe if", because no code review settles them. */
 function listTasks(plan: Plan, key: string): readonly string[] {
-  const conditions = findRequirements(plan, key).filter(({ kind }) => kind === 'condition');
-  return conditions.map(({ state, text }) => {
-    const mark = state === 'broken' ? '**Not met:** ' : '';
-    return `- [${state === 'met' ? 'x' : ' '}] ${mark}${markdownText(templateText(text, plan))}`;
-  });
+  const others = findRequirements(plan, key).filter(({ kind, state }) => kind === 'condition' && state !== 'broken');
+  return [
+    ...listUnmet(plan, key).map((text) => `- [ ] **Not met:** ${markdownText(text)}`),
+    ...others.map(({ state, text }) => `- [${state === 'met' ? 'x' : ' '}] ${markdownText(templateText(text, plan))}`),
+  ];
 }

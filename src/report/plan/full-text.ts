@@ -1,15 +1,17 @@
 import type { Gate, Plan } from '../../model/index.ts';
-import { review } from './review.ts';
-import { onOneLine, type Layout, wrap } from '../text/wrap.ts';
+import { answerOf } from '../answer/index.ts';
 import { renderSection } from '../text/blocks.ts';
+import type { Layout } from '../text/wrap.ts';
+import { listDetails } from './review.ts';
+import { prepareAnswer, renderNext } from './text.ts';
 
-/** A plan for a terminal or a log with all that there is, in the order of a design review; ends with a line break. */
+/** The whole summary and its details, for a terminal or a log; ends with a line break. */
 export function renderFullText(plan: Plan, layout: Layout, gate?: Gate): string {
-  const { title, description, sections } = review(plan, gate);
-  const head = [
-    layout.color.bold(onOneLine(title)),
-    ...(description === undefined ? [] : wrap(onOneLine(description), Math.min(layout.width, 100), 0)),
+  const answer = answerOf(plan, gate);
+  const parts = [
+    prepareAnswer(answer, layout)(answer.parts),
+    ...listDetails(plan, answer, gate).map((section) => renderSection(section, layout)),
+    renderNext([{ code: 'dedup-planner explain' }, ' lists every metric, and shows how one is computed.'], layout),
   ];
-  const parts = [head, ...sections.map((section) => renderSection(section, layout))];
   return `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }

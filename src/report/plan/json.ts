@@ -1,4 +1,3 @@
-import { hasConstantThroughput } from '../sections/figures.ts';
 import type {
   ConditionDocument,
   DesignDocument,
@@ -194,7 +193,7 @@ function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
       pagesPerInsert: number('pagesPerInsert'),
     }),
     ...(low !== undefined &&
-      high !== undefined && { throughput: { low, high, constant: hasConstantThroughput(plan) } }),
+      high !== undefined && { throughput: { low, high, constant: !plan.figures.has('overhead.transactionTime') } }),
     covers,
     uncovered,
     costs,

@@ -1,80 +1,71 @@
-import type { Gate, Plan } from '../../model/index.ts';
-import { acceptedSection } from '../sections/accepted.ts';
+import { type Gate, type Plan, planCorrected } from '../../model/index.ts';
+import { duplicatesSection } from '../answer/duplicates.ts';
+import type { FullAnswer } from '../answer/index.ts';
+import type { Section } from '../content.ts';
 import { budgetsSection } from '../sections/budgets.ts';
-import { decisionsSection } from '../sections/decisions.ts';
-import { findingsSection } from '../sections/findings.ts';
-import type { Review, Section } from '../content.ts';
-import { designsSection } from '../sections/designs.ts';
-import { librarySection } from '../sections/library.ts';
-import { problemSection } from '../sections/problem.ts';
-import { recommendationSection } from '../sections/recommendation.ts';
-import { duplicatesSection } from '../sections/duplicates.ts';
-import {
-  cleanupSection,
-  inboxSection,
-  observedSection,
-  otherFiguresSection,
-  trafficSection,
-} from '../sections/figures.ts';
-import { rangesSection } from '../sections/ranges.ts';
-import { shortWindowSection } from '../sections/short-window.ts';
-import { storesSection } from '../sections/storage.ts';
-import { inputsSection } from '../sections/inputs.ts';
-import { systemsSection } from '../sections/systems.ts';
-import { watchSection } from '../sections/watch.ts';
-import { windowSection } from '../sections/window.ts';
-import { present } from '../template.ts';
 import { costSection, servicesSection } from '../sections/cost.ts';
-import { loadSection, utilizationSection } from '../sections/load.ts';
-import { growthSection, provisioningSection } from '../sections/provisioning.ts';
+import { findingsSection } from '../sections/findings.ts';
+import { inputsSection } from '../sections/inputs.ts';
+import { librarySection } from '../sections/library.ts';
+import { growthSection, loadSection } from '../sections/provisioning.ts';
+import { rangesSection } from '../sections/ranges.ts';
+import {
+  alternativesSection,
+  conditionsSection,
+  reasonsSection,
+  thresholdsSection,
+} from '../sections/recommendation.ts';
+import { delaysSection } from '../sections/window.ts';
+import { present } from '../template.ts';
 
-type Builder = (plan: Plan) => Section | undefined;
-
-/** Findings come before the recommendation, unless all of them are notes. */
-const listOpening = ({ findings }: Plan): readonly Builder[] =>
-  findings.some(({ level }) => level !== 'info')
-    ? [problemSection, findingsSection, acceptedSection, recommendationSection]
-    : [recommendationSection, findingsSection, acceptedSection];
-
-/** What the design rests on, and what it takes. */
-const conclusions: readonly Builder[] = [
-  librarySection,
-  decisionsSection,
-  duplicatesSection,
-  observedSection,
-  shortWindowSection,
-  windowSection,
-  provisioningSection,
-  loadSection,
-  utilizationSection,
-  growthSection,
-  watchSection,
-  costSection,
-  servicesSection,
-  rangesSection,
-];
-
-/** The calculations behind them. */
-const calculations: readonly Builder[] = [designsSection, storesSection, inboxSection, cleanupSection, trafficSection];
-
-const reference: readonly Builder[] = [systemsSection, inputsSection];
+/** A section with the plan that its numbers come from. */
+export interface PlanSection extends Section {
+  readonly plan: Plan;
+  readonly topic: 'reasons' | 'capacity' | 'inputs';
+}
 
 /**
- * A plan as a report reads, whatever the format; a section whose figures are all absent is left out.
- * @param gate The budgets that the plan was checked against.
+ * What follows the summary in the full report. As in the summary, what to build is described with the fixes, and what
+ * is wrong without them.
  */
-export function review(plan: Plan, gate?: Gate): Review {
-  const build = (builders: readonly Builder[]): Section[] => present(builders.map((section) => section(plan)));
-  const body = [
-    ...build([...listOpening(plan), ...conclusions]),
-    ...present([gate && budgetsSection(gate.budgets)]),
-    ...build(calculations),
+export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): readonly PlanSection[] {
+  const fixed = planCorrected(stated, stated.cost !== undefined) ?? stated;
+  const describe = (
+    plan: Plan,
+    topic: PlanSection['topic'],
+    ...sections: readonly (Section | undefined)[]
+  ): readonly PlanSection[] =>
+    present(sections).map((section) => ({
+      ...section,
+      title: plan === stated ? section.title : `${section.title}, with the fix`,
+      plan,
+      topic,
+    }));
+  return [
+    ...describe(
+      fixed,
+      'reasons',
+      reasonsSection(fixed),
+      alternativesSection(fixed),
+      conditionsSection(fixed, answer.key),
+    ),
+    ...describe(
+      stated,
+      'reasons',
+      duplicatesSection(stated, answer),
+      delaysSection(stated),
+      thresholdsSection(stated),
+      rangesSection(stated),
+    ),
+    ...describe(
+      fixed,
+      'capacity',
+      loadSection(fixed),
+      growthSection(fixed),
+      costSection(fixed),
+      servicesSection(fixed),
+    ),
+    ...describe(stated, 'reasons', findingsSection(stated), gate && budgetsSection(gate.budgets)),
+    ...describe(stated, 'inputs', librarySection(stated), inputsSection(stated, answer)),
   ];
-  const end = build(reference);
-  const { name, description } = plan.profile;
-  return {
-    title: name ?? 'Deduplication plan',
-    ...(description === undefined ? {} : { description }),
-    sections: [...body, ...present([otherFiguresSection(plan, [...body, ...end])]), ...end],
-  };
 }

@@ -4,6 +4,7 @@ import {
   type Finding,
   type Plan,
   type PlanSnapshot,
+  readHeadline,
   type SnapshotFinding,
 } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
@@ -24,6 +25,7 @@ export function snapshotPlan(name: string, plan: Plan): PlanSnapshot {
     figures,
     recommendation,
     selected: assessment.name,
+    headline: readHeadline(plan),
     findings: plan.findings.map(fill),
     ...(accepted && {
       accepted: accepted.map(({ finding, ...entry }) => ({ ...entry, ...(finding && { finding: fill(finding) }) })),

@@ -9,7 +9,7 @@ import {
   selectParts,
   type Statement,
 } from '../answer/parts.ts';
-import { type Inline, type Piece, piecesOf, type Table, type Text } from '../content.ts';
+import { type Piece, piecesOf, type Table, type Text } from '../content.ts';
 import { renderTable } from '../text/table.ts';
 import { type Layout, onOneLine, wordsOf, wrapHanging } from '../text/wrap.ts';
 
@@ -27,7 +27,7 @@ const renderProse = (text: Text, { width, color }: Layout, first: number, rest: 
   wrapHanging(wordsOf(piecesOf(text), color), Math.min(width, widestProse), first, rest);
 
 /** A line break would end a pasted command, so one that fits on a line stays whole, as a number and its unit do. */
-function renderNext(text: Text, { width, color }: Layout): string[] {
+export function renderNext(text: Text, { width, color }: Layout): string[] {
   const most = Math.min(width, widestProse);
   const pieces = piecesOf(text).map((piece): Piece =>
     piece.kind === 'code' && indent + piece.text.length < most ? { ...piece, kind: 'number' } : piece,
@@ -75,12 +75,8 @@ function continues(part: Part, before: Part | undefined): boolean {
 }
 
 /** Returns the lines of an answer with some of its parts. Each part is rendered once. */
-function prepareAnswer(
-  next: readonly Inline[],
-  answer: Answer,
-  layout: Layout,
-): (selected: readonly Part[]) => string[] {
-  const { name, workload, parts } = answer;
+export function prepareAnswer(answer: Answer, layout: Layout): (selected: readonly Part[]) => string[] {
+  const { name, workload } = answer;
   const title = [name === undefined ? [] : [{ strong: onOneLine(name) }, ': '], workload].flat();
   const heading = renderProse(title, layout, 0, indent);
   const rendered = new Map<Part, string[]>();
@@ -92,8 +88,6 @@ function prepareAnswer(
   return (selected) => [
     ...heading,
     ...selected.flatMap((part, at) => [...(continues(part, selected[at - 1]) ? [] : ['']), ...renderOnce(part)]),
-    '',
-    ...renderNext([...next, `--full has ${describeRest(parts, selected)}.`], layout),
   ];
 }
 
@@ -102,17 +96,22 @@ const isFailure = (part: Part): boolean => part.topic === 'failure' || ('tone' i
 /** The summary of a plan; ends with a line break. It has the same content at every width. */
 export function renderText(plan: Plan, layout: Layout, gate?: Gate, ownFlags: readonly string[] = []): string {
   const answer = answerOf(plan, gate);
+  const prepare = (flags: readonly string[], paper: Layout): ((selected: readonly Part[]) => string[]) => {
+    const [renderParts, next] = [prepareAnswer(answer, paper), describeNextStep(plan, flags)];
+    return (parts) => [
+      ...renderParts(parts),
+      '',
+      ...renderNext([...next, `--full has ${describeRest(answer.parts, parts)}.`], paper),
+    ];
+  };
   // A flag such as --width must not change which parts fit.
-  const measure = prepareAnswer(describeNextStep(plan, []), answer, { ...layout, width: usualWidth });
+  const measure = prepare([], { ...layout, width: usualWidth });
   // The blank line that sets failures apart still counts.
   const most = (plan.cost === undefined ? mostLines.plain : mostLines.priced) - Number(answer.parts.some(isFailure));
   const selected = selectParts(
     answer.parts,
     (parts) => measure(parts.filter((part) => !isFailure(part))).length <= most,
   );
-  const render =
-    layout.width === usualWidth && ownFlags.length === 0
-      ? measure
-      : prepareAnswer(describeNextStep(plan, ownFlags), answer, layout);
+  const render = layout.width === usualWidth && ownFlags.length === 0 ? measure : prepare(ownFlags, layout);
   return `${render(selected).join('\n')}\n`;
 }

@@ -2,13 +2,14 @@ import {
   chooseHeadline,
   type CostEstimate,
   type CostLine,
+  headlineDeclarations,
   headlineMetric,
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
 import type { Cell, Section, Table, TableColumn } from '../content.ts';
-import { paragraph, present, sentenceCase } from '../template.ts';
+import { listOf, paragraph, present, sentenceCase, toItem } from '../template.ts';
 
 export function printCost(monthly: number | null, isLowerBound = false): string {
   if (monthly === null || (isLowerBound && monthly < 0.01)) return 'unknown';
@@ -115,12 +116,12 @@ export function costSection(plan: Plan): Section | undefined {
     [...cost.notes, `Not sized: ${cost.notSized.join(', ')}.`].join(' '),
   ]);
   return {
-    title: 'Monthly cost',
+    title: 'Cost',
     blocks: [
       paragraph([{ strong: printCost(price) }, ` for ${cost.design} on ${cost.serviceName}`]),
       paragraph([...explainShare(plan, cost), `Based on ${cost.basis}.`].join(' ')),
       ...(cost.lines.length === 0 ? [] : [tabulateBill(cost)]),
-      ...remarks.map((remark) => paragraph(remark)),
+      ...listOf(undefined, remarks.map(toItem)),
     ],
   };
 }
@@ -172,8 +173,8 @@ export function servicesSection(plan: Plan): Section | undefined {
     kind: 'table',
     columns: [
       { head: 'service', align: 'left' },
-      { head: 'per month', align: 'right' },
-      { head: 'service bill', align: 'right' },
+      { head: headlineDeclarations.cost.label, align: 'right' },
+      { head: 'bill', align: 'right' },
       { head: 'guarantee', align: 'left' },
       { head: 'design', align: 'left' },
     ],
@@ -186,11 +187,11 @@ export function servicesSection(plan: Plan): Section | undefined {
     ]),
   };
   const notes = [
-    'The service bill includes your own writes if they run on the same instances.',
+    'The bill includes your own writes if they run on the same instances.',
     `Designs: ${designs.map((name, index) => `(${index + 1}) ${name}`).join('; ')}.`,
   ];
   if (cost.services.some(({ weaker }) => weaker)) {
     notes.push("A store that cannot join the effect's transaction gives a weaker guarantee and never wins on price.");
   }
-  return { title: 'Services', blocks: [table, ...notes.map((note) => paragraph(note))] };
+  return { title: 'Services', blocks: [table, paragraph(notes.join(' '))] };
 }

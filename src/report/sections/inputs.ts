@@ -1,19 +1,52 @@
 import { type Plan, withUsedDefaults } from '../../model/index.ts';
 import type { ResolvedInput } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import type { Cell, Section, Table } from '../content.ts';
-import { applicableInputs, inputText, labelColumns, originText, writtenText } from '../template.ts';
+import { type Cell, joinedByCommas, plainText, type Section, type Table, type Text } from '../content.ts';
+import {
+  applicableInputs,
+  inputText,
+  listOf,
+  originText,
+  paragraph,
+  present,
+  sectionOf,
+  toItem,
+  writtenText,
+} from '../template.ts';
+import { type FullAnswer } from '../answer/index.ts';
 
-/** What the plan was made from. What somebody gave stands out, a line each; defaults follow in few lines. */
-export function inputsSection(plan: Plan): Section | undefined {
-  const inputs = applicableInputs(withUsedDefaults(plan));
-  const given = inputs.filter(({ origin }) => origin.kind !== 'default');
-  const defaults = inputs.filter(({ origin }) => origin.kind === 'default');
-  const blocks = [
-    ...(given.length > 0 ? [givenTable(given)] : []),
-    ...(defaults.length > 0 ? [{ kind: 'heading', text: 'Defaults' } as const, defaultsTable(defaults)] : []),
-  ];
-  return blocks.length === 0 ? undefined : { title: 'Inputs', blocks, reference: true };
+/** The stated inputs, the defaults of the named systems, and the assumptions that the summary has no room for. */
+export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): Section | undefined {
+  const given = applicableInputs(withUsedDefaults(plan)).filter(({ origin }) => origin.kind !== 'default');
+  const shown = parts.flatMap((part) => (part.kind === 'line' ? part.sentences.map(plainText) : []));
+  const others = assumptions
+    .filter(({ inputs, text }) => !shown.includes(plainText(text)) && !given.some(({ path }) => inputs.includes(path)))
+    .map(({ text }) => text);
+  const own = given.filter((input) => nameGroup(input) === undefined);
+  const groups = [...new Set(present(given.map(nameGroup)))].map((group) => {
+    const inputs = given.filter((input) => nameGroup(input) === group);
+    const values = inputs.map((input): Text => [
+      { code: input.path },
+      ' ',
+      { stated: input.range ? input.written : inputText(input), path: input.path },
+    ]);
+    return toItem([`${group}: `, ...joinedByCommas(values), '.']);
+  });
+  const { description } = plan.profile;
+  return sectionOf('Inputs', [
+    description === undefined ? undefined : paragraph(description),
+    own.length === 0 ? undefined : givenTable(own),
+    ...listOf(undefined, [
+      ...groups,
+      ...(others.length === 0 ? [] : [toItem(['Also assumed:', ...others.flatMap((text) => [' ', text].flat())])]),
+    ]),
+  ]);
+}
+
+/** What the user did not write takes a paragraph for each source. `explain` has the line or the fact. */
+function nameGroup({ origin }: ResolvedInput): string | undefined {
+  if (origin.kind === 'preset') return `From the preset ${origin.preset}`;
+  return origin.kind === 'system' ? `Defaults of ${origin.system}` : undefined;
 }
 
 function givenTable(inputs: readonly ResolvedInput[]): Table {
@@ -28,18 +61,4 @@ function givenTable(inputs: readonly ResolvedInput[]): Table {
   ];
   const heads = ['input', 'value', ...(withWritten ? ['as written'] : []), 'origin'];
   return { kind: 'table', columns: heads.map((head) => ({ head, align: 'left' })), rows: inputs.map(row) };
-}
-
-function defaultsTable(inputs: readonly ResolvedInput[]): Table {
-  const groups = new Map<string, string[]>();
-  for (const input of inputs) {
-    const [section = '', ...rest] = input.path.split('.');
-    const group = groups.get(section) ?? [];
-    groups.set(section, [...group, `${rest.join('.')} ${inputText(input)}`]);
-  }
-  return {
-    kind: 'table',
-    columns: labelColumns,
-    rows: [...groups].map(([section, texts]) => [section, texts.join(' · ')]),
-  };
 }

@@ -46,7 +46,7 @@ export function librarySection(plan: Plan): Section | undefined {
   const { library } = plan.profile;
   if (library === undefined) return undefined;
   const source = `Source: ${library.source} (${library.files.join(', ')}).`;
-  return { title: 'Library', blocks: [library.summary, ...describeLibrary(plan), source].map(paragraph) };
+  return { title: 'Library', blocks: [library.summary, source].map(paragraph) };
 }
 
 /** Whether the user's table is probably that of a library, so that a verdict on it as their own would mislead. */

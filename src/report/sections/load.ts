@@ -1,28 +1,21 @@
 import {
   type ComparedMachine,
   countShards,
+  designOf,
   type DesignResources,
   holdsEffect,
+  measureHeadline,
   type Plan,
   publishesOnly,
   type ResourceName,
   resourceNames,
   statesDatabase,
-  storeName,
   storeOf,
 } from '../../model/index.ts';
 import { findOwner } from '../../model/inputs.ts';
 import { printCount, printEstimate, printPercent, printSignificant } from '../../units/index.ts';
-import {
-  type Amount,
-  amountText,
-  type Cell,
-  type Inline,
-  type Section,
-  type TableColumn,
-  type Text,
-} from '../content.ts';
-import { paragraph, present } from '../template.ts';
+import { type Amount, amountText, type Inline, type Text } from '../content.ts';
+import { present } from '../template.ts';
 import { printCost } from './cost.ts';
 
 export const resourceLabels: Readonly<Record<ResourceName, string>> = {
@@ -72,10 +65,10 @@ function describeDatabase(plan: Plan, { iops: limit }: ComparedMachine): readonl
 }
 
 /** Only where draining needs more than the peak. */
-function describeDrain(plan: Plan): readonly Inline[] {
+export function describeDrain(plan: Plan): string | undefined {
   const [drain, peak] = [roughly(plan, 'provision.drainVcpus'), roughly(plan, 'provision.vcpus')];
   const isHigher = drain !== undefined && drain.value >= 1 && drain.value > (peak?.value ?? Infinity);
-  return isHigher ? [`; ${printVcpus(drain.value)} to drain a backlog`] : [];
+  return isHigher ? `Draining a backlog takes ${printVcpus(drain.value)}.` : undefined;
 }
 
 function describeSpare({ provisioning: { spare } }: Plan): string {
@@ -92,12 +85,11 @@ function describeSpare({ provisioning: { spare } }: Plan): string {
 }
 
 /** The load at peak, if it was checked. */
-export function describeLoad(plan: Plan, withDrain = false): Text | undefined {
+export function describeLoad(plan: Plan): Text | undefined {
   const { machine, isLoadChecked, designs } = plan.provisioning;
   const perShard = countShards(plan.profile) === 1 ? '' : ' per shard';
   const database = machine && describeDatabase(plan, machine);
-  if (database !== undefined)
-    return [...database, perShard, ...(withDrain ? describeDrain(plan) : []), `.${describeSpare(plan)}`];
+  if (database !== undefined) return [...database, perShard, `.${describeSpare(plan)}`];
   const selected = designs.find((design) => design.selected);
   if (selected === undefined || !isLoadChecked) return undefined;
   const { commands, quota, item } = selected.utilization ?? {};
@@ -134,7 +126,8 @@ function listScaleDifferences({ provisioning }: Plan, { batch = 1, shards = 1 }:
 /** The label of a design in a table that compares resources. */
 export function labelResources(plan: Plan, design: DesignResources): string {
   const notes = [...(design.weaker ? ['weaker'] : []), ...listScaleDifferences(plan, design)];
-  return notes.length === 0 ? design.name : `${design.name} (${notes.join(', ')})`;
+  const name = measureHeadline(plan, designOf(design)).design;
+  return notes.length === 0 ? name : `${name} (${notes.join(', ')})`;
 }
 
 /** The second database, which has the outbox. */
@@ -154,17 +147,6 @@ export function describeProducer(plan: Plan, withPrice = true): Text | undefined
     { value: outbox.walPerSecond, unit: 'B/s', digits: 2 },
     ` of WAL.${price}`,
   ];
-}
-
-/** The work that the selected design and the effect give the store, in one sentence. */
-export function loadSection(plan: Plan): Section | undefined {
-  const { isLoadChecked, designs } = plan.provisioning;
-  const isUnchecked = !isLoadChecked && designs.some(({ selected }) => selected);
-  const text = isUnchecked
-    ? `The write capacity of ${storeName(plan.profile)} was not checked.`
-    : describeLoad(plan, true);
-  const blocks = present([text, describeProducer(plan)]).map((each) => paragraph(each));
-  return blocks.length === 0 ? undefined : { title: 'Peak load', blocks };
 }
 
 /** The designs whose utilization is known, and the resources that any of them uses. */
@@ -195,25 +177,5 @@ export function describeBasis(plan: Plan): string {
     machine.iops === undefined ? undefined : `${printSignificant(machine.iops, '1', 6)} IOPS`,
     `${printEstimate(machine.cacheBytes, 'B')} of cache`,
   ]);
-  const disk = profile.inputs.has('inbox.freeDisk') ? 'the free disk' : 'the largest volume';
-  return `${introduceLoad(plan)}, on ${machine.name} (${limits.join(', ')})${stated ? ' with its present load' : ''}. Disk is relative to ${disk}. Memory is the hot index relative to the cache; above 100% it costs IOPS.`;
-}
-
-export const utilizationTitle = 'Utilization';
-
-/** Every design on the machine of the selected one. */
-export function utilizationSection(plan: Plan): Section | undefined {
-  const { designs, resources } = listUtilized(plan);
-  if (designs.length === 0) return undefined;
-  const columns: readonly TableColumn[] = [
-    { head: 'design', align: 'left', prose: true },
-    ...resources.map((name): TableColumn => ({ head: resourceLabels[name], align: 'right' })),
-    { head: 'runs out first', align: 'left' },
-  ];
-  const rows = designs.map((design): readonly Cell[] => [
-    labelResources(plan, design),
-    ...resources.map((name) => printUtilization(design, name)),
-    design.bottleneck === undefined ? '–' : resourceLabels[design.bottleneck],
-  ]);
-  return { title: utilizationTitle, blocks: [{ kind: 'table', columns, rows }, paragraph(describeBasis(plan))] };
+  return `${introduceLoad(plan)}, on ${machine.name} (${limits.join(', ')})${stated ? ' with its present load' : ''}.`;
 }

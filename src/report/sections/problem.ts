@@ -1,15 +1,6 @@
-import type { CorrectedPlan, Cure, Finding, Outcome, Plan } from '../../model/index.ts';
-import {
-  type Amount,
-  amountText,
-  type Cell,
-  plainText,
-  type Section,
-  type TableColumn,
-  type Text,
-} from '../content.ts';
-import { paragraph, present, sentenceCase, tableOf, templateText } from '../template.ts';
-import { headlinePrice, printCost } from './cost.ts';
+import type { Cure, Finding, Plan } from '../../model/index.ts';
+import { type Amount, amountText, plainText, type Text } from '../content.ts';
+import { present, templateText } from '../template.ts';
 
 /** One line about the problem that a report opens with. */
 export interface ProblemLine {
@@ -55,54 +46,3 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
 /** Whether two sizes or prices are further apart than a fraction of the larger. */
 export const differsBy = (fraction: number, one?: number | null, other?: number | null): boolean =>
   Math.abs((one ?? 0) - (other ?? 0)) > fraction * Math.max(one ?? 0, other ?? 0);
-
-/** A smaller difference may not show in three digits. */
-const visible = 0.01;
-
-/** The corrected plan, if the fixes change the design, its size or its price. */
-function findResized(plan: Plan): CorrectedPlan | undefined {
-  const { corrected } = plan;
-  if (corrected === undefined) return undefined;
-  const { before, after } = corrected;
-  const [was, is] = [headlinePrice(plan, before), headlinePrice(plan, after)];
-  const changesPrice = differsBy(visible, was, is) && printCost(was) !== printCost(is);
-  return before.key !== after.key || differsBy(visible, before.bytes, after.bytes) || changesPrice
-    ? corrected
-    : undefined;
-}
-
-/** The plan as stated next to the plan with its fixes. */
-function correctedSection(plan: Plan): Section | undefined {
-  const corrected = findResized(plan);
-  if (corrected === undefined) return undefined;
-  const isPriced = plan.cost !== undefined;
-  const row = (label: string, outcome: Outcome): Cell[] => [
-    corrected.before.key === corrected.after.key ? label : `${label}: ${outcome.name}`,
-    outcome.bytes === undefined ? '–' : { value: outcome.bytes, unit: 'B' },
-    ...(isPriced ? [printCost(headlinePrice(plan, outcome))] : []),
-  ];
-  const heads = ['peak size', ...(isPriced ? ['per month'] : [])].map((head): TableColumn => ({
-    head,
-    align: 'right',
-  }));
-  const table = tableOf(
-    [{ head: '', align: 'left', prose: true }, ...heads],
-    [row('→ corrected', corrected.after), row('as stated', corrected.before)],
-  );
-  const changes = [...new Set(corrected.changes.map(({ text }) => text))].join(', and ');
-  const rest = corrected.failures.length === 0 ? '' : ` Still failing: ${corrected.failures.join(', ')}.`;
-  return {
-    title: 'Correction',
-    blocks: present([
-      table,
-      paragraph(`${sentenceCase(changes)}.${rest} The metrics, budgets and ddl use the stated values.`),
-    ]),
-  };
-}
-
-export function problemSection(plan: Plan): Section | undefined {
-  const blocks = describeProblem(plan).map(({ label, text }) => paragraph([{ strong: `${label}: ` }, text].flat()));
-  return blocks.length === 0
-    ? undefined
-    : { title: 'Worst problem', blocks: [...blocks, ...(correctedSection(plan)?.blocks ?? [])] };
-}

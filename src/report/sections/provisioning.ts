@@ -1,116 +1,117 @@
-import { countShards, type DesignResources, type Growth, type Plan, type Resources } from '../../model/index.ts';
-import { printCount, printQuantity, type Unit } from '../../units/index.ts';
-import { type Amount, type Block, type Cell, type Section, type Table, type TableColumn } from '../content.ts';
-import { paragraph } from '../template.ts';
+import {
+  countShards,
+  type DesignResources,
+  headlineDeclarations,
+  type HeadlineId,
+  type Plan,
+  type Resources,
+  storeName,
+} from '../../model/index.ts';
+import { printCount, printEstimate, type Unit } from '../../units/index.ts';
+import type { Amount, Cell, Section, Table, TableColumn } from '../content.ts';
+import { listOf, paragraph, present, sectionOf, toItem } from '../template.ts';
 import { headlinePrice, printCost } from './cost.ts';
-import { labelResources, nameEffect } from './load.ts';
+import {
+  describeBasis,
+  describeDrain,
+  describeProducer,
+  labelResources,
+  listUtilized,
+  printUtilization,
+  resourceLabels,
+} from './load.ts';
+import { findOwner } from '../../model/inputs.ts';
+import { printHeadline } from '../headline.ts';
 
 interface ResourceColumn {
   readonly head: string;
-  readonly read: (resources: Resources) => Amount | string | undefined;
+  readonly read: (resources: Resources) => Cell | undefined;
 }
 
 const toAmount = (value: number | undefined, unit: Unit): Amount | undefined =>
   value === undefined ? undefined : { value, unit };
 
-const toRoughAmount = (value: number | undefined, digits: number): Amount | undefined =>
-  value === undefined ? undefined : { value, unit: '1', digits };
+function toColumn(id: HeadlineId, select: (resources: Resources) => number | undefined): ResourceColumn {
+  const { label, unit } = headlineDeclarations[id];
+  const print = (value: number | undefined): Cell | undefined =>
+    value === undefined ? undefined : printHeadline({ label, unit, value, metrics: [] });
+  return { head: label, read: (resources) => print(select(resources)) };
+}
 
-const needs: readonly ResourceColumn[] = [
-  { head: 'disk', read: ({ diskBytes }) => toAmount(diskBytes, 'B') },
-  {
-    head: 'storage',
-    read: ({ dataBytes, peakWriteUnits }) => (peakWriteUnits === undefined ? undefined : toAmount(dataBytes, 'B')),
-  },
-  {
-    head: 'RAM',
-    read: ({ memoryBytes, diskBytes }) => (diskBytes === undefined ? toAmount(memoryBytes, 'B') : undefined),
-  },
-  {
-    head: 'hot index',
-    read: ({ memoryBytes, diskBytes }) => (diskBytes === undefined ? undefined : toAmount(memoryBytes, 'B')),
-  },
+const listColumns = (plan: Plan): readonly ResourceColumn[] => [
+  toColumn('disk', ({ diskBytes }) => diskBytes),
+  toColumn('ram', ({ diskBytes, memoryBytes }) => (diskBytes === undefined ? memoryBytes : undefined)),
+  { head: 'peak size', read: ({ dataBytes, peakWriteUnits: units }) => toAmount(units && dataBytes, 'B') },
+  { head: 'write units/s', read: ({ peakWriteUnits: units }) => toAmount(units && Math.ceil(units), '1') },
   { head: 'WAL', read: ({ walPerSecond }) => toAmount(walPerSecond, 'B/s') },
-  { head: 'write units/s at peak', read: ({ peakWriteUnits: units }) => toAmount(units && Math.ceil(units), '1') },
+  toColumn('vcpus', ({ vcpus }) => vcpus),
+  toColumn('iops', ({ iops }) => iops),
+  {
+    head: headlineDeclarations.cost.label,
+    read: (resources) => (resources.monthly === undefined ? undefined : printCost(headlinePrice(plan, resources))),
+  },
 ];
-
-const load: readonly ResourceColumn[] = [
-  { head: 'vCPUs', read: ({ vcpus }) => toRoughAmount(vcpus && Math.max(vcpus, 0.01), 2) },
-  { head: 'IOPS', read: ({ iops }) => toRoughAmount(iops && Math.ceil(iops), 2) },
-];
-
-const priceColumn = (plan: Plan): ResourceColumn => ({
-  head: 'per month',
-  read: (resources) => (resources.monthly === undefined ? undefined : printCost(headlinePrice(plan, resources))),
-});
-
-const costHint = 'Add --cost aws for prices.';
 
 function tabulate(plan: Plan, head: string, rows: readonly (readonly [Cell, Resources])[]): Table {
-  const shown = [...needs, ...load, priceColumn(plan)].filter(({ read }) =>
-    rows.some(([, resources]) => read(resources) !== undefined),
-  );
+  const shown = listColumns(plan).filter(({ read }) => rows.some(([, resources]) => read(resources) !== undefined));
   return {
     kind: 'table',
-    columns: [
-      { head, align: 'left', prose: true },
-      ...shown.map((each): TableColumn => ({ head: each.head, align: 'right' })),
-    ],
+    columns: [{ head, align: 'left' }, ...shown.map((each): TableColumn => ({ head: each.head, align: 'right' }))],
     rows: rows.map(([label, resources]) => [label, ...shown.map(({ read }) => read(resources) ?? '–')]),
   };
 }
 
-const listSized = ({ provisioning }: Plan): readonly DesignResources[] =>
-  provisioning.designs.filter(({ dataBytes }) => dataBytes !== undefined);
-
-function describeShards({ profile }: Plan): string {
-  const shards = countShards(profile);
-  return shards > 1 ? ` in each of ${shards} shards` : '';
+/** How much of its machine the selected design takes. */
+function describeUtilization(plan: Plan, design: DesignResources): string {
+  const { designs, resources } = listUtilized(plan);
+  if (!designs.includes(design)) return `The write capacity of ${storeName(plan.profile)} was not checked.`;
+  // A database reads what its cache does not hold, so its memory is no limit.
+  const limits = resources.filter((name) => name !== 'memory' || design.diskBytes === undefined);
+  const shares = limits.map((name) => `${resourceLabels[name]} ${printUtilization(design, name)}`);
+  return `${describeBasis(plan).slice(0, -1)}: ${shares.join(', ')}.`;
 }
 
-/** The resources of every possible design. */
-export function provisioningSection(plan: Plan): Section | undefined {
-  const designs = listSized(plan);
-  const [first] = designs;
-  if (first === undefined) return undefined;
-  const notes: string[] = [];
-  if (designs.some(({ diskBytes }) => diskBytes !== undefined)) {
-    notes.push(
-      `Disk is the largest size, allowing for peaks, weekday traffic and any stated outage, plus ${printQuantity(plan.provisioning.headroom, 'share')} headroom.`,
-    );
-  }
-  if (first.vcpus !== undefined) notes.push(`vCPUs and IOPS are at peak and include ${nameEffect(plan)}.`);
-  if (first.replicas !== undefined)
-    notes.push(`Sizes are per copy: a primary and ${printCount(first.replicas, 'replica')}${describeShards(plan)}.`);
-  if (plan.cost === undefined) notes.push(costHint);
-  const table = tabulate(
-    plan,
-    'design',
-    designs.map((design) => [labelResources(plan, design), design]),
+/** What the selected design and the equally safe ones need of the store. */
+export function loadSection(plan: Plan): Section | undefined {
+  const { profile, provisioning, recommendation } = plan;
+  const isCompared = ({ weaker, key }: DesignResources): boolean =>
+    key === recommendation.key || (!weaker && !findOwner(profile));
+  const designs = provisioning.designs.filter(
+    (each) => each.dataBytes !== undefined && (each.selected || isCompared(each)),
   );
-  return { title: 'Provisioning', blocks: [table, ...(notes.length === 0 ? [] : [paragraph(notes.join(' '))])] };
+  const selected = designs.find((each) => each.selected);
+  const producer = describeProducer(plan);
+  if (selected === undefined) return sectionOf('Load', [producer === undefined ? undefined : paragraph(producer)]);
+  const { diskBytes, memoryBytes = 0, replicas } = selected;
+  const shards = countShards(profile) > 1 ? ` in each of ${countShards(profile)} shards` : '';
+  const notes = present([
+    describeUtilization(plan, selected),
+    describeDrain(plan),
+    diskBytes === undefined || memoryBytes === 0
+      ? undefined
+      : `Inserts touch ${printEstimate(memoryBytes, 'B')} of index; what the cache does not hold costs IOPS.`,
+    replicas === undefined
+      ? undefined
+      : `Each node needs this space: a primary and ${printCount(replicas, 'replica')}${shards}.`,
+    plan.cost === undefined ? 'Add --cost aws for prices.' : undefined,
+  ]);
+  const rows = designs.map((each): [Cell, Resources] => [
+    `${each.selected && plan.review?.rejection ? 'yours: ' : ''}${labelResources(plan, each)}`,
+    each,
+  ]);
+  return {
+    title: 'Load',
+    blocks: [tabulate(plan, '', rows), ...listOf(undefined, present([...notes, producer]).map(toItem))],
+  };
 }
 
-function describeLimit({ firstLimit }: Growth): string {
-  if (firstLimit === undefined) {
-    return 'No known limit is reached in 10 years. Limits come from inputs such as inbox.freeDisk, inbox.memory and effect.transactionTime.';
-  }
-  const { month, text } = firstLimit;
-  return `First limit: ${month === 0 ? 'already reached' : `month ${month}`} (${text}).`;
-}
-
+/** The summary has the rate of growth and the first limit. */
 export function growthSection(plan: Plan): Section | undefined {
-  const blocks = listSized(plan).flatMap(({ growth, ...today }): Block[] => {
-    if (growth === undefined) return [];
-    const later = growth.projections.map((projection): [Cell, Resources] => [
-      [`${projection.month} months, `, { value: projection.throughput, unit: 'msg/s', digits: 3 }],
-      projection,
-    ]);
-    return [
-      paragraph(`${printQuantity(growth.perYear, 'share')} per year, with ${today.name}`),
-      tabulate(plan, 'time', [['today', today], ...later]),
-      paragraph(describeLimit(growth)),
-    ];
-  });
-  return blocks.length === 0 ? undefined : { title: 'Growth', blocks };
+  const today = plan.provisioning.designs.find(({ selected }) => selected);
+  if (today?.growth === undefined) return undefined;
+  const later = today.growth.projections.map((projection): [Cell, Resources] => [
+    [`${projection.month} months, `, { value: projection.throughput, unit: 'msg/s', digits: 3 }],
+    projection,
+  ]);
+  return { title: 'Growth', blocks: [tabulate(plan, '', [['today', today], ...later])] };
 }

@@ -1,15 +1,7 @@
-import { type FigureRange, listHeadlineFigures, type Plan, type Uncertainty } from '../../model/index.ts';
+import { headlineIds, type Plan, readHeadline, type Uncertainty } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
-import {
-  type Block,
-  type Cell,
-  fewDigits,
-  printRounded,
-  type Section,
-  type TableColumn,
-  noteHidden,
-} from '../content.ts';
-import { listOf, paragraph } from '../template.ts';
+import { type Amount, type Block, fewDigits, printRounded, type Section, type TableColumn } from '../content.ts';
+import { listOf, paragraph, present, tableOf } from '../template.ts';
 
 const columns: readonly TableColumn[] = [
   { head: '', align: 'left' },
@@ -18,15 +10,32 @@ const columns: readonly TableColumn[] = [
   { head: 'high', align: 'right' },
 ];
 
-const mostOthers = 10;
+/** The headline figures that vary, each at its 5th, 50th and 95th percentile. */
+export function listSpreads(plan: Plan): readonly (readonly [label: string, ...Amount[]])[] {
+  const headline = readHeadline(plan);
+  return present(headlineIds.map((id) => headline[id])).flatMap(({ label, unit, metrics, value }) => {
+    const read = (id: string): number => plan.figures.get(id)?.value ?? 0;
+    const [largest, ...others] = metrics
+      .filter((id) => plan.uncertainty?.figures.has(id))
+      .toSorted((a, b) => read(b) - read(a));
+    const range = plan.uncertainty?.figures.get(largest ?? '');
+    // Percentiles do not add up, so every other part must be constant or negligible.
+    if (largest === undefined || range === undefined || others.some((id) => read(id) > value / 1000)) return [];
+    const ends = [range.low, range.likely, range.high];
+    return [
+      [
+        label,
+        ...ends.map((end): Amount => ({ value: end + (value - read(largest)), unit, digits: fewDigits })),
+      ] as const,
+    ];
+  });
+}
 
 /** How far the headline figures spread when the inputs vary within their ranges, and which answers come of it. */
 export function rangesSection(plan: Plan): Section | undefined {
   const { uncertainty } = plan;
   if (uncertainty === undefined) return undefined;
-  const { samples, judged, seed, figures, designs, findings } = uncertainty;
-  const headlines = listHeadlineFigures(plan.profile).filter((id) => figures.has(id));
-  const shown: readonly string[] = headlines.length > 0 ? headlines : [...figures.keys()].slice(0, mostOthers);
+  const { samples, judged, seed, designs, findings } = uncertainty;
   const text =
     `${printQuantity(samples, '1')} samples (seed ${seed}) of ${inputsText(uncertainty)}. ` +
     (judged < samples ? `Designs and findings are counted in the first ${printQuantity(judged, '1')}. ` : '') +
@@ -34,8 +43,7 @@ export function rangesSection(plan: Plan): Section | undefined {
     'The rest of this plan uses the likely value of each input.';
   const blocks: Block[] = [
     paragraph(text),
-    ...(shown.length === 0 ? [] : [{ kind: 'table', columns, rows: shown.flatMap((id) => row(plan, id)) } as const]),
-    ...noteHidden(headlines.length > 0 ? 0 : figures.size - shown.length, 'metrics vary'),
+    ...present([tableOf(columns, listSpreads(plan))]),
     ...listOf(
       'Recommended design, by percentage of samples',
       designs.map(({ share, name }) => ({ mark: '•', text: `${shareText(share)} ${name}` })),
@@ -50,15 +58,6 @@ export function rangesSection(plan: Plan): Section | undefined {
 
 function inputsText({ inputs }: Uncertainty): string {
   return inputs.map((tied) => tied.join(' with ')).join(', ');
-}
-
-/** Without the id of the figure: the number that the plan itself gives for it stands elsewhere. */
-function row(plan: Plan, id: string): Cell[][] {
-  const figure = plan.figures.get(id);
-  const range: FigureRange | undefined = plan.uncertainty?.figures.get(id);
-  if (figure === undefined || range === undefined) return [];
-  const { label, unit } = figure;
-  return [[label, ...[range.low, range.likely, range.high].map((value): Cell => ({ value, unit, digits: fewDigits }))]];
 }
 
 const shareText = (share: number): string => printRounded(share, 'share', 3);

@@ -1,119 +1,92 @@
-import { describeEvidence, inputAt } from '../../model/inputs.ts';
-import type { Condition, DesignReview, DesignVerdict, FlipPoint, Plan, QueueAlternative } from '../../model/index.ts';
+import { designOf, type DesignVerdict, type Plan, type QueueAlternative } from '../../model/index.ts';
+import { findOwner } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { listOpenLimits } from '../answer/safe-if.ts';
-import type { Block, ListItem, Section, Text } from '../content.ts';
-import { inputText, labelColumns, labelledRow, listOf, paragraph, tableOf, templateText } from '../template.ts';
+import { nameAlternative } from '../answer/alternatives.ts';
+import { findRequirements, listOtherLimits, listUnmet } from '../answer/safe-if.ts';
+import type { ListItem, Section, Text } from '../content.ts';
+import { measureDesign, printHeadline } from '../headline.ts';
+import { inputText, listOf, sectionOf, templateText, toItem } from '../template.ts';
 
-/** The answer: one design and its parts, why, under which conditions, and when another one would win. */
-export function recommendationSection(plan: Plan): Section {
-  const { headline, price, reasons, decidedBy, conditions, rejected, flipPoints, uncovered } = plan.recommendation;
-  const items = (texts: readonly string[]): ListItem[] =>
-    texts.map((text) => ({ mark: '•', text: templateText(text, plan) }));
-  const blocks: Block[] = [
-    paragraph({ strong: recommendedName(plan) }),
-    paragraph(templateText(headline, plan)),
-    ...(price === undefined ? [] : [paragraph(templateText(price, plan))]),
-    ...(plan.onQueue ? [paragraph(['On a queue: ', queueLine(plan.onQueue), '.'].flat())] : []),
-    ...decidingNumbers(plan, decidedBy),
-    ...stateOf(plan),
-    ...listOf('Reasons', items(reasons)),
-    ...listOf(
-      `Conditions: ${legend(conditions)}`,
-      conditions.map((condition) => conditionItem(plan, condition)),
-    ),
-    ...listOf('Safe if', limitItems(plan, plan.recommendation.key)),
-    ...listOf('Remaining risks', items(uncovered)),
-    ...listOf(
-      'Thresholds',
-      flipPoints.map((point) => flipItem(plan, point)),
-    ),
-    ...listOf(
-      'Alternatives',
-      rejected.map(({ name, reason }) => ({ mark: '•', about: name, text: templateText(reason, plan) })),
-    ),
-    ...reviewBlocks(plan),
-  ];
-  return { title: 'Recommendation', blocks };
-}
-
-const limitItems = (plan: Plan, key: string): readonly ListItem[] =>
-  listOpenLimits(plan, key).map((text) => ({ mark: '•', text }));
-
-const reviewLine = (plan: Plan, { name, headline }: DesignReview): Text => templateText(`${name}. ${headline}`, plan);
-
-const queueLine = ({ name, bytes, writesPerSecond }: QueueAlternative): Text => [
-  name,
+const describeOnQueue = ({ name, bytes }: QueueAlternative): Text => [
+  `On a queue, the recommendation would be: ${name}`,
   ...(bytes === undefined ? [] : [', ', { value: bytes, unit: 'B' } as const]),
-  ...(writesPerSecond === undefined ? [] : [', ', { value: writesPerSecond, unit: 'row/s' } as const, ' written']),
+  '.',
 ];
 
-function reviewBlocks(plan: Plan): Block[] {
-  const { review } = plan;
-  if (review === undefined) return [];
-  const conditions = review.rejection === undefined ? [] : review.conditions;
-  return [
-    { kind: 'heading', text: 'Your design' },
-    paragraph(reviewLine(plan, review)),
-    ...listOf(
-      'Conditions of your design',
-      conditions.map((condition) => conditionItem(plan, condition)),
-    ),
-    ...listOf('Your design is safe if', review.verdict === 'acceptable' ? limitItems(plan, review.key) : []),
-  ];
-}
-
-/** The name of the design, with the parts that the name does not say. */
-export function recommendedName(plan: Plan): string {
-  const { name, parts } = plan.recommendation;
-  const said = chosenDesign(plan)?.parts ?? [];
-  const added = parts.filter((part) => !said.includes(part)).map((part) => part.replaceAll('-', ' '));
-  return [name, ...added].join(' + ');
-}
-
-const chosenDesign = ({ designs }: Plan): DesignVerdict | undefined =>
-  designs.find(({ rejected }) => rejected === undefined);
-
-/** The figures and inputs that decide it, with their numbers. */
-function decidingNumbers(plan: Plan, names: readonly string[]): Block[] {
-  const table = tableOf(
-    labelColumns,
-    names.map((name) => labelledRow(plan, name) ?? [inputAt(name)?.label ?? name, templateText(`{${name}}`, plan)]),
+/** Why the planner recommends this design, and the values that it chose. */
+export function reasonsSection(plan: Plan): Section | undefined {
+  const isOwn = plan.selected.key !== plan.recommendation.key;
+  const chosen = plan.decisions
+    .filter(({ kind }) => kind === 'chosen')
+    .map(({ text, reason }) => `${isOwn ? 'For your design: ' : ''}${text} ${reason}`);
+  const reasons = [...plan.recommendation.reasons, ...chosen].map((text) => templateText(text, plan));
+  return sectionOf(
+    isOwn ? 'Reasons for the recommendation' : 'Reasons',
+    listOf(undefined, [...reasons, ...(plan.onQueue ? [describeOnQueue(plan.onQueue)] : [])].map(toItem)),
   );
-  return table === undefined ? [] : [{ kind: 'heading', text: 'Deciding metrics' }, table];
 }
 
-function stateOf(plan: Plan): Block[] {
-  const verdict = chosenDesign(plan);
-  if (verdict === undefined) return [];
-  const { where, window, covers, uncovered, costs } = verdict;
-  const text = `State: ${where}. Retention: ${window}. Protects: ${covers}. Does not protect against: ${uncovered}.`;
-  const published = costs.map(({ what, low, high, system, source, grade }): ListItem => ({
-    mark: '•',
-    text: `${what}: ${low === high ? low : `${low} to ${high}`} (${system}; ${describeEvidence({ grade, source })})`,
-  }));
-  return [paragraph(text), ...listOf('Published overhead', published)];
+function describeAlternative(plan: Plan, verdict: DesignVerdict): ListItem {
+  const { rejection, rejected = '', conditions } = verdict;
+  const design = designOf(verdict);
+  const isCorrect = rejection?.step === 'cost' && conditions.every(({ holds }) => holds !== false);
+  const { size, writes } = measureDesign(plan, design);
+  // The model compares peak rows, which would contradict the rows in the summary.
+  const reason =
+    isCorrect && rejected.startsWith('Stores ') && size && writes
+      ? ['Stores ', printHeadline(size), ' and writes ', printHeadline(writes), '.'].flat()
+      : templateText(rejected, plan);
+  // No rule was run for another design, so none gets a tick.
+  return { mark: isCorrect ? '•' : '✗', text: [{ strong: `${nameAlternative(plan, verdict)}: ` }, reason].flat() };
 }
 
-function markOf({ holds }: Condition): string {
-  if (holds === undefined) return '?';
-  return holds ? '✓' : '✗';
+/** Each other design with the reason against it. A library leaves no choice. */
+export function alternativesSection(plan: Plan): Section | undefined {
+  const others = findOwner(plan.profile) ? [] : plan.designs.filter(({ rejected }) => rejected !== undefined);
+  const obstacleOf = ({ rejection, conditions }: DesignVerdict): string | undefined =>
+    conditions.find(({ id }) => id === rejection?.condition)?.instead;
+  const impossible = [...new Set(others.flatMap((verdict) => obstacleOf(verdict) ?? []))].map((obstacle): ListItem => {
+    const names = others.filter((verdict) => obstacleOf(verdict) === obstacle).map(({ name }) => name);
+    return {
+      mark: '✗',
+      text: [{ strong: `${names.join('; ')}: ` }, templateText(`Ruled out (${obstacle}).`, plan)].flat(),
+    };
+  });
+  const possible = others.filter((verdict) => obstacleOf(verdict) === undefined);
+  return sectionOf(
+    'Alternatives',
+    listOf(undefined, [...possible.map((verdict) => describeAlternative(plan, verdict)), ...impossible]),
+  );
 }
 
-function legend(conditions: readonly Condition[]): string {
-  const marks = conditions.map(markOf);
-  const words = { '✓': '✓ met', '✗': '✗ not met', '?': '? check in code review' };
-  return Object.entries(words)
-    .flatMap(([mark, text]) => (marks.includes(mark) ? [text] : []))
-    .join(', ');
+/** What the design with this key rests on, beyond the limits in the summary. */
+export function conditionsSection(plan: Plan, key: string): Section | undefined {
+  const fill = (text: string): ListItem => toItem(templateText(text, plan));
+  const open = findRequirements(plan, key).filter(({ kind, state }) => kind === 'condition' && state === 'open');
+  const isRecommended = key === plan.recommendation.key;
+  return sectionOf(isRecommended ? 'Conditions' : 'Conditions of your design', [
+    ...listOf(
+      'Not met',
+      listUnmet(plan, key).map((text) => ({ mark: '✗', text })),
+    ),
+    ...listOf(
+      'To verify in a code review',
+      open.map(({ text }) => fill(text)),
+    ),
+    ...listOf('Other limits', listOtherLimits(plan, key).map(toItem)),
+    ...listOf('Remaining risks', isRecommended ? plan.recommendation.uncovered.map(fill) : []),
+  ]);
 }
 
-const conditionItem = (plan: Plan, condition: Condition): ListItem => ({
-  mark: markOf(condition),
-  text: templateText(condition.text, plan),
-});
-
-function flipItem(plan: Plan, { input, value, side, text }: FlipPoint): ListItem {
-  const about = [{ code: input }, ` ${side} `, inputText({ path: input, value }, printEstimate)];
-  return { mark: '•', about, text: templateText(text, plan) };
+export function thresholdsSection(plan: Plan): Section | undefined {
+  const items = plan.recommendation.flipPoints.map(({ input, value, side, text }) =>
+    toItem(
+      [
+        { code: input },
+        ` ${side} ${inputText({ path: input, value }, printEstimate)}: `,
+        templateText(text, plan),
+      ].flat(),
+    ),
+  );
+  return sectionOf('Thresholds', listOf(undefined, items));
 }

@@ -1,7 +1,7 @@
 import { type DelayCheck, type Plan, type ShortWindow, storeOf } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
-import { amountOf, type Inline, type Section } from '../content.ts';
-import { paragraph, present, tableOf, templateText } from '../template.ts';
+import type { Inline } from '../content.ts';
+import { templateText } from '../template.ts';
 import { markFor } from './findings.ts';
 
 const mechanisms: Readonly<Record<DelayCheck['removedBy'], string>> = {
@@ -51,31 +51,4 @@ export function describeShortWindow(plan: Plan, window: ShortWindow): readonly I
   const text = [templateText(sentences.join(' '), plan)].flat();
   if (window.covered === false) return [...markFor(plan, 'narrowCheck.window'), ...text];
   return window.covered === true && window.assumed.length === 0 ? [{ strong: '✓ ', tone: 'good' }, ...text] : text;
-}
-
-/** The short dedup window against each cause of late duplicates. */
-export function shortWindowSection(plan: Plan): Section | undefined {
-  const { shortWindow } = plan;
-  if (shortWindow === undefined) return undefined;
-  const table = tableOf(
-    [
-      { head: 'cause', align: 'left' },
-      { head: 'maximum delay', align: 'right' },
-      { head: 'result', align: 'left' },
-    ],
-    shortWindow.delays.map((delay) => [
-      delay.label,
-      amountOf(plan, delay.figure) ?? 'unknown',
-      describeDelayCheck(shortWindow, delay),
-    ]),
-  );
-  const grows = plan.figures.has('narrowCheck.backlogRows') && plan.figures.has('narrowCheck.outageBytes');
-  const growth = templateText(
-    'A consumer outage of {horizons.outage} grows the dedup table to {narrowCheck.outageBytes}.',
-    plan,
-  );
-  return {
-    title: 'Short dedup window',
-    blocks: present([paragraph(describeShortWindow(plan, shortWindow)), grows ? paragraph(growth) : undefined, table]),
-  };
 }

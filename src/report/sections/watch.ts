@@ -11,7 +11,6 @@ import { readMetric } from '../../ddl/schedule.ts';
 import type { Plan } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import { printQuantity, type Unit } from '../../units/index.ts';
-import type { Section } from '../content.ts';
 import { present } from '../template.ts';
 
 const describeLimit = (subject: string, value: number | undefined, unit: Unit, end = ''): string | undefined =>
@@ -31,10 +30,4 @@ export function listWatched(plan: Plan): readonly string[] {
     lag === undefined ? describeLimit('size', limitSize(plan, table), 'B', perShard) : undefined,
     describeLimit('mean rate', limitRate(plan, quantity(plan.profile, 'workload.throughput') ?? 0), 'msg/s'),
   ]);
-}
-
-export function watchSection(plan: Plan): Section | undefined {
-  const limits = listWatched(plan);
-  if (limits.length === 0) return undefined;
-  return { title: 'Watch', blocks: [{ kind: 'paragraph', text: `Alert on ${limits.join('; ')}.` }] };
 }

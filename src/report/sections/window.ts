@@ -1,92 +1,47 @@
-import type { HorizonVerdict, Plan, WindowLimit } from '../../model/index.ts';
+import { designOf, type HorizonVerdict, type Plan } from '../../model/index.ts';
 import { amountOf, type Cell, type TableColumn, type Section } from '../content.ts';
-import { fillRounded, idsUnder, labelColumns, labelledRow, present, tableOf } from '../template.ts';
+import { fillRounded, paragraph, sectionOf, tableOf } from '../template.ts';
+import { describeDelayCheck } from './short-window.ts';
+import { describeWindow, usesInboxWindow } from './window-verdict.ts';
 
 const columns: readonly TableColumn[] = [
   { head: 'cause', align: 'left' },
   { head: 'maximum delay', align: 'right' },
-  { head: 'window', align: 'left' },
-  { head: 'applied twice', align: 'right' },
+  { head: 'result', align: 'left', prose: true },
 ];
 
-/** How long the store remembers against how late a duplicate can arrive. */
-export function windowSection(plan: Plan): Section | undefined {
-  const blocks = present([
-    tableOf(labelColumns, [
-      plan.figures.has('window.requested')
-        ? ['design', `${plan.windowDesign.name} (${plan.windowDesign.role})`]
-        : undefined,
-      ...['window.requested', 'window.effective'].map((id) => labelledRow(plan, id)),
-      limitRow('limited by', plan.window, 'inbox.window'),
-      requiredRow(plan),
-      ...['window.coverage', 'window.escaping', ...lessUsual(plan)].map((id) => labelledRow(plan, id)),
-      limitRow('broker window limited by', plan.brokerWindow, 'producer.brokerWindow'),
-    ]),
-    tableOf(
-      columns,
-      plan.horizons.map((horizon) => horizonRow(plan, horizon)),
-    ),
-  ]);
-  if (blocks.length === 0) return undefined;
-  return { title: 'Dedup window', blocks, tells: repeating(plan) };
-}
-
-const mainIds = ['window.requested', 'window.effective', 'window.required', 'window.coverage', 'window.escaping'];
-
-/** What else bears on a window, and on what is remembered for it. */
-function lessUsual(plan: Plan): string[] {
-  const told = [...mainIds, ...repeating(plan)];
-  return idsUnder(plan, 'window', 'memory', 'broker', 'keys', 'outage', 'refused', 'retention').filter(
-    (id) => !told.includes(id),
+/** How late each kind of duplicate can arrive, against the window of the selected design. */
+export function delaysSection(plan: Plan): Section | undefined {
+  const { shortWindow, horizons, unknownDelays } = plan;
+  const verdict = describeWindow(plan);
+  const hasInbox = usesInboxWindow(plan);
+  const rows: readonly (readonly Cell[])[] =
+    shortWindow && !hasInbox && verdict !== undefined
+      ? shortWindow.delays.map((delay) => [
+          delay.label,
+          amountOf(plan, delay.figure) ?? 'unknown',
+          describeDelayCheck(shortWindow, delay),
+        ])
+      : [
+          ...horizons.map((horizon) => [
+            horizon.label,
+            amountOf(plan, horizon.figure) ?? 'unbounded',
+            verdictOf(plan, horizon),
+          ]),
+          ...unknownDelays.map(({ label, input }): Cell[] => [
+            label,
+            'unknown',
+            ['not checked (', { code: input }, ')'],
+          ]),
+        ];
+  // The window of a table that is not built decides nothing.
+  const width = verdict === undefined ? 2 : 3;
+  const table = tableOf(
+    columns.slice(0, width),
+    rows.map((row) => row.slice(0, width)),
   );
-}
-
-/** Figures that say something only where they differ from another one, or from a number. */
-const sameAs: readonly (readonly [id: string, other: string | number])[] = [
-  ['window.shortfall', 1],
-  ['window.uncleaned', 'window.requested'],
-  ['window.withoutExpiry', 'window.effective'],
-  ['window.mean', 'window.effective'],
-  ['memory.rows', 'inbox.rows'],
-  ['memory.bytes', 'inbox.bytes'],
-  ['memory.missedShare', 0],
-  ['outage.recoveryTime', 'horizon.outage'],
-  ['outage.redeliveryDelay', 'horizon.outage'],
-  ['refused.replayMost', 0],
-  ['refused.replayLeast', 0],
-  ['retention.lostByOutage', 0],
-];
-
-function repeating({ figures, profile }: Plan): string[] {
-  const valueOf = (id: string): number | undefined => figures.get(id)?.value;
-  const ids = sameAs.flatMap(([id, other]) =>
-    valueOf(id) === (typeof other === 'number' ? other : valueOf(other)) ? [id] : [],
-  );
-  const isAsGiven = valueOf('retention.effective') === profile.inputs.get('source.retention')?.value;
-  return [
-    ...ids,
-    ...(isAsGiven ? ['retention.effective'] : []),
-    ...(figures.has('outage.drainTime') ? [] : ['outage.recoveryTime']),
-  ];
-}
-
-/** What ends a window, unless it is what the profile asks for. */
-function limitRow(label: string, limit: WindowLimit | undefined, usual: string): Cell[] | undefined {
-  return limit === undefined || limit.limitedBy === usual ? undefined : [label, limit.label];
-}
-
-const unbounded = 'unbounded';
-
-function requiredRow(plan: Plan): Cell[] | undefined {
-  const endless = plan.horizons.some(({ seconds }) => seconds === Infinity);
-  return labelledRow(plan, 'window.required') ?? (endless ? ['required window', unbounded] : undefined);
-}
-
-/** A wait without end (a backlog that never drains) is no figure, and still the longest horizon of all. */
-function horizonRow(plan: Plan, horizon: HorizonVerdict): Cell[] {
-  const { label, figure, escapes, seconds } = horizon;
-  const length = amountOf(plan, figure) ?? (seconds === Infinity ? unbounded : '–');
-  return [label, length, verdictOf(plan, horizon), amountOf(plan, escapes) ?? '–'];
+  const note = verdict ?? designOf(plan.assessment).delayNote;
+  return sectionOf('Delays', [table, note === undefined ? undefined : paragraph(note)]);
 }
 
 /** An assumption never ticks a window: the verdict names what it hangs on. */

@@ -37,11 +37,10 @@ function renderBlock(block: Block, layout: Layout): string[] {
 const words = (text: Text, color: ChalkInstance): Word[] => wordsOf(piecesOf(text), color);
 
 function renderItem({ mark, about, text }: ListItem, width: number, color: ChalkInstance): string[] {
-  const inset = indent + 2;
-  if (about === undefined) return wrapBeside(mark, words(text, color), width, inset);
+  if (about === undefined) return wrapBeside(mark, words(text, color), width, indent);
   return [
-    ...wrapBeside(mark, words(about, color), width, inset),
-    ...wrap(words(text, color), width, inset + mark.length + 1),
+    ...wrapBeside(mark, words(about, color), width, indent),
+    ...wrap(words(text, color), width, indent + mark.length + 1),
   ];
 }
 
@@ -60,7 +59,7 @@ function levelColor(level: Level, color: ChalkInstance): ChalkInstance {
 
 /** A section for a terminal: its title, then its blocks. */
 export function renderSection({ title, blocks }: Section, layout: Layout): string[] {
-  return [layout.color.bold(onOneLine(title)), ...renderBlocks(blocks, layout)];
+  return [...(title === '' ? [] : [layout.color.bold(onOneLine(title))]), ...renderBlocks(blocks, layout)];
 }
 
 /** A whole text of a title and sections; ends with a line break. */

@@ -136,14 +136,17 @@ function fitColumns(
     label.narrowest += label.slack;
     label.slack = 0;
   }
+  // The columns that need least come first, so that one long cell does not wrap all the others.
+  const wrapping = sizes.filter(({ prose }) => !prose).toSorted((one, other) => one.slack - other.slack);
+  for (const [at, size] of wrapping.entries()) {
+    const added = Math.min(size.slack, Math.floor(spare / (wrapping.length - at)));
+    size.narrowest += added;
+    spare -= added;
+  }
   // Prose gets the width that the other columns leave.
-  const wrapping = sizes.filter(({ prose }) => !prose);
-  const share = Math.min(1, spare / Math.max(1, sum(wrapping.map(({ slack }) => slack))));
-  const widths = sizes.map(({ prose, narrowest, slack }) => narrowest + (prose ? 0 : Math.floor(slack * share)));
-  spare = width - gap * (sizes.length - 1) - sum(widths);
-  return sizes.map(({ align, prose, slack }, index) => ({
+  return sizes.map(({ align, prose, narrowest, slack }) => ({
     align,
-    width: (widths[index] ?? 0) + (prose ? Math.min(slack, spare) : 0),
+    width: narrowest + (prose ? Math.min(slack, spare) : 0),
   }));
 }
 

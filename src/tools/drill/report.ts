@@ -49,7 +49,6 @@ export const hasFailed = ({
 const paragraph = (text: string, strong?: true): Block => ({
   kind: 'paragraph',
   text,
-  figures: [],
   ...(strong && { strong }),
 });
 

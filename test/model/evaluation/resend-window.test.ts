@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Plan, renderDdl, renderText } from '../../../src/index.ts';
 import { plainText } from '../../../src/report/content.ts';
-import { describeWindow } from '../../../src/report/html/window-verdict.ts';
+import { describeWindow } from '../../../src/report/sections/window-verdict.ts';
 import { planOf, planPreset } from '../../ddl/plans.ts';
 
 const kafka = { source: { system: 'kafka' }, effect: { system: 'postgres' } };

@@ -5,7 +5,7 @@ import { once } from '../../../src/model/plan/once.ts';
 import { replan } from '../../../src/page/replan.ts';
 import { loadProfile as load, noSources } from '../../../src/profile/index.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
-import { listOpenLimits } from '../../../src/report/answer/safe-if.ts';
+import { listOtherLimits } from '../../../src/report/answer/safe-if.ts';
 import { plainText } from '../../../src/report/content.ts';
 import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
@@ -129,7 +129,7 @@ it.each(Object.entries(hazards).flatMap(([name, { statedBy }]) => (statedBy === 
       const { [path]: _, ...silent } = { ...given, ...edit };
       const planned = planOf(silent);
       const limits = hazards[name]?.isMinor
-        ? listOpenLimits(planned, planned.verdict.key).map(plainText).join(' ')
+        ? [readSafeIf(planned), ...listOtherLimits(planned, planned.verdict.key).map(plainText)].join(' ')
         : readSafeIf(planned);
       return hasTick(planned) && !limits.includes(path) ? print(silent) : [];
     });

@@ -11,7 +11,7 @@ import { configure } from '../../../src/model/recommend/configuration.ts';
 import { countShards } from '../../../src/model/tables/load-settings.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { plainText } from '../../../src/report/content.ts';
-import { describeWindow } from '../../../src/report/html/window-verdict.ts';
+import { describeWindow } from '../../../src/report/sections/window-verdict.ts';
 import { planDocument } from '../../../src/report/plan/json.ts';
 import { printExact } from '../../../src/units/index.ts';
 import { byEffort } from '../../effort.ts';

@@ -1,7 +1,7 @@
 import { assessDesignIn, isKept, listObjections } from '../../../src/model/index.ts';
 import { withValues } from '../../../src/model/inputs/profile.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
-import { listOpenLimits } from '../../../src/report/answer/safe-if.ts';
+import { listOtherLimits, summarizeLimits } from '../../../src/report/answer/safe-if.ts';
 import { plainText } from '../../../src/report/content.ts';
 import { planFully, type Property } from './properties.ts';
 
@@ -47,7 +47,10 @@ const deletionIsNamed: Property = ({ planned, given }) => {
     .map((path) => {
       const { [path]: _, ...rest } = given;
       const after = planFully(rest);
-      const isNamed = listOpenLimits(after, after.verdict.key).some((text) => plainText(text).includes(path));
+      const { key } = after.verdict;
+      const isNamed = [...summarizeLimits(after, key, true).sentences, ...listOtherLimits(after, key)].some((text) =>
+        plainText(text).includes(path),
+      );
       // Another design may not depend on that input at all.
       return after.verdict.safe && after.verdict.key === planned.verdict.key && !isNamed && `a tick without ${path}`;
     });

@@ -7,7 +7,7 @@ import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import { command } from '../../command.ts';
 import { diffDirectories } from './diff-directories.ts';
-import { costFlags, fromFlag, type InputArguments, readCostFlags, reportFlags } from '../../flags.ts';
+import { costFlags, fromFlag, fullFlag, type InputArguments, readCostFlags, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import { type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
@@ -30,7 +30,16 @@ export const diff = command({
         'The plan or directory to compare with BASE. With --from, defaults to BASE with those settings applied.',
     },
   },
-  flags: { ...fromFlag, ...costFlags, ...reportFlags('diff') },
+  flags: {
+    ...fromFlag,
+    ...costFlags,
+    ...reportFlags('diff'),
+    full: {
+      ...fullFlag.full,
+      describe: 'Also print every finding, input and metric that differs between two plans.',
+      brief: 'Print every change',
+    },
+  },
   examples: [
     ['diff preset:payments-ledger service.yaml', 'Compare your profile with a preset'],
     ['diff main.json service.yaml --format markdown', 'Compare a saved plan with the current profile'],
@@ -47,7 +56,10 @@ export const diff = command({
       {
         document: 'diff',
         read: () => readSides(base, head, args, io),
-        compute: (sides) => diffPlans(sides.base, sides.head, (profile) => designKey(plan(profile).recommendation)),
+        compute: (sides) => ({
+          ...diffPlans(sides.base, sides.head, (profile) => designKey(plan(profile).recommendation)),
+          full: args.full,
+        }),
       },
       args,
       io,

@@ -1,5 +1,13 @@
 import { applies, inputAt, type Profile } from '../../../model/inputs.ts';
-import { mostCells, type SweepAxis, type SweepScale, sweepSteps, usualScale } from '../../../model/explore.ts';
+import {
+  chooseRoundSteps,
+  mostCells,
+  roundSteps,
+  type SweepAxis,
+  type SweepScale,
+  sweepSteps,
+  usualScale,
+} from '../../../model/explore.ts';
 import { type Fault, type FlagValue, InputError, readAssignment } from '../../../profile/index.ts';
 import { isRangeText } from '../../../units/index.ts';
 import { readWholeNumber } from '../../parsing/numbers.ts';
@@ -72,6 +80,20 @@ export function axesOf(
   const message = `${cells.toLocaleString('en')} combinations exceed the limit of ${mostCells.toLocaleString('en')}`;
   throw new InputError([{ place: '--steps', message, expected: 'fewer steps', example: '--steps 50,20' }]);
 }
+
+/** The most values between the bounds, for one input and for each of two. */
+const mostInner = [[12], [4, 2]];
+
+/** The same axes with values that a person would choose. `--steps` still sets their number. */
+export const roundAxes = (axes: readonly SweepAxis[], { steps }: AxisArguments): readonly SweepAxis[] =>
+  axes.map((axis, index) => {
+    const input = inputAt(axis.path);
+    const [most = 0, isWhole] = [
+      mostInner[axes.length - 1]?.[index],
+      input?.kind === 'quantity' && input.whole === true,
+    ];
+    return { ...axis, values: steps === undefined ? chooseRoundSteps(axis, most, isWhole) : roundSteps(axis) };
+  });
 
 function stepsOf(text: string | undefined, count: number): readonly number[] | undefined {
   if (text === undefined) return undefined;

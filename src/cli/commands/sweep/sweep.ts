@@ -1,11 +1,16 @@
-import { sweepProfile, sweepScales } from '../../../model/explore.ts';
-import { InputError } from '../../../profile/index.ts';
+import { type SweepAxis, sweepHeadlines, sweepProfile, sweepScales } from '../../../model/explore.ts';
+import { InputError, loadProfile } from '../../../profile/index.ts';
 import { command } from '../../command.ts';
 import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../../flags.ts';
 import { figureList } from '../../parsing/numbers.ts';
 import { profileOf } from '../../profile/profile-arguments.ts';
 import { report } from '../../skeleton.ts';
-import { variedInputs, axesOf } from './sweep-axes.ts';
+import { axesOf, roundAxes, variedInputs } from './sweep-axes.ts';
+import { plan, type Plan } from '../../../model/index.ts';
+import { type Profile } from '../../../model/inputs.ts';
+import { remembering } from '../../../files/profile-files.ts';
+import { type Io } from '../../io.ts';
+import { printExact } from '../../../units/index.ts';
 
 /** Steps that nobody asked for: fewer of a second input, because each is a column, or a chart. */
 const usualSteps = { table: [20, 5], chart: [60, 3] } as const;
@@ -29,12 +34,12 @@ export const sweep = command({
       group: 'Sweep',
       describe: 'The number of values per input, or two comma-separated numbers for two inputs.',
       example: '20,5',
-      defaultDescription: '20',
+      defaultDescription: 'round values, or 20 with --show, JSON or CSV',
     },
     show: {
       type: 'string',
       group: 'Sweep',
-      describe: 'Comma-separated metrics to show (default: the headline metrics that change).',
+      describe: 'Comma-separated metrics to show (default: the design with its window, size and cost).',
       example: 'inbox.bytes,window.coverage',
     },
     scale: {
@@ -50,6 +55,10 @@ export const sweep = command({
     ...reportFlags('sweep'),
   },
   examples: [
+    [
+      'sweep --source kafka --database postgres --vary workload.throughput=10/s..10k/s',
+      'Find the rate at which the design changes',
+    ],
     [
       'sweep --preset payments-ledger --vary inbox.window=1h..30d --show inbox.bytes,window.coverage',
       'Show storage and coverage as the window grows',
@@ -71,14 +80,33 @@ export const sweep = command({
           const axes = axesOf(args, inputs, profile, isChart ? usualSteps.chart : usualSteps.table);
           const charts = axes[1]?.values.length ?? 1;
           if (isChart && charts > mostCharts) throw tooManyCharts(charts);
-          return { profile, axes, shown: figureList('--show', args.show, profile) };
+          const shown = figureList('--show', args.show, profile);
+          // Programs rely on the default metrics and steps of JSON and CSV.
+          const isHeadline = shown === undefined && !forms.includes('json') && !forms.includes('csv');
+          return { profile, axes: isHeadline && !isChart ? roundAxes(axes, args) : axes, shown, isHeadline };
         },
-        compute: ({ profile, axes, shown }) => sweepProfile(profile, axes, shown),
+        compute: ({ profile, axes, shown, isHeadline }) =>
+          isHeadline
+            ? sweepHeadlines(profile, axes, preparePlans(profile, axes, io))
+            : sweepProfile(profile, axes, shown),
       },
       args,
       io,
     ),
 });
+
+/** The profile is loaded again for each step, because defaults can depend on the varied inputs. */
+function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (at: readonly number[]) => Plan {
+  const sources = remembering(io.cwd, io.filesRead);
+  return (at) => {
+    const flags = axes.map(({ path, unit }, index) => ({
+      flag: '--vary',
+      path,
+      text: printExact(at[index] ?? 0, unit),
+    }));
+    return plan(loadProfile({ base, flags }, sources), { comparison: false, unused: false });
+  };
+}
 
 function tooManyCharts(count: number): InputError {
   return new InputError([

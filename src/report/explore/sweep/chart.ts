@@ -24,7 +24,7 @@ export function renderSweepChart(sweep: Sweep, layout: Layout): string {
   const parts = figures.flatMap((figure, index) => {
     const all = cells.map(({ numbers }) => numbers[index] ?? Number.NaN);
     return curves.map(({ title, cells: own }) => [
-      layout.color.bold(`${figure.id} (${figure.label})${title}`),
+      layout.color.bold(('headlines' in sweep ? figure.label : `${figure.id} (${figure.label})`) + title),
       ...chart(axisOf(figure, all), index, own, first, layout),
     ]);
   });

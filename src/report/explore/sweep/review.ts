@@ -1,4 +1,11 @@
-import type { Sweep, SweepAxis, SweepChange, SweepFigure, SweepVerdict } from '../../../model/explore.ts';
+import type {
+  HeadlineSweep,
+  Sweep,
+  SweepAxis,
+  SweepChange,
+  SweepFigure,
+  SweepVerdict,
+} from '../../../model/explore.ts';
 import {
   type Block,
   type Cell,
@@ -8,6 +15,7 @@ import {
   type Table,
 } from '../../content.ts';
 import { listOf, paragraph } from '../../template.ts';
+import { reviewHeadlines } from './headlines.ts';
 
 /** A change in few words: `→ inbox table`, `+ window.not-covered`, `− window.not-covered`. */
 export function changeText(change: SweepChange): string {
@@ -36,8 +44,9 @@ export function verdictMark(index: number): string {
   return index < 26 ? letter : `${verdictMark(Math.floor(index / 26) - 1)}${letter}`;
 }
 
-/** A sweep as a report reads, whatever the format: a table a figure for two inputs, one table for one. */
-export function sweepReview(sweep: Sweep): readonly Section[] {
+/** A sweep as a report reads, whatever the format. Named metrics get a table each if two inputs vary. */
+export function sweepReview(sweep: Sweep | HeadlineSweep): readonly Section[] {
+  if ('headlines' in sweep) return [{ title: '', blocks: reviewHeadlines(sweep) }];
   const [first, second] = sweep.axes;
   if (first === undefined) return [];
   return second === undefined ? [alongOne(sweep, first)] : acrossTwo(sweep, first, second);

@@ -8,8 +8,8 @@ import {
   reliesOnWindow,
 } from '../../model/index.ts';
 import { type Amount, amountOf, type Inline, type Text } from '../content.ts';
-import { markFor } from '../sections/findings.ts';
-import { describeMargin, describeShortWindow } from '../sections/short-window.ts';
+import { markFor } from './findings.ts';
+import { describeMargin, describeShortWindow } from './short-window.ts';
 import { fillRounded } from '../template.ts';
 import { isAssumed } from '../answer/workload.ts';
 

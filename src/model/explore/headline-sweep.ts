@@ -1,0 +1,67 @@
+import type { Profile } from '../inputs/profile.ts';
+import { headlineDeclarations, readHeadline } from '../plan/headline.ts';
+import type { Headline, HeadlineId } from '../results/headline.ts';
+import type { Plan } from '../results/plan.ts';
+import { evaluateCells, type Sweep, type SweepAxis } from './sweep.ts';
+
+/** A sweep of the selected design, whose metrics differ from one step to the next. */
+export interface HeadlineSweep extends Sweep {
+  /** Those of `figures`, the most important first. */
+  readonly ids: readonly HeadlineId[];
+  /** One for each cell. */
+  readonly headlines: readonly Headline[];
+  readonly planAt: (at: readonly number[]) => Plan;
+}
+
+/** The first three are shown even if they stay the same. */
+const mostImportantFirst: readonly HeadlineId[] = [
+  'size',
+  'cost',
+  'window',
+  'duplicates',
+  'disk',
+  'ram',
+  'writes',
+  'iops',
+  'vcpus',
+];
+const mostFigures = 4;
+
+/** Makes a whole plan for each step, so that a row has the numbers that `plan` prints for its values. */
+export function sweepHeadlines(
+  profile: Profile,
+  axes: readonly SweepAxis[],
+  planAt: HeadlineSweep['planAt'],
+): HeadlineSweep {
+  const headlines: Headline[] = [];
+  const { cells, verdicts } = evaluateCells(axes, (at) => {
+    const plan = planAt(at);
+    const { design, parts, name } = plan.recommendation;
+    headlines.push(readHeadline(plan));
+    return {
+      answer: { design, parts, name },
+      findings: plan.findings.filter(({ level }) => level !== 'info'),
+      numbers: [],
+    };
+  });
+  const read = (id: HeadlineId): readonly (number | undefined)[] => headlines.map((headline) => headline[id]?.value);
+  const varies = (id: HeadlineId): boolean => new Set(read(id)).size > 1;
+  const isVaried = read('window').every((value = Number.NaN, index) => cells[index]?.at.includes(value));
+  const ids = mostImportantFirst
+    .filter((id, rank) => !(id === 'window' && isVaried) && (varies(id) || (rank < 3 && read(id)[0] !== undefined)))
+    .slice(0, mostFigures)
+    .toSorted((one, other) => Number(varies(other)) - Number(varies(one)));
+  return {
+    profile,
+    axes,
+    figures: ids.map((id) => ({ id, ...headlineDeclarations[id] })),
+    cells: cells.map((cell, index) => ({
+      ...cell,
+      numbers: ids.map((id) => headlines[index]?.[id]?.value ?? Number.NaN),
+    })),
+    verdicts,
+    ids,
+    headlines,
+    planAt,
+  };
+}

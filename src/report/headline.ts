@@ -1,0 +1,84 @@
+import {
+  type Design,
+  designOf,
+  type DesignResources,
+  haveSameTables,
+  type Headline,
+  headlineDeclarations,
+  type HeadlineFigure,
+  type HeadlineId,
+  measureHeadline,
+  type Plan,
+} from '../model/index.ts';
+import { toDaily } from '../units/index.ts';
+import { type Amount, type Cell, isVacuous, type TableColumn } from './content.ts';
+import { headlinePrice, printCost } from './sections/cost.ts';
+
+/** A plan sizes only one of several designs with the same tables. */
+export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
+  provisioning.designs.find((each) => haveSameTables(designOf(each), design));
+
+/** The headline of any design. The metrics of a plan are for the assessed one, and another has its own batch and shards. */
+export function measureDesign(plan: Plan, design: Design): Headline {
+  const { design: name, ...figures } = measureHeadline(plan, design);
+  const own = findResources(plan, design);
+  if (design.key === plan.assessment.key || own?.selected === true) return { design: name, ...figures };
+  const isPriced = plan.cost !== undefined && design.hasUniqueRow !== true;
+  const values: readonly (readonly [HeadlineId, number | undefined])[] = [
+    ['size', figures.size?.basis === undefined ? (own?.bytes ?? figures.size?.value) : figures.size.value],
+    ['writes', own?.writesPerSecond ?? figures.writes?.value],
+    ['disk', own?.diskBytes],
+    ['ram', own?.diskBytes === undefined ? own?.memoryBytes : undefined],
+    ['vcpus', own?.vcpus],
+    ['iops', own?.iops],
+    ['cost', isPriced ? (own === undefined ? 0 : (headlinePrice(plan, own) ?? undefined)) : undefined],
+  ];
+  for (const [id, value] of values) {
+    const { label, unit } = headlineDeclarations[id];
+    if (value === undefined) delete figures[id];
+    else if (value !== figures[id]?.value) figures[id] = { label, unit, value, metrics: [] };
+  }
+  return { design: name, ...figures };
+}
+
+export function toAmount({ value, unit, bound, metrics: [figure, ...others] }: HeadlineFigure): Amount {
+  // The load is a rough estimate.
+  if (unit === '1') return { value: value < 10 ? Math.max(value, 0.01) : Math.ceil(value), unit, digits: 2 };
+  return { value, unit, ...(bound && { bound }), ...(figure !== undefined && others.length === 0 && { figure }) };
+}
+
+/** For a figure next to its label, which would repeat the unit of a row count. */
+export const printBesideLabel = (figure: HeadlineFigure | undefined): Cell =>
+  printHeadline(figure, (amount) => (amount.unit === 'row' ? { ...amount, bare: true } : amount));
+
+/** @param scale converts the amount to the unit in the head of its column */
+export function printHeadline(figure: HeadlineFigure | undefined, scale = (amount: Amount): Amount => amount): Cell {
+  if (figure === undefined) return '–';
+  const { bound: _bound, ...reached } = figure;
+  if (figure.unit === 'USD') return printCost(figure.value, figure.bound === 'at-least');
+  if (figure.grows) return figure.unit === 's' ? 'unlimited' : [scale(toAmount(reached)), ' in a year'];
+  if (isVacuous(figure)) return 'unknown';
+  return [scale(toAmount(figure)), figure.basis === undefined ? '' : ` ${figure.basis}`];
+}
+
+export interface HeadlineColumn extends TableColumn {
+  readonly print: (headline: Partial<Headline>) => Cell;
+}
+
+/** A column for each of these figures, with the unit of a count or a rate in its head. */
+export function listHeadlineColumns(
+  ids: readonly HeadlineId[],
+  headlines: readonly Partial<Headline>[],
+): readonly HeadlineColumn[] {
+  return ids.map((id) => {
+    const { label, unit } = headlineDeclarations[id];
+    const isDaily = unit === 'row/s' && headlines.every((each) => (each[id]?.value ?? 0) < 1);
+    const period = isDaily || unit === 'msg/day' ? '/day' : unit === 'row/s' ? '/s' : '';
+    const scale = (amount: Amount): Amount => ({ ...(isDaily ? toDaily(amount) : amount), bare: true });
+    return {
+      head: label + period,
+      align: 'right',
+      print: (headline) => printHeadline(headline[id], period !== '' || unit === 'row' ? scale : undefined),
+    };
+  });
+}
