@@ -65,3 +65,6 @@ export function shapeName(tree: Tree): string {
 export function scalar(value: string | number | boolean, position?: SourcePosition): Scalar {
   return { kind: 'scalar', value, ...(position && { position }) };
 }
+
+/** How the comments of `observe` begin, by which a profile knows that a value was counted. */
+export const countedComment = 'observe, ';

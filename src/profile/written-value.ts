@@ -2,8 +2,7 @@ import { isMap, isPair, isScalar, isSeq, type Pair, parseDocument, type YAMLMap 
 import { InputError } from '../errors/input-error.ts';
 import { findFormerPath } from './migration.ts';
 
-/** How the comments of `observe` begin, by which a profile knows that a value was counted. */
-export const countedComment = 'observe, ';
+export { countedComment } from './tree.ts';
 
 /** A value on its way into a profile. */
 export interface WrittenValue {

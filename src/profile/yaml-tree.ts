@@ -16,9 +16,8 @@ import {
 } from 'yaml';
 import type { Fault } from '../errors/input-error.ts';
 import { type FaultList, MOST_KEPT } from './fault-list.ts';
-import { type Entry, scalar, type SourcePosition, type Tree } from './tree.ts';
+import { countedComment, type Entry, scalar, type SourcePosition, type Tree } from './tree.ts';
 import type { Provenance } from './provenance.ts';
-import { countedComment } from './written-value.ts';
 import { findMistake } from './yaml-mistakes.ts';
 
 /** Deeper than any profile; each level of indentation, each bracket and each indicator on a line counts as one. */
