@@ -102,6 +102,18 @@ test.each([
   },
 );
 
+test('a key that is sent to an unnamed provider is asked for its retention', async () => {
+  const { written, stdout } = await runInit({
+    'source.system': 'sqs',
+    'effect.kind': down.repeat(2),
+    'workload.throughput': '5/s',
+    design: down,
+    'effect.idempotencyKeyWindow': '30 d',
+  });
+  expect(written).toMatchObject({ design: 'provider-key', effect: { idempotencyKeyWindow: '30 d' } });
+  expect(stdout).not.toContain('✗');
+});
+
 test.each(sampleCases(presetNames(), 7))('pressing Enter throughout keeps the preset %s', async (preset) => {
   const { code, written } = await runInit({}, ['orders.yaml', '--preset', preset]);
   expect(code).toBe(0);

@@ -226,6 +226,15 @@ export const questions: readonly Question[] = [
     choices: listDesigns,
     toInputs: toDesignInputs,
   },
+  {
+    path: 'effect.idempotencyKeyWindow',
+    asks: 'How long does the provider retain that key? (such as 24 h)',
+    // A named provider has been asked about already.
+    when: (profile) =>
+      profile?.inputs.get('design')?.value === 'provider-key' &&
+      !profile.inputs.has('effect.system') &&
+      !profile.inputs.has('effect.idempotencyKeyWindow'),
+  },
   askDeploys('consumer.rebalanceRate', 'rebalance'),
   askDeploys('consumer.crashRate', 'restart'),
 ];
