@@ -5,7 +5,7 @@ import type { Unit } from '../units/index.ts';
 import { formerUnits, migratePath } from '../profile/migration.ts';
 import { BudgetRefusal, refuse } from './problem.ts';
 import { type ExpressionPiece, piecesOf } from './tokens.ts';
-import { suggestId } from '../profile/suggestions.ts';
+import { suggestMetric } from '../profile/metric-suggestions.ts';
 
 /** What a symbol of the parsed tree stands for. */
 export type Operand =
@@ -116,7 +116,7 @@ function operandOf({ kind, text }: ExpressionPiece, next: ExpressionPiece | unde
 }
 
 function unknownFigure(text: string): never {
-  const meant = suggestId(text, listPublicIds());
+  const meant = suggestMetric(text, listPublicIds());
   const isInput = inputAt(migratePath(text)) !== undefined;
   return refuse(isInput ? `"${text}" is an input, not a metric` : `unknown metric "${text}"`, {
     expected: 'a metric id; search with `dedup-planner explain WORD`',

@@ -1,37 +1,11 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Profile } from '../../model/inputs.ts';
-import { type Sampling, selectedSheetFor, usualSampling } from '../../model/explore.ts';
+import { selectedSheetFor } from '../../model/explore.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { parseQuantity, printQuantity, type Unit } from '../../units/index.ts';
-import { suggestId } from '../../profile/suggestions.ts';
+import { suggestMetric } from '../../profile/metric-suggestions.ts';
 
-/** Bounds of a flag that takes a whole number. */
-interface WholeNumberFlag {
-  readonly name: string;
-  readonly least: number;
-  readonly most: number;
-  readonly example: string;
-}
-
-/**
- * The whole number that a flag's value, or a part of it, says. Thousands may be grouped.
- * @throws InputError when it is no such number.
- */
-export function readWholeNumber(text: string, { name, least, most, example }: WholeNumberFlag): number {
-  const digits = text.trim().replaceAll(/(?<=\d)[,_ ](?=\d{3}\b)/g, '');
-  const number = Number(digits);
-  if (/^\d+$/.test(digits) && number >= least && number <= most) return number;
-  const bounds = `from ${least.toLocaleString('en')} to ${most.toLocaleString('en')}`;
-  throw new InputError([
-    {
-      place: `--${name}`,
-      given: text,
-      message: `"${text}" is not a whole number ${bounds}`,
-      expected: `a whole number ${bounds}`,
-      example: `--${name} ${example}`,
-    },
-  ]);
-}
+export { readWholeNumber, samplingOf } from './whole-numbers.ts';
 
 /** Bounds of a flag that takes a quantity, in its base unit. */
 interface QuantityFlag {
@@ -65,30 +39,6 @@ export function readQuantity(text: string, { name, unit, least, most }: Quantity
   throw new InputError([{ place, given: text, message: `"${text}" is out of range`, expected: allowed }]);
 }
 
-/** More would not fit into the memory of a small build machine. */
-const mostSamples = 100_000;
-const fewestSamples = 100;
-
-/** How many samples the arguments ask for, and from which seed. */
-export function samplingOf({
-  samples,
-  seed,
-}: {
-  readonly samples?: string | undefined;
-  readonly seed?: string | undefined;
-}): Sampling {
-  return {
-    samples:
-      samples === undefined
-        ? usualSampling.samples
-        : readWholeNumber(samples, { name: 'samples', least: fewestSamples, most: mostSamples, example: '10000' }),
-    seed:
-      seed === undefined
-        ? usualSampling.seed
-        : readWholeNumber(seed, { name: 'seed', least: 0, most: Number.MAX_SAFE_INTEGER, example: '42' }),
-  };
-}
-
 /**
  * The figures that a flag names, between commas; undefined without the flag.
  * @throws InputError with every name that is no figure of the profile, each with what was probably meant.
@@ -105,7 +55,7 @@ export function figureList(flag: string, text: string | undefined, profile: Prof
 }
 
 function unknownFigure(flag: string, id: string, known: readonly string[]): Fault {
-  const meant = suggestId(id, known);
+  const meant = suggestMetric(id, known);
   return {
     place: flag,
     given: id,

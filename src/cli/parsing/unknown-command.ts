@@ -18,6 +18,7 @@ const tasks: Readonly<Record<string, readonly string[]>> = {
   diff: ['compare'],
   explain: ['search', 'find', 'why', 'inputs'],
   ddl: ['sql', 'generate', 'migration'],
+  'ddl --directory dedup': ['alerts', 'monitoring', 'queries'],
   drill: ['test', 'simulate', 'chaos'],
   measure: ['bench', 'benchmark'],
   systems: ['brokers', 'databases', 'sources'],

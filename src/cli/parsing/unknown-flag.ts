@@ -7,6 +7,7 @@ import { scalar } from '../../profile/tree.ts';
 import { acceptsValue, knownWords } from '../../profile/value.ts';
 import { nearest } from '../../units/index.ts';
 import type { Command, Flag, Flags } from '../command.ts';
+import { systemFlags, workloadFlags } from '../flags.ts';
 import { listShorthands } from './shorthands.ts';
 
 /** What other tools call a flag that sets no input. The names of inputs are in `profile/keywords.ts`. */
@@ -31,9 +32,18 @@ export function describeUnknownFlag(name: string, flag: string, value: string | 
     return { place: flag, message: 'takes no value', example: flag };
   const suggestions = suggestFlags(typed, value, command.flags);
   if (suggestions.length > 0) return { ...fault, suggestion: suggestions.join(' or ') };
+  if (isServiceFlag(typed)) {
+    const saving = name === 'init' ? ' --output service.yaml' : '';
+    return { ...fault, suggestion: `dedup-planner plan --${typed} ${printValue(value)}${saving}` };
+  }
   const hasFlags = Object.keys(command.flags).length > 0;
   return { ...fault, expected: hasFlags ? `an option from \`dedup-planner ${name} --help\`` : 'no options' };
 }
+
+/** These are spelled correctly and belong to another command, so a similar flag would mislead. */
+const isServiceFlag = (name: string): boolean => Object.hasOwn({ ...workloadFlags, ...systemFlags }, name);
+
+const printValue = (value: string | undefined): string => (value === undefined ? '…' : quoteForShell(value));
 
 const spell = (name: string): string => `--${name}`;
 
@@ -47,7 +57,7 @@ function suggestFlags(typed: string, value: string | undefined, flags: Flags): r
   const findFlag = (paths: readonly string[]): string[] =>
     paths.flatMap((each) => names.filter((name) => flags[name]?.path === each).map(spell)).slice(0, 1);
   const writeSetting = (each: string | undefined): string[] =>
-    each !== undefined && 'set' in flags ? [`--set ${each}=${value === undefined ? '…' : quoteForShell(value)}`] : [];
+    each !== undefined && 'set' in flags ? [`--set ${each}=${printValue(value)}`] : [];
   const shorthands = listShorthands(flags).map(({ spelling }) => spelling.replace(/^-+/, ''));
   const similar = nearest(typed, [...names, ...shorthands, 'help', 'version']);
   const relatedFlag = findFlag(partial.filter(fitsValue));
@@ -55,7 +65,7 @@ function suggestFlags(typed: string, value: string | undefined, flags: Flags): r
     names.filter((name) => otherNames[name]?.includes(typed)).map(spell),
     findFlag(exact),
     exact.length > 0 ? [...relatedFlag, ...writeSetting(exact.find(fitsValue) ?? exact[0])] : [],
-    similar === undefined ? [] : [spell(similar)],
+    similar === undefined || (isServiceFlag(typed) && !similar.startsWith(typed)) ? [] : [spell(similar)],
     // `--html` and `--kafka` are values that lack their flag.
     names.filter((name) => listValues(flags[name]).includes(typed)).map((name) => `--${name} ${typed}`),
     relatedFlag,
