@@ -1,8 +1,5 @@
-import { resolve } from 'node:path';
-import { InputError } from '../errors/input-error.ts';
 import { onOneLine } from '../report/text/wrap.ts';
 import { version } from '../version.ts';
-import { notOneOf } from './parsing/faults.ts';
 import { type DocumentKind, type Documents, formatNames, formatOfFile, formats, rendererOf } from './output/formats.ts';
 import { inert, type Io } from './io.ts';
 import { openOutput, type Output, type LayoutArguments, layoutOf } from './output/output.ts';
@@ -32,7 +29,7 @@ export async function report<Kind extends DocumentKind, Input>(
   args: ReportArguments,
   io: Io,
 ): Promise<ExitCode> {
-  const forms = openForms(kind, args, io);
+  const forms = await openForms(kind, args, io);
   const papers = forms.map(({ output }) => ({ ...layoutOf(args, io, output), version }));
   const input = await read(forms.map(({ format }) => format));
   for (const { output } of forms) output.check();
@@ -60,48 +57,20 @@ interface Form {
   readonly output: Output;
 }
 
-function openForms(kind: DocumentKind, { format, output, force }: ReportArguments, io: Io): readonly Form[] {
+async function openForms(
+  kind: DocumentKind,
+  { format, output, force }: ReportArguments,
+  io: Io,
+): Promise<readonly Form[]> {
   const usual = format ?? formatNames(kind)[0] ?? 'text';
-  const open = (file: string | undefined) => openOutput(file, io, { force });
+  const open = (file: string | undefined, chosen = format) => openOutput(file, io, { force, format: chosen, kind });
   if (output === undefined) return [{ format: usual, output: open(undefined) }];
   if (typeof output === 'string') {
     return [{ format: format ?? formatOfFile(kind, output) ?? usual, output: open(output) }];
   }
-  const targets = output.map((argument) => readTarget(kind, argument));
-  const paths = targets.map(({ file }) => resolve(io.cwd, file));
-  const twice = targets.find((_target, index) => paths.indexOf(paths[index] ?? '') !== index);
-  if (twice !== undefined) throw new InputError([writtenTwice(twice.file)]);
+  const targets = (await import('./output/targets.ts')).readTargets(kind, output, io);
   return [
     { format: usual, output: open(undefined) },
-    ...targets.map((target) => ({ format: target.format, output: open(target.file) })),
+    ...targets.map((target) => ({ format: target.format, output: open(target.file, target.format) })),
   ];
 }
-
-/** `FORMAT=FILE`, or a file whose ending tells the form. */
-function readTarget(kind: DocumentKind, argument: string): { readonly format: string; readonly file: string } {
-  const names = formatNames(kind);
-  const equals = argument.indexOf('=');
-  const word = argument.slice(0, Math.max(equals, 0));
-  const file = argument.slice(equals + 1);
-  if (equals > 0 && file !== '') {
-    if (!names.includes(word)) throw new InputError([notOneOf('--output', word, names)]);
-    return { format: word, file };
-  }
-  const format = equals < 0 ? formatOfFile(kind, file) : undefined;
-  if (format !== undefined) return { format, file };
-  throw new InputError([
-    {
-      place: '--output',
-      given: argument,
-      message: `cannot determine the format and file from "${argument}"`,
-      expected: `FORMAT=FILE, with one of ${names.join(', ')}`,
-      example: '--output junit=report.xml',
-    },
-  ]);
-}
-
-const writtenTwice = (file: string) => ({
-  place: `--output ${file}`,
-  message: 'two reports would be written to this file',
-  expected: 'a separate file for each report',
-});

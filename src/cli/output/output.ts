@@ -17,8 +17,9 @@ import type { Layout } from '../../report/text/wrap.ts';
 import type { ColorChoice } from '../flags.ts';
 import { systemReason } from '../../files/system-error.ts';
 import type { Io } from '../io.ts';
-import { readWholeNumber } from '../parsing/numbers.ts';
+import { readWholeNumber } from '../parsing/whole-numbers.ts';
 import { EnvironmentError } from '../../errors/environment-error.ts';
+import { type DocumentKind, formatNames, formats } from './formats.ts';
 
 /** Where a result goes. */
 export interface Output {
@@ -41,6 +42,19 @@ export interface Overwriting {
   readonly edits?: boolean;
   /** The flag that names the file; `--output` without it. */
   readonly flag?: Named['flag'];
+  /** With an explicit format, any file extension is accepted. */
+  readonly format?: string | undefined;
+  /** The document whose extensions an error lists. */
+  readonly kind?: DocumentKind;
+}
+
+/** @throws InputError if the extension means a format whose viewer could not open our text. */
+export function rejectUnsupportedFormat(file: string, kind: DocumentKind | undefined): void {
+  const [extension] = /\.(?:pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|epub|png|jpe?g|gif|svg|parquet)$/i.exec(file) ?? [];
+  if (extension === undefined) return;
+  const endings = kind && formatNames(kind).flatMap((name) => formats[name]?.endings[0] ?? []);
+  const expected = endings ? `a file ending in .${endings.join(', .')}` : 'a text file';
+  throw new InputError([{ place: `--output ${file}`, message: `cannot write ${extension} files`, expected }]);
 }
 
 /**
@@ -50,11 +64,12 @@ export interface Overwriting {
 export function openOutput(
   file: string | undefined,
   io: Io,
-  { force = false, edits = false, flag = '--output' }: Overwriting = {},
+  { force = false, edits = false, flag = '--output', format, kind }: Overwriting = {},
 ): Output {
   if (file === undefined || file === '-') {
     return { write: io.stdout.write, check: () => undefined, isStandardOutput: true };
   }
+  if (flag === '--output' && format === undefined) rejectUnsupportedFormat(file, kind);
   const named = { flag, file };
   const path = attempt(named, () => target(resolve(io.cwd, file)));
   const replaced = attempt(named, () => existing(path));

@@ -26,7 +26,7 @@ export const init = command({
     const { conversation } = io;
     if (conversation === undefined) throw new InputError([withoutTerminal]);
     if (!force && existsSync(resolve(io.cwd, file))) throw new InputError([existing(file)]);
-    const output = openOutput(file, io, { force });
+    const output = openOutput(file, io, { force, format: 'yaml' });
     // The library that asks takes longer to load than a plan takes to make.
     const { interview } = await import('./interview.ts');
     const answers = await interview(conversation, preset, profileSources(io.cwd, io.filesRead));

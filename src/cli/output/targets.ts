@@ -1,0 +1,50 @@
+import { resolve } from 'node:path';
+import { InputError } from '../../errors/input-error.ts';
+import type { Io } from '../io.ts';
+import { notOneOf } from '../parsing/faults.ts';
+import { type DocumentKind, formatNames, formatOfFile } from './formats.ts';
+import { rejectUnsupportedFormat } from './output.ts';
+
+interface Target {
+  readonly format: string;
+  readonly file: string;
+}
+
+/** Reads the values of a repeatable `--output`. */
+export function readTargets(kind: DocumentKind, output: readonly string[], io: Io): readonly Target[] {
+  const targets = output.map((argument) => readTarget(kind, argument));
+  const paths = targets.map(({ file }) => resolve(io.cwd, file));
+  const twice = targets.find((_target, index) => paths.indexOf(paths[index] ?? '') !== index);
+  if (twice !== undefined) throw new InputError([writtenTwice(twice.file)]);
+  return targets;
+}
+
+/** `FORMAT=FILE`, or a file whose ending tells the form. */
+function readTarget(kind: DocumentKind, argument: string): Target {
+  const names = formatNames(kind);
+  const equals = argument.indexOf('=');
+  const word = argument.slice(0, Math.max(equals, 0));
+  const file = argument.slice(equals + 1);
+  if (equals > 0 && file !== '') {
+    if (!names.includes(word)) throw new InputError([notOneOf('--output', word, names)]);
+    return { format: word, file };
+  }
+  const format = equals < 0 ? formatOfFile(kind, file) : undefined;
+  if (format !== undefined) return { format, file };
+  rejectUnsupportedFormat(file, kind);
+  throw new InputError([
+    {
+      place: '--output',
+      given: argument,
+      message: `cannot determine the format and file from "${argument}"`,
+      expected: `FORMAT=FILE, with one of ${names.join(', ')}`,
+      example: '--output junit=report.xml',
+    },
+  ]);
+}
+
+const writtenTwice = (file: string) => ({
+  place: `--output ${file}`,
+  message: 'two reports would be written to this file',
+  expected: 'a separate file for each report',
+});
