@@ -6,7 +6,7 @@ export const slow: readonly string[] = [
   'cli/process.built',
   'cli/commands/{accept,catalogue,check,check-files,check-guarantee,init,sensitivity,solve-cost,store-figures}',
   'cli/help/suggestions',
-  'cli/output/{broken-output.built,spared-inputs}',
+  'cli/output/{broken-output.built,save-profile,spared-inputs}',
   'cli/profile/{impossible-values,native-settings}',
   'ddl/{claims,command,instructions,key-advice,outbox,pglite,printed,row,short}',
   'ddl/conformance/pglite',

@@ -304,8 +304,8 @@ export const fullFlag = {
   full: {
     type: 'boolean',
     group: 'Output',
-    describe: 'Print the full text report instead of the summary.',
-    brief: 'Print every detail',
+    describe: 'Print the summary, then reasons, alternatives, delays, load, all findings and inputs.',
+    brief: 'Add reasons, alternatives and all findings',
   },
 } as const satisfies Record<string, Flag>;
 

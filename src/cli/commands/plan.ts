@@ -14,9 +14,12 @@ import {
   systemFlags,
   workloadFlags,
 } from '../flags.ts';
-import { samplingOf } from '../parsing/numbers.ts';
+import { samplingOf } from '../parsing/whole-numbers.ts';
 import { profileOf } from '../profile/profile-arguments.ts';
-import { report } from '../skeleton.ts';
+import type { Io } from '../io.ts';
+import type { SaveArguments } from '../output/save-profile.ts';
+import { report, type Steps } from '../skeleton.ts';
+import type { ExitCode } from '../verdict.ts';
 import { planVerdict } from '../gate/plan-verdict.ts';
 
 /** The flags that do not describe the service. */
@@ -37,9 +40,10 @@ export const plan = command({
   examples: [
     ['plan --source kafka --database postgres --throughput 2000/s', 'Plan from flags alone'],
     ['plan --preset payments-ledger --window 24h', 'Override one value of a preset'],
-    ['plan service.yaml --full', 'Show every metric, condition and reason'],
+    ['plan service.yaml --full', 'Add reasons, alternatives and all findings'],
     ['plan service.yaml --set consumer.movedShare=25%', 'Override a key that has no flag'],
     ['plan service.yaml --retry-rate 0.02%..0.2%', 'Give a range for an uncertain input'],
+    ['plan --preset telemetry --output metrics.yaml', 'Save the flags and the design as a profile'],
     ['plan service.yaml --output plan.md', 'Write Markdown for a pull request'],
     ['plan service.yaml --output plan.html', 'Write an interactive HTML report'],
     ['plan service.yaml --format json --fail-on failure', 'Fail a build on serious findings'],
@@ -49,7 +53,7 @@ export const plan = command({
     'Quantities take units. Rates: 2000/s, 2k msg/s, 1.2M/day. Durations: 5s, 500ms, 1h30m, P7D. Sizes: 120B, 20.7 GB, ' +
     '2.8 GiB. Fractions: 0.05%, 1 in 2000.\n\nPrecedence, highest first: flags, profile, --from settings, preset, defaults.',
   run: (args, io) =>
-    report(
+    reportOrSave(
       {
         document: 'plan',
         read: async (forms) => {
@@ -72,6 +76,16 @@ export const plan = command({
       io,
     ),
 });
+
+async function reportOrSave<Input extends { readonly profile: Profile }>(
+  steps: Required<Steps<'plan', Input>>,
+  args: SaveArguments,
+  io: Io,
+): Promise<ExitCode> {
+  const { output, format } = args;
+  if (format !== undefined || typeof output !== 'string' || !/\.ya?ml$/i.test(output)) return report(steps, args, io);
+  return (await import('../output/save-profile.ts')).saveProfile(output, steps, args, io);
+}
 
 /** Budgets need an evaluator that a plan without any does not wait for. */
 function hasBudgets({ budget = [], budgets, baseline }: BudgetArguments, profile: Profile): boolean {

@@ -31,7 +31,7 @@ export function writeFirstProfile(
 }
 
 /** What a choice or a system stands for, or else what the input means. */
-function describeAnswer(path: string, value: string): string {
+export function describeAnswer(path: string, value: string): string {
   const declaration = inputAt(path);
   const meaning = declaration?.kind === 'choice' ? declaration.meanings?.[value] : findSystem(value)?.name;
   return meaning ?? declaration?.note.replace(/\.(?: .*)?$/, '').replace(/^./, (first) => first.toLowerCase()) ?? '';

@@ -1,0 +1,48 @@
+import {
+  designOf,
+  headlineDeclarations,
+  headlineIds,
+  listObjections,
+  type Plan,
+  publishesOnly,
+  readHeadline,
+} from '../model/index.ts';
+import { inputAt } from '../model/inputs.ts';
+import { printExact } from '../units/index.ts';
+
+/** A choice of the planner, as a profile states it. */
+export interface Pin {
+  readonly path: string;
+  readonly value: string | number;
+}
+
+/** What the planner chose for the profile. The cleanup method follows from the design, and is left out. */
+export function listPins({ profile, assessment, decisions, review }: Plan): readonly Pin[] {
+  const { id, choices = [] } = designOf(assessment);
+  const chosen = decisions
+    .filter(({ kind, input }) => kind === 'chosen' && !input.startsWith('inbox.retention.'))
+    .map(({ input: path, value }): Pin => {
+      const input = inputAt(path);
+      const isDuration = typeof value === 'number' && input?.kind === 'quantity' && input.unit === 's';
+      return { path, value: isDuration ? printExact(value, 's') : value };
+    });
+  const isNamed = review?.input === 'design' || review?.input === 'practices.reliesOn';
+  if (isNamed || publishesOnly(profile)) return chosen;
+  return [{ path: 'design', value: choices[0] ?? id }, ...chosen];
+}
+
+const listProblems = ({ findings, verdict }: Plan): readonly string[] =>
+  [...findings, ...listObjections(verdict)].flatMap(({ level, rule }) => (level === 'info' ? [] : `${level} ${rule}`));
+
+/** How the second plan answers differently, in clauses such as `changes the size`. */
+export function listDifferences(before: Plan, after: Plan): readonly string[] {
+  if (before.assessment.key !== after.assessment.key) return [`changes the design to ${after.assessment.name}`];
+  const [old, fresh] = [readHeadline(before), readHeadline(after)];
+  const [had, has] = [new Set(listProblems(before)), new Set(listProblems(after))];
+  const changed = headlineIds.filter((id) => old[id]?.value.toPrecision(9) !== fresh[id]?.value.toPrecision(9));
+  return [
+    ...(changed.length > 0 ? [`changes the ${changed.map((id) => headlineDeclarations[id].label).join(', ')}`] : []),
+    ...[...has].filter((each) => !had.has(each)).map((each) => `adds the ${each}`),
+    ...[...had].filter((each) => !has.has(each)).map((each) => `drops the ${each}`),
+  ];
+}
