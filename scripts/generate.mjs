@@ -16,8 +16,9 @@ function checksum() {
 
 if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== checksum()) {
   mkdirSync('src/generated', { recursive: true });
-  // The model imports the two modules that are generated from it. A copy from an older checkout may no longer load.
+  // The model imports the modules that are generated from it. A copy from an older checkout may no longer load.
   writeFileSync('src/generated/formulas.ts', 'export const formulas = {};\n');
+  writeFileSync('src/generated/formula-trees.ts', 'export const formulaTrees = {};\n');
   writeFileSync('src/generated/design-choices.ts', 'export const designChoices = [];\n');
   // The defaults of the systems are checked by the reader of profiles, which imports the systems and libraries.
   writeFileSync('src/generated/systems.ts', 'export const systemRecords = [];\n');

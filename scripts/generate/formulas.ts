@@ -1,7 +1,8 @@
 import { parse } from 'mathjs/number';
 import { hashShape, splitExpression } from '../../src/model/formula/compile.ts';
 import { unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
-import { namesIn, translateAbsence, translateValue } from './translate.ts';
+import { hashStructure } from '../../src/model/formula/syntax.ts';
+import { encodeTree, namesIn, translateAbsence, translateValue } from './translate.ts';
 import { listFormulas } from '../../src/model/plan/known-figures.ts';
 import { allDesigns } from '../../src/model/designs/index.ts';
 
@@ -40,6 +41,16 @@ function generateEntry(expression: string): string {
 
 const absenceFunction = (condition: string | undefined): string =>
   condition === undefined ? '() => false' : `(lacks) => ${condition}`;
+
+/** The tree of every formula, for `explain`. */
+export function generateTrees(): string {
+  const trees: Record<string, string> = {};
+  for (const expression of new Set(listFormulas().map((formula) => formula.expression))) {
+    const tree = encodeTree(parse(expression));
+    if ((trees[hashStructure(expression)] ??= tree) !== tree) throw new Error('Two formulas have the same hash.');
+  }
+  return `export const formulaTrees: Readonly<Record<string, string>> = ${JSON.stringify(trees)};`;
+}
 
 /** The values of the `design` input. Inputs are below designs in the import order, so they cannot read the registry. */
 export function generateDesignChoices(): string {

@@ -1,5 +1,6 @@
-import { generateDesignChoices, generateFormulas } from './formulas.ts';
+import { generateDesignChoices, generateFormulas, generateTrees } from './formulas.ts';
 import { writeModule } from './write-module.ts';
 
 writeModule('formulas', generateFormulas());
+writeModule('formula-trees', generateTrees());
 writeModule('design-choices', generateDesignChoices());

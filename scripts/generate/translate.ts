@@ -94,6 +94,16 @@ export function translateAbsence(node: MathNode, isAbsent: Reference): string | 
   return isFunctionNode(node) ? joinAll(node.args.map(translate)) : undefined;
 }
 
+/** The structure of an expression, as `readSyntax` reads it. */
+export function encodeTree(node: MathNode): string {
+  if (isParenthesisNode(node)) return encodeTree(node.content);
+  if (isConditionalNode(node)) return encodeNode('?', [node.condition, node.trueExpr, node.falseExpr]);
+  if (isOperatorNode(node)) return encodeNode(node.args.length === 1 ? '~' : node.op, node.args);
+  return isFunctionNode(node) ? encodeNode((node.args.length + 9).toString(36), node.args) : '_';
+}
+
+const encodeNode = (code: string, operands: readonly MathNode[]): string => code + operands.map(encodeTree).join('');
+
 const unwrap = (node: MathNode): MathNode => (isParenthesisNode(node) ? unwrap(node.content) : node);
 
 function joinAny(conditions: readonly (string | undefined)[]): string | undefined {

@@ -31,6 +31,8 @@ export { inputNumber } from './evaluation/input-values.ts';
 export { commonFigures, sheetFor } from './evaluation/sheet.ts';
 export { compileSheet, type SheetFigure } from './formula/compile.ts';
 export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/figure.ts';
+export { evaluateTerm, listOperands, type Operand, simplify, type Term } from './formula/simplify.ts';
+export { readSyntax } from './formula/syntax.ts';
 export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';

@@ -1,0 +1,28 @@
+import { formulaTrees } from '../../generated/formula-trees.ts';
+import { hashShape } from './compile.ts';
+
+/** A name, a numeral, or an operator or function with its operands. */
+export type Syntax = string | { readonly operator: string; readonly operands: readonly Syntax[] };
+
+const nameOrNumeral = /\d[\d.]*e[-+]\d+|[\w.]+/g;
+
+/** Formulas that differ only in their names and numerals share a tree. */
+export const hashStructure = (expression: string): string => hashShape(expression.replaceAll(nameOrNumeral, '_'));
+
+/**
+ * The tree that mathjs parsed in `npm run generate`, since mathjs is too large for the page. It is stored in prefix
+ * order: `_` is the next word of the expression, a letter calls that word (`a` with one operand), and `~` negates.
+ */
+export function readSyntax(expression: string): Syntax | undefined {
+  const codes = formulaTrees[hashStructure(expression)]?.match(/.=?/g)?.values();
+  const words = expression.matchAll(nameOrNumeral);
+  const takeWord = (): string => words.next().value?.[0] ?? '';
+  const take = (): Syntax => {
+    const code = codes?.next().value ?? '_';
+    if (code === '_') return takeWord();
+    const isCall = /[a-z]/.test(code);
+    const length = isCall ? Number.parseInt(code, 36) - 9 : ({ '?': 3, '~': 1 }[code] ?? 2);
+    return { operator: isCall ? takeWord() : code, operands: Array.from({ length }, take) };
+  };
+  return codes && take();
+}
