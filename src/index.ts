@@ -141,11 +141,15 @@ export function renderHtml(plan: Plan): string {
 }
 
 /**
- * Shows the formula of a metric, its values and the origin of each input.
+ * Shows the arithmetic behind a metric or a headline figure such as `size`. With `full`, shows every formula.
  * @returns undefined for an id that is neither a figure nor an input.
  */
-export function explain(plan: Plan, id: string, options: TextOptions = {}): string | undefined {
-  return renderExplanation(plan, id, layoutOf(options));
+export function explain(
+  plan: Plan,
+  id: string,
+  options: TextOptions & { readonly full?: boolean } = {},
+): string | undefined {
+  return renderExplanation(plan, id, layoutOf(options), options.full);
 }
 
 function named(text: string | undefined): ProfileText | undefined {

@@ -31,6 +31,7 @@ export const goldenRuns: readonly GoldenRun[] = [
   { name: 'plan-mistyped-flag', argv: ['plan', '--troughput', '2000/s'] },
   { name: 'plan-standard-input', argv: ['plan', '-'], stdin: 'workload:\n  throughput: 2000\n' },
   { name: 'explain-figure', argv: ['explain', 'inbox.bytes', '--preset', 'payments-ledger'] },
+  { name: 'explain-size', argv: ['explain', 'size', '--preset', 'payments-ledger'] },
   { name: 'explain-input', argv: ['explain', 'consumer.commitInterval', '--preset', 'payments-ledger'] },
   { name: 'explain-unknown', argv: ['explain', 'inbox.byte', '--preset', 'payments-ledger'] },
   { name: 'presets', argv: ['presets'] },

@@ -31,14 +31,14 @@ describe('with the keyboard alone', () => {
     await page.keyboard.press('Enter');
     const dialog = page.getByRole('dialog', { name: 'Duplicates per day' });
     await dialog.waitFor();
-    expect(await dialog.innerText()).toMatch(/duplicates\.hop1.*duplicates\.hop2/s);
+    expect(await dialog.innerText()).toMatch(/186,400 msg\/day\s+=\s+86,400 msg\/day\s+\+\s+100,000 msg\/day/);
     expect(await dialog.innerText()).toContain('86,400 msg/day');
     expect(await dialog.innerText()).toContain('preset payments-ledger:');
 
     await page.keyboard.press('Tab');
-    expect(await focused()).toBe('duplicates.hop1');
+    expect(await focused()).toBe('duplicates.producerRetry');
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: /producer side/i, level: 2 }).waitFor();
+    await page.getByRole('heading', { name: /producer retry/i, level: 2 }).waitFor();
     await page.getByRole('button', { name: 'Back' }).focus();
     await page.keyboard.press('Space');
     await dialog.waitFor();

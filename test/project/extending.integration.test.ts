@@ -261,7 +261,8 @@ describe('one file and one line in the registry add', () => {
 
   it('a store: to the size of a row, the schema of a profile, completion, and the answer of ddl', () => {
     const flags = ['--set', 'inbox.key.type=uuid', '--throughput', '1/s'];
-    const ofStore = (name: string) => run('explain', 'inbox.bytesPerRow', '--set', `inbox.store=${name}`, ...flags);
+    const ofStore = (name: string) =>
+      run('explain', 'inbox.bytesPerRow', '--full', '--set', `inbox.store=${name}`, ...flags);
     expect(ofStore('tablet').split('\n')[0]).toBe(ofStore('sqlite').split('\n')[0]);
     expect(ofStore('tablet')).toMatch(/^inbox\.bytesPerRow = \d/);
     expect(run('schema', 'profile')).toContain('"clay"');

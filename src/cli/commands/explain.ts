@@ -1,6 +1,9 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { InputError } from '../../errors/input-error.ts';
+import { quoteForShell } from '../../errors/shell-word.ts';
 import { inputAt, inputPaths, type Profile } from '../../model/inputs.ts';
-import { listKnownFigures, plan, ruleCatalogue } from '../../model/index.ts';
+import { headlineIds, listKnownFigures, plan, ruleCatalogue } from '../../model/index.ts';
 import { selectedSheetFor } from '../../model/explore.ts';
 import { sections } from '../../profile/keys.ts';
 import { searchNames } from '../../profile/search.ts';
@@ -8,20 +11,32 @@ import { suggestId } from '../../profile/suggestions.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../flags.ts';
-import { profileOf } from '../profile/profile-arguments.ts';
+import { profileOf, usualProfile } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
+
+const serviceFlags = { ...workloadFlags, ...systemFlags, ...profileFlags };
 
 /** `dedup-planner explain`: traces one value of a plan, or searches inputs and metrics by keyword. */
 export const explain = command({
   positionals: {
     FIGURE: {
       type: 'string',
-      describe: 'A metric id, a profile key, a rule id, or words to search for. Omit it to list all metrics.',
+      describe:
+        'A headline figure (size, window, rows, cost), a metric id, a profile key, a rule id, or words to search for. Omit it to list all metrics.',
     },
     ...profilePositional,
   },
-  flags: { ...workloadFlags, ...systemFlags, ...profileFlags, ...reportFlags('explain') },
+  flags: {
+    ...serviceFlags,
+    full: {
+      type: 'boolean',
+      group: 'Output',
+      describe: 'Print every formula and input instead of the short calculation.',
+    },
+    ...reportFlags('explain'),
+  },
   examples: [
+    ['explain size --preset payments-ledger', 'Show how the size in the summary is computed'],
     ['explain inbox.bytes --preset payments-ledger', 'Show how the inbox size is computed'],
     ['explain --preset payments-ledger', 'List every metric with its value'],
     ["explain 'visibility timeout'", 'Search inputs and metrics; no profile is needed'],
@@ -31,7 +46,19 @@ export const explain = command({
     const id = args.FIGURE && io.deprecations.resolvePath(args.FIGURE);
     const rule = ruleCatalogue.find((candidate) => candidate.id === id);
     if (rule !== undefined) return report({ document: 'rules', read: () => rule, compute: (shown) => shown }, args, io);
-    if (id !== undefined && inputAt(id) === undefined && !listKnownFigures().has(id) && !costFigure.test(id)) {
+    const hasService =
+      Object.entries(args).some(
+        ([name, value]) =>
+          value !== undefined && (name === 'PROFILE' || (name in serviceFlags && name !== 'cost' && name !== 'prices')),
+      ) || existsSync(resolve(io.cwd, usualProfile));
+    const isHeadline = hasService && headlineIds.some((each) => each === id);
+    if (
+      id !== undefined &&
+      !isHeadline &&
+      inputAt(id) === undefined &&
+      !listKnownFigures().has(id) &&
+      !costFigure.test(id)
+    ) {
       return report({ document: 'search', read: () => id, compute: search }, args, io);
     }
     return report(
@@ -39,8 +66,8 @@ export const explain = command({
         document: 'explain',
         read: () => profileOf(args, io),
         compute: (profile) => {
-          if (id !== undefined) requireInProfile(id, profile);
-          return { plan: plan(profile), id };
+          if (id !== undefined && !isHeadline) requireInProfile(id, profile);
+          return { plan: plan(profile), id, full: args.full };
         },
       },
       args,
@@ -53,6 +80,12 @@ export const explain = command({
 const costFigure = /^(?:cost|provision|price|billing)\.\w+$/;
 
 function search(query: string): SearchResult {
+  if (/\.(?:ya?ml|json)$/i.test(query)) {
+    const message = `"${query}" looks like a profile. Name the figure first, then the profile`;
+    throw new InputError([
+      { place: 'explain', message, example: `dedup-planner explain size ${quoteForShell(query)}` },
+    ]);
+  }
   // A mistyped id in a script must stay an error.
   const looksLikeId = query.includes('.') && !sections.has(query);
   const matches = looksLikeId ? [] : searchNames(query);

@@ -1,99 +1,19 @@
 import type { ExplainDocument } from '../../documents/explain.ts';
 import { inputAt } from '../../model/inputs.ts';
-import { commonFigures, inputNumber, type Plan, type SheetFigure } from '../../model/index.ts';
-import { amountOf, type Block, type Cell, type TableColumn, withExactAmounts } from '../content.ts';
-import { inputLines, readerBlocks, readersOf } from './input.ts';
-import {
-  absenceBlocks,
-  behind,
-  constantBlocks,
-  constantNamed,
-  constantsIn,
-  declaredFigure,
-  derivedNamed,
-  originBlocks,
-  type Origins,
-  valueText,
-  withNumbers,
-} from './origins.ts';
+import { type Plan, readHeadline } from '../../model/index.ts';
+import { searchNames } from '../../profile/search.ts';
+import { amountOf, type Cell, piecesOf, type TableColumn, type Text, withExactAmounts } from '../content.ts';
+import type { Step } from './calculation.ts';
+import { explainInput, readersOf } from './input.ts';
+import { behind, constantNamed, declaredFigure, type Origins } from './origins.ts';
+import { renderTree } from './tree.ts';
+import { drawWhiteboard, findHeadlineId, mostSteps, type Whiteboard } from './whiteboard.ts';
 import { figureDocuments, inputDocument } from '../plan/json.ts';
-import { sentenceCase } from '../template.ts';
 import { renderBlocks } from '../text/blocks.ts';
 import { renderTable } from '../text/table.ts';
-import { type Layout, onOneLine, type ReportLayout, wrap, wrapBeside } from '../text/wrap.ts';
+import { type Layout, type ReportLayout, wordsOf, wrap, wrapHanging } from '../text/wrap.ts';
 import { migratePath } from '../../profile/migration.ts';
 import { printJson } from '../json.ts';
-
-/** What an explanation has come past: each figure is explained once, inputs and constants are listed at its end. */
-export interface Trail {
-  readonly figures: Set<string>;
-  readonly inputs: Set<string>;
-  readonly constants: Set<string>;
-}
-
-/** The names to explain below a figure. A stated value needs no explanation of what would have replaced it. */
-function listFollowed(plan: Plan, { id, reads }: SheetFigure): readonly string[] {
-  const statedBy = commonFigures[id]?.statedBy;
-  const isStated = statedBy !== undefined && !Number.isNaN(inputNumber(plan.profile, statedBy));
-  return isStated ? reads.filter((name) => declaredFigure(plan, name) === undefined) : reads;
-}
-
-/** A figure, its formula in names and in numbers, and below it every figure that it reads. */
-function explainFigure(plan: Plan, figure: SheetFigure, layout: Layout, trail: Trail, depth = 0): string[] {
-  trail.figures.add(figure.id);
-  for (const name of constantsIn(figure.expression)) trail.constants.add(name);
-  const below = listFollowed(plan, figure).flatMap((name): string[] => {
-    const read = declaredFigure(plan, name);
-    if (read === undefined) return explainInput(plan, name, layout, trail, depth + 1);
-    return trail.figures.has(name) ? [] : ['', ...explainFigure(plan, read, layout, trail, depth + 1)];
-  });
-  return [...figureLines(plan, figure, layout, depth), ...below];
-}
-
-function figureLines(plan: Plan, figure: SheetFigure, { width, color }: Layout, depth: number): string[] {
-  const indent = depth * 2;
-  const value = valueText(plan, figure.id);
-  const title = wrap(`${figure.id} = ${value}`, width, indent).map((line) => color.bold(line));
-  const numbers = withNumbers(plan, figure.expression, figure.reads);
-  const formula = [
-    ...wrap(figure.expression, width, indent + 2),
-    ...(numbers === value ? [] : wrapBeside('=', numbers, width, indent + 2)),
-    ...wrapBeside('=', value, width, indent + 2),
-  ];
-  return [
-    ...title,
-    ...wrap(`${sentenceCase(figure.label)}. ${figure.note}`, width, indent),
-    ...formula,
-    ...wrap(`Source: ${figure.source}`, width, indent + 2).map((line) => color.dim(line)),
-  ];
-}
-
-const fewKeys = 12;
-
-/** An input is listed at the end; one derived from keys is told on the position, and its keys are listed. */
-function explainInput(plan: Plan, name: string, { width }: Layout, trail: Trail, depth: number): string[] {
-  const derived = derivedNamed(name);
-  if (derived === undefined) {
-    trail.inputs.add(name);
-    return [];
-  }
-  // Of many keys that could say it, those that nobody gave would only fill the list.
-  const isFew = derived.from.length <= fewKeys;
-  for (const path of derived.from) if (isFew || plan.profile.inputs.has(path)) trail.inputs.add(path);
-  if (trail.figures.has(name)) return [];
-  trail.figures.add(name);
-  const text = `${name} = ${valueText(plan, name)}`;
-  return [
-    '',
-    ...wrap(text, width, depth * 2),
-    ...wrap(onOneLine(`${sentenceCase(derived.label)}. ${derived.note}`), width, depth * 2),
-  ];
-}
-
-/** The inputs and constants that an explanation came past. */
-function trailBlocks(plan: Plan, { inputs, constants }: Trail): Block[] {
-  return [...originBlocks(plan, [...inputs]), ...constantBlocks([...constants])];
-}
 
 const columns: readonly TableColumn[] = [
   { head: '', align: 'left' },
@@ -105,11 +25,12 @@ const columns: readonly TableColumn[] = [
 export interface Question {
   readonly plan: Plan;
   readonly id: string | undefined;
+  readonly full?: boolean | undefined;
 }
 
-export function renderExplanationText({ plan, id }: Question, layout: Layout): string {
+export function renderExplanationText({ plan, id, full }: Question, layout: Layout): string {
   if (id === undefined) return renderFigureList(plan, layout);
-  const explanation = renderExplanation(plan, id, layout);
+  const explanation = renderExplanation(plan, id, layout, full);
   if (explanation === undefined) throw new Error(`${id} is known, but has no explanation`);
   return explanation;
 }
@@ -126,28 +47,64 @@ function renderFigureList(plan: Plan, layout: Layout): string {
     renderTable({ kind: 'table', columns, rows }, layout, 0, section),
   );
   const hint = wrap('Run "dedup-planner explain METRIC" to see the formula and inputs of a metric.', layout.width, 0);
-  return `${[...tables, hint].map((lines) => lines.join('\n')).join('\n\n')}\n`;
+  return joinParts([...tables, hint]);
 }
 
-/**
- * Where a number comes from: the formula of a figure in names and in numbers, the same for every figure it reads, and
- * the origin of each input; or what an input means and which figures read it. Undefined for an id that is neither.
- */
-export function renderExplanation(plan: Plan, name: string, layout: Layout): string | undefined {
+const mostLines = { metric: 40, input: 30 };
+
+/** Where a metric or a headline figure comes from, or what an input means. Undefined for any other id. */
+export function renderExplanation(plan: Plan, name: string, layout: Layout, full = false): string | undefined {
   const id = migratePath(name);
   const figure = declaredFigure(plan, id);
-  if (figure !== undefined) {
-    const trail: Trail = { figures: new Set(), inputs: new Set(), constants: new Set() };
-    const lines = explainFigure(plan, figure, layout, trail);
-    return joined(lines, [...absenceBlocks(plan, figure), ...trailBlocks(plan, trail)], layout);
-  }
-  const input = inputAt(id);
-  return input && joined(inputLines(plan, id, input, layout), readerBlocks(plan, id), layout);
+  if (full && figure !== undefined) return joinParts([renderTree(plan, figure, layout)]);
+  const board = drawWhiteboard(plan, id);
+  if (board === undefined) return renderInput(plan, id, layout, full);
+  const head = renderHead(`${board.label}: ${board.value} (${board.subject})`, board.notes, layout);
+  if (!full) return fit(head, board, layout, mostLines.metric, mostSteps);
+  return [joinParts([head]), ...listSummed(plan, id).map((each) => renderExplanation(plan, each, layout, true))].join(
+    '\n',
+  );
 }
 
-function joined(lines: readonly string[], blocks: readonly Block[], layout: Layout): string {
-  return `${[...lines, '', ...renderBlocks(blocks, layout)].join('\n')}\n`;
+function listSummed(plan: Plan, id: string): readonly string[] {
+  const headline = findHeadlineId(id);
+  return (headline && readHeadline(plan)[headline]?.metrics) ?? [];
 }
+
+function renderInput(plan: Plan, path: string, layout: Layout, full: boolean): string | undefined {
+  const board = explainInput(plan, path);
+  if (board === undefined) return undefined;
+  const [meaning, ...notes] = board.notes;
+  const head = renderHead(`${path} = ${board.value}`, [`${board.label}. ${meaning}`, ...notes], layout);
+  return full ? fit(head, board, layout, Infinity, Infinity) : fit(head, board, layout, mostLines.input, mostSteps);
+}
+
+const renderHead = (title: string, notes: readonly string[], { width, color }: Layout): readonly string[] => [
+  ...wrap(title, width, 0).map((line) => color.bold(line)),
+  ...notes.flatMap((note) => wrap(wordsOf(piecesOf(note), color), width, 0)),
+];
+
+function renderSteps(steps: readonly Step[], layout: Layout, indent: number): readonly string[] {
+  const print = (text: Text, first: number): string[] =>
+    wrapHanging(wordsOf(piecesOf(text), layout.color), layout.width, first, indent + 6);
+  return steps.flatMap(({ head, tail, below }) => {
+    const whole = print([...head, ' ', ...tail], indent);
+    const lines = whole.length === 1 ? whole : [...print(head, indent), ...print(tail, indent + 4)];
+    return [...lines, ...renderSteps(below, layout, indent + 2)];
+  });
+}
+
+/** Leaves out the least important steps until the text fits. */
+function fit(head: readonly string[], board: Whiteboard, layout: Layout, limit: number, count: number): string {
+  const { steps, blocks } = board.calculate(count);
+  const hint = steps.length === 0 ? [] : [layout.color.dim('--full prints every step.')];
+  const text = joinParts([head, renderSteps(steps, layout, 2), renderBlocks(blocks, layout), hint]);
+  const isLeast = count <= (steps.length === 0 ? 1 : 0);
+  return isLeast || text.split('\n').length - 1 <= limit ? text : fit(head, board, layout, limit, count - 1);
+}
+
+const joinParts = (parts: readonly (readonly string[])[]): string =>
+  parts.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join('\n')}\n`)).join('\n');
 
 /** Where a number comes from, or without an id every figure, for other programs; ends with a line break. */
 export const renderExplanationJson = ({ plan, id }: Question, { version }: ReportLayout): string =>
@@ -158,7 +115,10 @@ function explainDocument(plan: Plan, id: string | undefined, version: string): E
   if (id === undefined)
     return { ...head, ...partsOf(plan, { figures: [...plan.figures.keys()], inputs: [], constants: [] }) };
   const figure = declaredFigure(plan, id);
-  if (figure !== undefined) return { ...head, asked: id, meaning: figure.note, ...partsOf(plan, behind(plan, figure)) };
+  if (figure !== undefined) return { ...head, asked: id, meaning: figure.note, ...partsOf(plan, behind(plan, [id])) };
+  // Scripts may rely on the search results for these words.
+  if (findHeadlineId(id) !== undefined)
+    return { ...head, asked: id, ...partsOf(plan, behind(plan, listSummed(plan, id))), matches: [...searchNames(id)] };
   return {
     ...head,
     asked: id,

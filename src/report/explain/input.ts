@@ -1,17 +1,24 @@
-import { derivedInputs, type Plan, type SheetFigure, sheetFor, withUsedDefaults } from '../../model/index.ts';
-import { applies, type InputDeclaration, type ResolvedInput } from '../../model/inputs.ts';
-import type { Block } from '../content.ts';
-import { fillRounded, inputText, labelColumns, originText, sentenceCase, tableOf } from '../template.ts';
-import { type Layout, wrap } from '../text/wrap.ts';
+import {
+  derivedInputs,
+  designOf,
+  findUnselectedTable,
+  type Plan,
+  readHeadline,
+  type SheetFigure,
+  sheetFor,
+  usesWindow,
+  withUsedDefaults,
+} from '../../model/index.ts';
+import { applies, inputAt, type ResolvedInput } from '../../model/inputs.ts';
+import { amountText, type Block } from '../content.ts';
+import { fillRounded, inputText, labelColumns, originText, present, sentenceCase, tableOf } from '../template.ts';
 import { whyAbsent } from './origins.ts';
+import type { Whiteboard } from './whiteboard.ts';
 
 /** An input: its value, what it means, as what it was written and where. */
-export function inputLines(
-  plan: Plan,
-  path: string,
-  { label, note }: InputDeclaration,
-  { width, color }: Layout,
-): string[] {
+export function explainInput(plan: Plan, path: string): Whiteboard | undefined {
+  const declaration = inputAt(path);
+  if (declaration === undefined) return undefined;
   const input = withUsedDefaults(plan).inputs.get(path);
   const given = input !== undefined && applies(plan.profile, path) ? input : undefined;
   const decision = plan.decisions.find((each) => each.input === path);
@@ -21,18 +28,27 @@ export function inputLines(
   const absence = isModelled ? "not set, so the store's size model applies" : whyAbsent(plan, path);
   const source = given === undefined ? `${sentenceCase(absence)}.` : provenance(given);
   const unused = plan.unused.find((each) => each.input === path);
-  return [
-    ...wrap(`${path} = ${value}`, width, 0).map((line) => color.bold(line)),
-    ...wrap(`${sentenceCase(label)}. ${note}`, width, 0),
-    ...wrap(
-      decision === undefined
-        ? source
-        : `Not set, and ${decision.kind} by the planner. ${fillRounded(decision.reason, plan)}`,
-      width,
-      0,
-    ),
-    ...(unused === undefined || given === undefined ? [] : wrap(`Ignored: ${unused.reason}.`, width, 0)),
-  ];
+  const notes = present([
+    declaration.note,
+    decision === undefined
+      ? source
+      : `Not set, and ${decision.kind} by the planner. ${fillRounded(decision.reason, plan)}`,
+    given && unused && `Ignored: ${unused.reason}.`,
+    path === 'inbox.window' ? describeOtherWindow(plan) : undefined,
+  ]);
+  return {
+    label: sentenceCase(declaration.label),
+    value,
+    subject: path,
+    notes,
+    calculate: (count) => ({ steps: [], blocks: readerBlocks(plan, path, count) }),
+  };
+}
+
+function describeOtherWindow(plan: Plan): string | undefined {
+  if (usesWindow(designOf(plan.assessment))) return undefined;
+  const { window } = readHeadline(plan);
+  return `This design uses ${window ? `another window: ${amountText(window)} (explain window)` : 'no window'}.`;
 }
 
 function provenance({ written, origin }: ResolvedInput): string {
@@ -55,11 +71,19 @@ export function readersOf(plan: Plan, path: string): readonly SheetFigure[] {
   return sheetFor(plan.profile).figures.filter(({ reads }) => reads.some((name) => names.has(name)));
 }
 
-/** The same as a table. */
-export function readerBlocks(plan: Plan, path: string): Block[] {
-  const rows = readersOf(plan, path).map(({ id, label }) => [{ code: id }, label]);
+/** The same as a table. If it is cut, direct readers and the metrics of what is built come first. */
+function readerBlocks(plan: Plan, path: string, most: number): Block[] {
+  const readers = readersOf(plan, path);
+  const rank = ({ id, reads }: SheetFigure): number =>
+    2 * Number(!reads.includes(path)) + Number(!plan.figures.has(id) || findUnselectedTable(plan, id) !== undefined);
+  const direct = readers.filter(({ reads }) => reads.includes(path)).length;
+  const isCut = readers.length > most;
+  const shown = isCut
+    ? readers.toSorted((a, b) => rank(a) - rank(b)).slice(0, Math.min(most, direct || most))
+    : readers;
+  const rows = shown.map(({ id, label }) => [{ code: id }, label]);
   const table = tableOf(labelColumns, rows);
   return table === undefined
     ? [{ kind: 'paragraph', text: 'No formula uses this input. It affects only the recommendation and findings.' }]
-    : [{ kind: 'heading', text: 'Used by' }, table];
+    : [{ kind: 'heading', text: isCut ? `Used by ${readers.length} metrics, including` : 'Used by' }, table];
 }

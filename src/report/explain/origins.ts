@@ -50,7 +50,7 @@ function numberNamed(plan: Plan, name: string): Amount | undefined {
 }
 
 /** A name, dotted or not: of a figure, an input, a constant or a function. */
-export const nameInExpression = /[A-Za-z]\w*(?:\.\w+)*/g;
+const nameInExpression = /[A-Za-z]\w*(?:\.\w+)*/g;
 
 /** The names of constants in an expression, each once. */
 export function constantsIn(expression: string): string[] {
@@ -99,35 +99,38 @@ export interface Origins {
   readonly constants: readonly string[];
 }
 
-/** The figures, inputs and constants that a figure comes from; itself is the first of the figures. */
-export function behind(plan: Plan, figure: SheetFigure): Origins {
+/** The figures, inputs and constants that some figures or inputs come from, including themselves. */
+export function behind(plan: Plan, names: readonly string[]): Origins {
   const figures = new Set<string>();
   const inputs = new Set<string>();
   const used = new Set<string>();
-  const visit = ({ id, expression, reads }: SheetFigure): void => {
-    figures.add(id);
-    for (const constant of constantsIn(expression)) used.add(constant);
-    for (const name of reads) {
-      const read = declaredFigure(plan, name);
-      if (read === undefined) for (const path of derivedNamed(name)?.from ?? [name]) inputs.add(path);
-      else if (!figures.has(name)) visit(read);
-    }
+  const visit = (name: string): void => {
+    const figure = declaredFigure(plan, name);
+    if (figure === undefined) for (const path of derivedNamed(name)?.from ?? [name]) inputs.add(path);
+    if (figure === undefined || figures.has(name)) return;
+    figures.add(name);
+    for (const constant of constantsIn(figure.expression)) used.add(constant);
+    figure.reads.forEach(visit);
   };
-  visit(figure);
+  names.forEach(visit);
   return { figures: [...figures], inputs: [...inputs], constants: [...used] };
 }
 
 /** Why a figure does not apply: the inputs that have no value, or a result without bound. */
-export function absenceBlocks(plan: Plan, figure: SheetFigure): Block[] {
+export function absenceBlocks(plan: Plan, figure: SheetFigure, most: number = Infinity): Block[] {
   if (plan.figures.has(figure.id)) return [];
   if (isUnbounded(plan, figure.id)) {
     return [{ kind: 'paragraph', text: 'This metric is unbounded: its formula has no finite result.' }];
   }
   const paths = absentInputs(plan, figure.reads);
-  return listOf(
-    'This metric cannot be computed without these inputs:',
-    paths.map((path) => absentItem(plan, path)),
-  );
+  const list = (heading: string, shown: readonly string[]): Block[] =>
+    listOf(
+      heading,
+      shown.slice(0, most).map((path) => absentItem(plan, path)),
+    );
+  if (paths.length <= most) return list('This metric cannot be computed without these inputs:', paths);
+  const wanted = plan.missing.flatMap(({ input, changes }) => (changes.includes(figure.id) ? input : []));
+  return list('It depends on inputs that have no value, such as:', wanted.length > 0 ? wanted : paths);
 }
 
 function absentItem(plan: Plan, path: string): ListItem {

@@ -59,3 +59,57 @@ test('a search for webhooks names the source, its inputs and its presets', async
   for (const name of ['source.lease', 'source.retryDelays', 'System webhook', 'small-webhooks', 'webhook-ledger'])
     expect(stdout).toContain(name);
 });
+
+const kafka = '--source kafka --database postgres --throughput 2000/s';
+const tooShort = '--source sqs --database postgres --throughput 500/s --design inbox --window 1h';
+
+async function print(line: string): Promise<string> {
+  const { code, stdout } = await runInMemory(line.split(' '));
+  expect(code).toBe(0);
+  return stdout;
+}
+
+test.each([`${kafka} --cost aws-rds`, '--source sqs --database dynamodb --throughput 500/s --cost aws'])(
+  'the headline figures of %s are those of the summary',
+  async (flags) => {
+    const summary = await print(`plan ${flags}`);
+    for (const word of ['size', 'window', 'rows', 'cost']) {
+      const [, value] = /: (.+?)(?: rows)? \(/.exec(await print(`explain ${word} ${flags}`)) ?? [];
+      expect(summary).toContain(` ${value}`);
+    }
+  },
+);
+
+test.each([
+  [`size ${tooShort}`, /^Size: 375 MB .*\nWith the fix: 45 GB\.\n/],
+  [`rows ${kafka}`, /= 2,000 msg\/s × 6 h\n\n.*--throughput\n.*inbox.shortWindow.length +chosen by the planner\n\n/],
+  [`rows ${kafka} --full`, /\nnarrowCheck\.rows = 43,200,000 rows\n.*either\(/s],
+  [`disk ${kafka}`, /20% +provision\.headroom +default/],
+  [`cost ${kafka}`, /Add --cost/],
+  [`ram ${kafka}`, /no such figure/],
+  [`duplicates ${kafka}`, /consumer\.rebalanceRate: not set/],
+  [`inbox.bytes ${kafka}`, /This table is not built/],
+  [`inbox.window ${kafka}`, /The default is 7 d\.\nThis design uses another window: 6 h/],
+  ['cost --cost aws', /^Inputs matching "cost"/],
+  ['window', /^Inputs matching "window"/],
+])('explain %s prints %s', async (line, expected) => {
+  expect(await print(`explain ${line}`)).toMatch(expected);
+});
+
+test('a step that is cut names a metric with the same value', async () => {
+  const [, value, id] = /: (.+?)\s+\(explain (\S+)\)/.exec(await print(`explain size ${kafka}`)) ?? [];
+  expect(await print(`explain ${id} ${kafka}`)).toContain(`: ${value} (${id})`);
+});
+
+test('the JSON of a headline figure has its metrics and still the search results', async () => {
+  const document: unknown = JSON.parse(await print(`explain rows ${kafka} --json`));
+  expect(document).toMatchObject(JSON.parse(await print('explain rows --json')));
+  expect(document).toHaveProperty(['figures', 'narrowCheck.rows', 'value'], 2000 * 6 * 3600);
+});
+
+test('a profile in place of the figure gets the right usage', async () => {
+  expect(await runInMemory(['explain', 'service.yaml'])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('dedup-planner explain size service.yaml'),
+  });
+});

@@ -6,7 +6,8 @@ import { displayWidth } from '../../../src/report/text/wrap.ts';
 import { figure, figuresById, input, planFixture } from '../plan-fixture.ts';
 
 const color = new Chalk({ level: 0 });
-const explain = (id: string, plan = planFixture(), width = 80) => renderExplanation(plan, id, { width, color }) ?? '';
+const explain = (id: string, plan = planFixture(), width = 80) =>
+  renderExplanation(plan, id, { width, color }, true) ?? '';
 
 describe('the explanation of a figure', () => {
   it('looks like this', () => {
@@ -49,7 +50,7 @@ describe('the explanation of a figure', () => {
   });
 
   it('colours heads only', () => {
-    const text = renderExplanation(planFixture(), 'inbox.rows', { width: 80, color: new Chalk({ level: 1 }) });
+    const text = renderExplanation(planFixture(), 'inbox.rows', { width: 80, color: new Chalk({ level: 1 }) }, true);
     expect(stripVTControlCharacters(text ?? '')).toBe(explain('inbox.rows'));
   });
 });

@@ -1,0 +1,154 @@
+import { allTables, listOperands, type Operand, type Plan, type Term } from '../../model/index.ts';
+import { inputAt, type ResolvedInput, withValues } from '../../model/inputs.ts';
+import type { Block, Cell, Inline } from '../content.ts';
+import { inputText, labelColumns, originText, present, tableOf } from '../template.ts';
+import { printOperand, printTerm } from './arithmetic.ts';
+import { constantNamed, derivedNamed } from './origins.ts';
+import { findDecision, isPlain, type Trace } from './trace.ts';
+
+/** One line of arithmetic, and the steps that its numbers come from. */
+export interface Step {
+  /** The label and the result. */
+  readonly head: readonly Inline[];
+  /** The arithmetic, or the id to explain next. */
+  readonly tail: readonly Inline[];
+  readonly below: readonly Step[];
+}
+
+export interface Calculation {
+  readonly steps: readonly Step[];
+  readonly blocks: readonly Block[];
+}
+
+/** Where a calculation starts. Without a term, the result is an input or a fixed value. */
+export interface Start {
+  readonly label: string;
+  readonly result: Operand;
+  readonly term: Term | undefined;
+}
+
+/** How much of the result each operand accounts for: a sum divides its weight, and a product passes it on. */
+function weigh(term: Term, weight: number): readonly (readonly [Operand, number])[] {
+  if ('operand' in term) return [[term.operand, weight]];
+  const isSum = '+-'.includes(term.operator) && term.value !== 0;
+  return term.terms.flatMap((each) =>
+    weigh(each, weight * (isSum ? Math.min(1, Math.abs(each.value / term.value)) : 1)),
+  );
+}
+
+/** A step is worth less the deeper it lies and the more numbers it brings in, above all constants of the model. */
+const worth = { perLevel: 0.9, perOperand: 0.85, perConstant: 0.65, lopsided: 0.5, least: 0.25 };
+
+function rate(term: Term): number {
+  const operands = listOperands(term);
+  const constants = operands.filter((operand) => !isPlain(operand) && constantNamed(operand.name ?? '') !== undefined);
+  const isLopsided = weigh(term, 1).some(([, weight]) => weight < 0.001);
+  return (
+    (isLopsided ? worth.lopsided : worth.perLevel) *
+    worth.perOperand ** (operands.length - 2) *
+    worth.perConstant ** constants.length
+  );
+}
+
+/** The metrics that are most worth a step below the first. */
+function chooseSteps(first: Term, findTerm: Trace['findTerm'], count: number): ReadonlySet<string> {
+  const chosen = new Set<string>();
+  const listBelow = (above: Term, share: number): { name: string; term: Term; weight: number }[] =>
+    weigh(above, share).flatMap(([{ name = '' }, weight]) => {
+      const term = findTerm(name);
+      if (term === undefined) return [];
+      // A short step that ends in inputs takes no more room than a pointer to it.
+      const isLast = listOperands(term).every((each) => findTerm(each.name ?? '') === undefined);
+      const isDue = (isLast || (above === first && weight > 0.001)) && rate(term) > 0.7;
+      return { name, term, weight: Math.max(weight * rate(term), isDue ? worth.least : 0) };
+    });
+  const open = listBelow(first, 1);
+  while (chosen.size < count) {
+    const [next] = open.filter(({ name }) => !chosen.has(name)).toSorted((a, b) => b.weight - a.weight);
+    if (next === undefined || next.weight < worth.least) break;
+    chosen.add(next.name);
+    open.push(...listBelow(next.term, next.weight));
+  }
+  return chosen;
+}
+
+function describeInput(plan: Plan, operand: Operand): readonly Cell[] | undefined {
+  const decision = findDecision(plan, operand.name ?? '');
+  const path = decision?.input ?? operand.name ?? '';
+  const origin = plan.profile.inputs.get(path)?.origin;
+  const source = decision === undefined ? (origin ? originText(origin) : 'default') : `${decision.kind} by the planner`;
+  if (inputAt(path) === undefined) return undefined;
+  const [used, stated] = [printOperand(operand).stated, inputText({ path, value: operand.value })];
+  return [
+    { stated: used, path },
+    { code: path },
+    stated.endsWith('/day') && !used.endsWith('/day') ? `${source} (${stated})` : source,
+  ];
+}
+
+/** The stated inputs behind a number that the planner derives without a formula, except those that select the design. */
+function listStated({ profile }: Plan, { name = '', value }: Operand): readonly ResolvedInput[] {
+  const derived = derivedNamed(name);
+  return present((derived?.from ?? []).map((path) => profile.inputs.get(path))).filter((input) => {
+    if (input.origin.kind === 'default' || input.origin.kind === 'system') return false;
+    if (typeof input.value !== 'number') return !/^(?:design|source|effect)\b/.test(input.path);
+    return derived?.value(withValues(profile, { [input.path]: 2 * input.value + 1 })) !== value;
+  });
+}
+
+/** Splits off the table with which a label begins, so that it is said once. */
+function splitLabel(label: string): readonly [table: string | undefined, words: string] {
+  const table = allTables.find((each) => label.startsWith(`${each.label}: `))?.label;
+  return [table, label.slice(table === undefined ? 0 : table.length + 2).replace(': ', ', ')];
+}
+
+/** A constant, a price, or a derived number. */
+function describeFixed(plan: Plan, trace: Trace, operand: Operand): readonly Cell[] {
+  const { name = '' } = operand;
+  const figure = trace.findFigure(name);
+  const words = constantNamed(name)?.note ?? splitLabel((figure ?? derivedNamed(name))?.label ?? name)[1];
+  const stated = listStated(plan, operand).map(
+    (input) => `${input.path}${Array.isArray(input.value) ? '' : ` = ${inputText(input)}`}`,
+  );
+  const source = figure?.unit === 'USD' && figure.reads.length === 0 ? figure.source : stated.join(', ');
+  return [printOperand(operand), source === '' ? words : `${words} (${source})`];
+}
+
+/** The first step and at most `count` more, then the inputs and constants in them. */
+export function calculate(plan: Plan, trace: Trace, start: Start, count: number): Calculation {
+  const findTerm: Trace['findTerm'] = (name) => (findDecision(plan, name) ? undefined : trace.findTerm(name));
+  const chosen = start.term && chooseSteps(start.term, findTerm, count);
+  const seen = new Set<string>();
+  const ends: Operand[] = [];
+
+  function write({ label, result, term }: Start, above: string): Step {
+    const [table = above, words] = splitLabel(label);
+    const head = [
+      `${table === above ? '' : `${table}, `}${words}: `,
+      printOperand({ value: result.value, unit: result.unit }),
+    ];
+    if (term === undefined) return { head, tail: ['(explain ', { code: result.name ?? '' }, ')'], below: [] };
+    const below = listOperands(term).flatMap((operand) => follow(operand, table));
+    return { head, tail: ['= ', ...printTerm(term)], below };
+  }
+
+  function follow(result: Operand, table: string): readonly Step[] {
+    const { name = '' } = result;
+    if (seen.has(name) || isPlain(result)) return [];
+    seen.add(name);
+    const [term, label = name] = [findTerm(name), trace.findFigure(name)?.label];
+    if (term !== undefined) return [write({ label, result, term: chosen?.has(name) ? term : undefined }, table)];
+    ends.push(result);
+    return [];
+  }
+
+  const [only, other] = plan.assessment.tables;
+  const steps = start.term === undefined ? follow(start.result, '') : [write(start, only && !other ? only.label : '')];
+  const inputs = ends.map((operand) => describeInput(plan, operand));
+  const fixed = ends.map((operand, index) => (inputs[index] ? undefined : describeFixed(plan, trace, operand)));
+  const prose = { head: '', align: 'left', prose: true } as const;
+  return {
+    steps,
+    blocks: present([tableOf([...labelColumns, prose], inputs), tableOf([{ head: '', align: 'left' }, prose], fixed)]),
+  };
+}

@@ -1,0 +1,74 @@
+import {
+  type Decision,
+  evaluateProfile,
+  inputNumber,
+  listOperands,
+  type Operand,
+  type Plan,
+  readSyntax,
+  type SheetFigure,
+  simplify,
+  type Term,
+} from '../../model/index.ts';
+import type { Unit } from '../../units/index.ts';
+import { inputUnit, placeholders } from '../template.ts';
+import { constantNamed, derivedNamed } from './origins.ts';
+
+/** Follows the numbers of a plan to where they are computed or stated. */
+export interface Trace {
+  readonly findFigure: (name: string) => SheetFigure | undefined;
+  /** The simplified formula of a metric. Undefined for a fixed value and for any other name. */
+  readonly findTerm: (name: string) => Term | undefined;
+  /** The number with this name, past all metrics that only pass it on. */
+  readonly resolve: (name: string) => Operand;
+}
+
+/** A message that becomes a row needs no step of its own, but a rate per second that becomes one per day does. */
+const generalize = (unit: Unit): string => unit.replace(/^row/, 'msg').replace('share', '1').replace('B/row', 'B');
+
+/** The planner's decision on an input, which is also found by the metric that holds its value. */
+export const findDecision = ({ decisions, figures }: Plan, name: string): Decision | undefined =>
+  decisions.find(
+    ({ input, text, value }) =>
+      input === name || (placeholders(text)[0] === name && figures.get(name)?.value === value),
+  );
+
+export function tracePlan(plan: Plan): Trace {
+  // The plan omits unbounded metrics and those of other designs, which formulas still read.
+  const { figures, read } = evaluateProfile(plan.profile);
+  const terms = new Map<string, Term | undefined>();
+  const findFigure: Trace['findFigure'] = (name) => plan.figures.get(name) ?? figures.find(({ id }) => id === name);
+
+  function findTerm(name: string): Term | undefined {
+    if (!terms.has(name)) {
+      const syntax = readSyntax(findFigure(name)?.expression ?? '');
+      const term = syntax === undefined ? undefined : simplify(syntax, resolve);
+      terms.set(name, term && listOperands(term).every(isPlain) ? undefined : term);
+    }
+    return terms.get(name);
+  }
+
+  function resolve(name: string): Operand {
+    const [constant, derived] = [constantNamed(name), derivedNamed(name)];
+    const value = (constant ?? plan.figures.get(name))?.value ?? read(name);
+    const unit = (constant ?? derived ?? findFigure(name))?.unit ?? inputUnit(name) ?? '1';
+    const isSame = (other: number, otherUnit: Unit | undefined): boolean =>
+      other === value && otherUnit !== undefined && generalize(otherUnit) === generalize(unit);
+    if (inputUnit(name) !== undefined && Number.isNaN(value))
+      return { name, value, unit, isUnset: !plan.profile.inputs.has(name) };
+    if (!Number.isFinite(value) || findDecision(plan, name) !== undefined) return { name, value, unit };
+    const term = findTerm(name);
+    if (term !== undefined && 'operand' in term && isSame(term.operand.value, term.operand.unit)) {
+      return term.operand;
+    }
+    // A switch can equal one of its inputs by chance.
+    const isSwitch = unit === '1' && (value === 0 || value === 1);
+    const input = derived?.from.find((path) => !isSwitch && isSame(inputNumber(plan.profile, path), inputUnit(path)));
+    return { name: input ?? name, value, unit: input && inputUnit(input) === 'share' ? 'share' : unit };
+  }
+
+  return { findFigure, findTerm, resolve };
+}
+
+/** Whether a number explains itself, as 2 and 1 h do. */
+export const isPlain = ({ name }: Operand): boolean => name === undefined || /^(?:one[A-Z]|noTime)/.test(name);

@@ -1,0 +1,131 @@
+import {
+  findUnselectedTable,
+  type HeadlineFigure,
+  type HeadlineId,
+  headlineDeclarations,
+  headlineIds,
+  type Plan,
+  planCorrected,
+  readHeadline,
+  type SheetFigure,
+  simplify,
+} from '../../model/index.ts';
+import { printMoney } from '../../units/money.ts';
+import { amountText } from '../content.ts';
+import { fillRounded, present, sentenceCase } from '../template.ts';
+import { printOperand } from './arithmetic.ts';
+import { calculate, type Calculation } from './calculation.ts';
+import { absenceBlocks, declaredFigure, valueText } from './origins.ts';
+import { findDecision, tracePlan } from './trace.ts';
+
+/** The short explanation of a metric or a headline figure, before any format. */
+export interface Whiteboard {
+  readonly label: string;
+  readonly value: string;
+  /** The id of the metric, or the design that a headline figure describes. */
+  readonly subject: string;
+  readonly notes: readonly string[];
+  /** With at most this many steps after the first, or missing inputs. */
+  readonly calculate: (count: number) => Calculation;
+}
+
+export const mostSteps = 10;
+
+export const findHeadlineId = (word: string | undefined): HeadlineId | undefined =>
+  headlineIds.find((id) => id === word);
+
+const capitalize = (label: string): string => (label.startsWith('vCPU') ? label : sentenceCase(label));
+
+/** Explains the sum of some metrics or inputs. */
+function explainSum(
+  plan: Plan,
+  names: readonly string[],
+  total: Pick<HeadlineFigure, 'label' | 'value' | 'unit' | 'grows'>,
+): Pick<Whiteboard, 'notes' | 'calculate'> {
+  const trace = tracePlan(plan);
+  const sum = simplify({ operator: '+', operands: ['0', ...names] }, trace.resolve);
+  const result = 'operand' in sum ? sum.operand : { value: total.value, unit: total.unit };
+  const { name = '' } = result;
+  const decision = findDecision(plan, name);
+  const own = 'operand' in sum ? trace.findTerm(name) : sum;
+  // A trace stops at a decision, so the value that it passes on is followed here.
+  const term = decision && own && 'operand' in own ? trace.findTerm(own.operand.name ?? '') : own;
+  const start = { label: trace.findFigure(name)?.label ?? total.label, result, term };
+  const unknown = new Set(names.flatMap((id) => plan.figures.get(id)?.without ?? []));
+  return {
+    notes: present([
+      decision && `${sentenceCase(decision.kind)} by the planner. ${fillRounded(decision.reason, plan)}`,
+      total.grows && 'Nothing is deleted, so it keeps growing. This is the value after one year.',
+      unknown.size === 0 ? undefined : `Unknown, and not counted: ${[...unknown].join(', ')}.`,
+    ]),
+    calculate: (count) => calculate(plan, trace, start, count),
+  };
+}
+
+function explainMetric(plan: Plan, declared: SheetFigure): Whiteboard {
+  const { id, note } = declared;
+  const label = capitalize(declared.label);
+  const figure = plan.figures.get(id);
+  const unbuilt = findUnselectedTable(plan, id);
+  const notes = present([
+    note,
+    unbuilt && `This table is not built. The design of this plan is: ${readHeadline(plan).design}.`,
+  ]);
+  if (figure === undefined) {
+    return {
+      label,
+      subject: id,
+      value: valueText(plan, id),
+      notes,
+      calculate: (count) => ({ steps: [], blocks: absenceBlocks(plan, declared, count) }),
+    };
+  }
+  const sum = explainSum(plan, [id], figure);
+  const value = figure.bound === undefined ? printOperand(figure).stated : amountText(figure);
+  return { ...sum, label, subject: id, value, notes: [...notes, ...sum.notes] };
+}
+
+const printHeadline = (figure: HeadlineFigure): string =>
+  present([
+    figure.unit === 'USD'
+      ? printMoney(figure.value)
+      : amountText({ ...figure, ...(figure.unit === '1' && { digits: 2 }) }),
+    figure.basis,
+  ]).join(' ');
+
+function explainAbsence(plan: Plan, id: HeadlineId): string {
+  if (id === 'cost' && plan.cost === undefined) return 'Add --cost for a price, such as --cost aws.';
+  if (id === 'cost' && plan.cost?.problem !== undefined) return plan.cost.problem;
+  if (id === 'duplicates') return 'No cause of duplicates has a known rate.';
+  return plan.profile.inputs.has('workload.throughput') || id === 'window'
+    ? 'The plan has no such figure for this design and store.'
+    : 'Add --throughput to size the design.';
+}
+
+function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
+  const { design, [id]: figure } = readHeadline(plan);
+  const label = capitalize(headlineDeclarations[id].label);
+  const value = figure === undefined ? 'n/a' : printHeadline(figure);
+  const fixed = readHeadline(planCorrected(plan) ?? plan)[id];
+  const fix = fixed === undefined || printHeadline(fixed) === value ? [] : [`With the fix: ${printHeadline(fixed)}.`];
+  const head = { label, value, subject: design };
+  if (figure === undefined) {
+    const total = id === 'duplicates' ? drawWhiteboard(plan, 'duplicates.total') : undefined;
+    return {
+      ...head,
+      notes: [explainAbsence(plan, id), ...fix],
+      calculate: total?.calculate ?? (() => ({ steps: [], blocks: [] })),
+    };
+  }
+  const sum = explainSum(plan, figure.metrics, figure);
+  const rough = figure.unit === '1' ? ['This is a rough estimate, which the summary can give as a range.'] : [];
+  return { ...head, ...sum, notes: [...rough, ...sum.notes, ...fix] };
+}
+
+/** Undefined for an id that is neither a metric nor a headline figure. */
+export function drawWhiteboard(plan: Plan, id: string): Whiteboard | undefined {
+  const headline = findHeadlineId(id);
+  if (headline !== undefined) return explainHeadline(plan, headline);
+  const figure = declaredFigure(plan, id);
+  return figure && explainMetric(plan, figure);
+}
