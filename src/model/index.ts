@@ -29,6 +29,7 @@ export { evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
 export { windowCurve, type WindowPoint } from './evaluation/horizons.ts';
 export { inputNumber } from './evaluation/input-values.ts';
 export { commonFigures, sheetFor } from './evaluation/sheet.ts';
+export { isOfSelectedDesign } from './evaluation/worksheet.ts';
 export { compileSheet, type SheetFigure } from './formula/compile.ts';
 export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/figure.ts';
 export { evaluateTerm, listOperands, type Operand, simplify, type Term } from './formula/simplify.ts';

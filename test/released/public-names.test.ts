@@ -61,7 +61,7 @@ test('an intermediate formula can be explained, but a budget cannot name it', as
   const [id, preset] = ['window.configured', '--preset=payments-ledger'];
   const explained = await runInMemory(['explain', id, preset]);
   expect(explained.code).toBe(0);
-  expect(explained.stdout).toContain('= 7 d');
+  expect(explained.stdout).toContain(`: 7 d (${id})`);
   const budgeted = await runInMemory(['plan', preset, `--budget=${id} <= 30 d`]);
   expect(budgeted.code).toBe(2);
   expect(budgeted.stderr).toContain(`"${id}" is an intermediate formula`);

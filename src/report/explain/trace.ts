@@ -2,6 +2,7 @@ import {
   type Decision,
   evaluateProfile,
   inputNumber,
+  isOfSelectedDesign,
   listOperands,
   type Operand,
   type Plan,
@@ -42,7 +43,8 @@ export function tracePlan(plan: Plan): Trace {
   function findTerm(name: string): Term | undefined {
     if (!terms.has(name)) {
       const syntax = readSyntax(findFigure(name)?.expression ?? '');
-      const term = syntax === undefined ? undefined : simplify(syntax, resolve);
+      const term =
+        syntax === undefined ? undefined : simplify(syntax, isOfSelectedDesign(name) ? resolveFinite : resolve);
       terms.set(name, term && listOperands(term).every(isPlain) ? undefined : term);
     }
     return terms.get(name);
@@ -67,8 +69,14 @@ export function tracePlan(plan: Plan): Trace {
     return { name: input ?? name, value, unit: input && inputUnit(input) === 'share' ? 'share' : unit };
   }
 
+  /** The formulas of load and cost read an unbounded metric as an absent one. */
+  function resolveFinite(name: string): Operand {
+    const operand = resolve(name);
+    return operand.value === Infinity ? { ...operand, value: Number.NaN } : operand;
+  }
+
   return { findFigure, findTerm, resolve };
 }
 
 /** Whether a number explains itself, as 2 and 1 h do. */
-export const isPlain = ({ name }: Operand): boolean => name === undefined || /^(?:one[A-Z]|noTime)/.test(name);
+export const isPlain = ({ name }: Operand): boolean => name === undefined || /^(?:one[A-Z]|noTime|noneLost)/.test(name);

@@ -1,7 +1,7 @@
 import { evaluate } from 'mathjs/number';
 import { describe, expect, it } from 'vitest';
 import { explain, loadProfile, plan, type Plan } from '../../../src/index.ts';
-import { headlineIds, sheetFor } from '../../../src/model/index.ts';
+import { headlineIds, readSyntax, sheetFor } from '../../../src/model/index.ts';
 import { inputPaths } from '../../../src/model/inputs.ts';
 import { byEffort } from '../../effort.ts';
 import { planFully } from '../../model/soundness/properties.ts';
@@ -85,6 +85,11 @@ function findFaults(planned: Plan, id: string, limit: number): readonly string[]
       first &&
       differ(compute(first), compute(`${figure.value} ${figure.unit.replace(/share|USD|1/, 'msg')}`)) &&
       'another result',
+    figure && readSyntax(figure.expression) === undefined && 'no tree',
+    ...Array.from(
+      text.matchAll(/\(explain\s+(\w+\.\S+)\)/g),
+      ([, next = '']) => !planned.figures.has(next) && `${next} has no value`,
+    ),
     ...equations.flatMap(([result = '', term = '']) => [
       differ(compute(term), compute(result)) && `${term} is not ${result}`,
       /\?|n\/a|either|longest|[×÷] 1(?:$|\)| [×÷+−])|\+ 0(?![.\d])/.test(term) && `${term} is not simplified`,
@@ -125,6 +130,12 @@ describe('every explanation is short, and its arithmetic gives its result', () =
   ])('for %j', (given) => {
     const planned = planFully({ 'source.system': 'sqs', 'workload.throughput': '2000/s', ...given });
     expect(findAllFaults(planned, 11)).toEqual([]);
+  });
+
+  it('for a load that leaves out an unbounded number of duplicates', () => {
+    const planned = planFully(drawService(2_000_011).given);
+    expect(planned.unbounded).toContain('duplicates.total');
+    expect(findFaults(planned, 'provision.rejectedPerSecond', 40)).toEqual([]);
   });
 
   it.each(Array.from({ length: byEffort(6, 12) }, (_, index) => firstSeed + index))('for random service %i', (seed) => {
