@@ -9,7 +9,7 @@ import {
   type Sources,
   sourcesSchema,
 } from './system-schema.ts';
-import { trimForPage } from './page-systems.ts';
+import { printForPage } from './page-systems.ts';
 
 const folder = 'src/systems/data';
 const sourcesFile = 'sources.yaml';
@@ -27,7 +27,7 @@ export function generateSystems(): Readonly<Record<'records' | 'pageRecords' | '
   const titles = Object.fromEntries(Object.entries(sources).map(([id, { source }]) => [id, source]));
   return {
     records: printRecords(records),
-    pageRecords: printRecords(records.map(trimForPage)),
+    pageRecords: printForPage(records),
     sources: `export const sources = ${JSON.stringify(titles, undefined, 2)};`,
   };
 }
@@ -66,7 +66,7 @@ export function readSystems(texts: readonly DataText[], sources: Sources): reado
   });
 }
 
-/** Declares each repeated object or long text once. Every HTML report embeds the records, and aliases multiply them. */
+/** Declares each repeated object or long text once. Every run loads the records, and aliases multiply them. */
 function printWithoutRepeats(root: unknown): { readonly constants: readonly string[]; readonly expression: string } {
   const counts = new Map<string, number>();
   function count(value: unknown): void {
