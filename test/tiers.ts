@@ -4,7 +4,7 @@
 export const slow: readonly string[] = [
   'cases/verify.built',
   'cli/process.built',
-  'cli/commands/{accept,catalogue,check,check-files,check-guarantee,init,sensitivity,solve-cost,store-figures}',
+  'cli/commands/{accept,catalogue,check,check-files,check-guarantee,headline,init,sensitivity,solve-cost,store-figures}',
   'cli/help/suggestions',
   'cli/output/{broken-output.built,save-profile,spared-inputs}',
   'cli/profile/{impossible-values,native-settings}',

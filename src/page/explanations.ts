@@ -1,4 +1,4 @@
-import type { Plan } from '../model/index.ts';
+import { type Plan, planCorrected } from '../model/index.ts';
 import { explanation } from '../report/html/explanation.ts';
 import { byId, element } from './element.ts';
 
@@ -17,12 +17,13 @@ export function openExplanations(plan: () => Plan): void {
   );
   byId('main').after(dialog);
   const trail: string[] = [];
+  let isFixed = false;
 
   const show = (): void => {
     const id = trail.at(-1);
-    const told = id === undefined ? undefined : explanation(plan(), id);
+    const told = id === undefined ? undefined : explanation((isFixed && planCorrected(plan())) || plan(), id);
     if (told === undefined) return;
-    title.textContent = told.title;
+    title.textContent = isFixed ? `${told.title}, with the fix` : told.title;
     body.innerHTML = told.body.text;
     back.hidden = trail.length < 2;
     if (!dialog.open) dialog.showModal();
@@ -35,6 +36,7 @@ export function openExplanations(plan: () => Plan): void {
     // A number names its metric in an attribute, and an id is its own text.
     const id = asked?.getAttribute('data-explain') ?? asked?.textContent;
     if (id === null || id === undefined) return;
+    if (!dialog.open) isFixed = asked?.closest('[data-fixed]') !== null;
     trail.push(id);
     show();
   });

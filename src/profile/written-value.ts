@@ -2,8 +2,6 @@ import { isMap, isPair, isScalar, isSeq, type Pair, parseDocument, type YAMLMap 
 import { InputError } from '../errors/input-error.ts';
 import { findFormerPath } from './migration.ts';
 
-export { countedComment } from './tree.ts';
-
 /** A value on its way into a profile. */
 export interface WrittenValue {
   /** Such as `inbox.rowSize`. */

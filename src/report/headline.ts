@@ -11,7 +11,7 @@ import {
   type Plan,
 } from '../model/index.ts';
 import { toDaily } from '../units/index.ts';
-import { type Amount, type Cell, isVacuous, type TableColumn } from './content.ts';
+import { type Amount, type Cell, fewDigits, isVacuous, type TableColumn } from './content.ts';
 import { headlinePrice, printCost } from './sections/cost.ts';
 
 /** A plan sizes only one of several designs with the same tables. */
@@ -41,7 +41,7 @@ export function measureDesign(plan: Plan, design: Design): Headline {
   return { design: name, ...figures };
 }
 
-export function toAmount({ value, unit, bound, metrics: [figure, ...others] }: HeadlineFigure): Amount {
+function toAmount({ value, unit, bound, metrics: [figure, ...others] }: HeadlineFigure): Amount {
   // The load is a rough estimate.
   if (unit === '1') return { value: value < 10 ? Math.max(value, 0.01) : Math.ceil(value), unit, digits: 2 };
   return { value, unit, ...(bound && { bound }), ...(figure !== undefined && others.length === 0 && { figure }) };
@@ -50,6 +50,17 @@ export function toAmount({ value, unit, bound, metrics: [figure, ...others] }: H
 /** For a figure next to its label, which would repeat the unit of a row count. */
 export const printBesideLabel = (figure: HeadlineFigure | undefined): Cell =>
   printHeadline(figure, (amount) => (amount.unit === 'row' ? { ...amount, bare: true } : amount));
+
+/** A percentile of samples has fewer digits than a count. */
+export function printPercentile({ label, unit }: HeadlineFigure, value: number): Cell {
+  if (!Number.isFinite(value)) return 'unbounded';
+  return printBesideLabel({
+    label,
+    unit,
+    metrics: [],
+    value: unit === 's' ? value : Number(value.toPrecision(fewDigits)),
+  });
+}
 
 /** @param scale converts the amount to the unit in the head of its column */
 export function printHeadline(figure: HeadlineFigure | undefined, scale = (amount: Amount): Amount => amount): Cell {
@@ -72,8 +83,11 @@ export function listHeadlineColumns(
 ): readonly HeadlineColumn[] {
   return ids.map((id) => {
     const { label, unit } = headlineDeclarations[id];
-    const isDaily = unit === 'row/s' && headlines.every((each) => (each[id]?.value ?? 0) < 1);
-    const period = isDaily || unit === 'msg/day' ? '/day' : unit === 'row/s' ? '/s' : '';
+    const isDaily =
+      unit === 'row/s' &&
+      headlines.every((each) => (each[id]?.value ?? 0) < 1) &&
+      headlines.some((each) => each[id]?.value);
+    const period = unit === 'msg/day' ? ' per day' : isDaily ? '/day' : unit === 'row/s' ? '/s' : '';
     const scale = (amount: Amount): Amount => ({ ...(isDaily ? toDaily(amount) : amount), bare: true });
     return {
       head: label + period,

@@ -32,6 +32,12 @@ export function row(profile: string, given: Partial<FleetRow> = {}): FleetRow {
       'provision.dataBytes': 2880,
       'provision.writesPerSecond': 2000,
     },
+    headline: {
+      design: 'stored offsets',
+      duplicates: { label: 'duplicates', unit: 'msg/day', metrics: [], value: 186_400 },
+      size: { label: 'size', unit: 'B', metrics: [], value: 2880 },
+      writes: { label: 'writes', unit: 'row/s', metrics: [], value: 2000 },
+    },
     recommendation: { design: 'stored-position', parts: ['narrow-key-check'], name: 'stored position', bytes: 2880 },
     selected: { design: 'stored-position', parts: ['narrow-key-check'], name: 'stored position' },
     protection: { guarantee: 'full', atRisk: 0 },

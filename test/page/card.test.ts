@@ -48,7 +48,7 @@ it("the comparison counts the producer's outbox for no design", () => {
   const planned = planPreset('outbox-to-broker');
   const words = stripTags(renderComparison(planned));
   // 250 offset updates, and an insert and a delete of a key for each of 250 msg/s.
-  expect(words).toMatch(/dedup table Recommended Storage 2\.\d+ GB Extra writes 750 rows\/s/);
+  expect(words).toMatch(/dedup table Recommended Size 2\.\d+ GB Writes 750 rows\/s/);
   expect(words.match(/outbox/g)).toHaveLength(1);
 });
 

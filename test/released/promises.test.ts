@@ -110,8 +110,8 @@ describe('uses of 0.2.0', () => {
     expect(await run('plan --preset redis-dedup-set --budgets budgets.yaml --baseline', baseline)).toMatchObject({
       code: 0,
     });
-    // Only diff shows what the upgrade changed: 27.5 GB with the prefix, and 12 h of outage on top of 72 h.
-    expect((await run('diff', baseline, 'preset:redis-dedup-set')).stdout).toMatch(/22\.5 GB.*32\.1 GB/);
+    // Only diff shows what the upgrade changed: 27.5 GB with the prefix.
+    expect((await run('diff', baseline, 'preset:redis-dedup-set')).stdout).toMatch(/size +22\.5 GB +27\.5 GB/);
   });
 
   test.each([

@@ -3,10 +3,11 @@ import type { Profile } from '../../model/inputs.ts';
 import { analyzeHeadline, drawsOf, sensitivityOf } from '../../model/explore.ts';
 import { InputError } from '../../profile/index.ts';
 import { command } from '../command.ts';
-import { figureList, samplingOf } from '../parsing/numbers.ts';
+import { figureList } from '../parsing/numbers.ts';
 import { profileFlags, profilePositional, reportFlags, samplingFlags, systemFlags, workloadFlags } from '../flags.ts';
 import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
+import { samplingOf } from '../parsing/whole-numbers.ts';
 
 /** Each sample sizes the load and chooses an instance, which takes far longer than the formulas. */
 const headlineSamples = 1000;

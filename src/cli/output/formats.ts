@@ -2,14 +2,15 @@ import type { DrillDocument } from '../../tools/drill/document.ts';
 import type { Verification } from '../../documents/verify.ts';
 import type { ObserveDocument } from '../../tools/observe/document.ts';
 import type { SettingsDocument } from '../../tools/settings/document.ts';
-import type { DirectoryDiff, Fleet, Gate, Plan, PlanDiff, RuleDescription } from '../../model/index.ts';
-import type { Sensitivity, Sweep } from '../../model/explore.ts';
+import type { DirectoryDiff, Fleet, Gate, Plan, RuleDescription } from '../../model/index.ts';
+import type { HeadlineSweep, Sensitivity, Sweep } from '../../model/explore.ts';
 import type { DdlOptions } from '../../ddl/schema.ts';
 import type { DdlTarget } from '../../ddl/targets.ts';
 import { renderText } from '../../report/plan/text.ts';
 import type { ReportLayout } from '../../report/text/wrap.ts';
 import type { System } from '../../systems/index.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
+import type { PrintedDiff } from '../../report/diff/review.ts';
 import type { Question } from '../../report/explain/explain.ts';
 import type { Solved } from '../../report/explore/solution.ts';
 import type { DatedComparison } from '../../tools/measure/report.ts';
@@ -24,14 +25,14 @@ export interface Documents {
     readonly ownFlags?: readonly string[];
   };
   readonly check: Fleet;
-  readonly diff: PlanDiff;
+  readonly diff: PrintedDiff;
   /** `diff` with directories. */
   readonly changes: DirectoryDiff;
   readonly explain: Question;
   /** `explain` with a keyword. */
   readonly search: SearchResult;
   readonly solve: Solved;
-  readonly sweep: Sweep;
+  readonly sweep: Sweep | HeadlineSweep;
   readonly sensitivity: Sensitivity;
   readonly ddl: { readonly plan: Plan; readonly target: DdlTarget | undefined } & DdlOptions;
   readonly measure: DatedComparison;

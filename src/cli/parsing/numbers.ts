@@ -5,8 +5,6 @@ import { type Fault, InputError } from '../../errors/input-error.ts';
 import { parseQuantity, printQuantity, type Unit } from '../../units/index.ts';
 import { suggestMetric } from '../../profile/metric-suggestions.ts';
 
-export { readWholeNumber, samplingOf } from './whole-numbers.ts';
-
 /** Bounds of a flag that takes a quantity, in its base unit. */
 interface QuantityFlag {
   readonly name: string;

@@ -44,9 +44,11 @@ const isUncounted = ({ profile }: Source, table: TableSpec): boolean =>
 const isPerPartition = (subject: Subject): boolean =>
   subject.tables.length === 1 && subject.tables.every((table) => isUncounted(subject, table));
 
+const isUniqueKey = ({ design, tables }: Subject): boolean => design.hasUniqueRow === true && tables.length === 0;
+
 function selectState(subject: Subject, name: 'rows' | 'bytes' | 'writesPerSecond'): readonly string[] {
   const { design, tables } = subject;
-  if (design.hasUniqueRow) return name === 'bytes' ? ['uniqueKey.bytes'] : [];
+  if (isUniqueKey(subject)) return name === 'bytes' ? ['uniqueKey.bytes'] : [];
   // A stream processor keeps the keys in its own state.
   if (tables.length === 0) return hasShortWindow(design) ? [`narrowCheck.${name}`] : [];
   if (name === 'writesPerSecond') return tables.map((table) => metricOf(table, name));
@@ -91,7 +93,7 @@ export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
 function findBasis(subject: Subject, id: HeadlineId): HeadlineFigure['basis'] {
   if (id !== 'rows' && id !== 'size') return undefined;
   if (isPerPartition(subject)) return 'per partition';
-  return subject.design.hasUniqueRow && !subject.profile.inputs.has('inbox.rowRetention') ? 'per 30 d' : undefined;
+  return isUniqueKey(subject) && !subject.profile.inputs.has('inbox.rowRetention') ? 'per 30 d' : undefined;
 }
 
 function readFigure(subject: Subject, id: HeadlineId): HeadlineFigure | undefined {

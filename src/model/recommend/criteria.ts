@@ -40,6 +40,9 @@ export function evidenceOf(context: DesignContext, figure: string, limit?: numbe
 
 /** One sentence that lists unmet conditions, each with what the profile has instead. */
 export function describeUnmet(conditions: readonly Condition[]): string {
+  const [only, other] = conditions;
+  if (other === undefined && only?.compares && only.text.includes(' covers '))
+    return only.text.replace(' covers ', ' does not cover ');
   const clauses = conditions.map(({ text, instead }) => {
     const requirement = text.charAt(0).toLowerCase() + text.slice(1).replace(/\.$/, '');
     return `that ${requirement}${instead === undefined ? '' : ` (${instead})`}`;

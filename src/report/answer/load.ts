@@ -25,7 +25,7 @@ const findSelected = ({ provisioning }: Plan): DesignResources | undefined =>
 const toBytes = (value: number): Inline => ({ value, unit: 'B' });
 
 /** Any store has this much to spare. */
-const negligible = { vcpus: 0.1, iops: 100, disk: 1e9, memory: 1e8, operations: 10 };
+export const negligible = { vcpus: 0.1, iops: 100, disk: 1e9, ram: 1e8, writes: 10 } as const;
 
 /** Whether the load needs no planning. */
 export function isNegligible(plan: Plan): boolean {
@@ -34,10 +34,10 @@ export function isNegligible(plan: Plan): boolean {
   if ((plan.provisioning.spare?.fraction ?? 1) < 0.5) return false;
   const isIdle =
     vcpus === undefined
-      ? (plan.figures.get('inbox.peakInsertsPerSecond')?.value ?? Infinity) < negligible.operations
+      ? (plan.figures.get('inbox.peakInsertsPerSecond')?.value ?? Infinity) < negligible.writes
       : vcpus < negligible.vcpus;
   if (diskBytes !== undefined) return isIdle && iops < negligible.iops && diskBytes < negligible.disk;
-  return (peakWriteUnits ?? commands ?? Infinity) < negligible.operations && memoryBytes < negligible.memory;
+  return (peakWriteUnits ?? commands ?? Infinity) < negligible.writes && memoryBytes < negligible.ram;
 }
 
 /** A load this far above a negligible one is worth its lines even below a problem. */
@@ -46,10 +46,8 @@ const heavy = 30;
 export function isHeavy(plan: Plan): boolean {
   const { diskBytes = 0, memoryBytes = 0, iops = 0, peakWriteUnits = 0 } = findSelected(plan) ?? {};
   const vcpus = plan.figures.get('provision.vcpusHigh')?.value ?? 0;
-  const space = diskBytes > 0 ? diskBytes / negligible.disk : memoryBytes / negligible.memory;
-  return (
-    Math.max(vcpus / negligible.vcpus, iops / negligible.iops, space, peakWriteUnits / negligible.operations) > heavy
-  );
+  const space = diskBytes > 0 ? diskBytes / negligible.disk : memoryBytes / negligible.ram;
+  return Math.max(vcpus / negligible.vcpus, iops / negligible.iops, space, peakWriteUnits / negligible.writes) > heavy;
 }
 
 /** A TTL has to outlast an outage, so one is assumed for it. */

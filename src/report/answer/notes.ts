@@ -72,7 +72,7 @@ function describeRanges(plan: Plan, { designs }: Uncertainty): Text {
   const leading = (['cost', 'duplicates', 'size'] as const).map((id) => headlineDeclarations[id].label);
   const spreads = listSpreads(plan)
     .filter(([label]) => leading.includes(label))
-    .map(([label, low = '', , high = '']): Text => [`${label} `, low, ' to ', high]);
+    .map(([label, low = '', , high = '']): Text => [`${label} `, low, ' to ', high].flat());
   const { design, parts } = plan.recommendation;
   const share = designs.find((other) => other.design === design && other.parts.join() === parts.join())?.share ?? 0;
   return [

@@ -116,7 +116,7 @@ function compareGrowth(stated: Plan, plan: Plan): readonly Footprint[] {
 /** The outbox after the fixes, and in a year if it is never cleaned. */
 function measureOutboxes(stated: Plan, plan: Plan): readonly Footprint[] {
   const measure = (each: Plan, label: string): Footprint => {
-    const { cost, ...headline } = measureHeadline(each, designOf({ key: 'outboxAlone' }));
+    const { cost, ...headline } = measureHeadline(each, designOf(each.assessment), [outboxTable]);
     const price =
       each.cost && publishesOnly(each.profile) ? (cost?.value ?? null) : each.provisioning.outbox?.usageMonthly;
     const priced = typeof price === 'number' && withValue('cost', price);

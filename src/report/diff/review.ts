@@ -23,7 +23,7 @@ import { printMoney } from '../../units/money.ts';
 import { printCost } from '../sections/cost.ts';
 import { listNewlyAccepted } from '../../gate/judge-change.ts';
 import { compareVersions } from '../../gate/profile-change.ts';
-import { reviewChange } from '../fleet/changes.ts';
+import { compareDesigns, reviewChange } from '../fleet/changes.ts';
 
 /** Whether the answer changed, and because of what, in sentences. */
 export function recommendationText(diff: PlanDiff): string[] {
@@ -96,7 +96,11 @@ function summarizeDiff(diff: PrintedDiff, most: number): Section {
       recommendationText(diff)
         .join(' ')
         .replace(/^Changed/, 'The recommendation changed'),
-    blocks.length > 0 ? undefined : isSame ? 'No changes.' : 'No input was edited, and the main figures are the same.',
+    isSame
+      ? 'No changes.'
+      : compareDesigns(change?.base, change?.head).length > 0
+        ? undefined
+        : `The design (${head.headline?.design ?? head.recommendation.name}) and its figures stay the same.`,
     full === true || isSame ? undefined : '--full has every finding, input and metric that changed.',
   ]);
   return { title: '', blocks: [...blocks, ...notes.map(paragraph)] };

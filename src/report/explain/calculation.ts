@@ -136,7 +136,11 @@ export function calculate(plan: Plan, trace: Trace, start: Start, count: number)
     const { name = '' } = result;
     if (seen.has(name) || isPlain(result)) return [];
     seen.add(name);
-    const [term, label = name] = [findTerm(name), trace.findFigure(name)?.label];
+    // Claims and call results share this metric, and are no inbox.
+    const [term, label = name] = [
+      findTerm(name),
+      name === 'inbox.rows' ? 'rows in the window' : trace.findFigure(name)?.label,
+    ];
     if (term !== undefined) return [write({ label, result, term: chosen?.has(name) ? term : undefined }, table)];
     ends.push(result);
     return [];

@@ -10,13 +10,13 @@ import {
   type SheetFigure,
   simplify,
 } from '../../model/index.ts';
-import { printMoney } from '../../units/money.ts';
-import { amountText } from '../content.ts';
+import { amountText, plainText } from '../content.ts';
 import { fillRounded, present, sentenceCase } from '../template.ts';
 import { printOperand } from './arithmetic.ts';
 import { calculate, type Calculation } from './calculation.ts';
 import { absenceBlocks, declaredFigure, valueText } from './origins.ts';
 import { findDecision, tracePlan } from './trace.ts';
+import { printHeadline } from '../headline.ts';
 
 /** The short explanation of a metric or a headline figure, before any format. */
 export interface Whiteboard {
@@ -85,14 +85,6 @@ function explainMetric(plan: Plan, declared: SheetFigure): Whiteboard {
   return { ...sum, label, subject: id, value, notes: [...notes, ...sum.notes] };
 }
 
-const printHeadline = (figure: HeadlineFigure): string =>
-  present([
-    figure.unit === 'USD'
-      ? printMoney(figure.value)
-      : amountText({ ...figure, ...(figure.unit === '1' && { digits: 2 }) }),
-    figure.basis,
-  ]).join(' ');
-
 function explainAbsence(plan: Plan, id: HeadlineId): string {
   if (id === 'cost' && plan.cost === undefined) return 'Add --cost for a price, such as --cost aws.';
   if (id === 'cost' && plan.cost?.problem !== undefined) return plan.cost.problem;
@@ -105,9 +97,12 @@ function explainAbsence(plan: Plan, id: HeadlineId): string {
 function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
   const { design, [id]: figure } = readHeadline(plan);
   const label = capitalize(headlineDeclarations[id].label);
-  const value = figure === undefined ? 'n/a' : printHeadline(figure);
+  const value = figure === undefined ? 'n/a' : plainText(printHeadline(figure));
   const fixed = readHeadline(planCorrected(plan) ?? plan)[id];
-  const fix = fixed === undefined || printHeadline(fixed) === value ? [] : [`With the fix: ${printHeadline(fixed)}.`];
+  const fix =
+    fixed === undefined || plainText(printHeadline(fixed)) === value
+      ? []
+      : [`With the fix: ${plainText(printHeadline(fixed))}.`];
   const head = { label, value, subject: design };
   if (figure === undefined) {
     const total = id === 'duplicates' ? drawWhiteboard(plan, 'duplicates.total') : undefined;

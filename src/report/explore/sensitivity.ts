@@ -19,8 +19,8 @@ import { renderSections } from '../text/blocks.ts';
 import type { ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 import { listOf, paragraph, toItem } from '../template.ts';
-import { type HeadlineFigure, headlineIds, type Plan, readHeadline } from '../../model/index.ts';
-import { printBesideLabel } from '../headline.ts';
+import { headlineIds, type Plan, readHeadline } from '../../model/index.ts';
+import { printBesideLabel, printPercentile } from '../headline.ts';
 import { levelMarks } from '../sections/findings.ts';
 
 /** A sensitivity as plain values. */
@@ -77,17 +77,6 @@ function describeCauses(influences: readonly Influence[]): string {
     .slice(0, 2)
     .map((each) => `, ${inputsText(each)} ${printPercent(each.first)}`);
   return `. ${inputsText(first)} causes ${printPercent(Math.min(first.first, 0.99))} of the variance${rest.join('')}.`;
-}
-
-/** A percentile of samples has fewer digits than a count. */
-function printPercentile({ label, unit }: HeadlineFigure, value: number): Text {
-  if (!Number.isFinite(value)) return 'unbounded';
-  return printBesideLabel({
-    label,
-    unit,
-    metrics: [],
-    value: unit === 's' ? value : Number(value.toPrecision(fewDigits)),
-  });
 }
 
 /** A sentence or two for each headline figure, and what else the ranges can change. */

@@ -3,6 +3,7 @@ import {
   type FleetRow,
   headlineDeclarations,
   type HeadlineFigure,
+  type HeadlineId,
   headlineIds,
   type InputChange,
   isBaselineRule,
@@ -19,6 +20,7 @@ import { describeAtRisk, describeGuarantee, describeUnpinned } from './guarantee
 import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';
 import { markVerdict } from './verdict.ts';
 import { printBesideLabel } from '../headline.ts';
+import { negligible } from '../answer/load.ts';
 
 /** The new findings that a reviewer must read: failures, and any others that fail the run. */
 export function listNewFailures({ findings }: ProfileChange, row: FleetRow | undefined): readonly SnapshotFinding[] {
@@ -145,6 +147,8 @@ const nameRules = (label: string, findings: readonly SnapshotFinding[]): string[
 /** Both sides must give the same price metric, so the cost is compared on its own. */
 const compared = headlineIds.filter((id) => id !== 'cost');
 
+const leastShown: Partial<Record<HeadlineId, number>> = negligible;
+
 function compareFigure(base: HeadlineFigure | undefined, head: HeadlineFigure | undefined): Cell[][] {
   const { label, unit } = head ?? base ?? {};
   const [before = '', after = ''] = [base, head].map((side) =>
@@ -157,7 +161,7 @@ function compareFigure(base: HeadlineFigure | undefined, head: HeadlineFigure | 
 }
 
 /** Only the rows that differ. */
-function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}): Cell[][] {
+export function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}): Cell[][] {
   const compare = (label: string, describe: (side: DesignSummary) => string | undefined): Cell[][] => {
     const [before = '–', after = '–'] = [base, head].map(describe);
     return before === after ? [] : [[label, before, after, '']];
@@ -168,7 +172,9 @@ function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}): Cel
     ...compare('design', ({ design, headline }) => (isRestructured ? headline?.design : design)),
     ...compare('guarantee', ({ protection }) => protection && describeGuarantee(protection)),
     ...compare('at risk', ({ protection }) => protection && describeAtRisk(protection)),
-    ...compared.flatMap((id) => compareFigure(base.headline?.[id], head.headline?.[id])),
+    ...compared
+      .filter((id) => [base, head].some(({ headline }) => (headline?.[id]?.value ?? 0) >= (leastShown[id] ?? 0)))
+      .flatMap((id) => compareFigure(base.headline?.[id], head.headline?.[id])),
     ...(isNoticeable(base.headlineCost, head.headlineCost, 'USD')
       ? [[headlineDeclarations.cost.label, ...costs, printChange(base.headlineCost, head.headlineCost, 'USD')]]
       : []),

@@ -31,7 +31,7 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]):
     ...figures,
     ...(cost === undefined
       ? []
-      : [{ head: isBudgeted ? 'cost.monthly' : headlineDeclarations.cost.label, align: 'right' } as const]),
+      : [{ head: (isBudgeted ? 'added ' : '') + headlineDeclarations.cost.label, align: 'right' } as const]),
     { head: 'findings', align: 'right' },
     ...(withBudgets ? [{ head: 'budgets', align: 'right' } as const] : []),
   ];
@@ -69,7 +69,7 @@ function addHeadlines(rows: readonly FleetRow[]): Partial<Headline> {
         : id === 'duplicates' || figures['provision.dataBytes'] !== 0,
     );
     const value = known.reduce((sum, figure) => sum + figure.value, 0);
-    if (known.length > 0)
+    if (known.length > 0 || !isOpen)
       total[id] = { ...headlineDeclarations[id], metrics: [], value, ...(isOpen && { bound: 'at-least' }) };
   }
   return total;

@@ -41,8 +41,7 @@ function tableHtml(plan: Plan, table: Table, caption: string): Html {
 }
 
 /** The id of a section in the page, for links. */
-export const sectionId = ({ title }: Pick<Section, 'title'>): string =>
-  title.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
+const sectionId = ({ title }: Pick<Section, 'title'>): string => title.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
 
 /** A section under a heading of this level. */
 export const sectionHtml = (plan: Plan, section: Section, level: 2 | 3): Html =>

@@ -66,7 +66,7 @@ const isComparable = ({ key, possible, rejection }: DesignVerdict): boolean =>
   rejection?.step !== 'possible' && (possible || hasTable(designOf({ key }), 'keys'));
 
 /** Bars for the nearest designs that these systems can run. Empty if there is nothing to build and nothing to review. */
-export function renderComparison(plan: Plan, stated: Plan): Html {
+export function renderComparison(plan: Plan, stated: Plan = plan): Html {
   const reviewed = plan.designs.find(({ key }) => key === findReviewed(stated)?.key);
   if (publishesOnly(plan.profile)) return html``;
   if (reviewed === undefined && designOf(plan.recommendation).tables.length === 0) return html``;

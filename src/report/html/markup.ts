@@ -105,7 +105,7 @@ function explainedNumber(plan: Plan, id: string, text: string): Html {
 }
 
 /** The id of a metric or an input, which opens its explanation. Like a number, it is in no form and needs no `type`. */
-export const explainer = (id: string): Html => html`<button aria-haspopup="dialog"><code>${id}</code></button>`;
+const explainer = (id: string): Html => html`<button aria-haspopup="dialog"><code>${id}</code></button>`;
 
 const opening = /\($/;
 const closing = /^[.,:;)]+/;

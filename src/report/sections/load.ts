@@ -107,7 +107,7 @@ export function describeLoad(plan: Plan): Text | undefined {
   return clauses.length === 0 ? undefined : `${clauses.join(' and ')}.`;
 }
 
-export const nameEffect = ({ profile }: Plan): string =>
+const nameEffect = ({ profile }: Plan): string =>
   publishesOnly(profile) ? 'your own transactions' : 'your own writes';
 
 /** What the load covers, as the start of a sentence. */

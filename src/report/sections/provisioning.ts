@@ -8,12 +8,13 @@ import {
   storeName,
 } from '../../model/index.ts';
 import { printCount, printEstimate, type Unit } from '../../units/index.ts';
-import type { Amount, Cell, Section, Table, TableColumn } from '../content.ts';
+import type { Amount, Cell, Section, Table, TableColumn, Text } from '../content.ts';
 import { listOf, paragraph, present, sectionOf, toItem } from '../template.ts';
 import { headlinePrice, printCost } from './cost.ts';
 import {
   describeBasis,
   describeDrain,
+  describeLoad,
   describeProducer,
   labelResources,
   listUtilized,
@@ -22,6 +23,7 @@ import {
 } from './load.ts';
 import { findOwner } from '../../model/inputs.ts';
 import { printHeadline } from '../headline.ts';
+import { listWatched } from './watch.ts';
 
 interface ResourceColumn {
   readonly head: string;
@@ -62,11 +64,12 @@ function tabulate(plan: Plan, head: string, rows: readonly (readonly [Cell, Reso
 }
 
 /** How much of its machine the selected design takes. */
-function describeUtilization(plan: Plan, design: DesignResources): string {
+function describeUtilization(plan: Plan, design: DesignResources): Text {
   const { designs, resources } = listUtilized(plan);
   if (!designs.includes(design)) return `The write capacity of ${storeName(plan.profile)} was not checked.`;
+  if (plan.provisioning.machine === undefined) return ['At peak: ', describeLoad(plan) ?? ''].flat();
   // A database reads what its cache does not hold, so its memory is no limit.
-  const limits = resources.filter((name) => name !== 'memory' || design.diskBytes === undefined);
+  const limits = resources.filter((name) => name !== 'memory');
   const shares = limits.map((name) => `${resourceLabels[name]} ${printUtilization(design, name)}`);
   return `${describeBasis(plan).slice(0, -1)}: ${shares.join(', ')}.`;
 }
@@ -84,6 +87,7 @@ export function loadSection(plan: Plan): Section | undefined {
   if (selected === undefined) return sectionOf('Load', [producer === undefined ? undefined : paragraph(producer)]);
   const { diskBytes, memoryBytes = 0, replicas } = selected;
   const shards = countShards(profile) > 1 ? ` in each of ${countShards(profile)} shards` : '';
+  const watched = listWatched(plan);
   const notes = present([
     describeUtilization(plan, selected),
     describeDrain(plan),
@@ -93,6 +97,7 @@ export function loadSection(plan: Plan): Section | undefined {
     replicas === undefined
       ? undefined
       : `Each node needs this space: a primary and ${printCount(replicas, 'replica')}${shards}.`,
+    watched.length === 0 ? undefined : `Alert on ${watched.join('; ')}.`,
     plan.cost === undefined ? 'Add --cost aws for prices.' : undefined,
   ]);
   const rows = designs.map((each): [Cell, Resources] => [

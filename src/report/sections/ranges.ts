@@ -1,7 +1,8 @@
 import { headlineIds, type Plan, readHeadline, type Uncertainty } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
-import { type Amount, type Block, fewDigits, printRounded, type Section, type TableColumn } from '../content.ts';
+import { type Block, type Cell, printRounded, type Section, type TableColumn } from '../content.ts';
 import { listOf, paragraph, present, tableOf } from '../template.ts';
+import { printPercentile } from '../headline.ts';
 
 const columns: readonly TableColumn[] = [
   { head: '', align: 'left' },
@@ -11,9 +12,10 @@ const columns: readonly TableColumn[] = [
 ];
 
 /** The headline figures that vary, each at its 5th, 50th and 95th percentile. */
-export function listSpreads(plan: Plan): readonly (readonly [label: string, ...Amount[]])[] {
+export function listSpreads(plan: Plan): readonly (readonly [label: string, ...Cell[]])[] {
   const headline = readHeadline(plan);
-  return present(headlineIds.map((id) => headline[id])).flatMap(({ label, unit, metrics, value }) => {
+  return present(headlineIds.map((id) => headline[id])).flatMap((figure) => {
+    const { label, metrics, value } = figure;
     const read = (id: string): number => plan.figures.get(id)?.value ?? 0;
     const [largest, ...others] = metrics
       .filter((id) => plan.uncertainty?.figures.has(id))
@@ -22,12 +24,7 @@ export function listSpreads(plan: Plan): readonly (readonly [label: string, ...A
     // Percentiles do not add up, so every other part must be constant or negligible.
     if (largest === undefined || range === undefined || others.some((id) => read(id) > value / 1000)) return [];
     const ends = [range.low, range.likely, range.high];
-    return [
-      [
-        label,
-        ...ends.map((end): Amount => ({ value: end + (value - read(largest)), unit, digits: fewDigits })),
-      ] as const,
-    ];
+    return [[label, ...ends.map((end) => printPercentile(figure, end + (value - read(largest))))] as const];
   });
 }
 

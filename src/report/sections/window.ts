@@ -40,7 +40,7 @@ export function delaysSection(plan: Plan): Section | undefined {
     columns.slice(0, width),
     rows.map((row) => row.slice(0, width)),
   );
-  const note = verdict ?? designOf(plan.assessment).delayNote;
+  const note = verdict ?? (table && designOf(plan.assessment).delayNote);
   return sectionOf('Delays', [table, note === undefined ? undefined : paragraph(note)]);
 }
 

@@ -1,7 +1,8 @@
 import type { ObserveDocument } from './document.ts';
-import { countedComment, type WrittenValue } from '../../profile/written-value.ts';
+import type { WrittenValue } from '../../profile/written-value.ts';
 import { printSignificant, type Unit } from '../../units/index.ts';
 import { hasRepeatedLines } from './repeated-lines.ts';
+import { countedComment } from '../../profile/tree.ts';
 
 const day = 24;
 

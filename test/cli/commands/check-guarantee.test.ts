@@ -236,7 +236,7 @@ it('shows the guarantee, the messages at risk and the design by its name', async
 it('prints slow writes in the unit of their column, and unknown duplicates as unknown', async () => {
   const { stdout } = await run(createChange(hook, hook), 'check services --format markdown');
   // 3,000 inserts and 3,000 deletes.
-  expect(stdout).toMatch(/writes, rows\/day.*\| . services\/a.yaml \| unknown \|[^|]+\| 6,000 \|/s);
+  expect(stdout).toMatch(/writes\/day.*\| . services\/a.yaml \| unknown \|[^|]+\| 6,000 \|/s);
 });
 
 describe('a growth budget with a floor', () => {

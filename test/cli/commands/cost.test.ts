@@ -4,10 +4,10 @@ import { planSchema } from '../../../src/documents/plan.ts';
 import { run } from './priced-profiles.ts';
 
 test.each([
-  ['plan week.yaml --full', /Monthly cost[^]*Storage +324 GiB-months +\$1 +\$324/],
+  ['plan week.yaml --full', /\nCost\n[^]*Storage +324 GiB-months +\$1 +\$324/],
   ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb', /list\s+prices/],
   ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb --full', /list prices as of 2026-07/],
-  ['plan week.yaml --set inbox.window=1d..7d --samples 100', /cost\s+per\s+month\s+[\d.]+\sUSD\s+to/],
+  ['plan week.yaml --set inbox.window=1d..7d --samples 100', /cost\s+per\s+month\s+\$[\d.]+\s+to/],
   ['explain cost.monthly week.yaml', /\$1\.00 +price per GiB-month \(team.prices\.yaml\)/],
   ['explain cost.monthly week.yaml --full', /price\.storage = 1 USD/],
   ['explain cost.monthly week.yaml --window 90d --set inbox.key.order=random --full', /price\.instance/],
@@ -51,7 +51,7 @@ test('without a stated instance, the share leads in a plan, in check and in diff
     }),
   );
   const dollars = (amount = 0) => `$${Math.round(amount)}`;
-  expect((await run('plan week.yaml --full')).stdout).toContain(`Monthly cost\n  ${dollars(week)} for`);
+  expect((await run('plan week.yaml --full')).stdout).toContain(`\nCost\n  ${dollars(week)} for`);
   expect((await run('check team/day.yaml week.yaml')).stdout).toContain(dollars((day ?? 0) + (week ?? 0)));
   expect((await run('diff week.yaml busy.yaml')).stdout).toContain(`+$${((busy ?? 0) - (week ?? 0)).toFixed(2)} per`);
 });

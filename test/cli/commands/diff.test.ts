@@ -22,12 +22,12 @@ describe('diff', () => {
     const { code, stdout, stderr } = await diff(await withSaved(), base, head);
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toMatch(/inbox\.window +7 d +14 d/);
-    expect(stdout).toMatch(/inbox size +145 GB +290 GB/);
+    expect(stdout).toMatch(/The design \(offsets \+ dedup table\) and its figures stay the same/);
   });
 
   it('of a plan that was saved and the profile it was made of is empty', async () => {
     const { stdout } = await diff(await withSaved(), 'main.json', 'preset:payments-ledger');
-    expect(stdout.match(/No changes\./g)).toHaveLength(2);
+    expect(stdout.match(/No changes\./g)).toHaveLength(1);
     expect(stdout).toContain('main.json (saved by ');
   });
 

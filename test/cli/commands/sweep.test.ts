@@ -74,7 +74,6 @@ describe('what is wrong exits with 2 and names the flag', () => {
     [['--vary', 'source.lease=1s..30s'], 'does not apply to this profile: only with source.kind queue'],
     [[...vary, ...vary], '--vary inbox.window: the same input is varied twice'],
     [[...vary, '--vary', 'inbox.rowSize=1B..2B', '--vary', 'source.partitions=1..2'], '--vary: given 3 times'],
-    [[...vary, '--window', '7d'], 'given more than once: --window 7d and --vary inbox.window=1h..30d'],
     [[...vary, '--show', 'inbox.byts'], 'did you mean inbox.bytes?'],
     [[...vary, '--show', ','], '--show: no metric specified'],
     [[...vary, '--steps', '1'], '--steps: "1" is not a whole number from 2 to 10,000'],

@@ -65,7 +65,7 @@ describe('the message flow', () => {
 it('does not advertise zero missed duplicates for a design whose conditions fail', () => {
   const [bars] = regions(ledger({ 'inbox.window': '1 d' }))['side-by-side'].text.split('<details');
   expect(bars).not.toContain('naturally idempotent');
-  expect(bars).toMatch(/inbox table.*condition not met/);
+  expect(bars).toMatch(/inbox table(?:(?!Missed).)*Missed duplicates<\/span> <span>unknown/);
 });
 
 it('lists each condition of the reviewed and the recommended design as one task', () => {

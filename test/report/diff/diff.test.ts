@@ -17,7 +17,7 @@ const diff = (values: Readonly<Record<string, string>> = {}) =>
 const layout = { width: 80, color: new Chalk({ level: 0 }), version: '1.2.3' };
 
 const text = (values: Readonly<Record<string, string>>, width = 80): string =>
-  renderDiffText(diff(values), { ...layout, width });
+  renderDiffText({ ...diff(values), full: true }, { ...layout, width });
 
 describe('the text of a diff', () => {
   it('gives both sides, the change and its share', () => {
@@ -25,7 +25,7 @@ describe('the text of a diff', () => {
     expect(printed).toContain('main.yaml → service.yaml');
     expect(printed).toMatch(/inbox\.window +7 d +14 d +--set inbox\.window/);
     expect(printed).toMatch(/inbox size +145 GB +290 GB +\+145 GB +\+100%/);
-    expect(printed).toContain('Unchanged: stored offsets');
+    expect(printed).toMatch(/The design \(stored offsets.*figures stay the same/s);
   });
 
   it('says why the answer changed', () => {
@@ -45,13 +45,13 @@ describe('the text of a diff', () => {
   });
 
   it('of nothing says so', () => {
-    expect(text({}).match(/No changes\./g)).toHaveLength(2);
+    expect(text({}).match(/No changes\./g)).toHaveLength(1);
   });
 });
 
 describe('the Markdown of a diff', () => {
   it('folds the figures of designs away', () => {
-    const printed = renderDiffMarkdown(diff({ 'inbox.window': '14 d' }));
+    const printed = renderDiffMarkdown({ ...diff({ 'inbox.window': '14 d' }), full: true });
     expect(printed).toContain('| inbox size | 145 GB | 290 GB | +145 GB | +100% |');
     expect(printed).toContain('<summary>Metrics by design</summary>');
   });

@@ -52,8 +52,7 @@ describe('the table of a sweep', () => {
               16.5 d       342 GB             2.36
                 30 d       622 GB             4.29
 
-        At the first step: stored offsets + idempotent producer + dedup table; failure
-        window.not-covered.
+        At the first step: stored offsets + idempotent producer + dedup table; failure window.not-covered.
 
         → new recommendation, + new failure or warning, − resolved failure or warning.
       "
@@ -81,8 +80,8 @@ describe('the table of a sweep', () => {
 
       Recommendation and findings
         The letter after each value identifies the result for those inputs.
-          a stored offsets + idempotent producer + dedup table; failure window.not-covered
-          b stored offsets + idempotent producer + dedup table; no failures or warnings
+        a stored offsets + idempotent producer + dedup table; failure window.not-covered
+        b stored offsets + idempotent producer + dedup table; no failures or warnings
       "
     `);
   });

@@ -128,7 +128,9 @@ describe('the summary', () => {
   it('sizes the six inputs with an assumed resend delay', () => {
     const text = prose(sixInputs);
     // 2,000 msg/s × 6 h, and that × 1.1 until the next cleanup × 120 B
-    expect(text).toContain('→ stored offsets 1 per partition 120 B/partition 2,000 → dedup table 43,200,000 5.7 GB');
+    expect(text).toContain(
+      '→ stored offsets 1 per partition 120 B per partition 2,000 → dedup table 43,200,000 5.7 GB',
+    );
     expect(text).toContain('total 186,400 286,400 plus upstream resends');
     expect(text).toContain('Callers stop resending within 6 h (producer.upstreamHorizon)');
   });
@@ -342,11 +344,11 @@ describe('the full report', () => {
 
   it('has what the summary leaves out, with the conclusions first', () => {
     const text = report(priced(kafka));
-    const titles = ['Recommendation', 'Findings', 'Open inputs', 'Provisioning', 'Services', 'Designs', 'Inputs'];
+    const titles = ['Reasons', 'Alternatives', 'Delays', 'Thresholds', 'Load', 'Services', 'Findings', 'Inputs'];
     expect(text.split('\n').filter((line) => titles.includes(line))).toEqual(titles);
     const [threshold] = ofYaml(priced(kafka)).recommendation.flipPoints;
     expect(unwrap(text)).toContain(fillRounded(threshold?.text ?? 'a threshold', planFixture()));
-    expect(unwrap(text)).toMatch(/Missing • producer\.retryRate/);
+    expect(unwrap(text)).toMatch(/Set producer\.retryRate/);
   });
 });
 

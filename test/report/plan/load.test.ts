@@ -19,9 +19,9 @@ test.each<[Given, RegExp]>([
 });
 
 test.each<[Given, RegExp]>([
-  [{ 'inbox.store': 'redis', design: 'inbox-table' }, /Peak load 2,000 commands\/s, 2% of a typical node's limit\./],
-  [{ 'inbox.store': 'mongodb' }, /Peak load The write capacity of MongoDB was not checked\./],
-  [{}, /Peak load The write capacity of the dedup store was not checked\./],
+  [{ 'inbox.store': 'redis', design: 'inbox-table' }, /At peak: 2,000 commands\/s, 2% of a typical node's limit\./],
+  [{ 'inbox.store': 'mongodb' }, /• The write capacity of MongoDB was not checked\./],
+  [{}, /• The write capacity of the dedup store was not checked\./],
 ])('the full report for %j gives the load', (given, line) => {
   expect(renderText(planOf(given), { full: true }).replaceAll(/\s+/g, ' ')).toMatch(line);
 });
@@ -29,9 +29,9 @@ test.each<[Given, RegExp]>([
 test('Markdown and the page compare the designs on one machine', () => {
   const planned = planOf({ 'inbox.store': 'postgres', 'inbox.freeDisk': '1 TB' });
   const report = renderMarkdown(planned, undefined, { full: true });
-  expect(report).toContain('| design | CPU | IOPS | bandwidth | memory | disk | runs out first |');
-  expect(report).toMatch(/^\| stored offsets \+ .*dedup table \| 37% \| 7% \|.* \| CPU \|$/m);
-  expect(report).toMatch(/^\| inbox table \| 38% \| 6\d% \|.* \| IOPS \|$/m);
+  expect(report).toMatch(/^\| offsets \+ dedup table \|.* \| 1\.5 \| 4\d0 \|$/m);
+  expect(report).toMatch(/^\| inbox table \|.* \| 1\.5 \| 4,000 \|$/m);
+  expect(report).toContain('CPU 37%, IOPS 7%');
   const page = renderHtml(planned);
   expect(page).toContain('Runs out first: CPU');
   expect(page).toContain('Runs out first: IOPS');

@@ -64,16 +64,12 @@ describe('the Markdown report', () => {
         .trim(),
     );
     const folded = [...report.matchAll(/<details>\n<summary>(.*)<\/summary>\n\n/g)].map(([, title]) => title);
-    expect(folded).toEqual(expect.arrayContaining(['Inputs', 'Designs', 'Findings', 'Formulas']));
+    expect(folded).toEqual(expect.arrayContaining(['Inputs', 'Alternatives', 'Findings', 'Delays']));
     expect(report.match(/<\/details>/g)).toHaveLength(folded.length);
   });
 
   it('leaves out every section whose figures are all absent', () => {
     const titles = renderMarkdown(emptyPlan(), undefined, full).match(/^## .*|<summary>.*/gm);
-    expect(titles).toEqual([
-      '## Deduplication plan',
-      '<summary>Recommendation</summary>',
-      '<summary>Findings</summary>',
-    ]);
+    expect(titles).toEqual(['## Deduplication plan', '<summary>Findings</summary>']);
   });
 });

@@ -30,7 +30,7 @@ describe('a plan of ranges', () => {
     ['Markdown', renderMarkdown(varying, undefined, { full: true })],
   ])('says in %s how far the headline figures spread, which design wins, and which findings come and go', (_, text) => {
     expect(text).toContain('1,000 samples (seed 1) of workload.throughput, inbox.window.');
-    expect(text).toMatch(/inbox size[ |]+[\d.]+ GB[ |]+[\d.]+ GB[ |]+[\d.]+ [GT]B/);
+    expect(text).toMatch(/ size[ |]+[\d.]+ GB[ |]+[\d.]+ GB[ |]+[\d.]+ [GT]B/);
     expect(text).toMatch(/100% stored offsets/);
     expect(text).toMatch(/[45]\d\.\d% failure window\.not-covered/);
   });
@@ -38,9 +38,11 @@ describe('a plan of ranges', () => {
   it('prints the likely value between the ends', () => {
     // Triangular between 10 and 20 days with its peak at 12, of 172.8 million rows each: 5% lie below 11 d, half below
     // 13.675 d, 95% below 18 d.
-    const days = withUncertainty(plan(ranged({ 'inbox.window': '10 d..12 d..20 d' })), { samples: 10_000, seed: 1 });
-    const [, ...cells] =
-      /inbox rows +([\d,]+) rows +([\d,]+) rows +([\d,]+) rows/.exec(renderFullText(days, page)) ?? [];
+    const days = withUncertainty(plan(ranged({ 'inbox.window': '10 d..12 d..20 d', design: 'inbox-table' })), {
+      samples: 10_000,
+      seed: 1,
+    });
+    const [, ...cells] = /^ +rows +([\d,]+) +([\d,]+) +([\d,]+)$/m.exec(renderFullText(days, page)) ?? [];
     const found = cells.map((cell) => Number(cell.replaceAll(',', '')) / 172_800_000);
     expect(found).toHaveLength(3);
     for (const [index, expected] of [11, 13.675, 18].entries()) {

@@ -12,8 +12,9 @@ import { choice, findOwner } from '../../../model/inputs.ts';
 import { fillTemplate } from '../../../report/template.ts';
 import { notOneOf } from '../../parsing/faults.ts';
 import type { Io } from '../../io.ts';
-import { readQuantity, readWholeNumber } from '../../parsing/numbers.ts';
+import { readQuantity } from '../../parsing/numbers.ts';
 import { type ProfileArguments, profileOf } from '../../profile/profile-arguments.ts';
+import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 
 /** The build puts the consumer's entry point in the same folder as the chunks of the CLI. */
 const program = fileURLToPath(new URL('drill-consumer.js', import.meta.url));

@@ -1,7 +1,7 @@
 import { type Columns, dateOrders } from '../../../tools/observe/columns.ts';
 import { parseCondition } from '../../../tools/observe/row-filter.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
-import { readWholeNumber } from '../../parsing/numbers.ts';
+import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 import { quoteForShell } from '../../../errors/shell-word.ts';
 
 /** Arguments that say which log `observe` reads, and how. */

@@ -10,7 +10,7 @@ import {
 } from '../../../model/explore.ts';
 import { type Fault, type FlagValue, InputError, readAssignment } from '../../../profile/index.ts';
 import { isRangeText } from '../../../units/index.ts';
-import { readWholeNumber } from '../../parsing/numbers.ts';
+import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 import type { DeprecationLog } from '../../profile/deprecations.ts';
 
 const flag = '--vary';
