@@ -2,6 +2,17 @@ import { type Plan, planCorrected } from '../model/index.ts';
 import { explanation } from '../report/html/explanation.ts';
 import { byId, element } from './element.ts';
 
+/** The plan with its fixes, in which the inputs that they change say so. */
+function applyFix(stated: Plan): Plan {
+  const plan = planCorrected(stated) ?? stated;
+  const inputs = new Map(plan.profile.inputs);
+  for (const { input: path } of stated.corrected?.changes ?? []) {
+    const input = inputs.get(path);
+    if (input !== undefined) inputs.set(path, { ...input, origin: { kind: 'flag', flag: 'the fix' } });
+  }
+  return { ...plan, profile: { ...plan.profile, inputs } };
+}
+
 /** The dialog in which a number tells where it comes from; `plan` gives the plan as it is then. */
 export function openExplanations(plan: () => Plan): void {
   const title = element('h2', { id: 'explanation-title', tabindex: '-1' });
@@ -21,7 +32,7 @@ export function openExplanations(plan: () => Plan): void {
 
   const show = (): void => {
     const id = trail.at(-1);
-    const told = id === undefined ? undefined : explanation((isFixed && planCorrected(plan())) || plan(), id);
+    const told = id === undefined ? undefined : explanation(isFixed ? applyFix(plan()) : plan(), id);
     if (told === undefined) return;
     title.textContent = isFixed ? `${told.title}, with the fix` : told.title;
     body.innerHTML = told.body.text;

@@ -63,7 +63,7 @@ it('leads with the required change when no design keeps up', async () => {
     '--set=inbox.messagesPerTransaction=1',
   ]);
   expect(await page.locator('#answer').innerText()).toMatch(
-    /Failure:.*Fix: .*per transaction.*describes the inputs without the fix/s,
+    /Failure:.*Fix: .*per transaction.*include the fix only where they say so/s,
   );
   await close();
 });
@@ -74,9 +74,26 @@ it("shows the monthly cost, and replans with the user's price file", async () =>
   const { page, close } = await openPlan(browser, args, { fragment: '#set=inbox.window%3D3+d' });
   expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...args, '--window=3d'])));
   await page.getByText('Capacity and cost').click();
-  expect(await page.locator('#monthly-cost table').isVisible()).toBe(true);
+  expect(await page.locator('#cost-with-the-fix table').isVisible()).toBe(true);
   const price = await page.locator('#side-by-side .design', { hasText: 'Your design' }).locator('.cost').innerText();
   expect(await page.locator('#answer').innerText()).toContain(/\$[\d,.]+/.exec(price)?.[0] ?? 'a price');
+  await close();
+});
+
+it('draws the recommendation with its fix, and explains it with that fix', async () => {
+  const { page, close } = await openPlan(
+    browser,
+    '--source sqs --database postgres --throughput 500/s --design inbox --window 1h --cost aws'.split(' '),
+  );
+  const size = page.locator('#side-by-side .chosen .storage button');
+  const text = await size.innerText();
+  expect(await page.locator('#answer tr', { hasText: 'recommended' }).innerText()).toContain(text);
+  await size.click();
+  expect(await page.locator('#explanation-title').innerText()).toContain('with the fix');
+  expect(await page.locator('#explanation .value').innerText()).toBe(text);
+  expect(await page.locator('#explanation').innerText()).toMatch(/5 d\s+inbox\.window\s+the fix/);
+  const ids = await page.locator('[id]').evaluateAll((all) => all.map(({ id }) => id));
+  expect(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);
   await close();
 });
 

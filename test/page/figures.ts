@@ -16,9 +16,9 @@ export async function commandLinePlan(args: readonly string[]): Promise<v.InferO
   return v.parse(planForm, JSON.parse(stdout));
 }
 
-/** Every number that the page shows of a figure: its id, the exact number, and the text. */
+/** Every number that the page shows of a figure without a fix: its id, the exact number, and the text. */
 export function shownNumbers(page: Page): Promise<{ id: string; value: string; text: string }[]> {
-  return page.locator('[data-value]').evaluateAll((buttons) =>
+  return page.locator('[data-value]:not([data-fixed] *)').evaluateAll((buttons) =>
     buttons.map((button) => ({
       id: button.getAttribute('data-explain') ?? '',
       value: button.getAttribute('data-value') ?? '',

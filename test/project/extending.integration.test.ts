@@ -167,7 +167,7 @@ describe('one file and one line in the registry add', () => {
     expect(run('systems', 'show', 'paper-tape')).toContain('Paper tape');
     expect(run('plan', ...example, '--set', 'effect.system=paper-tape')).toContain('→ Paper tape');
     expect(run('plan', '--throughput', '5/s', '--set', 'effect.system=paper-tape', '--full')).toMatch(
-      /effect\.transactionTime +7 ms +paper-tape/,
+      /Defaults of paper-tape:[^•]*effect\.transactionTime\s+7 ms/,
     );
     writeFileSync(join(copy, 'reader.properties'), 'holes.per.inch=10\ntape.reel=5\n');
     expect(run('settings', 'reader.properties')).toMatch(/paper-reader[^]*tape\.reel +5\.24288 MB +inbox\.memory/);
@@ -201,7 +201,7 @@ describe('one file and one line in the registry add', () => {
 
     it('is reported', () => {
       expect(run('plan', ...flags)).toMatch(/yours: receipts +17,280,000/);
-      expect(run('plan', ...example, '--full')).toMatch(/✓ paper ledger/);
+      expect(run('plan', ...example, '--full')).toMatch(/• paper ledger: /);
       expect(run('plan', ...flags, '--format', 'html')).toContain('Your design: paper ledger');
       expect(run('explain', 'design.paperLedger.rows', ...flags)).toContain('17,280,000 rows');
       expect(run('formulas')).toContain('`receiptTable.maxBytes`');

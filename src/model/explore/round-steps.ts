@@ -1,14 +1,14 @@
-import { SECONDS } from '../../units/index.ts';
+import { isSlowRate, SECONDS } from '../../units/index.ts';
 import { type SweepAxis } from './sweep.ts';
 
 const { minute, hour, day } = SECONDS;
 
 const usualDurations = [
-  ...[0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 30],
-  ...[1, 2, 5, 10, 30].map((count) => count * minute),
-  ...[1, 2, 6, 12].map((count) => count * hour),
-  ...[1, 2, 3, 5, 7, 14, 30, 60, 90, 180, 365, 730, 1825].map((count) => count * day),
-];
+  [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 30],
+  [1, 2, 5, 10, 30].map((count) => count * minute),
+  [1, 2, 6, 12].map((count) => count * hour),
+  [1, 2, 3, 5, 7, 14, 30, 60, 90, 180, 365, 730, 1825].map((count) => count * day),
+].flat();
 
 /** Removes the error of a multiplication. */
 const tidy = (value: number): number => Number(value.toPrecision(12));
@@ -44,8 +44,11 @@ export function chooseRoundSteps(axis: SweepAxis, most: number, isWhole: boolean
     { length: Math.ceil(Math.log10(high / factor)) - first + 1 },
     (_, at) => 10 ** (first + at),
   );
+  // A slow rate is printed per day, so 0.0001/s becomes 10/day.
+  const scale = (value: number): number =>
+    isLog && factor === 1 && axis.unit.endsWith('/s') && isSlowRate(value) ? tidy(value * 1e5) / day : value * factor;
   const listRound = (digits: readonly number[]): readonly number[] =>
-    axis.unit === 's' ? usualDurations : powers.flatMap((power) => digits.map((digit) => tidy(digit * power) * factor));
+    axis.unit === 's' ? usualDurations : powers.flatMap((power) => digits.map((digit) => scale(tidy(digit * power))));
   const isInside = (value: number): boolean =>
     tidy(value) > tidy(low) && tidy(value) < tidy(high) && (!isWhole || Number.isInteger(value));
   const step =

@@ -68,15 +68,17 @@ export function sensitivityReview(sensitivity: Sensitivity): readonly Section[] 
 /** An input that causes less of the variance is not worth measuring. */
 const notable = 0.05;
 
+/** By total effect, whose estimate stays near zero for a minor input even with few samples. */
 function describeCauses(influences: readonly Influence[]): string {
-  const [first, ...others] = influences.filter(({ total }) => total > 0);
+  const sum = influences.reduce((all, { total }) => all + total, 0);
+  const [first, ...others] = influences
+    .filter(({ total }) => total > 0)
+    .toSorted((one, other) => other.total - one.total);
   if (first === undefined) return '.';
-  if (others.length === 0) return `, due to ${inputsText(first)}.`;
-  const rest = others
-    .filter((each) => each.first >= notable)
-    .slice(0, 2)
-    .map((each) => `, ${inputsText(each)} ${printPercent(each.first)}`);
-  return `. ${inputsText(first)} causes ${printPercent(Math.min(first.first, 0.99))} of the variance${rest.join('')}.`;
+  const rest = others.filter(({ total }) => total >= notable * sum).slice(0, 2);
+  if (rest.length === 0) return `, ${others.length === 0 ? '' : 'mostly '}due to ${inputsText(first)}.`;
+  const shares = [first, ...rest].map((each) => `${inputsText(each)} (${printPercent(each.total / sum)})`);
+  return `. The variance comes from ${new Intl.ListFormat('en-GB').format(shares)}.`;
 }
 
 /** A sentence or two for each headline figure, and what else the ranges can change. */

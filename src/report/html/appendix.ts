@@ -10,7 +10,12 @@ import { type FullAnswer } from '../answer/index.ts';
 
 /** Each number opens its calculation. */
 function listMetrics(plan: Plan): Section {
-  const rows = Array.from(plan.figures.values(), ({ id, label }) => [label, amountOf(plan, id) ?? '']);
+  // Without a transaction time, throughput factors say nothing about this workload.
+  const isConstant = (id: string): boolean =>
+    !plan.figures.has('overhead.transactionTime') && /^overhead\.|\.throughput(?:Low|High)$/.test(id);
+  const rows = [...plan.figures.values()]
+    .filter(({ id }) => !isConstant(id))
+    .map(({ id, label }) => [label, amountOf(plan, id) ?? '']);
   return { title: 'All metrics', blocks: [{ kind: 'table', columns: labelColumns, rows }] };
 }
 
@@ -18,14 +23,14 @@ function listMetrics(plan: Plan): Section {
 export function renderAppendix(
   stated: Plan,
   answer: FullAnswer,
-): Readonly<Record<'reasons' | 'capacity' | 'calculations', Html>> {
+): Readonly<Record<'rationale' | 'capacity' | 'calculations', Html>> {
   const sections = listDetails(stated, answer);
   const render = (topic: PlanSection['topic']): readonly Html[] =>
     sections
       .filter((section) => section.topic === topic)
       .map((section) => scopeTo(section.plan, stated, sectionHtml(section.plan, section, 3)));
   return {
-    reasons: html`${render('reasons')}`,
+    rationale: html`${render('reasons')}`,
     capacity: html`${renderUtilization(answer.plan, answer.plan !== stated)}${render('capacity')}`,
     calculations: html`${render('inputs')}${sectionHtml(stated, listMetrics(stated), 3)}`,
   };

@@ -83,16 +83,17 @@ export function renderComparison(plan: Plan, stated: Plan = plan): Html {
         ${metrics.map((metric) => renderMetric(plan, metric, design, compared))}
       </div>`,
   );
-  return html`${plan === stated ? undefined : html`<p>With the fix.</p>`}${usesOutbox(plan.profile) ? html`<p>Every design also needs the producer's outbox, which is not counted here.</p>` : undefined}
+  return html`${plan === stated ? undefined : html`<p>All designs are shown with the fix.</p>`}${usesOutbox(plan.profile) ? html`<p>Every design also needs the producer's outbox, which is not counted here.</p>` : undefined}
     <div class="design heads" aria-hidden="true">
       <span></span>${metrics.map(({ label }) => html`<span>${label}</span>`)}
     </div>
     ${rows}`;
 }
 
-function renderBadges(plan: Plan, { review }: Plan, { key, rejection }: DesignVerdict): Html {
+function renderBadges(plan: Plan, { review, corrected }: Plan, { key, rejection }: DesignVerdict): Html {
   const verdict = rejection === undefined ? labelRecommendation(plan) : rejectionLabels[rejection.step];
-  const own = key === review?.key ? html`<span class="badge own">Your design</span>` : undefined;
+  const own =
+    key === review?.key ? html`<span class="badge own">Your design${corrected && ', fixed'}</span>` : undefined;
   return html`<span class="badge">${verdict}</span> ${own}`;
 }
 

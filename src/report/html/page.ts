@@ -72,7 +72,7 @@ export function renderPage(plan: Plan, { asset, version, gate }: PageOptions): s
           </details>
           <details class="section">
             <summary><h2>Findings and reasons</h2></summary>
-            <div id="reasons">${part.reasons}</div>
+            <div id="rationale">${part.rationale}</div>
           </details>
           <details class="section">
             <summary><h2>Capacity and cost</h2></summary>

@@ -1,4 +1,4 @@
-import { designOf, type DesignVerdict, type Plan, type QueueAlternative } from '../../model/index.ts';
+import { designOf, type DesignVerdict, omitOutbox, type Plan, type QueueAlternative } from '../../model/index.ts';
 import { findOwner } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { nameAlternative } from '../answer/alternatives.ts';
@@ -42,14 +42,19 @@ function describeAlternative(plan: Plan, verdict: DesignVerdict): ListItem {
 
 /** Each other design with the reason against it. A library leaves no choice. */
 export function alternativesSection(plan: Plan): Section | undefined {
-  const others = findOwner(plan.profile) ? [] : plan.designs.filter(({ rejected }) => rejected !== undefined);
+  // The outbox is the producer's, so a design with it and the same one without it are one choice.
+  const distinct = plan.designs.filter(
+    (design, at, all) => all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
+  );
+  const others = findOwner(plan.profile) ? [] : distinct.filter(({ rejected }) => rejected !== undefined);
   const obstacleOf = ({ rejection, conditions }: DesignVerdict): string | undefined =>
     conditions.find(({ id }) => id === rejection?.condition)?.instead;
   const impossible = [...new Set(others.flatMap((verdict) => obstacleOf(verdict) ?? []))].map((obstacle): ListItem => {
     const names = others.filter((verdict) => obstacleOf(verdict) === obstacle).map(({ name }) => name);
+    const plain = names.filter((name) => !name.split(' + ').some((part) => part !== name && names.includes(part)));
     return {
       mark: '✗',
-      text: [{ strong: `${names.join('; ')}: ` }, templateText(`Ruled out (${obstacle}).`, plan)].flat(),
+      text: [{ strong: `${plain.join('; ')}: ` }, templateText(`Ruled out (${obstacle}).`, plan)].flat(),
     };
   });
   const possible = others.filter((verdict) => obstacleOf(verdict) === undefined);

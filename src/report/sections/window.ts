@@ -40,6 +40,9 @@ export function delaysSection(plan: Plan): Section | undefined {
     columns.slice(0, width),
     rows.map((row) => row.slice(0, width)),
   );
+  // With unknown delays, the verdict on a window that covers the others would only repeat the table.
+  if (hasInbox && unknownDelays.length > 0 && horizons.every(({ covered }) => covered))
+    return sectionOf('Delays', [table]);
   const note = verdict ?? (table && designOf(plan.assessment).delayNote);
   return sectionOf('Delays', [table, note === undefined ? undefined : paragraph(note)]);
 }

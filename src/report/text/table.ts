@@ -125,28 +125,30 @@ function fitColumns(
     const natural = Math.max(0, lengthOf(head), ...cells.map(lengthOf));
     const unbreakable = prose ? Math.min(natural, narrowestProse) : Math.max(longest(head), ...cells.map(longest));
     const narrowest = index === 0 && isLabelled(table) ? Math.min(narrowestLabel, natural) : unbreakable;
-    return { align, prose, narrowest, slack: natural - narrowest };
+    return { align, prose, narrowest, natural, body: Math.max(0, ...cells.map(lengthOf)) };
   });
   let spare = width - gap * (sizes.length - 1) - sum(sizes.map(({ narrowest }) => narrowest));
   if (spare < 0) return undefined;
   // A label without room costs a line a row, and a head one line: where all labels have room, theirs comes first.
   const [label] = isLabelled(table) ? sizes : [];
-  if (label !== undefined && label.slack <= spare) {
-    spare -= label.slack;
-    label.narrowest += label.slack;
-    label.slack = 0;
+  if (label !== undefined && label.natural - label.narrowest <= spare) {
+    spare -= label.natural - label.narrowest;
+    label.narrowest = label.natural;
   }
-  // The columns that need least come first, so that one long cell does not wrap all the others.
-  const wrapping = sizes.filter(({ prose }) => !prose).toSorted((one, other) => one.slack - other.slack);
-  for (const [at, size] of wrapping.entries()) {
-    const added = Math.min(size.slack, Math.floor(spare / (wrapping.length - at)));
-    size.narrowest += added;
-    spare -= added;
+  // Cells come before heads, and the columns that need least come first, so that one long cell does not wrap all others.
+  for (const goal of ['body', 'natural'] as const) {
+    const lack = (size: (typeof sizes)[number]): number => Math.max(0, size[goal] - size.narrowest);
+    const wrapping = sizes.filter(({ prose }) => !prose).toSorted((one, other) => lack(one) - lack(other));
+    for (const [at, size] of wrapping.entries()) {
+      const added = Math.min(lack(size), Math.floor(spare / (wrapping.length - at)));
+      size.narrowest += added;
+      spare -= added;
+    }
   }
   // Prose gets the width that the other columns leave.
-  return sizes.map(({ align, prose, narrowest, slack }) => ({
+  return sizes.map(({ align, prose, narrowest, natural }) => ({
     align,
-    width: narrowest + (prose ? Math.min(slack, spare) : 0),
+    width: prose ? Math.min(natural, narrowest + spare) : narrowest,
   }));
 }
 

@@ -59,7 +59,7 @@ const breaks: Readonly<Record<string, readonly [change: Given, names: string]>> 
     'window (1 min)',
   ],
   'single-owner': [{ 'source.singleOwner': 'no' }, 'source.singleOwner is no'],
-  'window-covers-the-horizons': [{ 'inbox.window': '1 min' }, 'the window (1 min)'],
+  'window-covers-the-horizons': [{ 'inbox.window': '1 min' }, 'The window (1 min) does not cover'],
   'partition-time-is-stable': [
     { 'inbox.retention.partitionBy': 'arrival-time' },
     'inbox.retention.partitionBy is arrival-time',
@@ -144,8 +144,8 @@ describe('where one condition alone does not hold, the reason is that condition,
   test.each(rejections)('$name: $id', ({ id, names, failed, reason }) => {
     expect(failed).toContain(id);
     expect(reason).toContain(names);
-    expect(reason.match(/It requires/g)).toHaveLength(1);
-    expect(reason.match(/(?:It requires|,|, and) that /g)).toHaveLength(failed.length);
+    expect(reason.match(/It requires|does not cover/g)).toHaveLength(1);
+    expect(reason.match(/(?:It requires|,|, and) that |does not cover/g)).toHaveLength(failed.length);
   });
 
   test('every condition has a case, unless no profile can break it', () => {

@@ -42,8 +42,10 @@ test.each(Array.from({ length: byEffort(8, 150) }, (_, index) => firstSeed + ind
       'a.yaml': write(given),
       'b.yaml': write({ ...given, 'workload.throughput': `${rate / 3}/s` }),
     });
-    const run = async (line: string): Promise<string> => (await runInMemory(line.split(' '), { cwd })).stdout;
+    const run = async (line: string): Promise<string> =>
+      (await runInMemory(line.split(' '), { cwd })).stdout.replaceAll(/&lt;(?=\\?\$)/g, '<');
     const planned = planFully(given);
+    const slower = readHeadline(planFully({ ...given, 'workload.throughput': `${rate / 3}/s` }));
     const outputs = {
       summary: await run('plan a.yaml --width 200'),
       full: await run('plan a.yaml --full'),
@@ -71,8 +73,10 @@ test.each(Array.from({ length: byEffort(8, 150) }, (_, index) => firstSeed + ind
       compare('sweep', readCells(outputs.sweep, label)[1], print(id));
       compare('check', readCells(outputs.check, label)[0], print(id));
       compare('sensitivity', outputs.sensitivity.replaceAll(/[*:(]/g, ''), `${label} ${print(id)}`);
-      // A figure that stays the same has no row.
-      compare('diff', readCells(outputs.diff, label)[1] || readCells(outputs.sweep, label)[0], print(id));
+      // A figure that barely changes has no row.
+      const ratio = (slower[id]?.value ?? 0) / (readHeadline(planned)[id]?.value ?? 0);
+      if (Math.abs(ratio - 1) > 0.01)
+        compare('diff', readCells(outputs.diff, label)[1] || readCells(outputs.sweep, label)[0], print(id));
     }
     const built = planCorrected(planned) ?? planned;
     const { size } = readHeadline(built);

@@ -111,7 +111,7 @@ const planLedger = (): Plan => plan(loadProfile({ preset: 'payments-ledger' }));
 it('reads and computes the steps of a printed calculation', () => {
   expect(listSteps(explain(planLedger(), 'inbox.bytes') ?? '')).toEqual([
     '  inbox size: 145 GB = 1,209,600,000 rows × 120 B/row',
-    '    inbox rows: 1,209,600,000 rows = 2,000 msg/s × 7 d',
+    '    rows in the window: 1,209,600,000 rows = 2,000 msg/s × 7 d',
   ]);
   expect(compute('48/day × (1 h 30 min) × 2 kB/row ÷ 50%')).toBeCloseTo(12_000);
 });
