@@ -81,6 +81,9 @@ function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pi
   return { fix, advice: `${change}${manual.length === 0 ? '' : `, or ${other}`}.` };
 }
 
+/** Such delays would be printed with many digits to tell them apart. */
+const isAlmostEqual = (one: number, other: number): boolean => one !== other && Math.abs(one / other - 1) < 0.001;
+
 export const windowRules: readonly Rule[] = [
   {
     id: 'window.not-covered',
@@ -100,7 +103,10 @@ export const windowRules: readonly Rule[] = [
       const rest = sorted.filter((delay) => delay !== cause);
       // A delay that needs no operator will occur, so it must not hide behind a longer one.
       const second = rest.find((delay) => needsOperator(delay) !== needsOperator(cause)) ?? rest[0];
-      const also = second === undefined ? '' : ` Nor does it cover ${describeDelay(context.profile, second)}.`;
+      const also =
+        second === undefined
+          ? ''
+          : ` Nor does it cover ${isAlmostEqual(second.seconds, cause.seconds) ? `${second.label}, which can come about as late` : describeDelay(context.profile, second)}.`;
       const bounded = Number.isFinite(longest.seconds);
       const outcome = outcomeOf(context, cause);
       return {
