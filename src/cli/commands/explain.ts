@@ -91,6 +91,7 @@ function search(query: string): SearchResult {
   const matches = looksLikeId ? [] : searchNames(query);
   if (matches.length > 0) return { query, matches };
   const suggestion = suggestId(query, [
+    ...headlineIds,
     ...listKnownFigures().keys(),
     ...inputPaths,
     ...ruleCatalogue.map(({ id }) => id),
