@@ -18,6 +18,12 @@ import { headlinePrice, printCost } from './sections/cost.ts';
 export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
   provisioning.designs.find((each) => haveSameTables(designOf(each), design));
 
+/** A headline figure with a value that was computed elsewhere. */
+export function toFigure(id: HeadlineId, value: number, metrics: readonly string[] = []): HeadlineFigure {
+  const { label, unit } = headlineDeclarations[id];
+  return { label, unit, value, metrics };
+}
+
 /** The headline of any design. The metrics of a plan are for the assessed one, and another has its own batch and shards. */
 export function measureDesign(plan: Plan, design: Design): Headline {
   const { design: name, ...figures } = measureHeadline(plan, design);
@@ -34,9 +40,8 @@ export function measureDesign(plan: Plan, design: Design): Headline {
     ['cost', isPriced ? (own === undefined ? 0 : (headlinePrice(plan, own) ?? undefined)) : undefined],
   ];
   for (const [id, value] of values) {
-    const { label, unit } = headlineDeclarations[id];
     if (value === undefined) delete figures[id];
-    else if (value !== figures[id]?.value) figures[id] = { label, unit, value, metrics: [] };
+    else if (value !== figures[id]?.value) figures[id] = toFigure(id, value);
   }
   return { design: name, ...figures };
 }

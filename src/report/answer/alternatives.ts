@@ -1,6 +1,12 @@
-import { designOf, type DesignVerdict, findAlternative, type Plan } from '../../model/index.ts';
+import { designOf, type DesignVerdict, findAlternative, omitOutbox, type Plan } from '../../model/index.ts';
 import type { ListItem } from '../content.ts';
 import { templateText } from '../template.ts';
+
+/** The outbox is the producer's, so a design with it and the same one without it are one choice. */
+export const listDistinct = (plan: Plan, designs: readonly DesignVerdict[]): readonly DesignVerdict[] =>
+  designs.filter(
+    (design, at) => designs.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
+  );
 
 /** A part of the recommended design would seem to be rejected under its plain name. */
 export const nameAlternative = ({ recommendation }: Plan, { name }: DesignVerdict): string =>

@@ -5,8 +5,6 @@ import {
   hasShortWindow,
   haveSameTables,
   type Headline,
-  headlineDeclarations,
-  type HeadlineId,
   listOwnTables,
   measureHeadline,
   metricOf,
@@ -27,7 +25,7 @@ import { explainRows } from './added-rows.ts';
 import { describeKeysOnly } from './key-only.ts';
 import { type Comparison, labelLine, type Part } from './parts.ts';
 import { isAssumed } from './workload.ts';
-import { listHeadlineColumns, measureDesign, printHeadline } from '../headline.ts';
+import { listHeadlineColumns, measureDesign, printHeadline, toFigure } from '../headline.ts';
 
 /** The state of a design or of one of its tables. */
 interface Footprint extends Partial<Headline> {
@@ -70,16 +68,11 @@ function measureAlternative(plan: Plan, design: Design, withWindow: boolean): Fo
     : { ...footprint, label: [footprint.label, ', ', printHeadline(window)].flat() };
 }
 
-const withValue = (id: HeadlineId, value: number, metrics: readonly string[] = []): Partial<Headline> => {
-  const { label, unit } = headlineDeclarations[id];
-  return { [id]: { label, unit, value, metrics } };
-};
-
 /** The label says when the size is reached, so the cells need not. */
 const dateFootprint = ({ rows, size, ...footprint }: Footprint, label: string): Footprint => ({
   ...footprint,
-  ...(rows && withValue('rows', rows.value, rows.metrics)),
-  ...(size && withValue('size', size.value, size.metrics)),
+  ...(rows && { rows: toFigure('rows', rows.value, rows.metrics) }),
+  ...(size && { size: toFigure('size', size.value, size.metrics) }),
   label,
   isUnfixed: true,
 });
@@ -100,8 +93,8 @@ function compareGrowth(stated: Plan, plan: Plan): readonly Footprint[] {
           {
             label: 'today',
             tables: [],
-            ...withValue('rows', rows),
-            ...withValue('size', bytes),
+            rows: toFigure('rows', rows),
+            size: toFigure('size', bytes),
             ...(year.writes && { writes: year.writes }),
           },
         ];
@@ -119,7 +112,7 @@ function measureOutboxes(stated: Plan, plan: Plan): readonly Footprint[] {
     const { cost, ...headline } = measureHeadline(each, designOf(each.assessment), [outboxTable]);
     const price =
       each.cost && publishesOnly(each.profile) ? (cost?.value ?? null) : each.provisioning.outbox?.usageMonthly;
-    const priced = typeof price === 'number' && withValue('cost', price);
+    const priced = typeof price === 'number' && { cost: toFigure('cost', price) };
     return { ...headline, ...priced, label, tables: [outboxTable], isPriced: price !== undefined };
   };
   if (!usesOutbox(plan.profile) || !plan.figures.has('outbox.bytes')) return [];

@@ -11,7 +11,7 @@ import type { Cell, Table, TableColumn } from '../content.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { printCost } from '../sections/cost.ts';
 import { markVerdict } from './verdict.ts';
-import { listHeadlineColumns } from '../headline.ts';
+import { listHeadlineColumns, toFigure } from '../headline.ts';
 
 /** What a table shows for a number that does not apply. */
 const absent = '–';
@@ -69,8 +69,7 @@ function addHeadlines(rows: readonly FleetRow[]): Partial<Headline> {
         : id === 'duplicates' || figures['provision.dataBytes'] !== 0,
     );
     const value = known.reduce((sum, figure) => sum + figure.value, 0);
-    if (known.length > 0 || !isOpen)
-      total[id] = { ...headlineDeclarations[id], metrics: [], value, ...(isOpen && { bound: 'at-least' }) };
+    if (known.length > 0 || !isOpen) total[id] = { ...toFigure(id, value), ...(isOpen && { bound: 'at-least' }) };
   }
   return total;
 }

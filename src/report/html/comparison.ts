@@ -15,7 +15,7 @@ import { countMissed, qualifyMissed } from '../diagram/missed.ts';
 import { findReviewed, labelRecommendation } from '../diagram/subjects.ts';
 import { renderBar } from './bar.ts';
 import { type Html, html, textHtml } from './markup.ts';
-import { nameAlternative } from '../answer/alternatives.ts';
+import { listDistinct, nameAlternative } from '../answer/alternatives.ts';
 import { measureDesign, printHeadline } from '../headline.ts';
 import { sentenceCase } from '../template.ts';
 
@@ -71,10 +71,7 @@ export function renderComparison(plan: Plan, stated: Plan = plan): Html {
   if (publishesOnly(plan.profile)) return html``;
   if (reviewed === undefined && designOf(plan.recommendation).tables.length === 0) return html``;
   const metrics = allMetrics.filter(({ id }) => id !== 'cost' || plan.cost !== undefined);
-  const nearest = plan.designs
-    .filter(isComparable)
-    .filter((design, at, all) => all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at)
-    .slice(0, mostCompared);
+  const nearest = listDistinct(plan, plan.designs.filter(isComparable)).slice(0, mostCompared);
   const compared = plan.designs.filter((design) => nearest.includes(design) || design === reviewed);
   const rows = compared.map(
     (design) =>

@@ -22,7 +22,7 @@ import {
   resourceLabels,
 } from './load.ts';
 import { findOwner } from '../../model/inputs.ts';
-import { printHeadline } from '../headline.ts';
+import { printHeadline, toFigure } from '../headline.ts';
 import { listWatched } from './watch.ts';
 
 interface ResourceColumn {
@@ -34,9 +34,9 @@ const toAmount = (value: number | undefined, unit: Unit): Amount | undefined =>
   value === undefined ? undefined : { value, unit };
 
 function toColumn(id: HeadlineId, select: (resources: Resources) => number | undefined): ResourceColumn {
-  const { label, unit } = headlineDeclarations[id];
+  const { label } = headlineDeclarations[id];
   const print = (value: number | undefined): Cell | undefined =>
-    value === undefined ? undefined : printHeadline({ label, unit, value, metrics: [] });
+    value === undefined ? undefined : printHeadline(toFigure(id, value));
   return { head: label, read: (resources) => print(select(resources)) };
 }
 

@@ -1,7 +1,7 @@
-import { designOf, type DesignVerdict, omitOutbox, type Plan, type QueueAlternative } from '../../model/index.ts';
+import { designOf, type DesignVerdict, type Plan, type QueueAlternative } from '../../model/index.ts';
 import { findOwner } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { nameAlternative } from '../answer/alternatives.ts';
+import { listDistinct, nameAlternative } from '../answer/alternatives.ts';
 import { findRequirements, listOtherLimits, listUnmet } from '../answer/safe-if.ts';
 import type { ListItem, Section, Text } from '../content.ts';
 import { measureDesign, printHeadline } from '../headline.ts';
@@ -42,10 +42,7 @@ function describeAlternative(plan: Plan, verdict: DesignVerdict): ListItem {
 
 /** Each other design with the reason against it. A library leaves no choice. */
 export function alternativesSection(plan: Plan): Section | undefined {
-  // The outbox is the producer's, so a design with it and the same one without it are one choice.
-  const distinct = plan.designs.filter(
-    (design, at, all) => all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
-  );
+  const distinct = listDistinct(plan, plan.designs);
   const others = findOwner(plan.profile) ? [] : distinct.filter(({ rejected }) => rejected !== undefined);
   const obstacleOf = ({ rejection, conditions }: DesignVerdict): string | undefined =>
     conditions.find(({ id }) => id === rejection?.condition)?.instead;
