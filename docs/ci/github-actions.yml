@@ -30,7 +30,7 @@ jobs:
       # --format github annotates the affected profile lines.
       - name: Check every profile
         run: >-
-          npx --yes --package ./tools/dedup-planner-0.3.0.tgz -- dedup-planner check services --budgets budgets.yaml --baseline .base
+          npx --yes --package ./tools/dedup-planner-0.4.0.tgz -- dedup-planner check services --budgets budgets.yaml --baseline .base
           --fail-on failure --format github --output markdown=comment.md --output junit=report.xml --output json=check.json
       - name: Write the job summary
         if: ${{ !cancelled() && hashFiles('comment.md') != '' }}

@@ -19,7 +19,7 @@ deduplication:
     # --baseline rejects a weaker guarantee, a delay that is no longer covered, and more messages at risk.
     # --fail-on failure rejects unsafe plans, such as a dedup window that is too short.
     - >-
-      npx --yes --package ./tools/dedup-planner-0.3.0.tgz -- dedup-planner check services --budgets budgets.yaml --baseline .base
+      npx --yes --package ./tools/dedup-planner-0.4.0.tgz -- dedup-planner check services --budgets budgets.yaml --baseline .base
       --fail-on failure --output markdown=comment.md --output junit=report.xml --output json=check.json
   after_script:
     # A comment needs a project access token with the scope api, kept as the masked variable DEDUP_PLANNER_TOKEN.
