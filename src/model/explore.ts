@@ -1,5 +1,6 @@
 // Plans with changed inputs: solve, sweep and ranges.
 export { SplitMix64 } from './explore/draws.ts';
+export { findFirstChange } from './explore/first-change.ts';
 export { type HeadlineSweep, sweepHeadlines } from './explore/headline-sweep.ts';
 export { chooseRoundSteps, roundSteps } from './explore/round-steps.ts';
 export { drawsOf, type Sampling, usualSampling } from './explore/ranges.ts';
@@ -12,6 +13,7 @@ export {
   type Sensitivity,
   sensitivityOf,
 } from './explore/sensitivity.ts';
+export { type SizeCurves, type SizeStep, traceSizes } from './explore/size-curves.ts';
 export { type Constraint, type Solution, solve, type SolvedPoint } from './explore/solve.ts';
 export {
   mostCells,

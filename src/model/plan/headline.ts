@@ -14,8 +14,10 @@ import { offsetsTable } from '../tables/offsets.ts';
 import { shortTable } from '../tables/short-window.ts';
 import type { TableSpec } from '../tables/table.ts';
 
-/** A plan, or what was saved of one. */
-type Source = Pick<PlanSnapshot, 'profile' | 'figures'>;
+/** A plan, what was saved of one, or only the values of its metrics. */
+interface Source extends Pick<PlanSnapshot, 'profile'> {
+  readonly figures: Pick<ReadonlyMap<string, Pick<HeadlineFigure, 'value' | 'bound' | 'grows'>>, 'get'>;
+}
 
 /** Some or all of the tables of a design. */
 interface Subject extends Source {

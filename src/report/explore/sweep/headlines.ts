@@ -1,4 +1,4 @@
-import type { HeadlineSweep, SweepAxis, SweepCell } from '../../../model/explore.ts';
+import { findFirstChange, type HeadlineSweep, type SweepAxis, type SweepCell } from '../../../model/explore.ts';
 import { type HeadlineId, headlineIds, nameWithParts } from '../../../model/index.ts';
 import { inputAt } from '../../../model/inputs.ts';
 import { printEstimate } from '../../../units/index.ts';
@@ -10,21 +10,12 @@ import { fillRounded, inputText, listOf, paragraph } from '../../template.ts';
 const printPoint = (axes: readonly SweepAxis[], at: readonly number[]): readonly string[] =>
   axes.map(({ path }, index) => inputText({ path, value: at[index] ?? 0 }));
 
-/** Enough for the three digits of a threshold. */
-const halvings = 14;
-
 /** Where the recommendation first changes after one step, and to what. */
 function findThresholds({ axes: [axis], planAt }: HeadlineSweep, from: number, to: number): readonly ListItem[] {
   const input = inputAt(axis?.path ?? '');
   const nameAt = (value: number): string => nameWithParts(planAt([value]).recommendation);
-  const first = nameAt(from);
-  if (input?.kind !== 'quantity' || first === nameAt(to)) return [];
-  let [low, high] = [from, to];
-  for (let step = 0; step < halvings; step++) {
-    const middle = low > 0 ? Math.sqrt(low * high) : high / 2;
-    const value = input.whole ? Math.ceil(middle) : middle;
-    [low, high] = nameAt(value) === first ? [value, high] : [low, value];
-  }
+  if (input?.kind !== 'quantity' || nameAt(from) === nameAt(to)) return [];
+  const high = findFirstChange(nameAt, from, to, input.whole);
   const text = `From about ${printEstimate(high, input.unit)}, the recommendation is: ${nameAt(high)}.`;
   return [{ mark: '→', text }];
 }
