@@ -26,7 +26,6 @@ export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index
 export { readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';
 export { evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
-export { windowCurve, type WindowPoint } from './evaluation/horizons.ts';
 export { inputNumber } from './evaluation/input-values.ts';
 export { commonFigures, sheetFor } from './evaluation/sheet.ts';
 export { isOfSelectedDesign } from './evaluation/worksheet.ts';

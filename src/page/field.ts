@@ -5,7 +5,9 @@ import { type InputMark, showInput } from '../report/html/input-value.ts';
 import { labelInput, listOptions, type Options } from '../report/html/input-words.ts';
 import { sentenceCase } from '../report/template.ts';
 import { parseQuantity, type Unit } from '../units/index.ts';
+import { defineInput } from './core-inputs.ts';
 import { element } from './element.ts';
+import { groupOptions } from './option-groups.ts';
 import { findNearestStop, listStops, type Stop } from './stops.ts';
 
 /** One input of the form. */
@@ -41,11 +43,12 @@ export function buildField(path: string, stops: readonly number[] | undefined, o
   const control = buildControl(path, stops, (text) => onChange(path, text));
   const { input, slider } = control;
   input.id = id;
-  const label = element('label', { for: id, title: inputAt(path)?.note ?? '' }, labelInput(path));
+  const label = element('label', { for: id, title: path }, labelInput(path));
+  const hint = element('p', { id: `${id}-hint`, class: 'hint' }, defineInput(path));
   const tag = element('span', { id: `${id}-mark` });
   const message = element('p', { id: `${id}-fault`, class: 'fault', hidden: '' });
   const kind = input instanceof HTMLSelectElement ? 'choice' : 'typed';
-  const wrapper = element('div', { class: `field ${kind}` }, label, input, slider ?? '', tag, message);
+  const wrapper = element('div', { class: `field ${kind}` }, label, input, slider ?? '', tag, hint, message);
   return {
     path,
     element: wrapper,
@@ -63,7 +66,7 @@ export function buildField(path: string, stops: readonly number[] | undefined, o
     showFaults: (faults) => {
       message.hidden = faults.length === 0;
       message.textContent = faults.map(describeFault).join(' ');
-      input.setAttribute('aria-describedby', message.hidden ? tag.id : message.id);
+      input.setAttribute('aria-describedby', message.hidden ? `${hint.id} ${tag.id}` : message.id);
       if (message.hidden) input.removeAttribute('aria-invalid');
       else input.setAttribute('aria-invalid', 'true');
     },
@@ -72,7 +75,7 @@ export function buildField(path: string, stops: readonly number[] | undefined, o
 
 function buildControl(path: string, stops: readonly number[] | undefined, commit: (text: string) => void): Control {
   const options = listOptions(path);
-  if (options !== undefined) return buildSelector(options, 'not set', commit);
+  if (options !== undefined) return buildSelector(options, 'not set', commit, groupOptions(path, options));
   const input = element('input', { type: 'text', autocomplete: 'off', spellcheck: 'false', placeholder: 'not set' });
   input.addEventListener('change', () => commit(input.value.trim()));
   const show = (text: string): void => {
@@ -92,14 +95,20 @@ function buildControl(path: string, stops: readonly number[] | undefined, commit
   };
 }
 
+const buildOptions = (options: Options): readonly HTMLElement[] =>
+  [...options].map(([value, words]) => element('option', { value }, words));
+
 /** A selector whose first option is the empty text. It also shows a value that it does not offer. */
 export function buildSelector(
   options: Options,
   emptyWords: string,
   commit: (text: string) => void,
+  groups?: ReadonlyMap<string, Options>,
 ): { readonly input: HTMLSelectElement; readonly show: (text: string) => void } {
-  const offered = [['', emptyWords] as const, ...options].map(([value, words]) => element('option', { value }, words));
-  const input = element('select', {}, ...offered);
+  const offered = groups
+    ? [...groups].map(([label, members]) => element('optgroup', { label }, ...buildOptions(members)))
+    : buildOptions(options);
+  const input = element('select', {}, element('option', { value: '' }, emptyWords), ...offered);
   const other = element('option', {});
   input.addEventListener('change', () => commit(input.value));
   return {

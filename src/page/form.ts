@@ -1,10 +1,14 @@
+import type { Plan } from '../model/index.ts';
 import { applies, inputAt, inputPaths } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import type { FullAnswer } from '../report/answer/index.ts';
 import { plainText } from '../report/content.ts';
+import { present } from '../report/template.ts';
+import { listCoreInputs } from './core-inputs.ts';
 import { element } from './element.ts';
 import { buildField, buildSelector, type Field, type OnChange } from './field.ts';
 import { mainInputs } from './main-inputs.ts';
+import { goTo, unfold } from './navigation.ts';
 import { presetSources } from './presets.ts';
 import type { Edits } from './replan.ts';
 
@@ -18,76 +22,105 @@ export interface FormActions {
 }
 
 /** Shows the last valid plan with the edits. Each fault goes under its field, and those without a field are returned. */
-export type ShowForm = (
-  result: Pick<FullAnswer, 'plan' | 'assumptions'>,
-  edits: Edits,
-  faults: readonly Fault[],
-) => readonly Fault[];
+export type ShowForm = (stated: Plan, answer: FullAnswer, edits: Edits, faults: readonly Fault[]) => readonly Fault[];
 
-/** Builds the form. Whatever comes and goes while a slider moves is below the sliders, so that none of them jumps. */
+/** A field, and its place in a folded group while it is not one of the open ones. */
+interface PlacedField extends Field {
+  readonly home: HTMLElement;
+}
+
+/** Builds the form: the core inputs, and then folded groups. A link with `data-field` opens the field that it names. */
 export function buildForm(place: HTMLElement, { change, undo, choosePreset }: FormActions): ShowForm {
   const presets = buildSelector(
     new Map(presetSources.presetNames().map((name) => [name, name])),
-    'the inputs of this report',
+    'the inputs of this page',
     (name) => choosePreset(name === '' ? undefined : name),
   );
   presets.input.id = 'preset';
-  const groups = mainInputs.map(({ title, inputs }) => {
-    const fields = inputs.map(({ path, stops }) => buildField(path, stops, change));
-    return { fields, element: buildGroup(title, ...fields.map((field) => field.element)) };
-  });
-  const main = groups.flatMap(({ fields }) => fields);
-  const more = new Map<string, Field>();
-  const moreGroup = buildGroup('More inputs');
+  const fields = new Map<string, PlacedField>();
+  /** An edit can change the design, and with it the open fields. The edited one must stay under the pointer. */
+  let editing: string | undefined;
+  const addField = (path: string, stops?: readonly number[]): HTMLElement => {
+    const field = buildField(path, stops, (...edit) => {
+      editing = path;
+      change(...edit);
+      editing = undefined;
+    });
+    const home = element('div', {}, field.element);
+    fields.set(path, { ...field, home });
+    return home;
+  };
+  const core = element('div', { class: 'core' });
+  const groups = mainInputs.map(({ title, inputs }) =>
+    buildGroup(title, ...inputs.map(({ path, stops }) => addField(path, stops))),
+  );
+  const main = new Set(fields.keys());
+  const more = element('div', {});
   const changed = element('ul', { class: 'changes' });
   const undoAll = element('button', { type: 'button' }, 'Undo all changes');
   undoAll.addEventListener('click', () => undo());
-  const changesGroup = buildGroup('Changes', changed, undoAll);
+  const changesGroup = element('fieldset', {}, element('legend', {}, 'Changes'), changed, undoAll);
 
   place.append(
     element(
       'details',
-      // Above the plan, an open form would push it off the screen.
-      { class: 'panel', ...(window.matchMedia('(min-width: 66rem)').matches ? { open: '' } : {}) },
+      { class: 'panel', open: '' },
       element('summary', {}, element('h2', {}, 'Inputs')),
-      element('div', { class: 'field choice' }, element('label', { for: 'preset' }, 'Preset'), presets.input),
-      ...groups.map((group) => group.element),
-      moreGroup,
-      buildAnyInput(change),
+      core,
+      ...groups,
+      buildGroup('Other inputs', more, buildAnyInput(change)),
+      buildGroup(
+        'Start from an example',
+        element('div', { class: 'field choice' }, element('label', { for: 'preset' }, 'Preset'), presets.input),
+      ),
       changesGroup,
     ),
   );
   place.hidden = false;
 
-  return ({ plan, assumptions }, { preset, changes }, faults) => {
+  const linked = new Set<string>();
+  let shown: Parameters<ShowForm> | undefined;
+  const show: ShowForm = (...state) => {
+    shown = state;
+    const [plan, answer, { preset, changes }, faults] = state;
     presets.show(preset ?? '');
+    const open: readonly (string | undefined)[] = listCoreInputs(answer);
+    while (core.children.length < open.length) core.append(element('div', {}));
     const named = [...plan.missing, ...plan.decisions, ...plan.unused].map(({ input }) => input);
-    const assumed = new Map(assumptions.flatMap(({ inputs, text }) => inputs.map((path) => [path, plainText(text)])));
-    const wanted = new Set(
-      [...named, ...assumed.keys(), ...changes.keys()].filter((path) => inputAt(path) !== undefined),
+    const assumed = new Map(
+      answer.assumptions.flatMap(({ inputs, text }) => inputs.map((path) => [path, plainText(text)])),
     );
-    for (const path of wanted) {
-      if (more.has(path) || main.some((field) => field.path === path)) continue;
-      const field = buildField(path, undefined, change);
-      more.set(path, field);
-      moreGroup.append(field.element);
-    }
-    moreGroup.hidden = ![...more.keys()].some((path) => wanted.has(path));
-    const fields = [...main, ...more.values()];
-    for (const field of fields) {
-      const { path } = field;
-      field.element.hidden = !wanted.has(path) && (more.has(path) || !applies(plan.profile, path));
+    const wanted = new Set([...present(open), ...named, ...assumed.keys(), ...changes.keys(), ...linked]);
+    for (const path of wanted) if (!fields.has(path) && inputAt(path) !== undefined) more.append(addField(path));
+    for (const [path, field] of fields) {
+      const parent = core.children[open.indexOf(path)] ?? field.home;
+      if (path !== editing && field.element.parentElement !== parent) parent.append(field.element);
+      field.element.hidden = !wanted.has(path) && !(main.has(path) && applies(plan.profile, path));
       field.show(plan, changes.get(path), assumed.get(path));
-      field.showFaults(faults.filter((fault) => fault.path === path));
+      const own = faults.filter((fault) => fault.path === path);
+      field.showFaults(own);
+      if (own.length > 0) unfold(field.element);
     }
+    for (const group of groups) group.hidden = group.querySelector('.field:not([hidden])') === null;
     changesGroup.hidden = changes.size === 0;
     changed.replaceChildren(...[...changes].map(([path, text]) => buildChange(path, text, undo)));
-    return faults.filter(({ path }) => !fields.some((field) => field.path === path && field.element.checkVisibility()));
+    // A field that the reader did not edit may be out of view.
+    return faults.filter(({ path = '' }) => !fields.has(path) || !changes.has(path));
   };
+
+  document.addEventListener('click', (event) => {
+    const path = event.target instanceof Element ? event.target.closest('a')?.dataset['field'] : undefined;
+    if (path === undefined || shown === undefined) return;
+    event.preventDefault();
+    linked.add(path);
+    show(...shown);
+    goTo(`input-${path}`);
+  });
+  return show;
 }
 
 const buildGroup = (title: string, ...children: readonly Node[]): HTMLElement =>
-  element('fieldset', {}, element('legend', {}, title), ...children);
+  element('details', { class: 'group' }, element('summary', {}, title), ...children);
 
 function buildChange(path: string, text: string, undo: (path: string) => void): HTMLLIElement {
   const button = element('button', { type: 'button', 'aria-label': `Undo ${path}` }, '×');
@@ -119,5 +152,5 @@ function buildAnyInput(onChange: OnChange): HTMLElement {
     event.preventDefault();
     if (path.value.trim() !== '') onChange(path.value.trim(), text.value.trim());
   });
-  return buildGroup('Any input', element('p', { class: 'note' }, 'Set any profile key, as with --set.'), form);
+  return element('fieldset', {}, element('legend', {}, 'Any key of a profile'), form);
 }

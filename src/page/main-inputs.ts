@@ -22,12 +22,14 @@ const shares = Array.from({ length: 21 }, (_, index) => index / 20);
 const rates = [0, ...decades(-5, -1)];
 const perDay = [0, ...whole(decades(0, 3))];
 
-/** The inputs that a review asks about first, in groups. The first group follows the preset selector. */
+/** The inputs that a review asks about first, in the groups that hold them while they are not open. */
 export const mainInputs: readonly { readonly title: string; readonly inputs: readonly MainInput[] }[] = [
-  { title: 'Systems', inputs: [{ path: 'source.system' }, { path: 'effect.system' }, { path: 'cost.service' }] },
   {
-    title: 'Workload',
+    title: 'Workload and cloud',
     inputs: [
+      { path: 'source.system' },
+      { path: 'effect.system' },
+      { path: 'cost.service' },
       { path: 'workload.throughput', stops: whole(decades(0, 6)) },
       { path: 'workload.peakFactor', stops: [1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 15, 20] },
       { path: 'effect.kind' },
@@ -40,6 +42,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'design' },
       { path: 'library' },
       { path: 'inbox.window', stops: [...minutes, ...hours, ...days] },
+      { path: 'inbox.shortWindow.length', stops: [...minutes, ...hours, ...days.slice(0, 7)] },
       { path: 'inbox.rowSize', stops: [32, 48, 64, 80, 100, 120, 150, 200, 250, 300, 400, 500, 750, 1000, 2000] },
       { path: 'inbox.messagesPerTransaction', stops: whole(decades(0, 3)) },
       { path: 'inbox.store' },

@@ -1,12 +1,22 @@
-/** Unfolds the part of the page with this id, such as `findings`, and moves there. */
+/** Opens every folded section around an element. */
+export function unfold(goal: Element | null): void {
+  const section = goal?.closest('details');
+  if (!section) return;
+  section.open = true;
+  unfold(section.parentElement);
+}
+
+/** Unfolds the part of the page or the field with this id, such as `findings`, and moves there. */
 export function goTo(id: string): void {
   const goal = document.getElementById(id);
   if (goal === null) return;
-  goal.closest('details')?.setAttribute('open', '');
+  unfold(goal);
   const focused = goal.hasAttribute('tabindex') ? goal : (goal.querySelector<HTMLElement>('summary, h2, h3') ?? goal);
-  if (focused.tagName !== 'SUMMARY') focused.tabIndex = -1;
+  if (!focused.matches('summary, input, select')) focused.tabIndex = -1;
   focused.focus({ preventScroll: true });
-  goal.scrollIntoView();
+  const field = goal.closest('.field');
+  // Next to the form, the answer should stay where it is.
+  (field ?? goal).scrollIntoView({ block: field === null ? 'start' : 'nearest' });
 }
 
 /** Links to a part of the page go there without changing the address, which carries the inputs. */

@@ -4,7 +4,7 @@ import { renderMarkdown } from '../report/plan/design-note.ts';
 import { titlePage } from '../report/html/heading.ts';
 import { isStated } from '../report/html/input-value.ts';
 import { regions } from '../report/html/regions.ts';
-import { byId } from './element.ts';
+import { byId, element } from './element.ts';
 import { openExplanations } from './explanations.ts';
 import { describeFault } from './field.ts';
 import { buildForm } from './form.ts';
@@ -14,7 +14,6 @@ import { presetSources } from './presets.ts';
 import { listProfileFiles } from './profile-files.ts';
 import { type Edits, embeddedIn, findBase, replan } from './replan.ts';
 import { buildTools } from './tools.ts';
-import { buildChart } from './window-chart.ts';
 
 const unedited: Edits = { changes: new Map() };
 
@@ -24,7 +23,7 @@ function start(): void {
   const first = replan(embedded, unedited);
   if (!first.ok) throw new Error('the profile of this page cannot be planned');
   // The command line also judged budgets and a baseline, which the page cannot. Its answer holds until an input changes.
-  const originalAnswer = byId('answer').innerHTML;
+  const original = new Map(['brief', 'answer', 'answer-details'].map((id) => [id, byId(id).innerHTML]));
   let plan: Plan = first.plan;
   let answer = answerOf(plan);
   let isOriginal = true;
@@ -36,7 +35,6 @@ function start(): void {
     // While a slider moves nobody wants to hear every stop.
     spoken = setTimeout(() => (byId('status').textContent = words), 600);
   };
-  const drawChart = buildChart();
   const showForm = buildForm(byId('controls'), {
     change: (path, text) => {
       const changes = new Map([...edits.changes, [path, text]]);
@@ -62,18 +60,21 @@ function start(): void {
       showPlan();
     }
     announce(planned.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
-    const others = showForm({ plan, assumptions: answer.assumptions }, edits, planned.ok ? [] : planned.faults);
+    const others = showForm(plan, answer, edits, planned.ok ? [] : planned.faults);
     warn(others.map((fault) => `${fault.place}: ${describeFault(fault)}`).join(' '));
     byId('kept').hidden = planned.ok;
+    if (!planned.ok)
+      byId('brief').replaceChildren(
+        element('a', { class: 'failure', href: '#main', 'data-go': 'main' }, 'An input is invalid.'),
+      );
     window.history.replaceState(null, '', fragment || window.location.pathname);
   }
 
   function showPlan(): void {
-    for (const [id, content] of Object.entries(regions(plan, answer))) byId(id).innerHTML = content.text;
-    if (isOriginal) byId('answer').innerHTML = originalAnswer;
+    for (const [id, content] of Object.entries(regions(plan, answer)))
+      byId(id).innerHTML = (isOriginal ? original.get(id) : undefined) ?? content.text;
     for (const note of document.querySelectorAll<HTMLElement>('.stale-note')) note.hidden = isOriginal;
     document.title = titlePage(plan);
-    drawChart(plan);
     makeScrollersFocusable();
   }
 
@@ -95,7 +96,7 @@ function start(): void {
   );
   followLinksWithinPage();
   showPlan();
-  showForm({ plan, assumptions: answer.assumptions }, edits, []);
+  showForm(plan, answer, edits, []);
   openLink();
   window.addEventListener('hashchange', openLink);
   // A table has its final width only once its section is open. The toggle event does not bubble.

@@ -62,8 +62,11 @@ export function replan(page: Embedded, edits: Edits): Replanned {
   try {
     return { ok: true, plan: withUncertainty(plan(applyChanges(findBase(page, edits), edits.changes)), page.sampling) };
   } catch (error) {
-    if (error instanceof InputError) return { ok: false, faults: error.faults };
-    throw error;
+    if (!(error instanceof InputError)) throw error;
+    // A reader who selects a database without a list price did not select the cloud, and still wants the plan.
+    if (error.faults.some(({ path }) => path === 'cost.service') && !edits.changes.has('cost.service'))
+      return replan(page, { ...edits, changes: new Map([...edits.changes, ['cost.service', '']]) });
+    return { ok: false, faults: error.faults };
   }
 }
 

@@ -1,9 +1,6 @@
 import { byId, element } from './element.ts';
 import type { Download } from './profile-files.ts';
 
-/** The event by which the page says that its colours have changed. */
-export const themeChange = 'themechange';
-
 /** What the buttons hand out, each for the plan that is shown then. */
 export interface Exports {
   readonly markdown: () => string;
@@ -67,7 +64,6 @@ function buildThemeChoice(): HTMLElement {
   select.addEventListener('change', () => {
     if (select.value === 'auto') document.documentElement.removeAttribute('data-theme');
     else document.documentElement.setAttribute('data-theme', select.value);
-    document.dispatchEvent(new Event(themeChange));
   });
   return element('span', { class: 'tool' }, element('label', { for: 'theme' }, 'Theme'), select);
 }

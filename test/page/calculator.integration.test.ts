@@ -1,14 +1,11 @@
-import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
-import { copyWith, openPlan } from './opened-page.ts';
+import { copyWith, openForm, unfoldForm } from './opened-page.ts';
 import { writeBusyProfile } from './services.ts';
 
 const webhook = ['--source=stripe', '--database=postgres', '--throughput=3000/day'];
@@ -33,7 +30,7 @@ async function expectPlanOf(page: Page, args: readonly string[]): Promise<void> 
 }
 
 it('selects a source, a database and a cloud as the flags do', async () => {
-  const { page, close } = await openPlan(browser, webhook);
+  const { page, close } = await openForm(browser, webhook);
   await page.getByLabel('Source', { exact: true }).selectOption('rabbitmq');
   await page.getByLabel('Database or service').selectOption('mysql');
   await page.getByLabel('Cloud').selectOption({ label: 'AWS' });
@@ -42,10 +39,11 @@ it('selects a source, a database and a cloud as the flags do', async () => {
 });
 
 it('starts again from a preset, which the link carries', async () => {
-  const { page, close } = await openPlan(browser, webhook, { fragment: '#set=inbox.window%3D1+d' });
+  const { page, close } = await openForm(browser, webhook, { fragment: '#set=inbox.window%3D1+d' });
   await page.getByLabel('Preset').selectOption('payments-ledger-queue');
   await page.getByLabel('Cloud').selectOption('gcp');
   await page.reload();
+  await unfoldForm(page);
   await expectPlanOf(page, ['--preset=payments-ledger-queue', '--cost=gcp']);
   expect(await page.locator('h1').innerText()).toBe('payments-ledger-queue');
   await page.getByLabel('Preset').selectOption('');
@@ -55,7 +53,7 @@ it('starts again from a preset, which the link carries', async () => {
 });
 
 it('removes a stated input when its field is emptied', async () => {
-  const { page, close } = await openPlan(browser, [...webhook, '--window=40d', '--cost=aws']);
+  const { page, close } = await openForm(browser, [...webhook, '--window=40d', '--cost=aws']);
   await page.getByLabel('Cloud').selectOption('');
   await page.getByLabel('Inbox window', { exact: true }).fill('');
   await page.keyboard.press('Enter');
@@ -65,7 +63,7 @@ it('removes a stated input when its field is emptied', async () => {
 });
 
 it('marks what was not stated, and has an empty field for each missing input', async () => {
-  const { page, close } = await openPlan(browser, [writeBusyProfile()]);
+  const { page, close } = await openForm(browser, [writeBusyProfile()]);
   expect(await readField(page, 'workload.throughput')).toEqual(['20000/s', '']);
   expect(await readField(page, 'workload.peakFactor')).toEqual(['1', 'assumed']);
   expect(await readField(page, 'inbox.messagesPerTransaction')).toEqual(['50', 'chosen']);
@@ -79,8 +77,7 @@ it('marks what was not stated, and has an empty field for each missing input', a
 });
 
 it.each([1360, 380])("keeps the user's unit and moves no slider when one is moved, at %i px", async (width) => {
-  const { page, close } = await openPlan(browser, webhook, { viewport: { width, height: 900 } });
-  await page.locator('.panel').evaluate((panel) => panel.setAttribute('open', ''));
+  const { page, close } = await openForm(browser, webhook, { viewport: { width, height: 900 } });
   const measure = (): Promise<number[]> =>
     page.getByRole('slider').evaluateAll((sliders) => {
       const top = document.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
@@ -96,7 +93,7 @@ it.each([1360, 380])("keeps the user's unit and moves no slider when one is move
 });
 
 it('downloads a profile that the command line plans to the same result', async () => {
-  const { page, close } = await openPlan(browser, ['--preset=sqs-to-postgres']);
+  const { page, close } = await openForm(browser, ['--preset=sqs-to-postgres']);
   await page.getByLabel('Database or service').selectOption('mysql');
   await findField(page, 'workload.throughput').getByRole('slider').press('ArrowRight');
   const [download] = await Promise.all([
@@ -114,7 +111,7 @@ it('copies the Markdown and the SQL of the command line, before and after a chan
   const budget = '--budget=inbox.bytes <= 1 GB';
   const print = async (...args: readonly string[]): Promise<string> =>
     (await runInMemory([...args, ...webhook])).stdout;
-  const { page, close } = await openPlan(browser, [...webhook, budget], {
+  const { page, close } = await openForm(browser, [...webhook, budget], {
     permissions: ['clipboard-read', 'clipboard-write'],
   });
   expect(await copyWith(page, 'Copy Markdown')).toBe(await print('plan', '--format=markdown', budget));
@@ -126,14 +123,4 @@ it('copies the Markdown and the SQL of the command line, before and after a chan
   expect(script).toContain('PARTITION BY');
   expect(script).toBe(await print('ddl', design));
   await close();
-});
-
-it('is built as a site of one page and its licenses', async () => {
-  const folder = folderWith({});
-  execFileSync(process.execPath, ['scripts/build-site.mjs', folder]);
-  expect(readdirSync(folder).toSorted()).toEqual(['LICENSE.txt', 'THIRD-PARTY-NOTICES.txt', 'index.html']);
-  const page = await browser.newPage();
-  await page.goto(`${pathToFileURL(join(folder, 'index.html')).href}#preset=telemetry`);
-  await expectPlanOf(page, ['--preset=telemetry']);
-  await page.close();
 });

@@ -1,13 +1,17 @@
 import { expect, it } from 'vitest';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { plan, type Plan } from '../../src/model/index.ts';
+import { flaggedInputs } from '../../src/model/inputs.ts';
 import { presetSources } from '../../src/page/presets.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { answerOf } from '../../src/report/answer/index.ts';
 import { plainText } from '../../src/report/content.ts';
-import { renderCard } from '../../src/report/html/card.ts';
+import { renderCard, renderDetails } from '../../src/report/html/card.ts';
 import { renderComparison } from '../../src/report/html/comparison.ts';
 import { type Html, html } from '../../src/report/html/markup.ts';
+import { linkFields } from '../../src/report/html/field-links.ts';
+import { renderSizeChart } from '../../src/report/html/size-chart.ts';
+import { defineTerms } from '../../src/report/html/terms.ts';
 import { renderTimeline } from '../../src/report/html/timeline.ts';
 import type { Given } from '../model/given.ts';
 
@@ -18,12 +22,21 @@ function planPreset(preset: string, given: Given = {}): Plan {
 
 const stripTags = ({ text }: Html): string => text.replaceAll(/<[^>]*>/g, '').replaceAll(/\s+/g, ' ');
 
-it.each(presetNames())('the card of %s has every sentence of the answer', (preset) => {
+const drawTimeline = (planned: Plan): string => stripTags(renderTimeline(planned, answerOf(planned)));
+
+it.each(presetNames())('the cards of %s have every sentence of the answer, with links in place of flags', (preset) => {
   const planned = planPreset(preset);
   const answer = answerOf(planned);
-  const card = stripTags(renderCard(planned, answer));
+  const { text } = html`${renderCard(planned, answer)}${renderDetails(planned, answer)}`;
+  const card = stripTags({ text: text.replaceAll(/<a [^>]*data-field="([^"]*)".*?<\/a>/g, '$1') });
+  const paths = new Map<string, string>(Object.entries(flaggedInputs));
+  expect(card).not.toContain('--');
   for (const sentence of answer.parts.flatMap((part) => (part.kind === 'table' ? [] : part.sentences))) {
-    expect(card).toContain(html`${plainText(sentence)}`.text);
+    const words = plainText(sentence).replaceAll(
+      /--([a-z-]+)(?: [a-z]+(?=\)))?/g,
+      (flag, name: string) => paths.get(name) ?? flag,
+    );
+    expect(card).toContain(html`${words}`.text);
   }
 });
 
@@ -41,7 +54,11 @@ it('a number that the fix changes does not lead to the formula of the stated pla
 
 it('a design without state has no comparison and no window', () => {
   const planned = planPreset('analytics-read-model');
-  expect([renderComparison(planned).text, renderTimeline(planned).text]).toEqual(['', '']);
+  expect([
+    renderComparison(planned).text,
+    drawTimeline(planned),
+    renderSizeChart(planned, answerOf(planned)).text,
+  ]).toEqual(['', '', '']);
 });
 
 it("the comparison counts the producer's outbox for no design", () => {
@@ -59,12 +76,41 @@ it('keys that commit separately do not look safer than a claim', () => {
 });
 
 it("stored results claim no margin beyond the provider's key", () => {
-  const words = stripTags(renderTimeline(planPreset('pubsub-to-payment-api')));
+  const words = drawTimeline(planPreset('pubsub-to-payment-api'));
   expect(words).toContain('key, which lasts 1 d');
   expect(words).not.toContain('to spare');
 });
 
 it('the size of an alternative leads to its formula', () => {
   const planned = planPreset('payments-ledger');
-  expect(renderCard(planned, answerOf(planned)).text).toMatch(/<button[^>]*>145 GB</);
+  expect(renderDetails(planned, answerOf(planned)).text).toMatch(/<button[^>]*>145 GB</);
+});
+
+it('the large figures are those with the fix, and say so', () => {
+  const planned = planPreset('payments-ledger', { design: 'inbox-table', 'inbox.window': '1 d' });
+  // 2,000 msg/s × 9 d × 120 B
+  expect(stripTags(renderCard(planned, answerOf(planned)))).toMatch(
+    /Inbox table Your design, with the fix.*Window 9 d.*Size 187 GB.*Duplicates 186,400 per day.*Failure/,
+  );
+});
+
+it('the timeline adds up the delays of one resend', () => {
+  const given = { 'source.system': 'kinesis', 'producer.system': 'kinesis', 'horizons.producerRetry': '5 min' };
+  expect(drawTimeline(planPreset('payments-ledger', given))).toMatch(/resend 10 min.*Delays added up 15 min/);
+});
+
+it.each([
+  ['Set inbox.window to 5 d.', 'Set Inbox window to 5 d.'],
+  ['Add --peak for more.', 'Add Peak factor for more.'],
+  ['(--effect insert)', '(What the handler does: inserts a row)'],
+  ['Set max.poll.records in app.yaml (--from).', 'Set max.poll.records in app.yaml (--from).'],
+])('"%s" reads "%s" next to the form', (text, words) => {
+  expect(stripTags(linkFields(planPreset('telemetry'), text))).toBe(words);
+});
+
+it('a term is defined once, and not inside a name, an attribute or a control', () => {
+  const untouched = html`<p class="inbox"><a>inbox</a> <code>inbox</code> inbox.sql my_inbox ${'<b>'}</p>`;
+  expect(defineTerms(html`${untouched} an inbox or the inbox</p>`).text.replace(/<button[^>]*>/, '<button>')).toBe(
+    `${untouched.text} an <button>inbox</button> or the inbox</p>`,
+  );
 });

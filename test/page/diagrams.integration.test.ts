@@ -20,9 +20,10 @@ const measure = (locator: Locator) =>
     return { right, bottom, width };
   });
 
-it('shows the whole answer on the first screen, and folds the details', async () => {
+it('shows the verdict and both pictures on the first screen, and folds the details', async () => {
   const { page, close } = await openPlan(browser, preset);
-  expect((await measure(page.locator('#answer'))).bottom).toBeLessThan(900);
+  for (const id of ['#answer', '#timeline', '#size-chart'])
+    expect((await measure(page.locator(id))).bottom, id).toBeLessThan(900);
   expect(await page.locator('.stage strong').allInnerTexts()).toEqual(['Producer', 'Broker', 'Consumer', 'Store']);
   expect(await page.locator('main details[open]').count()).toBe(0);
   await page.getByRole('link', { name: 'Findings' }).click();
@@ -44,13 +45,39 @@ it('draws storage bars in proportion', async () => {
   await close();
 });
 
-it('draws only uncovered delays past the end of the window', async () => {
+it('draws the delays that offsets remove apart from the window', async () => {
+  const { page, close } = await openPlan(browser, preset);
+  expect(await page.locator('.windowless .span', { hasText: 'replay' }).innerText()).toContain('removed by offsets');
+  expect(await page.locator('.windowless .limit').count()).toBe(0);
+  const resend = page.locator('.span', { hasText: 'resend' });
+  expect((await measure(resend.locator('rect'))).right).toBeLessThan((await measure(resend.locator('.limit'))).right);
+  await close();
+});
+
+it('places the present rate, the threshold and the sizes on their axes', async () => {
+  const { page, close } = await openPlan(browser, preset);
+  const locate = (selector: string, hasText?: RegExp) =>
+    page.locator(`.plot ${selector}`, hasText && { hasText }).evaluate((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return { x: x + width / 2, y: y + height / 2 };
+    });
+  const [hundred, thousand] = [await locate('text', /^100$/), await locate('text', /^1k$/)];
+  const readRate = ({ x }: { x: number }): number => 100 * 10 ** ((x - hundred.x) / (thousand.x - hundred.x));
+  expect(readRate(await locate('.now line')) / 2000).toBeCloseTo(1, 1);
+  // An inbox is small up to 20 GB, which is 7 d of 120 B rows at 276 msg/s.
+  expect(readRate(await locate('.change line')) / 276).toBeCloseTo(1, 1);
+  const [low, high] = [await locate('text', /^10 MB$/), await locate('text', /^100 GB$/)];
+  const { y } = await locate('.series-1 circle');
+  expect(7 + (4 * (y - low.y)) / (high.y - low.y)).toBeCloseTo(Math.log10(145e9), 0);
+  await close();
+});
+
+it('draws the window with its fix, and the stated one short of the delay that it misses', async () => {
   const { page, close } = await openPlan(browser, [...preset, '--design=inbox-table', '--window=1d']);
-  const limit = await measure(page.locator('.span .limit'));
-  const [replay, outage] = [page.locator('.span', { hasText: 'replay' }), page.locator('.span', { hasText: 'outage' })];
-  expect(await replay.innerText()).toContain('not covered');
-  expect((await measure(replay.locator('rect'))).right).toBeGreaterThan(limit.right);
-  expect((await measure(outage.locator('rect'))).right).toBeLessThan(limit.right);
+  const ends = [];
+  for (const hasText of ['outage', 'Window as stated', 'replay', 'with the fix'])
+    ends.push((await measure(page.locator('.span', { hasText }).locator('rect'))).right);
+  expect(ends).toEqual([...new Set(ends)].toSorted((a, b) => a - b));
   expect(await page.locator('#answer .failure').innerText()).toMatch(/window of 1 d is too short.*Fix: /s);
   expect(await page.locator('.flow').count()).toBe(2);
   await close();
@@ -62,7 +89,7 @@ it('leads with the required change when no design keeps up', async () => {
     '--set=effect.transactionTime=50ms',
     '--set=inbox.messagesPerTransaction=1',
   ]);
-  expect(await page.locator('#answer').innerText()).toMatch(
+  expect(await page.locator('main').innerText()).toMatch(
     /Failure:.*Fix: .*per transaction.*include the fix only where they say so/s,
   );
   await close();
@@ -87,7 +114,8 @@ it('draws the recommendation with its fix, and explains it with that fix', async
   );
   const size = page.locator('#side-by-side .chosen .storage button');
   const text = await size.innerText();
-  expect(await page.locator('#answer tr', { hasText: 'recommended' }).innerText()).toContain(text);
+  expect(await page.locator('#answer-details tr', { hasText: 'recommended' }).innerText()).toContain(text);
+  expect(await page.locator('.legend').innerText()).toContain(text);
   await size.click();
   expect(await page.locator('#explanation-title').innerText()).toContain('with the fix');
   expect(await page.locator('#explanation .value').innerText()).toBe(text);
@@ -102,7 +130,7 @@ it.each([360, 768, 1300])('cuts nothing off at %i px', async (width) => {
   const { page, close } = await openPlan(browser, args, { viewport: { width, height: 800 } });
   await page.locator('details').evaluateAll((all) => all.forEach((details) => details.setAttribute('open', '')));
   const overflowing = await page
-    .locator('html, .card, .diagram, .stage, .hop, .metric, .span')
+    .locator('html, .card, .diagram, .stage, .hop, .metric, .span, .key-figures div')
     .evaluateAll((all) =>
       all.filter((box) => box.scrollWidth > box.clientWidth + 1).map((box) => box.outerHTML.slice(0, 80)),
     );

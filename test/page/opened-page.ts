@@ -30,6 +30,13 @@ export const openPlan = (
   options?: Parameters<typeof openAnswer>[2],
 ): Promise<OpenedPage> => openAnswer(browser, ['plan', ...args], options);
 
+/** The same with every field of the form in view. */
+export async function openForm(...plan: Parameters<typeof openPlan>): Promise<OpenedPage> {
+  const opened = await openPlan(...plan);
+  await unfoldForm(opened.page);
+  return opened;
+}
+
 /** Opens what a command answers as HTML; every request but that for the file is cut off. */
 export async function openAnswer(
   browser: Browser,
@@ -79,3 +86,7 @@ async function newTab(browser: Browser, options: BrowserContextOptions): Promise
   });
   return tab;
 }
+
+/** Opens the folded groups of the form. */
+export const unfoldForm = (page: Page): Promise<void> =>
+  page.locator('#controls details').evaluateAll((all) => all.forEach((details) => details.setAttribute('open', '')));

@@ -2,7 +2,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
-import { copyWith, openPlan } from './opened-page.ts';
+import { copyWith, openForm } from './opened-page.ts';
 
 const preset = ['--preset', 'payments-ledger'];
 
@@ -14,7 +14,7 @@ describe('a link to the page', () => {
   afterAll(() => browser.close());
 
   it('carries the inputs: whoever opens it sees the same plan', async () => {
-    const first = await openPlan(browser, preset);
+    const first = await openForm(browser, preset);
     await first.page.locator('[id="input-inbox.window"]').fill('36 h');
     await first.page.locator('[id="input-workload.throughput"]').fill('5k msg/s');
     await first.page.locator('[id="input-workload.throughput"]').press('Enter');
@@ -23,7 +23,7 @@ describe('a link to the page', () => {
     expect(fragment).toContain('inbox.window');
     await first.close();
 
-    const second = await openPlan(browser, preset, { fragment });
+    const second = await openForm(browser, preset, { fragment });
     expect(await shownFigures(second.page)).toEqual(figures);
     expect(figures).toEqual(numbersOf(await commandLinePlan([...preset, '--window=36h', '--throughput=5k msg/s'])));
     expect(await second.page.locator('[id="input-inbox.window"]').inputValue()).toBe('36 h');
@@ -32,21 +32,21 @@ describe('a link to the page', () => {
   });
 
   it('that was made for other inputs says so', async () => {
-    const opened = await openPlan(browser, preset, { fragment: '#set=inbox.window%3D1+d&of=other' });
+    const opened = await openForm(browser, preset, { fragment: '#set=inbox.window%3D1+d&of=other' });
     expect(await opened.page.locator('.fault.general').innerText()).toContain('other inputs');
     expect((await shownFigures(opened.page))['window.requested']).toBe(86_400);
     await opened.close();
   });
 
   it('with a fault in it shows the plan of the file and the fault', async () => {
-    const opened = await openPlan(browser, preset, { fragment: '#set=inbox.windw%3D1+d&set=nonsense' });
+    const opened = await openForm(browser, preset, { fragment: '#set=inbox.windw%3D1+d&set=nonsense' });
     expect(await opened.page.locator('.fault.general').innerText()).toContain('inbox.window');
     expect(await shownFigures(opened.page)).toEqual(numbersOf(await commandLinePlan(preset)));
     await opened.close();
   });
 
   it('is copied', async () => {
-    const opened = await openPlan(browser, preset, { permissions: ['clipboard-read', 'clipboard-write'] });
+    const opened = await openForm(browser, preset, { permissions: ['clipboard-read', 'clipboard-write'] });
     await opened.page.locator('[id="input-inbox.window"]').fill('1 d');
     await opened.page.locator('[id="input-inbox.window"]').press('Enter');
     const copied = await copyWith(opened.page, 'Copy link');
@@ -56,7 +56,7 @@ describe('a link to the page', () => {
   });
 
   it('is shown where the browser does not let a page copy', async () => {
-    const { page, close } = await openPlan(browser, preset, { permissions: [] });
+    const { page, close } = await openForm(browser, preset, { permissions: [] });
     await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
     await page.getByRole('button', { name: 'Copy link' }).click();
     expect(await page.getByLabel('The link to copy').inputValue()).toBe(page.url());
@@ -66,7 +66,7 @@ describe('a link to the page', () => {
   it('of an earlier release opens with its old keys and names', async () => {
     const fragment =
       '#set=source.commitInterval%3D30+s&set=source.rebalanceRate%3D50%2Fday&set=design%3Dkeyed-inbox&of=1k3xq9z';
-    const { page, close } = await openPlan(browser, preset, { fragment });
+    const { page, close } = await openForm(browser, preset, { fragment });
     const flags = ['--commit-interval=30s', '--rebalance-rate=50/day', '--design=keyed-inbox'];
     expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...preset, ...flags])));
     expect(await page.locator('[id="input-consumer.commitInterval"]').inputValue()).toBe('30 s');
@@ -75,7 +75,7 @@ describe('a link to the page', () => {
   });
 
   it('with an unknown preset shows the plan of the file and the fault', async () => {
-    const { page, close } = await openPlan(browser, preset, { fragment: '#preset=telemetri' });
+    const { page, close } = await openForm(browser, preset, { fragment: '#preset=telemetri' });
     expect(await page.locator('.fault.general').innerText()).toContain('Did you mean "telemetry"?');
     expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan(preset)));
     await close();

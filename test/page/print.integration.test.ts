@@ -18,7 +18,7 @@ async function expectShortReport(args: readonly string[]): Promise<void> {
     const pages = (await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g) ?? [];
     expect(pages.length, format).toBeOneOf([1, 2]);
   }
-  expect(await page.locator('details').count()).toBeLessThanOrEqual(5);
+  expect(await page.locator('main details').count()).toBeLessThanOrEqual(4);
   const text = await page
     .locator('main')
     .evaluate(({ innerHTML }) => innerHTML.replaceAll(/<pre.*?<\/pre>|<[^>]*>/gs, ' '));
@@ -26,7 +26,7 @@ async function expectShortReport(args: readonly string[]): Promise<void> {
   await close();
 }
 
-it.each(sampleCases(presetNames(), 7))('%s prints on two pages and folds at most five sections', (preset) =>
+it.each(sampleCases(presetNames(), 7))('%s prints on two pages and folds at most four sections', (preset) =>
   expectShortReport(['--preset', preset]),
 );
 

@@ -5,7 +5,7 @@ import { loadPreset } from '../../src/page/presets.ts';
 import { regions } from '../../src/report/html/regions.ts';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
-import { openPlan } from './opened-page.ts';
+import { openForm } from './opened-page.ts';
 
 const preset = ['--preset', 'payments-ledger'];
 
@@ -33,7 +33,7 @@ describe('a changed input', () => {
     ['consumer.commitInterval', 'Home'],
     ['consumer.rebalanceRate', 'PageUp'],
   ])('moves every figure as a new plan would, when the slider of %s goes %s', async (path, key) => {
-    const opened = await openPlan(browser, preset);
+    const opened = await openForm(browser, preset);
     const before = await field(opened.page, path).inputValue();
     const slider = opened.page.locator('.field', { has: field(opened.page, path) }).locator('input[type=range]');
     await slider.press(key);
@@ -53,7 +53,7 @@ describe('a changed input', () => {
     ['inbox.rowSize', '0.3 KiB'],
     ['source.partitions', '128'],
   ])('is read as the command line reads it: %s = %s', async (path, text) => {
-    const opened = await openPlan(browser, preset);
+    const opened = await openForm(browser, preset);
     await write(opened.page, path, text);
     const expected = numbersOf(await commandLinePlan([...preset, '--set', `${path}=${text}`]));
     expect(await shownFigures(opened.page)).toEqual(expected);
@@ -61,7 +61,7 @@ describe('a changed input', () => {
   });
 
   it('may be any key of a profile, and several at once', async () => {
-    const opened = await openPlan(browser, preset);
+    const opened = await openForm(browser, preset);
     const settings = ['inbox.store=postgres', 'consumer.commitEvery=500 msg', 'inbox.countLimit=1M msg'];
     for (const setting of settings) {
       const [path = '', text = ''] = setting.split('=');
@@ -85,7 +85,7 @@ describe('a changed input', () => {
       const { figures, assessment } = await commandLinePlan([...flags, ...more]);
       return `${Math.round(figures[assessment.tables[0]?.figures['bytesPerRow'] ?? '']?.value ?? Number.NaN)} B/row`;
     };
-    const { page, close } = await openPlan(browser, flags);
+    const { page, close } = await openForm(browser, flags);
     const rowSize = field(page, 'inbox.rowSize');
     const initial = await modelled();
     expect(await rowSize.inputValue()).toBe(initial);
@@ -108,7 +108,7 @@ describe('a changed input', () => {
   });
 
   it('that is wrong is told where it stands, and the plan stays as it was', async () => {
-    const opened = await openPlan(browser, preset);
+    const opened = await openForm(browser, preset);
     await write(opened.page, 'inbox.window', '7 dayz');
     const control = field(opened.page, 'inbox.window');
     expect(await control.getAttribute('aria-invalid')).toBe('true');
@@ -130,8 +130,8 @@ describe('a changed input', () => {
     ['design', 'inbox-table'],
   ])('gives the very report that the command line would write: %s = %s', async (path, text) => {
     const setting = new URLSearchParams({ set: `${path}=${text}` }).toString();
-    const changed = await openPlan(browser, preset, { fragment: `#${setting}` });
-    const made = await openPlan(browser, [...preset, '--set', `${path}=${text}`], { javaScriptEnabled: false });
+    const changed = await openForm(browser, preset, { fragment: `#${setting}` });
+    const made = await openForm(browser, [...preset, '--set', `${path}=${text}`], { javaScriptEnabled: false });
     for (const id of Object.keys(regions(planProfile(loadPreset('payments-ledger'))))) {
       expect(await wordsOf(changed.page, id), id).toBe(await wordsOf(made.page, id));
     }
@@ -141,7 +141,7 @@ describe('a changed input', () => {
 
   it('plans with the formulas of the log that the profile names', async () => {
     const stream = [...preset, '--set', 'source.system=kinesis', '--set', 'producer.system=kinesis'];
-    const opened = await openPlan(browser, stream);
+    const opened = await openForm(browser, stream);
     await write(opened.page, 'workload.throughput', '4000 msg/s');
     const plan = await commandLinePlan([...stream, '--set', 'workload.throughput=4000 msg/s']);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));
@@ -150,7 +150,7 @@ describe('a changed input', () => {
   });
 
   it('leaves the budgets as they were checked, and says so', async () => {
-    const opened = await openPlan(browser, [...preset, '--budget', 'inbox.bytes <= 200 GB']);
+    const opened = await openForm(browser, [...preset, '--budget', 'inbox.bytes <= 200 GB']);
     const budgets = opened.page.locator('#budgets');
     expect(await budgets.innerText()).toContain('✓ pass');
     const note = opened.page.getByText('not checked again');
@@ -161,23 +161,18 @@ describe('a changed input', () => {
   });
 
   it('says aloud what came of it', async () => {
-    const opened = await openPlan(browser, preset);
+    const opened = await openForm(browser, preset);
     await write(opened.page, 'inbox.window', '1 d');
     await opened.page.waitForFunction(() => document.querySelector('[role=status]')?.textContent !== '');
     expect(await opened.page.getByRole('status').textContent()).toMatch(/Store the consumer offset.*12 min/s);
     await opened.close();
   });
 
-  it('redraws the chart, and its table has the numbers of a plan with that window', async () => {
-    const opened = await openPlan(browser, preset);
-    await write(opened.page, 'workload.throughput', '4000 msg/s');
-    const { figures } = await commandLinePlan([...preset, '--throughput=4000/s', '--window=30d']);
-    const row = opened.page.locator('#window-table tr', { hasText: '30 d' });
-    expect(await row.textContent()).toContain('1.24 TB');
-    expect(figures['inbox.bytes']?.value).toBe(1_244_160_000_000);
-    const label = await opened.page.locator('#chart [role=img]').first().getAttribute('aria-label');
-    expect(label).toContain('Inbox table size');
-    expect(await opened.page.locator('#chart canvas').count()).toBe(2);
-    await opened.close();
+  it('redraws the size chart', async () => {
+    const { page, close } = await openForm(browser, preset);
+    await write(page, 'workload.throughput', '4000 msg/s');
+    // 4,000 msg/s × 7 d × 120 B
+    expect(await wordsOf(page, 'size-chart')).toMatch(/Now: 4,000 msg\/s.*Inbox table 290 GB/);
+    await close();
   });
 });

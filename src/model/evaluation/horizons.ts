@@ -2,7 +2,7 @@ import { applies, chosen, type Profile } from '../inputs/profile.ts';
 import type { HorizonVerdict, WindowLimit } from '../results/plan.ts';
 import { findWindowInput, judgeCleanup } from '../tables/measured-window.ts';
 import { evictionProviso } from '../tables/retention-inputs.ts';
-import { evaluateProfile, type Evaluation, type FigureReader, finite } from './evaluation.ts';
+import type { Evaluation, FigureReader } from './evaluation.ts';
 import { listInputsBehind } from './input-values.ts';
 import { hasPartialLimit } from '../delivery/redelivery.ts';
 
@@ -65,20 +65,6 @@ export function withAssumptions(
       return input?.origin.kind === 'system' && typeof input.value === 'number' && moves(path, input.value);
     });
     return { ...horizon, ...(assumed.length > 0 && { assumed }), ...(proviso !== '' && { proviso }) };
-  });
-}
-
-export interface WindowPoint {
-  readonly window: number;
-  readonly bytes: number | undefined;
-  readonly escaping: number | undefined;
-}
-
-export function windowCurve(profile: Profile, windows: readonly number[]): WindowPoint[] {
-  const at = evaluateProfile(profile).vary(['inbox.window']);
-  return windows.map((window) => {
-    const read = at(window);
-    return { window, bytes: finite(read('inbox.bytes')), escaping: finite(read('window.escaping')) };
   });
 }
 

@@ -90,10 +90,10 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string):
 }
 
 /** Without a rate, the duplicates of one rebalance or crash. */
-function describeEach({ count, flag }: Interruption, isAlone: boolean): Text {
+function describeEach({ count, per, flag }: Interruption, isAlone: boolean): Text {
   return isAlone
-    ? [sentenceCase(count), '. Add ', flag, ' for a daily count.']
-    : [`In addition, ${count} (`, flag, ').'];
+    ? [sentenceCase(`${count} ${per}`), '. Add ', flag, ' for a daily count.']
+    : [`In addition, ${count} ${per} (`, flag, ').'];
 }
 
 function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefined): string {

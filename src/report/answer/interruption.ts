@@ -7,8 +7,10 @@ import type { Inline } from '../content.ts';
 export interface Interruption {
   /** The metric of the cause, which is unknown. */
   readonly figure: string;
-  /** Such as `about 5,000 per rebalance`. */
+  /** Such as `about 5,000`. */
   readonly count: string;
+  /** Such as `per rebalance`. */
+  readonly per: string;
   /** What gives the daily count. */
   readonly flag: Inline;
 }
@@ -16,13 +18,13 @@ export interface Interruption {
 const printAbout = (count: number): string =>
   count < 1 ? 'fewer than 1' : `about ${printEstimate(Number(Math.round(count).toPrecision(3)), '1')}`;
 
-function countCrash({ profile }: Plan): string | undefined {
+function countCrash({ profile }: Plan): Pick<Interruption, 'count' | 'per'> | undefined {
   const { read } = evaluateProfile(withValues(profile, { 'consumer.crashRate': 1 }));
   const count = read('crash.duplicates');
   if (!(count > 0)) return undefined;
   // The default of one message at a time says nothing about the service.
   const isUnknown = isOpen(profile, 'consumer.concurrency') && count === read('crash.mostRunning');
-  return isUnknown ? 'up to 1 per worker per crash' : `${printAbout(count)} per crash`;
+  return isUnknown ? { count: 'up to 1', per: 'per worker per crash' } : { count: printAbout(count), per: 'per crash' };
 }
 
 /** A client that commits after each poll is taken to have full polls, unless its load is known. */
@@ -42,10 +44,11 @@ export function describeInterruption(plan: Plan): Interruption | undefined {
       ? undefined
       : {
           figure,
-          count: `${printAbout(count)} per rebalance${assumesBacklog(plan) ? ' during a backlog, and fewer otherwise' : ''}`,
+          count: printAbout(count),
+          per: `per rebalance${assumesBacklog(plan) ? ' during a backlog, and fewer otherwise' : ''}`,
           flag: { code: nameFlagOrKey('consumer.rebalanceRate') },
         };
   }
   const count = countCrash(plan);
-  return count === undefined ? undefined : { figure, count, flag: { code: nameFlagOrKey('consumer.crashRate') } };
+  return count === undefined ? undefined : { figure, ...count, flag: { code: nameFlagOrKey('consumer.crashRate') } };
 }

@@ -13,3 +13,9 @@ export function renderBar(fraction: number, overlay?: Html): Html {
     ${overlay}
   </svg>`;
 }
+
+/** Places a value on a logarithmic axis, as a fraction of its length. */
+export const scaleLogarithmically =
+  (from: number, to: number) =>
+  (value: number): number =>
+    Math.min(1, Math.max(0, Math.log(value / from) / Math.log(to / from)));

@@ -4,7 +4,9 @@ import type { Part, Statement, Topic } from '../answer/parts.ts';
 import type { Inline, Text } from '../content.ts';
 import { findingCounts } from '../sections/findings.ts';
 import { blockHtml } from './blocks.ts';
-import { type Html, html, textHtml } from './markup.ts';
+import { linkFields } from './field-links.ts';
+import { renderKeyFigures } from './key-figures.ts';
+import { type Html, html, scopeTo, textHtml } from './markup.ts';
 
 /** These parts describe the inputs as stated. The others describe them after the fixes. */
 const statedTopics: ReadonlySet<Topic> = new Set(['problem', 'failure', 'warning', 'duplicates']);
@@ -42,7 +44,7 @@ function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
     const notes = part.notes?.length ? html`<p class="table-notes">${part.notes.join(' ')}</p>` : undefined;
     return html`${blockHtml(plan, table, table.columns[0]?.head || 'Sizes')}${notes}`;
   }
-  const sentences = part.sentences.map((sentence) => textHtml(plan, prepare(sentence)));
+  const sentences = part.sentences.map((sentence) => linkFields(plan, prepare(sentence)));
   if (part.kind === 'statement') return renderStatement(part, sentences);
   return html`<dl class="line">
     <dt>${part.label}</dt>
@@ -50,11 +52,19 @@ function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
   </dl>`;
 }
 
-/** The first card of the page: the same answer as in the terminal and in Markdown, with every part of it. */
-export const renderCard = (plan: Plan, { workload, parts, plan: fixed }: FullAnswer): Html =>
+/** A tick must stay next to its conditions, and an ignored input must be seen. */
+const isVerdict = ({ kind, topic }: Part): boolean =>
+  kind === 'statement' || topic === 'safe-if' || topic === 'ignored';
+
+/** The first card of the page: the design, its figures, and the verdict in the words of the terminal. */
+export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
   html`<p class="workload">
-      <span>${textHtml(plan, workload)}</span>
+      <span>${textHtml(plan, answer.workload)}</span>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
-    ${parts.map((part) => renderPart(plan, fixed, part))}
-    ${fixed === plan ? undefined : html`<p class="notice">The parts below include the fix only where they say so.</p>`}`;
+    ${scopeTo(answer.plan, plan, renderKeyFigures(plan, answer))}
+    ${answer.parts.filter(isVerdict).map((part) => renderPart(plan, answer.plan, part))}`;
+
+/** The other parts of the answer, which follow the pictures. */
+export const renderDetails = (plan: Plan, { parts, plan: fixed }: FullAnswer): Html =>
+  html`${parts.filter((part) => !isVerdict(part)).map((part) => renderPart(plan, fixed, part))}${fixed === plan ? undefined : html`<p class="notice">The parts below include the fix only where they say so.</p>`}`;

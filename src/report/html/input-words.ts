@@ -13,10 +13,12 @@ const labels: ReadonlyMap<string, string> = new Map([
   ['source.system', 'Source'],
   ['effect.system', 'Database or service'],
   ['cost.service', 'Cloud'],
-  ['effect.kind', 'The handler'],
+  ['effect.kind', 'What the handler does'],
   ['effect.harm', 'Impact of a duplicate'],
   ['effect.transactional', 'Effect runs in a transaction'],
   ['inbox.window', 'Inbox window'],
+  ['inbox.shortWindow.length', 'Dedup table window'],
+  ['producer.retryRate', 'Producer retry rate'],
   ['inbox.store', 'Dedup store'],
 ]);
 

@@ -79,8 +79,8 @@ const escapeHtml = (text: string): string => text.replaceAll(/[&<>"']/g, (charac
 export const textHtml = (plan: Plan, text: Text): Html => piecesHtml(plan, piecesOf(text));
 
 /** The same of pieces that were printed with others. */
-export function piecesHtml(plan: Plan, pieces: readonly Piece[]): Html {
-  return flowing(pieces.map((piece) => pieceHtml(plan, piece)));
+export function piecesHtml(plan: Plan, pieces: readonly (Piece | Html)[]): Html {
+  return flowing(pieces.map((piece) => (piece instanceof Html ? piece : pieceHtml(plan, piece))));
 }
 
 function pieceHtml(plan: Plan, { kind, text, about }: Piece): Html | string {
@@ -110,6 +110,10 @@ const explainer = (id: string): Html => html`<button aria-haspopup="dialog"><cod
 const opening = /\($/;
 const closing = /^[.,:;)]+/;
 
+/** A browser would break a line between a button and its punctuation. */
+export const keepTogether = (before: string | undefined, piece: Html, after: string | undefined): Html =>
+  before || after ? html`<span class="together">${before}${piece}${after}</span>` : piece;
+
 /** Words and numbers in turn; no line ends between a number and the bracket before it or the punctuation after it. */
 function flowing(pieces: readonly (Html | string)[]): Html {
   const isNumber = (index: number): boolean => typeof pieces[index] === 'object';
@@ -122,8 +126,7 @@ function flowing(pieces: readonly (Html | string)[]): Html {
       const begun = isNumber(index - 1) ? piece.replace(closing, '') : piece;
       return isNumber(index + 1) ? begun.replace(opening, '') : begun;
     }
-    const [before, after] = [edge(index - 1, opening), edge(index + 1, closing)];
-    return before + after === '' ? piece : html`<span class="together">${before}${piece}${after}</span>`;
+    return keepTogether(edge(index - 1, opening), piece, edge(index + 1, closing));
   })}`;
 }
 

@@ -1,40 +1,47 @@
 import type { Plan } from '../../model/index.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import { renderAppendix } from './appendix.ts';
-import { renderCard } from './card.ts';
+import { renderCard, renderDetails } from './card.ts';
 import { renderComparison } from './comparison.ts';
 import { renderFlows } from './flow.ts';
 import { renderHeading } from './heading.ts';
+import { renderBrief } from './key-figures.ts';
 import { type Html, html, scopeTo } from './markup.ts';
 import { renderPrintedInputs } from './printed-inputs.ts';
 import { printScript, titleScript } from './script.ts';
+import { renderSizeChart } from './size-chart.ts';
+import { defineTerms } from './terms.ts';
 import { renderTimeline } from './timeline.ts';
-import { renderWindowTable } from './window-table.ts';
 
 type RegionId =
   | 'heading'
+  | 'brief'
   | 'answer'
+  | 'answer-details'
+  | 'size-chart'
   | 'flow'
   | 'side-by-side'
   | 'timeline'
   | 'printed-inputs'
   | 'script-title'
   | 'script'
-  | 'window-table'
   | keyof ReturnType<typeof renderAppendix>;
 
 /** The parts of the page that depend on the plan, by the id of the element that holds them. */
 export function regions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readonly<Record<RegionId, Html>> {
+  const withFix = (part: Html): Html => scopeTo(answer.plan, plan, defineTerms(part));
   return {
     heading: renderHeading(plan),
-    answer: renderCard(plan, answer),
-    flow: renderFlows(plan),
-    'side-by-side': scopeTo(answer.plan, plan, renderComparison(answer.plan, plan)),
-    timeline: renderTimeline(plan),
+    brief: renderBrief(plan, answer),
+    answer: defineTerms(renderCard(plan, answer)),
+    timeline: withFix(renderTimeline(plan, answer)),
+    'size-chart': withFix(renderSizeChart(plan, answer)),
+    'answer-details': defineTerms(renderDetails(plan, answer)),
+    flow: defineTerms(renderFlows(plan)),
+    'side-by-side': withFix(renderComparison(answer.plan, plan)),
     'printed-inputs': renderPrintedInputs(plan, answer.assumptions),
     'script-title': html`${titleScript(plan)}`,
     script: html`${printScript(plan)}`,
-    'window-table': renderWindowTable(plan),
     ...renderAppendix(plan, answer),
   };
 }

@@ -1,103 +1,141 @@
 import {
+  type DelayCheck,
   designOf,
+  evaluateProfile,
   hasShortWindow,
   type HorizonVerdict,
   type Plan,
+  publishesOnly,
   reliesOnWindow,
   type ShortWindow,
+  usesWindow,
 } from '../../model/index.ts';
-import { printQuantity } from '../../units/index.ts';
+import { printEstimate, printQuantity } from '../../units/index.ts';
+import type { FullAnswer } from '../answer/index.ts';
 import { type Amount, amountOf, type Text, type Tone } from '../content.ts';
-import { listSubjects } from '../diagram/subjects.ts';
+import { measureDesign, printHeadline } from '../headline.ts';
 import { describeDelayCheck } from '../sections/short-window.ts';
+import { describeWindow } from '../sections/window-verdict.ts';
 import { present, sentenceCase } from '../template.ts';
-import { renderBar, toPercent } from './bar.ts';
+import { renderBar, scaleLogarithmically, toPercent } from './bar.ts';
+import { linkFields } from './field-links.ts';
 import { type Html, html, textHtml } from './markup.ts';
-import { describeWindow, usesInboxWindow } from '../sections/window-verdict.ts';
 
 /** One bar on the time axis: a window or a duplicate delay. */
 interface Span {
   readonly label: string;
   readonly seconds: number;
   readonly text: Text;
-  readonly style: Tone | 'window';
+  readonly style: Tone | 'window' | 'apart';
 }
 
 const day = 86_400;
 const ticks = [0.001, 1, 60, 3600, day, 30 * day, 3650 * day];
 
-/** The windows other than that of the inbox. */
-const otherWindows = [
-  { figure: 'narrowCheck.window', label: 'Dedup table', isUsed: hasShortWindow },
-  { figure: 'broker.window', label: 'Window: broker dedup', isUsed: reliesOnWindow },
-  { figure: 'keys.window', label: 'Window: keys at the provider', isUsed: reliesOnWindow },
+/** The windows that are not in the user's store. */
+const foreignWindows = [
+  { figure: 'broker.window', label: 'Window at the broker' },
+  { figure: 'keys.window', label: 'Window at the provider' },
 ] as const;
 
-/** The dedup windows and every duplicate delay on one logarithmic time axis. Empty without a window. */
-export function renderTimeline(plan: Plan): Html {
-  const verdict = describeWindow(plan);
-  const inboxWindow = usesInboxWindow(plan) ? amountOf(plan, 'window.effective') : undefined;
-  const short = inboxWindow === undefined ? plan.shortWindow : undefined;
-  const window = short === undefined ? inboxWindow : amountOf(plan, 'narrowCheck.window');
-  const delays =
-    short === undefined
-      ? plan.horizons.map((horizon) => describeDelay(plan, horizon, window !== undefined))
-      : listCheckedDelays(plan, short);
-  const windows = listWindows(plan, inboxWindow);
+/** The window of the answer's design and every duplicate delay on one logarithmic axis. Empty without a window. */
+export function renderTimeline(stated: Plan, { plan, key }: Pick<FullAnswer, 'plan' | 'key'>): Html {
+  const design = designOf({ key });
+  const { window } = measureDesign(plan, design);
+  if (publishesOnly(plan.profile)) return html``;
+  const short = hasShortWindow(design) ? plan.shortWindow : undefined;
+  const own = short !== undefined || usesWindow(design) ? window : undefined;
+  const before = own && key === stated.assessment.key ? measureDesign(stated, design).window : undefined;
+  const windows = present<Span>([
+    own && {
+      label: plan === stated ? 'Window' : 'Window, with the fix',
+      seconds: own.grows ? Infinity : own.value,
+      text: printHeadline(own),
+      style: 'window',
+    },
+    before && own && before.value < own.value
+      ? { label: 'Window as stated', seconds: before.value, text: printEstimate(before.value, 's'), style: 'failure' }
+      : undefined,
+    ...foreignWindows.map(({ figure, label }): Span | undefined => {
+      const length = reliesOnWindow(design, figure) ? amountOf(plan, figure) : undefined;
+      return length && { label, seconds: length.value, text: length, style: 'window' };
+    }),
+  ]);
+  const delays = short
+    ? listCheckedDelays(plan, short)
+    : plan.horizons.map((horizon) => describeDelay(plan, horizon, own !== undefined));
   if (windows.length === 0) return html``;
-  const spans = [...windows, ...delays.toSorted((a, b) => a.seconds - b.seconds)];
-  const { delayNote } = designOf(plan.assessment);
-  const summary = html`<p>${verdict && textHtml(plan, verdict)}${delayNote && ` ${delayNote}`}</p>`;
-
-  const lengths = spans.map(({ seconds }) => seconds).filter((seconds) => seconds > 0 && Number.isFinite(seconds));
-  const [from, to] = [Math.min(60, ...lengths) / 4, Math.max(day, ...lengths) * 3];
-  const scale = (seconds: number): number => Math.min(1, Math.max(0, Math.log(seconds / from) / Math.log(to / from)));
-  const at = (seconds: number): string => toPercent(scale(seconds));
-  const line = (seconds: number, style: string): Html =>
-    html`<line class="${style}" x1="${at(seconds)}" x2="${at(seconds)}" y2="100%" />`;
-  const marks = ticks.filter((tick) => tick >= 2 * from && tick <= to / 2);
-  const overlay = html`${marks.map((tick) => line(tick, 'tick'))}${window && line(window.value, 'limit')}`;
-  const rows = spans.map(
-    ({ label, seconds, text, style }) =>
-      html`<div class="span ${style}">
-        <span>${label}</span> <span class="length">${textHtml(plan, text)}</span> ${renderBar(scale(seconds), overlay)}
-      </div>`,
-  );
-  return html`${summary} ${rows}
-    <div class="span scale" aria-hidden="true">
-      <span>Logarithmic scale</span>
-      <svg class="track">
-        ${marks.map((tick) => html`<text x="${at(tick)}" y="16">${printQuantity(tick, 's')}</text>`)}
-      </svg>
-    </div>`;
+  const verdict = key === plan.assessment.key ? describeWindow(plan) : undefined;
+  return html`${renderSpans(plan, [...windows, ...delays.toSorted((a, b) => a.seconds - b.seconds)])}
+  ${verdict && html`<p>${linkFields(plan, verdict)}</p>`}`;
 }
 
-const toWindowSpan = (label: string, length: Amount | undefined): Span | undefined =>
-  length && { label, seconds: length.value, text: length, style: 'window' };
-
-function listWindows(plan: Plan, inboxWindow: Amount | undefined): readonly Span[] {
-  const designs = listSubjects(plan).map(({ verdict }) => designOf(verdict));
-  return present([
-    ...otherWindows
-      .filter(({ figure, isUsed }) => designs.some((design) => isUsed(design, figure)))
-      .map(({ label, figure }) => toWindowSpan(label, amountOf(plan, figure))),
-    toWindowSpan(`Window: ${plan.windowDesign.name}`, inboxWindow),
-  ]);
+/** @param spans the first is the window, whose end is drawn through the delays that it has to cover */
+function renderSpans(plan: Plan, spans: readonly Span[]): Html {
+  const lengths = spans.map(({ seconds }) => seconds).filter((seconds) => seconds > 0 && Number.isFinite(seconds));
+  const [from, to] = [Math.min(60, ...lengths) / 4, Math.max(day, ...lengths) * 3];
+  const scale = scaleLogarithmically(from, to);
+  const at = (seconds: number): string => toPercent(scale(seconds));
+  const end = at(spans[0]?.seconds ?? 0);
+  const limit = html`<line class="limit" x1="${end}" x2="${end}" y2="100%" />`;
+  const render = ({ label, seconds, text, style }: Span): Html =>
+    html`<div class="span ${style}">
+      <span>${label}</span> <span class="length">${textHtml(plan, text)}</span>
+      ${seconds > 0 ? renderBar(scale(seconds), style === 'apart' ? undefined : limit) : undefined}
+    </div>`;
+  const apart = spans.filter(({ style }) => style === 'apart');
+  return html`${spans.filter(({ style }) => style !== 'apart').map(render)}
+    ${
+      apart.length === 0
+        ? undefined
+        : html`<div class="windowless">
+            <h3>These need no window</h3>
+            ${apart.map(render)}
+          </div>`
+    }
+    <svg class="time-axis" aria-hidden="true">
+      ${ticks
+        .filter((tick) => tick >= 2 * from && tick <= to / 2)
+        .map(
+          (tick) =>
+            html`<line x1="${at(tick)}" x2="${at(tick)}" y2="4" /><text x="${at(tick)}" y="1.3em"
+                >${printQuantity(tick, 's')}</text
+              >`,
+        )}
+    </svg>`;
 }
 
 const nameCause = (label: string): string => sentenceCase(label.replace(/^an? /, ''));
 
-const listCheckedDelays = (plan: Plan, window: ShortWindow): readonly Span[] =>
-  window.delays.map((delay): Span => {
-    const length = amountOf(plan, delay.figure);
-    const isInWindow = delay.covered === true && delay.removedBy === 'window';
-    return {
-      label: nameCause(delay.label),
-      seconds: length?.value ?? 0,
-      text: length === undefined ? 'unknown' : [length, ` ${describeDelayCheck(window, delay)}`],
-      style: delay.covered === false ? 'failure' : isInWindow ? 'good' : 'info',
-    };
-  });
+const assumeResendDelay = ({ profile }: Plan): Amount => ({
+  value: evaluateProfile(profile).read('narrowCheck.upstreamDelay'),
+  unit: 's',
+});
+
+function describeCheckedDelay(plan: Plan, window: ShortWindow, delay: DelayCheck): Span {
+  const { id, figure, covered, removedBy } = delay;
+  const length = amountOf(plan, figure) ?? (id === 'upstream' ? assumeResendDelay(plan) : undefined);
+  const tone = covered === undefined ? 'warning' : covered ? 'good' : 'failure';
+  return {
+    label: nameCause(delay.label),
+    seconds: length?.value ?? 0,
+    text:
+      length === undefined
+        ? 'unknown'
+        : [length, covered === undefined ? ', assumed' : ` ${describeDelayCheck(window, delay)}`],
+    style: removedBy === 'window' ? tone : 'apart',
+  };
+}
+
+/** The delays of one resend add up, so a window can cover each of them and still be too short. */
+function listCheckedDelays(plan: Plan, window: ShortWindow): readonly Span[] {
+  const delays = window.delays.map((delay) => describeCheckedDelay(plan, window, delay));
+  const total = amountOf(plan, 'narrowCheck.required');
+  if (!total?.value || delays.some(({ seconds, style }) => style !== 'apart' && seconds >= total.value)) return delays;
+  const isMissed = total.value > (plan.figures.get('narrowCheck.window')?.value ?? 0);
+  const text = [total, isMissed ? ' ✗ not covered' : ''];
+  return [...delays, { label: 'Delays added up', seconds: total.value, text, style: isMissed ? 'failure' : 'info' }];
+}
 
 function describeDelay(plan: Plan, horizon: HorizonVerdict, hasWindow: boolean): Span {
   const { seconds, figure, covered, assumed, proviso } = horizon;

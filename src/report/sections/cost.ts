@@ -53,7 +53,7 @@ export function describeBill(plan: Plan, isCompared = false): string | undefined
 }
 
 /** The summary names the engine already. */
-const nameService = ({ serviceName }: CostEstimate): string => serviceName.replace(/ for \w+$/, '');
+export const nameService = ({ serviceName }: CostEstimate): string => serviceName.replace(/ for \w+$/, '');
 
 /** The bill of a table lacks the effect's own writes, so it is not called whole. */
 function describeCharges(cost: CostEstimate): string {

@@ -92,7 +92,15 @@ it('draws the reviewed design, and lists what the recommended one does different
 it.each(presetNames())('%s has complete diagrams', (preset) => {
   const planned = planWith({}, preset);
   const parts = regions(planned);
-  for (const { text } of [parts.answer, parts.flow, parts['side-by-side'], parts.timeline]) {
+  for (const { text } of [
+    parts.answer,
+    parts.flow,
+    parts['side-by-side'],
+    parts.timeline,
+    parts['size-chart'],
+    parts['answer-details'],
+    parts.brief,
+  ]) {
     expect(text).not.toMatch(/NaN|Infinity|undefined|n\/a|[{}]|throughputLow/);
   }
   expect(renderMarkdown(planned)).toContain('```mermaid');

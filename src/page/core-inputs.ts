@@ -1,0 +1,52 @@
+import { designOf, findKeyTable, publishesOnly } from '../model/index.ts';
+import { applies, inputAt, type InputPath } from '../model/inputs.ts';
+import type { FullAnswer } from '../report/answer/index.ts';
+import { measureDesign } from '../report/headline.ts';
+
+/** The input that sets each kind of window. */
+const windowInputs: Readonly<Record<string, InputPath>> = {
+  'window.effective': 'inbox.window',
+  'narrowCheck.window': 'inbox.shortWindow.length',
+  'keys.window': 'effect.idempotencyKeyWindow',
+  'broker.window': 'producer.brokerWindow',
+  'outbox.rowRetention': 'outbox.rowRetention',
+};
+
+/** The fields that are open. Each place keeps its meaning, and is empty if no input has that meaning for this answer. */
+export function listCoreInputs({ plan, key }: Pick<FullAnswer, 'plan' | 'key'>): readonly (InputPath | undefined)[] {
+  const design = designOf({ key });
+  const findApplicable = (...paths: readonly InputPath[]): InputPath | undefined =>
+    paths.find((path) => applies(plan.profile, path) && !(publishesOnly(plan.profile) && path.startsWith('consumer.')));
+  return [
+    'source.system',
+    'effect.system',
+    'effect.kind',
+    'workload.throughput',
+    findApplicable('consumer.commitInterval'),
+    findApplicable('consumer.rebalanceRate', 'consumer.crashRate'),
+    findApplicable('producer.retryRate'),
+    design.hasUniqueRow ? 'inbox.rowRetention' : windowInputs[measureDesign(plan, design).window?.metrics[0] ?? ''],
+    findKeyTable(design) && 'inbox.rowSize',
+  ];
+}
+
+/** The notes of these inputs are too long for the open form, or speak of commands. */
+const hints: ReadonlyMap<string, string> = new Map<InputPath, string>([
+  ['source.system', 'Where the messages come from.'],
+  ['effect.system', 'What your consumer writes to or calls.'],
+  ['effect.kind', 'The handler is your code for one message.'],
+  ['workload.throughput', 'The mean rate, such as 500/s or 2M/day.'],
+  ['consumer.commitInterval', 'The time between offset commits.'],
+  ['consumer.rebalanceRate', 'How often partitions move, such as 20/day.'],
+  ['consumer.crashRate', 'Consumer crashes and restarts, such as 4/day.'],
+  ['producer.retryRate', 'Sends that the client repeats, such as 0.05%.'],
+  ['inbox.window', 'How long an inbox keeps each key.'],
+  ['inbox.shortWindow.length', 'How long keys are kept to catch resends.'],
+  ['inbox.rowRetention', 'How long you keep the rows that hold the keys.'],
+  ['inbox.rowSize', 'Bytes per stored key, with its index.'],
+  ['cost.service', 'Whose list prices to use.'],
+  ['design', 'A design that you run or propose.'],
+]);
+
+/** What an input means, to stand under its field. */
+export const defineInput = (path: string): string => hints.get(path) ?? inputAt(path)?.note ?? '';

@@ -1,0 +1,114 @@
+import { designOf, type Headline, type Plan } from '../../model/index.ts';
+import { findOwner } from '../../model/inputs.ts';
+import type { FullAnswer } from '../answer/index.ts';
+import { describeInterruption } from '../answer/interruption.ts';
+import { isVacuous, plainText, type Text } from '../content.ts';
+import { labelRecommendation } from '../diagram/subjects.ts';
+import { measureDesign, printHeadline } from '../headline.ts';
+import { nameService } from '../sections/cost.ts';
+import { levelMarks } from '../sections/findings.ts';
+import { findProblem } from '../sections/problem.ts';
+import { present, sentenceCase } from '../template.ts';
+import { linkField } from './field-links.ts';
+import { type Html, html, textHtml } from './markup.ts';
+
+/** A large figure, and the words under it. */
+type Tile = readonly [value: Text, note: Html | string];
+
+function showWindow({ window, size }: Headline): Tile {
+  if (window === undefined)
+    return ['none', size?.basis === 'per 30 d' ? 'each key stays in its row' : 'no keys expire'];
+  const [metric] = window.metrics;
+  const owner =
+    metric === 'keys.window'
+      ? 'the provider keeps keys'
+      : metric === 'outbox.rowRetention'
+        ? 'rows are kept'
+        : 'keys are kept';
+  return [printHeadline(window), window.grows ? 'nothing is cleaned up' : `how long ${owner}`];
+}
+
+function showSize({ size, rows }: Headline): Tile {
+  if (size === undefined) return ['none', 'no table is needed'];
+  const { basis, ...amount } = size;
+  return [printHeadline(amount), basis ?? (rows === undefined ? '' : plainText(printHeadline(rows)))];
+}
+
+function showDuplicates(plan: Plan, { duplicates }: Headline): Tile {
+  if (plan.unbounded.includes('duplicates.total')) return ['unbounded', 'per day'];
+  if (duplicates !== undefined && !isVacuous(duplicates)) {
+    const { bound, ...known } = duplicates;
+    return [
+      printHeadline(known, (amount) => ({ ...amount, bare: true })),
+      bound === 'at-least' ? 'per day, from known causes' : 'per day',
+    ];
+  }
+  const each = describeInterruption(plan);
+  if (each !== undefined) return [each.count, each.per];
+  const input = plan.unknownCauses[0]?.inputs[0];
+  return ['unknown', input === undefined ? '' : html`set ${linkField(input)}`];
+}
+
+function showCost({ cost: estimate }: Plan, { cost, size }: Headline): Tile {
+  if (estimate === undefined)
+    return ['–', size === undefined ? 'nothing to price' : html`select a ${linkField('cost.service', 'cloud')}`];
+  if (cost === undefined) return ['–', 'not priced'];
+  return [printHeadline(cost), html`per month on ${linkField('cost.service', nameService(estimate))}`];
+}
+
+/** The name of the answer's design, and its window, size, duplicates and price, all with the fixes. */
+export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html {
+  const design = designOf({ key });
+  const headline = measureDesign(plan, design);
+  const library = key === plan.selected.key ? findOwner(plan.profile) : undefined;
+  const role = library
+    ? `Built into ${library.name}`
+    : key === plan.recommendation.key
+      ? labelRecommendation(plan)
+      : 'Your design';
+  const tiles = {
+    window: showWindow(headline),
+    size: showSize(headline),
+    duplicates: showDuplicates(plan, headline),
+    cost: showCost(plan, headline),
+  };
+  // A sum of tables and a price are no single metric, but the assessed design has a calculation for them.
+  const sums =
+    key === plan.assessment.key ? present([headline.size && 'size', headline.cost?.value ? 'cost' : undefined]) : [];
+  return html`<div class="design-name">
+      <h2>${sentenceCase(design.name)}</h2>
+      <span class="badge">${role}${plan === stated ? '' : ', with the fix below'}</span>
+    </div>
+    <dl class="key-figures">
+      ${Object.entries(tiles).map(
+        ([id, [value, note]]) =>
+          html`<div>
+            <dt>${sentenceCase(id)}</dt>
+            <dd class="value">
+              ${sums.includes(id) ? html`<button aria-haspopup="dialog" data-explain="${id}">${plainText(value)}</button>` : textHtml(plan, value)}
+            </dd>
+            <dd>${note}</dd>
+          </div>`,
+      )}
+    </dl>`;
+}
+
+/** The answer in one line, for a screen on which the form hides the card. The name is cut first if there is no room. */
+export function renderBrief(stated: Plan, { plan, key }: FullAnswer): Html {
+  const { design, window, size } = measureDesign(plan, designOf({ key }));
+  const level = findProblem(stated)?.level;
+  const [tone, mark] = stated.verdict.safe
+    ? ['good', '✓']
+    : level === undefined
+      ? ['info', '→']
+      : [level, levelMarks[level]];
+  return html`<a class="${tone}" href="#answer" data-go="answer">
+    <span class="mark">${mark}</span>
+    <span class="name">${plan === stated ? sentenceCase(design) : `With the fix: ${design}`}</span>
+    <span
+      >${present([window, size])
+        .map((figure) => plainText(printHeadline(figure)))
+        .join(' · ')}</span
+    >
+  </a>`;
+}
