@@ -1,0 +1,104 @@
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
+import { devNull } from 'node:os';
+import { dirname, join, relative, sep } from 'node:path';
+import { readVariable, withoutInputs } from './environment.mjs';
+
+/** Hidden, so that `check` does not search it for profiles. */
+export const baselineDirectory = '.dedup-planner-base';
+
+/** The caller's repository, in the current directory. */
+export class Checkout {
+  #env;
+
+  /** @param {[string, string][]} credentials git settings, which are passed in the environment and never stored */
+  constructor(credentials = []) {
+    // In a container job, another user owns the checkout.
+    const settings = [['safe.directory', process.cwd()], ['core.hooksPath', devNull], ...credentials];
+    /** @type {NodeJS.ProcessEnv} */
+    const env = { ...withoutInputs, GIT_TERMINAL_PROMPT: '0', GIT_LFS_SKIP_SMUDGE: '1' };
+    let count = Number(readVariable('GIT_CONFIG_COUNT'));
+    for (const [key, value] of settings) {
+      env[`GIT_CONFIG_KEY_${count}`] = key;
+      env[`GIT_CONFIG_VALUE_${count++}`] = value;
+    }
+    this.#env = { ...env, GIT_CONFIG_COUNT: String(count) };
+  }
+
+  readHead() {
+    // HEAD^1 does not resolve in a shallow clone, but the commit object still names its parents.
+    const [header = ''] = this.#git('cat-file', 'commit', 'HEAD').split('\n\n');
+    return { sha: this.#git('rev-parse', 'HEAD'), parents: header.match(/(?<=^parent )\w+$/gm) ?? [] };
+  }
+
+  /**
+   * Checks out a revision in `baselineDirectory` while `use` runs.
+   * @template T
+   * @param {string} revision @param {(commit: string) => T} use
+   */
+  withBaseline(revision, use) {
+    const commit = this.#fetch(revision);
+    this.#git('worktree', 'add', '--force', '--detach', baselineDirectory, commit);
+    try {
+      return use(commit);
+    } finally {
+      this.#git('worktree', 'remove', '--force', baselineDirectory);
+    }
+  }
+
+  /**
+   * Prepares the baseline for paths that it lacks. `check` would not look for their profiles in another directory, and
+   * would reject a baseline that has only unrelated ones.
+   * @param {string} commit @param {string[]} operands
+   * @returns {string[]} the paths that are new, rather than moved
+   */
+  addMissingPaths(commit, operands) {
+    const isMissing = (/** @type {string} */ path) => !existsSync(join(baselineDirectory, path));
+    const missing = operands.map(findExistingPart).filter((path) => path.split(sep)[0] !== '..' && isMissing(path));
+    if (missing.length === 0) return [];
+    // Profiles are short, so one edit can take them below git's default similarity of 50%.
+    const renames = this.#git('diff-tree', '-r', '-z', '-M20%', '--name-status', '--diff-filter=R', commit, 'HEAD');
+    for (const fields = renames.split('\0'); fields.length >= 3;) {
+      const [, from = '', to = ''] = fields.splice(0, 3);
+      if (isMissing(from) || !missing.some((path) => join(to, sep).startsWith(path + sep))) continue;
+      mkdirSync(dirname(join(baselineDirectory, to)), { recursive: true });
+      copyFileSync(join(baselineDirectory, from), join(baselineDirectory, to));
+    }
+    const added = missing.filter(isMissing);
+    // `check` recognizes a checkout by the first part of a path.
+    for (const [top = ''] of added.map((path) => path.split(sep))) {
+      if (isMissing(top)) mkdirSync(join(baselineDirectory, top));
+    }
+    return added;
+  }
+
+  /** @param {string} revision */
+  #fetch(revision) {
+    // The local copy of a branch can be out of date.
+    if (/^[\da-f]{40,}$/.test(revision) && this.#spawn(['cat-file', '-e', revision]).status === 0) return revision;
+    // A depth would cut the history of a full clone for the caller's later steps.
+    const depth = this.#git('rev-parse', '--is-shallow-repository') === 'true' ? ['--depth=1'] : [];
+    this.#git('fetch', '--no-tags', '--no-recurse-submodules', ...depth, '--', 'origin', revision);
+    return this.#git('rev-parse', 'FETCH_HEAD^{commit}');
+  }
+
+  /** @param {string[]} args */
+  #git(...args) {
+    const { status, stdout, stderr, error } = this.#spawn(args);
+    if (status !== 0) throw new Error(`git ${args.join(' ')} failed: ${error?.message ?? stderr.trim()}`);
+    return stdout.trim();
+  }
+
+  /** @param {string[]} args */
+  #spawn(args) {
+    return spawnSync('git', args, { env: this.#env, encoding: 'utf8', maxBuffer: Infinity });
+  }
+}
+
+/**
+ * A path itself, or the directory in which a glob starts.
+ * @param {string} operand
+ * @returns {string}
+ */
+const findExistingPart = (operand) =>
+  existsSync(operand) ? relative('.', operand) : findExistingPart(dirname(operand));
