@@ -2,6 +2,7 @@
 
 /** Files that `npm test` leaves to `npm run test:slow`. Most files that take more than about 1.5 s belong here. */
 export const slow: readonly string[] = [
+  'action/*.built',
   'cases/verify.built',
   'cli/process.built',
   'cli/commands/{accept,catalogue,check,check-files,check-guarantee,headline,init,sensitivity,solve-cost,store-figures}',
@@ -11,7 +12,7 @@ export const slow: readonly string[] = [
   'ddl/{claims,command,instructions,key-advice,outbox,pglite,printed,row,short}',
   'ddl/conformance/pglite',
   'ddl/health/alerts',
-  'docs/{ci-workflow.built,library.built,pages.built}',
+  'docs/{library.built,pages.built}',
   'gate/hostile-budget',
   'model/second-derivation',
   'model/agreement/{capacity,sql}',

@@ -47,6 +47,7 @@ const condaPackages = new Map([
   ['mongod', { name: 'mongodb', version: '8.3', program: 'mongod' }],
   ['moto-python', { name: 'moto', version: '5.1', program: 'python' }],
   ['redis8-server', { name: 'redis-server', version: '8.8', program: 'redis-server' }],
+  ['shellcheck', { name: 'shellcheck', version: '0.11', program: 'shellcheck' }],
   ['valkey-server', { name: 'valkey-server', version: '9.1', program: 'valkey-server' }],
 ]);
 

@@ -24,14 +24,14 @@ const blocks = (language: string): string[] =>
   [...page.matchAll(new RegExp(`^( *)\`\`\`${language}\n(.*?)^ *\`\`\``, 'gms'))].map(([, indent = '', code = '']) =>
     code.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
   );
-const [pins = '', firstBudgets = '', everyBudget = ''] = blocks('yaml');
+const [pins = '', , budgets = ''] = blocks('yaml');
 
 /** A repository as the recipes expect it, with the base branch checked out below it. */
 const repository = (): string =>
   folderWith({
     'services/ledger.yaml': profile,
     '.base/services/ledger.yaml': profile,
-    'budgets.yaml': firstBudgets,
+    'budgets.yaml': budgets,
   });
 
 describe('docs/ci.md', () => {
@@ -58,46 +58,54 @@ describe('docs/ci.md', () => {
     expect(stdout).not.toContain('unpinned');
   });
 
-  it('shows budgets that read', async () => {
-    const cwd = folderWith({ 'services/ledger.yaml': profile, 'budgets.yaml': everyBudget });
-    const { code, stdout } = await runInMemory(
-      ['check', 'services', '--budgets', 'budgets.yaml', '--baseline', 'services/ledger.yaml', '--format', 'json'],
-      { cwd },
-    );
-    expect(code).toBe(1);
-    // Only the coverage of exactly 1 is below its limit.
-    expect(JSON.parse(stdout)).toMatchObject({ totals: { budgets: { met: 4, broken: 1, unknown: 0 } } });
+  // 7 d of 120 B rows take about 0.7 GB at 10 msg/s.
+  it.each([
+    [12, { met: 2, broken: 0 }],
+    [100, { met: 1, broken: 1 }],
+    [2000, { met: 0, broken: 2 }],
+  ])('shows budgets that judge growth from 10 to %i msg/s', async (rate, totals) => {
+    const cwd = repository();
+    writeFileSync(join(cwd, 'services/ledger.yaml'), profile.replace('10 msg/s', `${rate} msg/s`));
+    const argv = ['check', 'services', '--budgets', 'budgets.yaml', '--baseline', '.base', '--format', 'json'];
+    expect(JSON.parse((await runInMemory(argv, { cwd })).stdout)).toMatchObject({ totals: { budgets: totals } });
   });
 
-  const flags = [
-    [],
-    ['--fail-on', 'warning'],
-    ['--fail-on', 'failure'],
-    ['--fail-on', 'budget'],
-    ['--fail-on', 'never'],
-  ];
-  const texts: readonly string[] = [
-    profile,
-    `${profile}practices: {key: content-hash}\n`,
-    profile.replace('replay: 7 d', 'replay: 30 d'),
-    `${profile}budgets: [{expression: inbox.rows < 5, level: warning}]\n`,
-    `${profile}budgets: [{expression: inbox.rows < 5}]\n`,
-    `${profile}design: at-least-once\n`,
-    'workload: {}\n',
-  ];
+  it.each([
+    ['services', 0],
+    ['other', 2],
+  ])('is right that unrelated profiles in .base/%s give exit code %i', async (directory, code) => {
+    const cwd = folderWith({
+      'services/ledger.yaml': profile,
+      [`.base/${directory}/a.yaml`]: profile,
+      [`.base/${directory}/b.yaml`]: profile,
+    });
+    expect(await runInMemory(['check', 'services', '--baseline', '.base'], { cwd })).toMatchObject({ code });
+  });
 
-  it('has the table of exit codes right', async () => {
-    const rows = page.split('\n').filter((line) => /^\| [^|]+\| +\d/.test(line));
-    const codes = rows.map((line) => line.split('|').slice(2, 7).map(Number));
-    expect(codes.slice(0, texts.length)).toHaveLength(texts.length);
-    for (const [index, text] of texts.entries()) {
-      const cwd = folderWith({ 'service.yaml': text, 'base.yaml': profile });
-      const baseline = rows[index]?.includes('--baseline') === true ? ['--baseline', 'base.yaml'] : [];
-      const found = [];
-      for (const more of flags)
-        found.push((await runInMemory(['check', 'service.yaml', ...baseline, ...more], { cwd })).code);
-      expect(found, rows[index]).toEqual(codes[index]);
+  function readExitCode(result: string, failOn: string): number {
+    const row = page.split('\n').find((line) => line.startsWith(`| ${result}`));
+    const [, , code, policies = ''] = row?.split('|') ?? [];
+    return policies.includes(failOn) || policies.includes('any') ? Number(code) : 0;
+  }
+
+  it.each([
+    ['No problems', profile],
+    ['Warning', `${profile}practices: {key: content-hash}\n`],
+    ['Warning', `${profile}budgets: [{expression: inbox.rows < 5, level: warning}]\n`],
+    ['Finding of level failure', profile.replace('replay: 7 d', 'replay: 30 d')],
+    ['Failed budget', `${profile}budgets: [{expression: inbox.rows < 5}]\n`],
+    ['Regression', `${profile}design: at-least-once\n`],
+    ['Invalid profile', 'workload: {}\n'],
+  ])('has the exit codes right: %s', async (result, text) => {
+    const cwd = folderWith({ 'service.yaml': text, 'base.yaml': profile });
+    const argv = ['check', 'service.yaml', ...(result === 'Regression' ? ['--baseline', 'base.yaml'] : [])];
+    for (const failOn of ['unset', 'warning', 'failure', 'budget', 'never']) {
+      const { code } = await runInMemory(failOn === 'unset' ? argv : [...argv, '--fail-on', failOn], { cwd });
+      expect(code, failOn).toBe(readExitCode(result, failOn));
     }
-    expect(new Set(codes.at(-1))).toEqual(new Set([exitCodes.toolFailed]));
+  });
+
+  it('has the exit code of an internal error right', () => {
+    expect(readExitCode('Internal error', 'never')).toBe(exitCodes.toolFailed);
   });
 });

@@ -13,7 +13,10 @@ const firstSupported: Readonly<Record<string, number>> = {
 
 const workflows = readdirSync('.github/workflows').map((name) => `.github/workflows/${name}`);
 
-test.each([...workflows, 'docs/ci/github-actions.yml'])('%s uses no action that needs Node.js 20', (file) => {
-  for (const [, action = '', major] of readFileSync(file, 'utf8').matchAll(/uses: (\S+)@v(\d+)/g))
-    expect(Number(major), action).toBeGreaterThanOrEqual(firstSupported[action] ?? Infinity);
-});
+test.each([...workflows, 'action.yml', 'docs/ci/github-actions.yml'])(
+  '%s uses no action that needs Node.js 20',
+  (file) => {
+    for (const [, action = '', major] of readFileSync(file, 'utf8').matchAll(/uses: (?!OWNER)(\S+)@v(\d+)/g))
+      expect(Number(major), action).toBeGreaterThanOrEqual(firstSupported[action] ?? Infinity);
+  },
+);

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { version } from '../../src/version.ts';
+import { action, readProjectFile, templateSteps } from './definitions.ts';
+
+test('inputs reach the shell only through environment variables', () => {
+  const { steps } = action.runs;
+  expect(steps.filter(({ run }) => run?.includes('${{'))).toEqual([]);
+  const variables = steps.flatMap(({ env = {} }) => Object.values(env));
+  for (const name of Object.keys(action.inputs)) expect(variables).toContain(`\${{ inputs.${name} }}`);
+});
+
+test('the template needs only a checkout and this version of the action', () => {
+  expect(templateSteps.map(({ uses }) => uses)).toEqual(['actions/checkout@v5', `OWNER/dedup-planner@v${version}`]);
+});
+
+test('the manual names this version, and every input and output', () => {
+  const page = readProjectFile('docs/ci.md');
+  expect(page).toContain(`OWNER/dedup-planner@v${version}`);
+  for (const name of Object.keys({ ...action.inputs, ...action.outputs })) expect(page).toContain(`\`${name}\``);
+});

@@ -1,0 +1,71 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { bot, person } from './host.ts';
+import { orders, Pipeline, safe, unsafe } from './pipeline.ts';
+
+describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
+  it('fails a window that is too short, and updates its comment once that is fixed', async () => {
+    const pipeline = await Pipeline.open(unsafe);
+    const { code, log, junit } = await pipeline[platform]();
+    expect(code, log).toBe(1);
+    for (const report of [log, pipeline.comment]) expect(report).toContain('2 passed, 1 failed');
+    expect(readFileSync(junit, 'utf8')).toMatch(/<testsuites [^>]*failures="2" errors="0"/);
+    const [open = ''] = pipeline.comment.split('<details>');
+    expect(open).toMatch(
+      /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*window.not-covered.*<br>→ .*`inbox.window` \| 7 d \| 1 d.*guarantee.*size.*cost/s,
+    );
+    expect(open).not.toMatch(/mail|reports/);
+
+    pipeline.push(safe);
+    expect(await pipeline[platform]()).toMatchObject({ code: 0 });
+    expect(pipeline.comment).toContain('## Deduplication check: 3 passed\n');
+    expect(pipeline.comment).toContain('`workload.throughput` | 400 msg/s | 420 msg/s');
+  });
+
+  it('finds its comment on the third page, and leaves copies and other workflows alone', async () => {
+    const pipeline = await Pipeline.open(safe);
+    await pipeline[platform]();
+    const { comments } = pipeline.host;
+    comments.unshift(
+      { author: person, body: pipeline.comment },
+      { author: bot, body: `> ${pipeline.comment}` },
+      ...Array.from({ length: 198 }, () => ({ author: person, body: 'Looks good.' })),
+    );
+    comments.push({ author: bot, body: 'Coverage: 90%' });
+    const others = structuredClone(comments.toSpliced(200, 1));
+    pipeline.push({ 'services/orders.yaml': `${orders}effect: { transactional: false }\n` });
+    expect(await pipeline[platform]()).toMatchObject({ code: 1 });
+    expect(comments[200]?.body).toContain('### ✗ services/orders.yaml\n\n**The guarantee is weaker');
+    expect(comments.toSpliced(200, 1)).toEqual(others);
+  });
+
+  it.each([
+    [0, safe],
+    [1, unsafe],
+  ])('warns without write permission, and keeps exit code %i', async (code, change) => {
+    const pipeline = await Pipeline.open(change);
+    pipeline.host.rejectWith = 403;
+    const log = expect.stringMatching(/warning.*Could not comment: POST \S+ returned 403/);
+    expect(await pipeline[platform]()).toMatchObject({ code, log });
+  });
+});
+
+describe('the GitLab job', () => {
+  it('compares merged results with the target branch, and needs no token', async () => {
+    const pipeline = await Pipeline.open(safe);
+    const main = pipeline.sha('main');
+    const { code, log } = await pipeline.gitlab(
+      { CI_MERGE_REQUEST_TARGET_BRANCH_SHA: main, DEDUP_PLANNER_TOKEN: '' },
+      'merge',
+    );
+    expect(code, log).toBe(0);
+    expect(log).toContain(`Baseline: ${main}`);
+    expect(log).not.toContain('Could not comment');
+  });
+
+  it('asks for a baseline outside a merge request', async () => {
+    const pipeline = await Pipeline.open(safe);
+    const run = await pipeline.gitlab({ CI_MERGE_REQUEST_DIFF_BASE_SHA: '', CI_MERGE_REQUEST_IID: '' });
+    expect(run).toMatchObject({ code: 2, log: expect.stringContaining('Set DEDUP_PLANNER_BASELINE') });
+  });
+});
