@@ -67,6 +67,7 @@ export const independent: readonly string[] = [
 /** Integration files that `.ci/run` leaves to `.ci/run --full`. The code that `ddl` prints is never among them. */
 export const fullRunOnly: readonly string[] = [
   'examples/payments-ledger',
+  'project/release',
   'page/{diagrams,replan}',
   'tools/connections/replication',
   'tools/drill/{claims,clients,command,isolation,lease}',
