@@ -2,7 +2,6 @@ import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import {
   cpSync,
   existsSync,
-  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -16,6 +15,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { version } from '../../src/version.ts';
+import { expectWorkingTutorial, installAsInTutorial } from '../docs/tutorial.ts';
 import { isExhaustive } from '../effort.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -44,13 +44,6 @@ function run(cwd: string, ...command: string[]): string {
   const { status, stdout, stderr } = spawn(cwd, command);
   expect(status, `${command.join(' ')}\n${stdout}${stderr}`).toBe(0);
   return stdout;
-}
-
-function createProject(name: string): string {
-  const project = join(scratch, name);
-  mkdirSync(project);
-  writeFileSync(join(project, 'package.json'), '{ "private": true, "type": "module" }');
-  return project;
 }
 
 function expectWorkedExample(cwd: string, ...cli: string[]): void {
@@ -91,12 +84,14 @@ beforeAll(() => {
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 describe('the tarball, installed in a project', { timeout }, () => {
-  const project = createProject('local');
+  const project = join(scratch, 'local');
   const cli = join(project, 'node_modules/.bin/dedup-planner');
 
   beforeAll(() => {
-    run(project, 'npm', 'install', tarball);
+    installAsInTutorial(project, tarball, env);
   }, timeout);
+
+  it('takes a reader through the tutorial', () => expectWorkingTutorial(project, env));
 
   it('plans the worked example', () => expectWorkedExample(project, cli));
 
@@ -121,9 +116,9 @@ describe('the tarball, installed in a project', { timeout }, () => {
 const typo: FigureId = 'inbox.byte';
 const result = await check(plan(loadProfile({ preset: 'payments-ledger' })), { budgets: ['inbox.bytes < 50 GB'] });
 console.log(result.budgets[0]?.outcome);`;
-    writeFileSync(join(project, 'main.ts'), program);
-    run(project, join(root, 'node_modules/.bin/tsc'), '--strict', '--module', 'nodenext', 'main.ts');
-    expect(run(project, process.execPath, 'main.js')).toBe('broken\n');
+    writeFileSync(join(project, 'main.mts'), program);
+    run(project, join(root, 'node_modules/.bin/tsc'), '--strict', '--module', 'nodenext', 'main.mts');
+    expect(run(project, process.execPath, 'main.mjs')).toBe('broken\n');
   });
 
   it('compiles and runs the lookups of earlier releases', () => {
@@ -132,9 +127,9 @@ const { figures, profile } = plan(loadProfile({ preset: 'payments-ledger' }));
 const read = <Id extends string>(id: Id) => figures.get(id)?.value;
 console.log(profile.inputs.get('source.commitInterval')?.value, read('position.rows'));
 for (const name of ['atLeastOnce', 'keyedInbox'] as const) console.log(figures.get(\`design.\${name}.bytes\`)?.value);`;
-    writeFileSync(join(project, 'released.ts'), program);
-    run(project, join(root, 'node_modules/.bin/tsc'), '--strict', '--module', 'nodenext', 'released.ts');
-    expect(run(project, process.execPath, 'released.js')).toBe('5 24\nundefined\n145152000000\n');
+    writeFileSync(join(project, 'released.mts'), program);
+    run(project, join(root, 'node_modules/.bin/tsc'), '--strict', '--module', 'nodenext', 'released.mts');
+    expect(run(project, process.execPath, 'released.mjs')).toBe('5 24\nundefined\n145152000000\n');
   });
 
   it('explains how to install a missing driver', () => expectWorkingDriverAdvice(project, cli));
@@ -155,9 +150,10 @@ if (isExhaustive) {
     expectWorkingDriverAdvice(scratch, ...cli);
   });
 
-  it('works when installed from a git URL', { timeout }, () => {
-    const project = createProject('git');
-    run(project, 'npm', 'install', `git+${pathToFileURL(repository).href}`);
+  it('works when installed from a git URL', { timeout }, async () => {
+    const project = join(scratch, 'git');
+    installAsInTutorial(project, `git+${pathToFileURL(repository).href}`, env);
+    await expectWorkingTutorial(project, env);
     expectWorkedExample(project, join(project, 'node_modules/.bin/dedup-planner'));
   });
 }
