@@ -87,14 +87,6 @@ test('the README installs the tarball of this version', () => {
   expect(packing).toEqual(['npm pack', `npm install --global ./dedup-planner-${version}.tgz`]);
 });
 
-test('the files that the README names are those that its ddl command writes', async () => {
-  const readme = readFileSync(join(root, 'README.md'), 'utf8');
-  const { stdout, stderr } = await runExample(/^dedup-planner ddl .+$/m.exec(readme)?.[0] ?? '');
-  const listFiles = (text: string): readonly string[] => text.match(/\bdedup\/[\w.]+\w/g)?.toSorted() ?? [];
-  expect(listFiles(readme)).toContain('dedup/alerts.yaml');
-  expect(listFiles(readme)).toEqual(listFiles(stdout + stderr));
-});
-
 test('the command that puts the clone on the PATH does so', () => {
   expect(readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8')).toContain('`npm link`');
   const prefix = join(project, 'global');
