@@ -13,8 +13,10 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const pages = [
   'README.md',
   'docs/answer.md',
+  'docs/capacity.md',
   'docs/designs.md',
   'docs/duplicates.md',
+  'docs/existing-tables.md',
   'docs/profiles.md',
   'docs/settings.md',
   'docs/observe.md',
