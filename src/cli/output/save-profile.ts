@@ -51,7 +51,7 @@ export async function saveProfile<Input extends { readonly profile: Profile }>(
     ...(pinned.length > 0 ? [`Pinned ${pinned.join(', ')}.`] : []),
     ...notes,
     ...(unsaved.length > 0 ? [`Not saved, because a profile has no such key: ${unsaved.join(', ')}.`] : []),
-    `Next: dedup-planner check ${quoteForShell(file.replace(/^-/, './-'))}`,
+    `Next: dedup-planner check ${quoteForShell(file.replace(/^-/, './-'))} --fail-on failure`,
   ];
   return pronounced({ code, says: [...lines, ...says] }, io);
 }
