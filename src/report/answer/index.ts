@@ -102,7 +102,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
     isSmall ? addRemark(markedSize, 'The added load is negligible.') : markedSize,
     afterFix((each) =>
       labelRanked(
-        isHeavy(each) ? 'heavy-load' : 'load',
+        isHeavy(each) || each.provisioning.spare ? 'heavy-load' : 'load',
         attribute(each, 'Load'),
         hasLoad ? summarizeLoad(each, assumedInputs) : [],
       ),

@@ -127,9 +127,10 @@ export function summarizeLoad(plan: Plan, assumed: ReadonlySet<string>): readonl
   const units: readonly Inline[] =
     peakWriteUnits === undefined ? [] : [{ value: Math.ceil(peakWriteUnits), unit: '1' }, ' write units/s, '];
   const work = describeLoad(plan);
+  const needs = [space.length === 0 ? undefined : space, work && [`${introduceLoad(plan)}: `, units, work].flat()];
   return present([
-    space.length === 0 ? undefined : space,
-    work && [`${introduceLoad(plan)}: `, units, work].flat(),
+    // A short summary keeps the first sentence, which must answer a user who described their database.
+    ...(plan.provisioning.spare ? needs.toReversed() : needs),
     work === undefined && !isNegligible(plan) && profile.inputs.has('inbox.store')
       ? templateText(`CPU and IOPS are not estimated for ${storeName(profile)}; test them.`, plan)
       : undefined,
