@@ -29,7 +29,11 @@ export function fromFragment(fragment: string, base: Profile): Linked | undefine
   const preset = parameters.get('preset') ?? undefined;
   if (preset === undefined && settings.length === 0) return undefined;
   const of = parameters.get('of');
-  return { preset, changes: new Map(settings), samePage: of === null || of === fingerprint(base) };
+  if (of === null || of === fingerprint(base)) return { preset, changes: new Map(settings), samePage: true };
+  // The hosted calculator of 0.3.0 had no cloud, and a price can change the plan that a link was saved for.
+  const inputs = new Map([...base.inputs].filter(([path]) => path !== 'cost.service'));
+  const samePage = of === fingerprint({ inputs });
+  return { preset, changes: new Map(samePage ? [['cost.service', ''], ...settings] : settings), samePage };
 }
 
 /** A short number that differs for other inputs (FNV-1a, 32 bits). */

@@ -39,6 +39,13 @@ it('has one calculator, its licenses and the manual', async () => {
   expect(await page.locator('h1').innerText()).toContain('Tutorial');
 });
 
+it('opens a link that was saved from the site of 0.3.0 with the inputs that it had', async () => {
+  const page = await openSite('#set=effect.system%3Dstripe&of=145ma1s');
+  expect(await page.locator('#warning').isVisible()).toBe(false);
+  const flags = ['--source=kafka', '--database=stripe', '--throughput=2000/s', '--partitions=24'];
+  expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan(flags)));
+});
+
 it('has no broken link in its manual', () => {
   const pages = readdirSync(join(folder, 'manual'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.html'))
