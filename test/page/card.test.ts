@@ -114,3 +114,8 @@ it('a term is defined once, and not inside a name, an attribute or a control', (
     `${untouched.text} an <button>inbox</button> or the inbox</p>`,
   );
 });
+
+it.each(['kafka', 'sqs'])('the card of %s has no size without a throughput', (text) => {
+  const planned = plan(loadProfile({ flags: [{ flag: '--source', path: 'source.system', text }] }, presetSources));
+  expect(stripTags(renderCard(planned, answerOf(planned)))).toContain('Size unknown set Throughput');
+});

@@ -1,4 +1,4 @@
-import { designOf, type Headline, type Plan } from '../../model/index.ts';
+import { type Design, designOf, type Headline, type Plan, reliesOnWindow } from '../../model/index.ts';
 import { findOwner } from '../../model/inputs.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
@@ -15,9 +15,14 @@ import { type Html, html, textHtml } from './markup.ts';
 /** A large figure, and the words under it. */
 type Tile = readonly [value: Text, note: Html | string];
 
-function showWindow({ window, size }: Headline): Tile {
-  if (window === undefined)
-    return ['none', size?.basis === 'per 30 d' ? 'each key stays in its row' : 'no keys expire'];
+const askFor = (path: string): Tile => ['unknown', html`set ${linkField(path)}`];
+
+/** Without a throughput, only a part of the size is known, such as that of the offsets. */
+const lacksRate = ({ profile }: Plan): boolean => !profile.inputs.has('workload.throughput');
+
+function showWindow(design: Design, { window }: Headline): Tile {
+  if (window === undefined && reliesOnWindow(design, 'keys.window')) return askFor('effect.idempotencyKeyWindow');
+  if (window === undefined) return ['none', design.hasUniqueRow ? 'each key stays in its row' : 'no keys expire'];
   const [metric] = window.metrics;
   const owner =
     metric === 'keys.window'
@@ -46,12 +51,12 @@ function showDuplicates(plan: Plan, { duplicates }: Headline): Tile {
   const each = describeInterruption(plan);
   if (each !== undefined) return [each.count, each.per];
   const input = plan.unknownCauses[0]?.inputs[0];
-  return ['unknown', input === undefined ? '' : html`set ${linkField(input)}`];
+  return input === undefined ? ['unknown', ''] : askFor(input);
 }
 
 function showCost({ cost: estimate }: Plan, { cost, size }: Headline): Tile {
-  if (estimate === undefined)
-    return ['–', size === undefined ? 'nothing to price' : html`select a ${linkField('cost.service', 'cloud')}`];
+  if (size === undefined) return ['–', 'nothing to price'];
+  if (estimate === undefined) return ['–', html`select a ${linkField('cost.service', 'cloud')}`];
   if (cost === undefined) return ['–', 'not priced'];
   return [printHeadline(cost), html`per month on ${linkField('cost.service', nameService(estimate))}`];
 }
@@ -67,14 +72,16 @@ export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html 
       ? labelRecommendation(plan)
       : 'Your design';
   const tiles = {
-    window: showWindow(headline),
-    size: showSize(headline),
+    window: showWindow(design, headline),
+    size: lacksRate(plan) ? askFor('workload.throughput') : showSize(headline),
     duplicates: showDuplicates(plan, headline),
-    cost: showCost(plan, headline),
+    cost: lacksRate(plan) ? askFor('workload.throughput') : showCost(plan, headline),
   };
   // A sum of tables and a price are no single metric, but the assessed design has a calculation for them.
   const sums =
-    key === plan.assessment.key ? present([headline.size && 'size', headline.cost?.value ? 'cost' : undefined]) : [];
+    key === plan.assessment.key && !lacksRate(plan)
+      ? present([headline.size && 'size', headline.cost?.value ? 'cost' : undefined])
+      : [];
   return html`<div class="design-name">
       <h2>${sentenceCase(design.name)}</h2>
       <span class="badge">${role}${plan === stated ? '' : ', with the fix below'}</span>
@@ -106,7 +113,7 @@ export function renderBrief(stated: Plan, { plan, key }: FullAnswer): Html {
     <span class="mark">${mark}</span>
     <span class="name">${plan === stated ? sentenceCase(design) : `With the fix: ${design}`}</span>
     <span
-      >${present([window, size])
+      >${present([window, lacksRate(plan) ? undefined : size])
         .map((figure) => plainText(printHeadline(figure)))
         .join(' · ')}</span
     >
