@@ -68,4 +68,4 @@ export function contextOf(profile: Profile, read: FigureReader = evaluateProfile
 /** The context of a profile with other values. Whatever the planner chose stays as it is. */
 export const evaluateWith = (profile: Profile, values: Values): DesignContext => contextOf(withValues(profile, values));
 
-export const finite = (value: number): number | undefined => (Number.isFinite(value) ? value : undefined);
+const finite = (value: number): number | undefined => (Number.isFinite(value) ? value : undefined);
