@@ -5,6 +5,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { build } from 'esbuild';
 import { coreChunk } from './build/core-chunk.mjs';
+import { lazyPackage } from './build/lazy-package.mjs';
 import { listBundledFiles, renderNotices } from './build/notices.mjs';
 import './generate.mjs';
 
@@ -48,7 +49,20 @@ const program = {
 };
 
 const bundles = await Promise.all([
-  build({ ...program, entryPoints: { cli: 'src/cli/main.ts' }, plugins: [coreChunk('src/cli/run.ts')] }),
+  build({
+    ...program,
+    entryPoints: { cli: 'src/cli/main.ts' },
+    plugins: [coreChunk('src/cli/run.ts'), lazyPackage('yaml')],
+  }),
+  // A plan from flags or a preset parses no YAML.
+  build({
+    ...program,
+    entryPoints: { yaml: 'yaml' },
+    format: 'cjs',
+    splitting: false,
+    banner: {},
+    outExtension: { '.js': '.cjs' },
+  }),
   // Built separately, so that it does not load the planner.
   build({ ...program, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
 ]);
