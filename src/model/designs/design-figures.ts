@@ -1,4 +1,5 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
+import { cacheIds } from '../formula/intern.ts';
 import { type DesignPart, designParts } from '../results/design.ts';
 import { loadMetrics } from '../stores/load.ts';
 import { expiringTable } from '../tables/inbox.ts';
@@ -63,7 +64,7 @@ export const designMetrics = {
   },
 } as const satisfies Record<DesignPart, Pick<FigureDeclaration, 'label' | 'unit' | 'note'>>;
 
-export const designFigure = ({ key }: Design, part: DesignPart): string => `design.${key}.${part}`;
+export const designFigure = cacheIds(({ key }: Design, part: DesignPart): string => `design.${key}.${part}`);
 
 /** The metrics of a table that count toward each metric of its design. */
 export function listTerms(table: TableSpec, isAlone = false): Expressions {

@@ -2,6 +2,7 @@ import { formulas } from '../../generated/formulas.ts';
 import type { FigureDeclaration, ScopedDeclaration } from './figure.ts';
 import type { Formula } from './formula.ts';
 import { inOrder } from './dependencies.ts';
+import { intern } from './intern.ts';
 
 export interface SheetFigure extends FigureDeclaration {
   readonly id: string;
@@ -32,10 +33,9 @@ export interface Sheet {
 }
 
 /** A formula linked to its slots. The metrics take the first slots, in order, and the inputs follow. */
-interface Step {
+interface Step extends Pick<Formula, 'compute' | 'isAbsent'> {
   readonly slot: number;
   readonly at: readonly number[];
-  readonly formula: Formula;
 }
 
 /** The names of inputs and metrics have a dot, and those of constants and functions have none. */
@@ -45,7 +45,7 @@ const dottedName = /\b[A-Za-z]\w*(?:\.\w+)+/g;
 export function splitExpression(expression: string): { readonly shape: string; readonly reads: readonly string[] } {
   const reads: string[] = [];
   const shape = expression.replace(dottedName, (name) => {
-    if (!reads.includes(name)) reads.push(name);
+    if (!reads.includes(name)) reads.push(intern(name));
     return `$${reads.indexOf(name)}`;
   });
   return { shape, reads };
@@ -94,16 +94,28 @@ export function compileSheet(
   declarations: ReadonlyMap<string, ScopedDeclaration>,
   isInput: (path: string) => boolean,
 ): Sheet {
-  const reads = new Map([...declarations].map(([id, declaration]) => [id, listReads(declaration)]));
+  const reads = new Map<string, readonly string[]>();
+  declarations.forEach((declaration, id) => reads.set(id, listReads(declaration)));
   const ids = inOrder(reads, isInput);
-  const inputs = [...new Set(ids.flatMap((id) => reads.get(id) ?? []))].filter((name) => !reads.has(name));
-  const slots = new Map([...ids, ...inputs].map((name, slot) => [name, slot]));
-  const slotOf = (name: string): number => slots.get(name) ?? -1;
+  const positions = new Map<string, number>();
+  ids.forEach((id, index) => positions.set(id, index));
+  const inputPositions = new Map<string, number>();
+  const slotOf = (name: string): number => {
+    const input = inputPositions.get(name);
+    return input === undefined ? (positions.get(name) ?? -1) : ids.length + input;
+  };
+  const link = (name: string): number => {
+    const slot = slotOf(name);
+    if (slot >= 0) return slot;
+    inputPositions.set(name, inputPositions.size);
+    return slotOf(name);
+  };
   const figures: SheetFigure[] = [];
   const steps: Step[] = [];
-  for (const [slot, id] of ids.entries()) {
-    const [declaration, names = []] = [declarations.get(id), reads.get(id)];
-    if (declaration === undefined) continue;
+  ids.forEach((id, slot) => {
+    const declaration = declarations.get(id);
+    if (declaration === undefined) return;
+    const names = reads.get(id) ?? [];
     const { label, unit, note, source } = declaration;
     figures.push({
       id,
@@ -112,17 +124,25 @@ export function compileSheet(
       expression: printExpression(declaration),
       note,
       source,
-      reads: [...new Set(names)],
+      // Only a scope can give two names the same id.
+      reads: declaration.scope === undefined ? names : [...new Set(names)],
     });
-    steps.push({ slot, at: names.map(slotOf), formula: findFormula(declaration) });
-  }
-  const values = new Float64Array(slots.size);
+    const { compute, isAbsent } = findFormula(declaration);
+    steps.push({ slot, at: names.map(link), compute, isAbsent });
+  });
+  const inputs = [...inputPositions.keys()];
+  const values = new Float64Array(ids.length + inputs.length);
+  const metrics = values.subarray(0, ids.length);
   return {
     inputs,
-    inputPositions: new Map(inputs.map((name, index) => [name, index])),
+    inputPositions,
     figures,
-    positions: new Map(ids.map((id, index) => [id, index])),
-    evaluate: createEvaluator(values, ids.length, inputs.map(slotOf), steps),
+    positions,
+    evaluate: (numbers, results) => {
+      values.set(numbers, ids.length);
+      steps.forEach(({ slot, at, compute }) => compute(values, at, slot));
+      results.set(metrics);
+    },
     narrowed: (wanted, changing, absentInputs = []) => {
       const absent = findAbsent(steps, Array.from(absentInputs, slotOf));
       const needed = new Set(Array.from(wanted, slotOf));
@@ -143,8 +163,8 @@ export function compileSheet(
 function findAbsent(steps: readonly Step[], absentInputs: readonly number[]): ReadonlySet<number> {
   const absent = new Set(absentInputs);
   if (absent.size === 0) return absent;
-  for (const { slot, at, formula } of steps) {
-    if (formula.isAbsent((index) => absent.has(at[index] ?? -1))) absent.add(slot);
+  for (const { slot, at, isAbsent } of steps) {
+    if (isAbsent((index) => absent.has(at[index] ?? -1))) absent.add(slot);
   }
   return absent;
 }
@@ -159,8 +179,8 @@ function createEvaluator(
   return (inputs, figures) => {
     for (const slot of given)
       values[slot] = (slot < firstInput ? figures[slot] : inputs[slot - firstInput]) ?? Number.NaN;
-    for (const { slot, at, formula } of steps) {
-      formula.compute(values, at, slot);
+    for (const { slot, at, compute } of steps) {
+      compute(values, at, slot);
       figures[slot] = values[slot] ?? Number.NaN;
     }
   };

@@ -5,15 +5,16 @@ export function inOrder(reads: ReadonlyMap<string, readonly string[]>, isInput: 
   const order: string[] = [];
   const state = new Map<string, 'open' | 'done'>();
   const visit = (id: string, from: string): void => {
+    if (state.get(id) === 'done') return;
     const names = reads.get(id);
     if (names === undefined) {
       if (!isInput(id)) throw new Error(`${from} reads ${id}, which is neither a figure nor an input`);
+      state.set(id, 'done');
       return;
     }
-    if (state.get(id) === 'done') return;
     if (state.get(id) === 'open') throw new Error(`${id} reads itself through ${from}`);
     state.set(id, 'open');
-    for (const name of names) visit(name, id);
+    names.forEach((name) => visit(name, id));
     state.set(id, 'done');
     order.push(id);
   };

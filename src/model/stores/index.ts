@@ -51,7 +51,7 @@ export function storeOf(profile: Profile, section: TableSection = 'inbox'): Stor
   const name = text(profile, section === 'inbox' ? 'inbox.store' : 'outbox.store');
   const known = findStore(name);
   if (known !== undefined) return known;
-  const cleanup = choice(profile, `${section}.retention.kind`);
+  const cleanup = choice(profile, section === 'inbox' ? 'inbox.retention.kind' : 'outbox.retention.kind');
   if (cleanup === 'ttl') return unlistedWithTtl;
   return name === undefined || cleanup === 'drop-partitions' ? unnamedStore : unlisted;
 }

@@ -1,3 +1,4 @@
+import { cacheIds } from '../formula/intern.ts';
 import { inputAt } from '../inputs/index.ts';
 import { sectionOf, type TableSpec } from './table.ts';
 
@@ -19,7 +20,7 @@ const releasedIds: Readonly<Record<string, Readonly<Record<string, string>>>> = 
 };
 
 /** The id of the metric or input that `table.<name>` stands for in one table. */
-export function metricOf(table: TableSpec, name: string): string {
+export const metricOf = cacheIds((table: TableSpec, name: string): string => {
   const bound = table.bindings[name] ?? releasedIds[table.key]?.[name];
   if (bound !== undefined) return bound;
   if (name === 'cacheBytes') return table.role === 'outbox' ? 'outbox.cacheBytes' : 'load.cacheBytes';
@@ -28,7 +29,7 @@ export function metricOf(table: TableSpec, name: string): string {
   if (inputAt(input) !== undefined) return input;
   // Groups such as postgres.* and cleanup.* describe the inbox unless they have a prefix.
   return table.key === 'inbox' && name.includes('.') ? name : `${table.key}.${name}`;
-}
+});
 
 const releasedPrefixes: Readonly<Record<string, string>> = { shortTable: 'narrowCheck', offsetsTable: 'position' };
 

@@ -1,3 +1,4 @@
+import { intern } from '../formula/intern.ts';
 import { precedenceOf, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
 import { contentLength, type Layout, type LayoutColumn, sumOf } from '../schema/layout.ts';
 import { isVariable } from '../schema/sql-types.ts';
@@ -36,15 +37,23 @@ const shapeKeys = [
   'table.columns',
 ];
 
+const listPaths = (section: TableSection): { readonly rowSize: string; readonly shape: readonly string[] } => ({
+  rowSize: intern(`${section}.rowSize`),
+  shape: shapeKeys.map((key) => intern(`${section}.${key}`)),
+});
+
+/** Every evaluation reads these for each table. */
+const paths = { inbox: listPaths('inbox'), outbox: listPaths('outbox') };
+
 /** Whether key, columns or indexes come from a more specific source than the row size, such as a file over a preset. */
 export function shapeOverridesRowSize(profile: Profile, table: TableSection = 'inbox'): boolean {
-  const weight = precedenceOf(profile, `${table}.rowSize`);
-  return shapeKeys.some((key) => precedenceOf(profile, `${table}.${key}`) > weight);
+  const weight = precedenceOf(profile, paths[table].rowSize);
+  return paths[table].shape.some((path) => precedenceOf(profile, path) > weight);
 }
 
 /** Whether a stated row size is used instead of the model of the store. */
 export const hasFlatRowSize = (profile: Profile, table: TableSection = 'inbox'): boolean =>
-  precedenceOf(profile, `${table}.rowSize`) > 0 && !shapeOverridesRowSize(profile, table);
+  precedenceOf(profile, paths[table].rowSize) > 0 && !shapeOverridesRowSize(profile, table);
 
 /** What the default row size of 120 B leaves for a header, a timestamp and an index entry next to a key of 30 B. */
 const usualOverhead = 90;
