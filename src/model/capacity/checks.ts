@@ -14,6 +14,7 @@ import { outboxTable } from '../tables/outbox.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
 import { type Check, makesInfeasible, type Terms } from './check.ts';
 import { listDeadlines } from './deadlines.ts';
+import { joinKeys } from './demand-figures.ts';
 import { listStoredTables } from './demand.ts';
 import { listLoadChecks } from './load-checks.ts';
 import { findTargetUtilization, holdsEffect } from './load.ts';
@@ -286,7 +287,7 @@ function checkRows(table: TableSpec, { name, itemSizeLimit = Number.NaN }: Store
   return usesDeleteJob ? [itemSize, checkCleanup('cleanup.cannot-keep-up', table, 'cleanup.ceiling')] : [itemSize];
 }
 
-const storeChecks = new WeakMap<Profile, Map<Design, readonly Check[]>>();
+const storeChecks = new WeakMap<Store, Map<string, readonly Check[]>>();
 
 function declareStoreChecks(tables: readonly TableSpec[], store: Store): readonly Check[] {
   const [main, ...others] = tables.toSorted((a, b) => Number(a.role === 'offsets') - Number(b.role === 'offsets'));
@@ -296,11 +297,12 @@ function declareStoreChecks(tables: readonly TableSpec[], store: Store): readonl
     : [...checkSpace(main, others, store), ...tables.flatMap((table) => checkRows(table, store))];
 }
 
-/** The checks of a design's tables in the dedup store. They do not depend on quantities, so a sweep declares them once. */
+/** The checks of a design's tables in the dedup store. They do not depend on quantities, so they are declared once. */
 export function listStoreChecks(profile: Profile, design: Design): readonly Check[] {
-  const known = storeChecks.get(profile) ?? new Map<Design, readonly Check[]>();
-  const checks = known.get(design) ?? declareStoreChecks(listStoredTables(profile, design), storeOf(profile));
-  if (!known.has(design)) storeChecks.set(profile, known.set(design, checks));
+  const [tables, store] = [listStoredTables(profile, design), storeOf(profile)];
+  const [known, key] = [storeChecks.get(store) ?? new Map<string, readonly Check[]>(), joinKeys(tables)];
+  const checks = known.get(key) ?? declareStoreChecks(tables, store);
+  if (!known.has(key)) storeChecks.set(store, known.set(key, checks));
   return checks;
 }
 

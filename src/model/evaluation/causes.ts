@@ -230,6 +230,8 @@ function isNeeded(input: string, profile: Profile, read: FigureReader): boolean 
   return input === throughput || input.startsWith('horizons.');
 }
 
+type Outcome = Pick<MissingInput, 'changes' | 'decides'>;
+
 /**
  * @param sizing the inputs that size the tables of the recommended and the selected design
  * @param decides whether another design would be recommended with these metrics
@@ -242,20 +244,24 @@ export function missingInputs(
   decides: (reading: FigureReader) => boolean,
 ): readonly MissingInput[] {
   const ofCauses = new Map(open.causes.flatMap((cause) => cause.inputs.map((input) => [input, cause])));
-  return Object.entries(wanted).flatMap(([input, { readOff, trial }]): readonly MissingInput[] => {
-    const cause = ofCauses.get(input);
-    const isWanted = cause !== undefined || sizing.includes(input) || isNeeded(input, profile, read);
-    if (!isWanted || profile.inputs.has(input) || !applies(profile, input)) return [];
-    // A cause has a rate only if all its inputs are set.
-    const together = Object.fromEntries((cause?.inputs ?? []).map((path) => [path, wanted[path]?.trial ?? 1]));
-    const trials = { ...together, [input]: trial };
-    const tried = vary(Object.keys(trials))(...Object.values(trials));
+  const tryInputs = (paths: readonly string[]): Outcome => {
+    const tried = vary(paths)(...paths.map((path) => wanted[path]?.trial ?? 1));
     const changes = [...headlineFigures, 'consumer.capacity'].filter(
       (id) => Number.isFinite(tried(id)) && tried(id) !== read(id),
     );
+    return { changes, decides: decides(tried) };
+  };
+  const outcomes = new Map<string, Outcome>();
+  return Object.entries(wanted).flatMap(([input, { readOff }]): readonly MissingInput[] => {
+    const cause = ofCauses.get(input);
+    const isWanted = cause !== undefined || sizing.includes(input) || isNeeded(input, profile, read);
+    if (!isWanted || profile.inputs.has(input) || !applies(profile, input)) return [];
+    // A cause has a rate only if all its inputs are set, so they share one trial.
+    const paths = cause?.inputs ?? [input];
+    const outcome = outcomes.get(paths.join()) ?? tryInputs(paths);
+    outcomes.set(paths.join(), outcome);
     const label = inputAt(input)?.label ?? input;
-    return [
-      { input, label, readOff, changes: [...(cause ? [cause.figure] : []), ...changes], decides: decides(tried) },
-    ];
+    const changes = [...(cause ? [cause.figure] : []), ...outcome.changes];
+    return [{ input, label, readOff, changes, decides: outcome.decides }];
   });
 }
