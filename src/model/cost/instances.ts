@@ -48,13 +48,14 @@ export function listUpgrades(profile: Profile, service: Service, least: Instance
 export function findLowestRate(service: Service, chosen: Instance, units: (machine: Machine) => number): number {
   // The nodes of a cache get smaller again when it gains shards.
   const least = isDatabaseServer(service) ? toMachine(service, chosen).vcpus : 0;
-  const rates = service.instances.flatMap((instance) => {
+  let lowest = Infinity;
+  for (const instance of service.instances) {
     const machine = toMachine(service, instance);
     const rate = instance.hourly.amount / units(machine);
-    return machine.vcpus >= least && (instance === chosen || !Number.isNaN(rate)) ? [rate] : [];
-  });
+    if (machine.vcpus >= least && (instance === chosen || !Number.isNaN(rate))) lowest = Math.min(lowest, rate);
+  }
   // `explain` prints the number as its formula.
-  return Number(Math.min(...rates).toPrecision(6));
+  return Number(lowest.toPrecision(6));
 }
 
 /** The threads that the commands of a cache need at the target utilization. */

@@ -1,3 +1,4 @@
+import type { Condition } from '../results/design.ts';
 import { both, letsThrough } from './coverage.ts';
 import { designFigure } from './design-figures.ts';
 import { type Design, type DesignContext, isPossible, type Mechanism, rowsAndBytes } from './design.ts';
@@ -30,7 +31,7 @@ export function compose(
     window: worded([design, ...mechanisms].map(({ window }) => window)),
     missedResends: 'none',
     uncovered: worded([leaves ?? 'none', design.uncovered]),
-    conditions: (context) => [design, ...mechanisms].flatMap(({ conditions }) => conditions(context)).filter(isFirst),
+    conditions: (context) => mergeConditions([design, ...mechanisms], context),
     crossings: (context) => [design, ...mechanisms].flatMap(({ crossings }) => crossings?.(context) ?? []),
     drawback: (context) => {
       const [rows, bytes, writes] = (['rows', 'bytes', 'writesPerSecond'] as const).map((part) =>
@@ -50,8 +51,15 @@ export function compose(
   return composed;
 }
 
-const isFirst = ({ id }: { readonly id: string }, index: number, all: readonly { readonly id: string }[]): boolean =>
-  all.findIndex((other) => other.id === id) === index;
+/** The first condition of each id. Every sample asks for them, and `flatMap` takes several times as long as a loop. */
+function mergeConditions(parts: readonly Pick<Design, 'conditions'>[], context: DesignContext): readonly Condition[] {
+  const merged: Condition[] = [];
+  for (const { conditions } of parts) {
+    for (const condition of conditions(context))
+      if (!merged.some(({ id }) => id === condition.id)) merged.push(condition);
+  }
+  return merged;
+}
 
 const worded = (words: readonly string[]): string => [...new Set(words.filter((text) => text !== 'none'))].join('; ');
 

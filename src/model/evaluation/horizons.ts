@@ -20,17 +20,26 @@ export const horizonWords = {
 /** The metric with the delay of a cause, which is absent if no duplicate comes that way. */
 export const delayOf = (cause: string): string => (cause === 'outage' ? 'outage.redeliveryDelay' : `horizon.${cause}`);
 
+const horizonIds = Object.entries(horizonWords).map(([id, label]) => ({
+  id,
+  label,
+  figure: `horizon.${id}`,
+  escapes: `escape.${id}`,
+  delay: delayOf(id),
+}));
+
 /** Compares each maximum delay with the effective window. `open` is a practice that defeats any window. */
 export function judgeHorizons(read: FigureReader, open?: string): readonly HorizonVerdict[] {
   const effective = read('window.effective');
-  return Object.entries(horizonWords).flatMap(([id, label]): readonly HorizonVerdict[] => {
-    const figure = `horizon.${id}`;
-    const seconds = read(delayOf(id));
+  const verdicts: HorizonVerdict[] = [];
+  for (const { id, label, figure, escapes, delay } of horizonIds) {
+    const seconds = read(delay);
     // An event that never happens has no delay.
-    if (Number.isNaN(seconds) || seconds === 0) return [];
-    const verdict = { id, label, figure, escapes: `escape.${id}`, seconds, covered: seconds <= effective };
-    return [open === undefined ? verdict : { ...verdict, covered: false, unprotectedBy: open }];
-  });
+    if (Number.isNaN(seconds) || seconds === 0) continue;
+    const verdict = { id, label, figure, escapes, seconds, covered: seconds <= effective };
+    verdicts.push(open === undefined ? verdict : { ...verdict, covered: false, unprotectedBy: open });
+  }
+  return verdicts;
 }
 
 /** A key that is written after its effect, or only read before it, does not stop a concurrent delivery. */

@@ -14,12 +14,12 @@ export function listInputsBehind(figures: readonly SheetFigure[], ids: readonly 
   return [...new Set(names)].filter(isInputPath);
 }
 
+const derivedNames = Object.keys(derivedInputs);
+const sources = Object.values(derivedInputs).map(({ from }): readonly string[] => from);
 const readers = new Map<string, readonly string[]>();
 
 function listReaders(path: string): readonly string[] {
-  const names =
-    readers.get(path) ??
-    [...derived].filter(([, { from }]) => from.some((each) => each === path)).map(([name]) => name);
+  const names = readers.get(path) ?? derivedNames.filter((_name, index) => sources[index]?.includes(path));
   readers.set(path, names);
   return names;
 }

@@ -79,7 +79,7 @@ export function sheetWith(sizing: Sizing): Sheet {
   const known = compiled.get(key);
   if (known !== undefined) return known;
   const all = new Map<string, ScopedDeclaration>(Object.entries(commonFigures));
-  for (const table of allTables) for (const [id, figure] of declareTable(table, ...sizing(table))) all.set(id, figure);
+  for (const table of allTables) declareTable(table, ...sizing(table)).forEach((figure, id) => all.set(id, figure));
   for (const [id, figure] of allDesigns.flatMap(declareDesign)) {
     // Only some store models estimate WAL and page reads.
     if (listReads(figure).every((name) => all.has(name) || isInput(name))) all.set(id, figure);

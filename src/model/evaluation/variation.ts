@@ -1,6 +1,6 @@
 import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import { findDependencies, findDependents } from '../formula/dependencies.ts';
-import type { InputValue, Intermediate, Profile, ResolvedInput } from '../inputs/profile.ts';
+import { copyInputs, type InputValue, type Intermediate, type Profile, type ResolvedInput } from '../inputs/profile.ts';
 import { findIntermediate, inputNumber, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { isOfSelectedDesign } from './worksheet.ts';
@@ -58,7 +58,7 @@ export class Variation {
       const origin = given?.range === undefined ? ({ kind: 'program' } as const) : given.origin;
       return { path, value: given?.value ?? Number.NaN, written: given?.written ?? '', origin };
     });
-    const inputs = new Map(profile.inputs);
+    const inputs = copyInputs(profile);
     for (const input of this.#varied) inputs.set(input.path, input);
     this.profile = { ...profile, inputs };
     // Setting an input can select other formulas: inbox.rowSize replaces the store's row model.
@@ -116,14 +116,6 @@ export class Variation {
     return this.figures.flatMap(({ id }, position) => (names.has(id) ? [[id, position] as const] : []));
   }
 
-  /** Copies the results at `positions` to one row of `columns`. */
-  copy(positions: Int32Array, columns: readonly Float64Array[], row: number): void {
-    for (let index = 0; index < columns.length; index++) {
-      const column = columns[index];
-      if (column !== undefined) column[row] = this.numbers[positions[index] ?? 0] ?? Number.NaN;
-    }
-  }
-
   /** The index of a metric in `numbers`, or undefined if this profile has no such metric. */
   position(figureId: string): number | undefined {
     return this.#sheet.positions.get(figureId);
@@ -142,15 +134,17 @@ export class Variation {
   }
 
   #updateInputs(updates = this.#updates): void {
+    // The inputs of one table are adjacent and share their intermediate value.
+    let current: Intermediate | undefined;
+    let value = Number.NaN;
     for (const { name, index, through } of updates) {
-      if (through !== undefined && !this.#hasChanged(index, through)) continue;
+      if (through !== undefined) {
+        if (through !== current) value = through.value(this.profile);
+        current = through;
+        if (Object.is(this.#lastSeen[index], value)) continue;
+        this.#lastSeen[index] = value;
+      }
       this.#inputs[index] = inputNumber(this.profile, name);
     }
-  }
-
-  #hasChanged(index: number, through: Intermediate): boolean {
-    const [before, now] = [this.#lastSeen[index], through.value(this.profile)];
-    this.#lastSeen[index] = now;
-    return !Object.is(before, now);
   }
 }

@@ -29,11 +29,12 @@ export function sampleProfile(
   const wanted = scenario.reached().filter(([id]) => isWanted(id));
   const positions = Int32Array.from(wanted, ([, position]) => position);
   const columns = wanted.map(() => new Float64Array(samples));
+  const record = createRecorder(scenario.numbers, positions, columns, samples);
   const designs = new Map<string, Counted<ScenarioDesign>>();
   const findings = new Map<string, Counted<ScenarioFinding>>();
   eachSample(scenario, draws, { samples, seed }, (sample) => {
     evaluate();
-    scenario.copy(positions, columns, sample);
+    record(sample);
     if (sample >= judged) return;
     const answer = scenario.answer();
     count(designs, [answer.design, ...answer.parts].join(' '), answer);
@@ -51,6 +52,31 @@ export function sampleProfile(
     figures: new Map(spreads),
     designs: designShares(designs, judged),
     findings: findingShares(findings, judged),
+  };
+}
+
+const blockRows = 32;
+
+/**
+ * Returns a function that copies the numbers at `positions` to a row of `columns`. It collects a block of rows first,
+ * because one value for each of hundreds of long columns would miss the processor's cache every time.
+ */
+function createRecorder(
+  numbers: Float64Array,
+  positions: Int32Array,
+  columns: readonly Float64Array[],
+  rows: number,
+): (row: number) => void {
+  const width = numbers.length;
+  const block = new Float64Array(blockRows * width);
+  return (row) => {
+    const last = row % blockRows;
+    block.set(numbers, last * width);
+    if (last < blockRows - 1 && row < rows - 1) return;
+    columns.forEach((column, index) => {
+      const position = positions[index] ?? 0;
+      for (let at = 0; at <= last; at++) column[row - last + at] = block[at * width + position] ?? Number.NaN;
+    });
   };
 }
 

@@ -78,7 +78,9 @@ export class Scenario extends Variation {
       choice: () => this.#choose(),
     };
     this.#findings ??= this.#possibleFindings(context);
-    return this.#findings.flatMap((each) => ('rule' in each ? each : severeFindingOf(each, context)));
+    return this.#findings
+      .map((each) => ('rule' in each ? each : severeFindingOf(each, context)))
+      .filter((finding) => finding !== undefined);
   }
 
   /** A rule that reads nothing that changes is run only once. Running every rule for every sample takes 1.7 times as long. */
@@ -97,10 +99,10 @@ export class Scenario extends Variation {
         return context.horizons;
       },
     };
-    return severeRules.flatMap((rule): readonly PossibleFinding[] => {
+    return severeRules.flatMap((rule): PossibleFinding | readonly [] => {
       sawChange = false;
       const found = severeFindingOf(rule, watched);
-      return sawChange ? [rule] : found;
+      return sawChange ? rule : (found ?? []);
     });
   }
 }
@@ -128,9 +130,9 @@ export function prepareScenarios(
   };
 }
 
-function severeFindingOf(rule: Rule, context: RuleContext): readonly ScenarioFinding[] {
+function severeFindingOf(rule: Rule, context: RuleContext): ScenarioFinding | undefined {
   const level = judgeLevel(rule, context) ?? 'info';
-  return level === 'info' ? [] : [{ rule: rule.id, level }];
+  return level === 'info' ? undefined : { rule: rule.id, level };
 }
 
 const severeRules = rules.filter(({ level }) => level !== 'info');

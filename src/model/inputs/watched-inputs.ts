@@ -29,6 +29,11 @@ class WatchedInputs extends Map<string, ResolvedInput> {
     return super.entries();
   }
 
+  override forEach(visit: (input: ResolvedInput, path: string, all: Map<string, ResolvedInput>) => void): void {
+    this.#onRead(undefined);
+    super.forEach(visit);
+  }
+
   override values(): MapIterator<ResolvedInput> {
     this.#onRead(undefined);
     return super.values();

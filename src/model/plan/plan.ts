@@ -184,13 +184,17 @@ function withLookupsOf(stated: Profile, planned: Profile): Profile {
 
 /** The metrics of designs that are no candidates here, and of tables that only they have, would be noise. */
 function withoutUnjudged(figures: ReadonlyMap<string, Figure>, judged: readonly Design[]): Map<string, Figure> {
-  const kept = new Map(figures);
-  for (const design of allDesigns) {
-    if (!judged.includes(design)) for (const part of designParts) kept.delete(designFigure(design, part));
-  }
+  const ofDesigns = new Set(
+    allDesigns
+      .filter((design) => !judged.includes(design))
+      .flatMap((design) => designParts.map((part) => designFigure(design, part))),
+  );
   const used = new Set([statedInbox, outboxTable, ...judged.flatMap(({ tables }) => tables)]);
   const unused = allTables.filter((table) => !used.has(table)).map(({ key }) => `${key}.`);
-  for (const id of figures.keys()) if (unused.some((prefix) => id.startsWith(prefix))) kept.delete(id);
+  const kept = new Map<string, Figure>();
+  figures.forEach((figure, id) => {
+    if (!ofDesigns.has(id) && !unused.some((prefix) => id.startsWith(prefix))) kept.set(id, figure);
+  });
   return kept;
 }
 

@@ -153,9 +153,9 @@ export const inputRules: readonly Rule[] = [
     when: 'The files given with --from contain no relevant settings, no broker, or only the name of the broker.',
     why: 'The plan then uses only defaults and your other inputs, and may assume the wrong kind of broker.',
     check: ({ profile }) => {
-      const read = [...profile.inputs.values()].flatMap(({ path, origin }) =>
-        origin.kind === 'setting' && path !== 'practices.unread' ? path : [],
-      );
+      const read = [...profile.inputs.values()]
+        .filter(({ path, origin }) => origin.kind === 'setting' && path !== 'practices.unread')
+        .map(({ path }) => path);
       const isEmpty = flag(profile, 'practices.settingsFound') === false;
       if (isEmpty && read.every((path) => path === 'practices.settingsFound'))
         return {
