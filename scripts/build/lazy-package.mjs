@@ -11,7 +11,9 @@ export function lazyPackage(name) {
       build.onResolve({ filter: new RegExp(`^${name}$`) }, ({ path }) => ({ namespace, path }));
       build.onResolve({ filter: /./, namespace }, () => ({ external: true }));
       build.onLoad({ filter: /./, namespace }, async () => {
-        const keys = Object.keys(await import(name)).map((key) => JSON.stringify(key));
+        /** @type {Record<string, unknown>} */
+        const exported = await import(name);
+        const keys = Object.keys(exported).map((key) => JSON.stringify(key));
         const getters = keys.map((key) => `get ${key}() { return load()[${key}]; }`);
         return {
           contents: `let loaded; const load = () => (loaded ??= require('./${name}.cjs')); module.exports = { ${getters.join()} };`,
