@@ -1,40 +1,18 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { version } from '../../src/version.ts';
 import { expectWorkingTutorial, installAsInTutorial } from '../docs/tutorial.ts';
 import { isExhaustive } from '../effort.ts';
+import { copySources, env, root } from './fresh-copy.ts';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'dedup-planner-install-')));
 const repository = join(scratch, 'repository');
 const tarball = join(scratch, `dedup-planner-${version}.tgz`);
 const timeout = 600_000;
-
-// npm and git export variables that point to this checkout. An installation must work without them.
-const env = {
-  ...Object.fromEntries(
-    Object.entries(process.env).filter(
-      ([name]) => !/^(?:npm_config_local_prefix|NODE_PATH|GIT_(?:DIR|INDEX_FILE|WORK_TREE))$/.test(name),
-    ),
-  ),
-  npm_config_prefer_offline: 'true',
-  npm_config_audit: 'false',
-  npm_config_fund: 'false',
-};
 
 function spawn(cwd: string, [program = '', ...args]: readonly string[]): SpawnSyncReturns<string> {
   return spawnSync(program, args, { cwd, env, encoding: 'utf8', timeout });
@@ -69,10 +47,7 @@ function expectWorkingDriverAdvice(cwd: string, ...cli: string[]): void {
 
 // A copy includes uncommitted changes, and packing it does not rebuild the dist/ that other tests run.
 beforeAll(() => {
-  const files = run(root, 'git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0');
-  for (const file of files) {
-    if (file !== '' && existsSync(join(root, file))) cpSync(join(root, file), join(repository, file));
-  }
+  copySources(repository);
   run(repository, 'git', 'init', '--quiet');
   run(repository, 'git', 'add', '--all');
   const identity = ['-c', 'user.name=test', '-c', 'user.email=test@example.com'];
