@@ -12,7 +12,7 @@ export type PublicFigureId =${union(publicIds)};
 export type FigureId = PublicFigureId${union([...listKnownFigures().keys()].filter((id) => !publicIds.includes(id)))};
 
 /** A figure id, an input path or a derived input: anything a formula or finding can refer to. */
-export type ValueId = FigureId${union([...inputPaths, ...Object.keys(derivedInputs)])};`;
+export type ValueId = FigureId${union([...inputPaths, ...derivedInputs.keys()])};`;
 }
 
 const union = (ids: readonly string[]): string =>

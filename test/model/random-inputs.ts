@@ -14,11 +14,9 @@ export const statedSheet = sheetWith(() => [unnamedStore, 'stated']);
 
 const overrides = ['inbox.isUncleaned', 'narrowCheck.isUncleaned', 'outbox.isUncleaned', 'claim.endsWithRun'];
 
-const declared: ReadonlyMap<string, { readonly unit: Unit }> = new Map(Object.entries(derivedInputs));
-
 /** The unit of an input of the sheet; a switch is a plain 1 or 0. */
 export function unitOfInput(name: string): Unit {
-  const declaration = declared.get(name) ?? inputAt(name);
+  const declaration = derivedInputs.get(name) ?? inputAt(name);
   return declaration !== undefined && 'unit' in declaration ? declaration.unit : '1';
 }
 

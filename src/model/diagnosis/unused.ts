@@ -28,9 +28,9 @@ function listFormulaNeighbours(
   const expand = (name: string): readonly string[] =>
     inputAt(name) !== undefined || !Number.isNaN(read(name))
       ? [name]
-      : (derivedInputs[name]?.from ?? figures.find(({ id }) => id === name)?.reads ?? []);
+      : (derivedInputs.get(name)?.from ?? figures.find(({ id }) => id === name)?.reads ?? []);
   return [
-    ...names.map((name) => derivedInputs[name]?.from ?? []),
+    ...names.map((name) => derivedInputs.get(name)?.from ?? []),
     ...figures
       .filter(({ reads }) => reads.some((name) => names.includes(name)))
       .map(({ reads }) => reads.flatMap(expand)),

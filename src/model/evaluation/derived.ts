@@ -22,8 +22,7 @@ import { retentionLimitInputs } from '../tables/retention-inputs.ts';
 import { listTableInputs } from '../tables/table-inputs.ts';
 import { uncleanedInputs } from '../tables/uncleaned.ts';
 
-/** The derived inputs, by the name that expressions use. */
-export const derivedInputs: Readonly<Record<string, DerivedInput>> = {
+const commonInputs: Readonly<Record<string, DerivedInput>> = {
   ...retryInputs,
   ...bufferInputs,
   ...leaseInputs,
@@ -43,6 +42,11 @@ export const derivedInputs: Readonly<Record<string, DerivedInput>> = {
   ...loadInputs,
   ...selectionInputs,
   ...uniqueKeyInputs,
-  ...Object.fromEntries(stores.flatMap(({ model }) => Object.entries(model?.settings ?? {}))),
-  ...Object.fromEntries(allTables.flatMap(listTableInputs)),
 };
+
+/** The derived inputs, by the name that expressions use. */
+export const derivedInputs: ReadonlyMap<string, DerivedInput> = new Map([
+  ...Object.entries(commonInputs),
+  ...stores.flatMap(({ model }) => Object.entries(model?.settings ?? {})),
+  ...allTables.flatMap(listTableInputs),
+]);

@@ -3,19 +3,17 @@ import type { SheetFigure } from '../formula/compile.ts';
 import { findDependencies } from '../formula/dependencies.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { saysNone } from '../inputs/index.ts';
-import { applies, type DerivedInput, type Intermediate, type Profile } from '../inputs/profile.ts';
+import { applies, type Intermediate, type Profile } from '../inputs/profile.ts';
 import { derivedInputs } from './derived.ts';
-
-const derived: ReadonlyMap<string, DerivedInput> = new Map(Object.entries(derivedInputs));
 
 /** The profile keys that these metrics depend on. */
 export function listInputsBehind(figures: readonly SheetFigure[], ids: readonly string[]): readonly string[] {
-  const names = [...findDependencies(figures, ids)].flatMap((name) => derived.get(name)?.from ?? name);
+  const names = [...findDependencies(figures, ids)].flatMap((name) => derivedInputs.get(name)?.from ?? name);
   return [...new Set(names)].filter(isInputPath);
 }
 
-const derivedNames = Object.keys(derivedInputs);
-const sources = Object.values(derivedInputs).map(({ from }): readonly string[] => from);
+const derivedNames = [...derivedInputs.keys()];
+const sources = [...derivedInputs.values()].map(({ from }): readonly string[] => from);
 const readers = new Map<string, readonly string[]>();
 
 function listReaders(path: string): readonly string[] {
@@ -33,7 +31,7 @@ export function withDerivedInputs(paths: readonly string[]): readonly string[] {
 
 /** The number through which alone these profile keys reach a derived input, if there is one. */
 export function findIntermediate(name: string, paths: readonly string[]): Intermediate | undefined {
-  const { from = [], through } = derived.get(name) ?? {};
+  const { from = [], through } = derivedInputs.get(name) ?? {};
   return from.every((path) => !paths.includes(path) || through?.from.includes(path) === true) ? through : undefined;
 }
 
@@ -45,7 +43,7 @@ export const readerOf =
 
 /** The value of an input as a formula reads it: NaN if it is not set or does not apply. */
 export function inputNumber(profile: Profile, path: string): number {
-  const computed = derived.get(path);
+  const computed = derivedInputs.get(path);
   if (computed !== undefined) return computed.value(profile);
   const value = profile.inputs.get(path)?.value;
   if (value === undefined || !applies(profile, path)) return Number.NaN;

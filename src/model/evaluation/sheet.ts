@@ -60,7 +60,7 @@ export const commonFigures: Declarations = {
 };
 
 const isInput = (path: string): boolean =>
-  path in derivedInputs || inputAt(path)?.kind === 'quantity' || inputAt(path)?.kind === 'switch';
+  derivedInputs.has(path) || inputAt(path)?.kind === 'quantity' || inputAt(path)?.kind === 'switch';
 
 /** Gives the store of each table, and the basis of its row size. */
 type Sizing = (table: TableSpec) => readonly [Store, SizeBasis];

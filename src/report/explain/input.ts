@@ -64,9 +64,7 @@ function provenance({ written, origin }: ResolvedInput): string {
 
 /** The figures that read an input, itself or through what is derived from it. */
 export function readersOf(plan: Plan, path: string): readonly SheetFigure[] {
-  const derived = Object.entries(derivedInputs).flatMap(([name, { from }]) =>
-    from.some((key) => key === path) ? [name] : [],
-  );
+  const derived = [...derivedInputs].flatMap(([name, { from }]) => (from.some((key) => key === path) ? [name] : []));
   const names = new Set([path, ...derived]);
   return sheetFor(plan.profile).figures.filter(({ reads }) => reads.some((name) => names.has(name)));
 }

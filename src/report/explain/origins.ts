@@ -33,13 +33,12 @@ export function declaredFigure(plan: Plan, id: string): SheetFigure | undefined 
 }
 
 const constantsByName: ReadonlyMap<string, Constant> = new Map(Object.entries(constants));
-const derivedByName: ReadonlyMap<string, DerivedInput> = new Map(Object.entries(derivedInputs));
 
 /** The constant of the model with this name. */
 export const constantNamed = (name: string): Constant | undefined => constantsByName.get(name);
 
 /** The derived input with this name. */
-export const derivedNamed = (name: string): DerivedInput | undefined => derivedByName.get(name);
+export const derivedNamed = (name: string): DerivedInput | undefined => derivedInputs.get(name);
 
 /** The number behind a name in an expression: a figure, a constant or an input; undefined where it does not apply. */
 function numberNamed(plan: Plan, name: string): Amount | undefined {

@@ -87,7 +87,7 @@ describe.each(buildCatalog())('$id', ({ id }) => {
     const scope = new Map(Object.entries(constants).map(([name, { value, unit }]) => [name, quantity(value, unit)]));
     const own = [...figures.values()].filter((figure) => /^(?:cost|provision)\./.test(figure.id));
     for (const name of own.flatMap(({ reads }) => reads)) {
-      const isInput = inputAt(name) !== undefined || name in derivedInputs;
+      const isInput = inputAt(name) !== undefined || derivedInputs.has(name);
       const otherwise = name.startsWith('price.') ? 'USD' : '1';
       const unit = isInput
         ? unitOfInput(name)

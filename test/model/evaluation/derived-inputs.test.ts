@@ -84,7 +84,7 @@ function watch(profile: Profile) {
 const watched = profiles.map(watch);
 
 // The presets in scenario.test.ts reach few of the branches for deadlines, retries and claims.
-test.each(Object.entries(derivedInputs))('%s lists every quantity that changes it', (_, { from, value }) => {
+test.each([...derivedInputs])('%s lists every quantity that changes it', (_, { from, value }) => {
   const listed = new Set<string>(from);
   const missing = watched.flatMap(({ profile, listReads }) =>
     [...listReads(value)]
@@ -96,15 +96,16 @@ test.each(Object.entries(derivedInputs))('%s lists every quantity that changes i
   expect([...new Set(missing)]).toEqual([]);
 });
 
-test.each(
-  Object.entries(derivedInputs).filter(([id]) => /^(?:(?:run|retry|error|claim|inbox\.claim)\.|lease\.held)/.test(id)),
-)('%s occurs in the random profiles and is never negative', (_, { value }) => {
-  const known = profiles.map(value).filter((number) => !Number.isNaN(number));
-  expect(known.length).toBeGreaterThan(0);
-  expect(Math.min(...known)).toBeGreaterThanOrEqual(0);
-});
+test.each([...derivedInputs].filter(([id]) => /^(?:(?:run|retry|error|claim|inbox\.claim)\.|lease\.held)/.test(id)))(
+  '%s occurs in the random profiles and is never negative',
+  (_, { value }) => {
+    const known = profiles.map(value).filter((number) => !Number.isNaN(number));
+    expect(known.length).toBeGreaterThan(0);
+    expect(Math.min(...known)).toBeGreaterThanOrEqual(0);
+  },
+);
 
-const read = (id: string, profile: Profile): number => derivedInputs[id]?.value(profile) ?? Number.NaN;
+const read = (id: string, profile: Profile): number => derivedInputs.get(id)?.value(profile) ?? Number.NaN;
 
 test('no more messages are in late runs than in the worst case', () => {
   const late = profiles.filter((profile) => read('run.lateShare', profile) > 0);

@@ -73,16 +73,13 @@ describe('a derived input', () => {
     changes: quantities.map((path) => ({ path, changed: withValues(profile, { [path]: 3 }) })),
   }));
 
-  it.each(Object.entries(derivedInputs))(
-    '%s comes from the quantities that it says, and from no others',
-    (_, input) => {
-      for (const { profile, changes } of cases) {
-        const value = input.value(profile);
-        const read = changes.filter(({ changed }) => !Object.is(input.value(changed), value)).map(({ path }) => path);
-        expect(input.from).toEqual(expect.arrayContaining(read));
-      }
-    },
-  );
+  it.each([...derivedInputs])('%s comes from the quantities that it says, and from no others', (_, input) => {
+    for (const { profile, changes } of cases) {
+      const value = input.value(profile);
+      const read = changes.filter(({ changed }) => !Object.is(input.value(changed), value)).map(({ path }) => path);
+      expect(input.from).toEqual(expect.arrayContaining(read));
+    }
+  });
 });
 
 describe('an evaluator of some figures', () => {
