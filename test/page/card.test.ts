@@ -119,3 +119,10 @@ it.each(['kafka', 'sqs'])('the card of %s has no size without a throughput', (te
   const planned = plan(loadProfile({ flags: [{ flag: '--source', path: 'source.system', text }] }, presetSources));
   expect(stripTags(renderCard(planned, answerOf(planned)))).toContain('Size unknown set Throughput');
 });
+
+it('the chart of a slow service counts messages per day', () => {
+  const planned = planPreset('small-webhooks');
+  expect(stripTags(renderSizeChart(planned, answerOf(planned)))).toMatch(
+    /1k\s*10k\s*100k\s*1M\s*10M\s*100M messages per day/,
+  );
+});

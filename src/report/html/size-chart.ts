@@ -10,11 +10,16 @@ import { type Html, html, textHtml } from './markup.ts';
 
 const decades = 5;
 
-/** The axis runs from 1 to 100,000 msg/s unless the rate is outside, so that it stands still while a slider moves. */
+/** The period of the rate axis, and the power of ten at which it usually starts. */
+const choosePeriod = (rate: number): { readonly name: string; readonly seconds: number; readonly start: number } =>
+  rate < 1 ? { name: 'day', seconds: 86_400, start: 3 } : { name: 'second', seconds: 1, start: 0 };
+
+/** The axis moves only if the rate is outside it, so that it stands still under a slider. */
 function listRateTicks(rate: number): readonly number[] {
-  const exponent = Math.floor(Math.log10(rate));
-  const first = Math.max(Math.min(0, exponent), exponent + 1 - decades);
-  return Array.from({ length: decades + 1 }, (_, index) => Number(`1e${first + index}`));
+  const { seconds, start } = choosePeriod(rate);
+  const exponent = Math.floor(Math.log10(rate * seconds));
+  const first = Math.max(Math.min(start, exponent), exponent + 1 - decades);
+  return Array.from({ length: decades + 1 }, (_, index) => 10 ** (first + index) / seconds);
 }
 
 /** Powers of ten within a range, at most six. */
@@ -66,7 +71,7 @@ function renderEntry(plan: Plan, name: string, index: number, isSafe: boolean): 
 
 /** The coordinates are percentages, so that the drawing fills any width and its text keeps its size. */
 function renderPlot(names: readonly string[], { steps, changes }: SizeCurves, now: SizeStep): Html {
-  const rateTicks = listRateTicks(now.rate);
+  const [rateTicks, period] = [listRateTicks(now.rate), choosePeriod(now.rate)];
   const sizes = steps.flatMap((step) => names.flatMap((name) => readSize(step, name) ?? []));
   // The range includes a tick even if all sizes are equal.
   const range = [Math.min(...sizes) / 2, Math.max(1.5 * Math.max(...sizes), 6 * Math.min(...sizes))] as const;
@@ -103,8 +108,8 @@ function renderPlot(names: readonly string[], { steps, changes }: SizeCurves, no
           html`<line class="tick" x2="100%" y1="${y(tick)}" y2="${y(tick)}" />
             <text x="-6" y="${y(tick)}" dy="0.3em" text-anchor="end">${printEstimate(tick, 'B')}</text>`,
       )}
-      ${rateTicks.map((tick) => html`<text x="${x(tick)}" y="100%" dy="1.5em" text-anchor="middle">${printTick(tick)}</text>`)}
-      <text x="50%" y="100%" dy="2.8em" text-anchor="middle">messages per second</text>
+      ${rateTicks.map((tick) => html`<text x="${x(tick)}" y="100%" dy="1.5em" text-anchor="middle">${printTick(tick * period.seconds)}</text>`)}
+      <text x="50%" y="100%" dy="2.8em" text-anchor="middle">messages per ${period.name}</text>
       ${renderMarker('now', now.rate, -22, `Now: ${printEstimate(now.rate, 'msg/s')}`)}
       ${changes.map((change) => renderMarker('change', change.rate, -6, change === nearest ? `Change at ${printRate(change.rate)}` : undefined))}
       ${names.map(renderSeries)}
