@@ -28,8 +28,7 @@ const levelWords: Readonly<Record<string, string>> = { failure: 'Failure: ', war
 
 function renderStatement({ topic, mark, tone }: Statement, sentences: readonly Html[]): Html {
   const isProblem = statedTopics.has(topic);
-  const kind = isProblem ? 'outcome' : mark === undefined ? '' : 'verdict';
-  return html`<div class="statement ${kind} ${tone}">
+  return html`<div class="statement ${isProblem ? 'outcome' : ''} ${tone}">
     <span class="mark" aria-hidden="true">${mark}</span>
     ${isProblem ? html`<span class="unseen">${levelWords[tone ?? '']}</span>` : undefined}
     <div>${sentences.map((sentence) => html`<p>${sentence}</p> `)}</div>
