@@ -1,4 +1,12 @@
-import { assessDesignIn, delays, designOf, evaluateProfile, type Protection } from '../model/index.ts';
+import {
+  assessDesignIn,
+  designOf,
+  evaluateProfile,
+  inputDelays,
+  listDelayInputs,
+  type Protection,
+  type Risk,
+} from '../model/index.ts';
 import { isStated, type Profile, withValues } from '../model/inputs.ts';
 import { swapped } from './input-changes.ts';
 
@@ -23,29 +31,13 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
     : []),
 ];
 
-/** The inputs that state the same delay in another way. */
-const otherWays: Readonly<Record<string, readonly string[]>> = {
-  producerRetry: [
-    'horizons.retryDelays',
-    'horizons.retryBase',
-    'horizons.retryFactor',
-    'horizons.retryCap',
-    'horizons.retryAttempts',
-  ],
-  deadLetter: ['source.deadLetterRetention', 'source.retention'],
-  replay: ['source.retention'],
-  redelivery: ['source.retryDelays', 'source.backoff'],
-};
-
 /** The inputs whose deletion shortens a delay of the baseline, unless the change states that delay in another way. */
 export function listDeletedDelays({ profile: base }: Protection, { profile: head }: Protection): readonly string[] {
-  const deleted = delays.flatMap(({ id, input }) => {
-    const paths = [input, ...(otherWays[id] ?? [])];
-    const gone = paths.filter((path) => isStated(base, path) && !isStated(head, path));
-    // The retention of the source says nothing against a stated replay or redrive.
-    const isRestated = paths.some(
-      (path) => path !== 'source.retention' && isStated(head, path) && !isStated(base, path),
-    );
+  const deleted = inputDelays.flatMap((delay) => {
+    const { id, input, alternatives = [] } = delay;
+    const gone = listDelayInputs(delay).filter((path) => isStated(base, path) && !isStated(head, path));
+    // A new timeout or retention says nothing against a delay that the baseline stated.
+    const isRestated = [input, ...alternatives].some((path) => isStated(head, path) && !isStated(base, path));
     if (gone.length === 0 || isRestated) return [];
     const measure = (profile: Profile): number => evaluateProfile(profile).read(`horizon.${id}`) || 0;
     return measure(swapped(head, base, gone)) > measure(head) ? gone : [];
@@ -54,14 +46,28 @@ export function listDeletedDelays({ profile: base }: Protection, { profile: head
 }
 
 /** The changed design under the impact and the stated delays of its baseline, so that no edit of those excuses it. */
-export function assessAsBaseline(base: Protection, head: Protection): Protection {
+export function assessAsBaseline(base: Protection, stated: Protection): Protection {
+  const head =
+    rateImpact(stated) < rateImpact(base)
+      ? assessDesignIn(swapped(stated.profile, base.profile, ['effect.harm']), stated.key)
+      : stated;
   const deleted = listDeletedDelays(base, head);
-  const paths = [...deleted, ...(rateImpact(head) < rateImpact(base) ? ['effect.harm'] : [])];
-  if (paths.length === 0) return head;
+  if (deleted.length === 0) return head;
   // A window that the planner chose would grow with the delays.
   const { read } = evaluateProfile(head.profile);
   const windows = { 'inbox.window': read('window.configured'), 'inbox.shortWindow.length': read('narrowCheck.window') };
   const pinned = Object.entries(windows).filter(([path, seconds]) => seconds > 0 && !isStated(head.profile, path));
-  const profile = withValues(head.profile, deleted.length === 0 ? {} : Object.fromEntries(pinned));
-  return assessDesignIn(swapped(profile, base.profile, paths), head.key);
+  const profile = withValues(head.profile, Object.fromEntries(pinned));
+  const restored = assessDesignIn(swapped(profile, base.profile, deleted), head.key);
+  // The default that replaces a timeout or a retention has risks of its own, which the restored value must not hide.
+  return { ...restored, risks: keepLargest([...restored.risks, ...head.risks]) };
+}
+
+function keepLargest(risks: readonly Risk[]): readonly Risk[] {
+  const largest = new Map<string, Risk>();
+  for (const risk of risks) {
+    const other = largest.get(risk.text);
+    if (other === undefined || (risk.messages ?? 0) > (other.messages ?? 0)) largest.set(risk.text, risk);
+  }
+  return [...largest.values()];
 }

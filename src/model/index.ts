@@ -8,6 +8,14 @@ export { chooseComparedMetric, chooseHeadline, headlineMetric, listUsualMetrics 
 export { findInstance } from './inputs/prices.ts';
 export { findServiceFor } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';
+export {
+  findDelay,
+  inputDelays,
+  listCountedDelays,
+  listDelayInputs,
+  nameBriefly,
+  resendDelays,
+} from './delivery/delays.ts';
 export { chooseClaim, markedBy, skipsClaimedRows, publishesOnly, usesOutbox } from './delivery/relay.ts';
 export { listDesignsNamed, nameWithParts, omitOutbox } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
@@ -46,7 +54,6 @@ export { plan, planCorrected, type PlanOptions } from './plan/plan.ts';
 export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
 export { listObjections, withFindings } from './verdict/verdict.ts';
-export { delays } from './verdict/delays.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';
 export { describeBatch, describeShards } from './recommend/parameters.ts';
 export { findAlternative, haveSameTables, listOwnTables } from './recommend/alternative.ts';

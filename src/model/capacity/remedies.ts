@@ -11,7 +11,7 @@ import { mayUseClaims } from '../tables/claims.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { type Check, isExceeded, runCheck } from './check.ts';
 import { listWorkloadChecks } from './checks.ts';
-import { chooseWindow } from './covering-window.ts';
+import { chooseShorterWindow } from './covering-window.ts';
 import { defaultHeadroom } from './demand-figures.ts';
 import { roundCapacity } from './usual-values.ts';
 
@@ -169,11 +169,9 @@ function raiseWithPartitions({ profile }: DesignContext, check: Check): readonly
 
 /** A shorter window is offered only if it still covers every known delay. */
 function shortenWindow(context: DesignContext, check: Check): readonly Change[] {
-  const { profile, value } = context;
-  const required = value('window.required') ?? 0;
-  const window = chooseWindow(context);
-  const isEnough =
-    required > 0 && window < (value('window.requested') ?? 0) && clears(profile, check, { 'inbox.window': window });
+  const { profile } = context;
+  const window = chooseShorterWindow(context);
+  const isEnough = window !== undefined && clears(profile, check, { 'inbox.window': window });
   return isEnough ? [describeChange(profile, check, 'inbox.window', window)] : [];
 }
 

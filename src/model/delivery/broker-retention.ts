@@ -1,6 +1,9 @@
 import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, chosen, type DerivedInput, quantity } from '../inputs/profile.ts';
+import { allDelays } from './delays.ts';
+
+const publishDelays = allDelays.filter(({ cause, trigger }) => cause !== 'redelivery' && trigger === 'system');
 
 /** A dedup window cannot outlast the sender's key lifetime. */
 const whileSent = (window: string): string => `${window} > producer.keyLifetime ? producer.keyLifetime : ${window}`;
@@ -26,7 +29,7 @@ export const brokerRetention = cite(sections.brokers, {
   'broker.required': {
     label: 'required broker window',
     unit: 's',
-    expression: 'longest(horizon.producerRetry, horizon.upstream, horizon.outbox)',
+    expression: `longest(${publishDelays.map(({ metric }) => metric).join(', ')})`,
     note: 'The longest delay after which a publish can be repeated.',
   },
   'broker.ids': {

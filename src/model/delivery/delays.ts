@@ -1,176 +1,223 @@
-import { cite } from '../formula/figure.ts';
-import { sections } from '../formula/sections.ts';
+import { constants } from '../formula/constants.ts';
+import type { InputPath, QuantityPath } from '../inputs/index.ts';
+import { type Profile, quantity } from '../inputs/profile.ts';
+import { isRelayOutageUnknown } from './relay.ts';
+import { resendsNothing } from './resends.ts';
+import { removesRetries } from './retries.ts';
 
-/** Every way in which a duplicate can arrive late, and how late. */
-export const horizons = cite(sections.window, {
-  'horizon.producerRetry': {
-    label: 'producer retries',
-    unit: 's',
-    expression:
-      'shortest(either(horizons.producerRetry, horizons.retryTotal, horizons.backoffTotal), horizons.maximumAge)',
-    note: 'The time from the first attempt to the last retry, limited by the maximum message age.',
-  },
-  'horizon.upstream': {
-    label: 'upstream resends',
-    unit: 's',
-    expression: 'producer.upstreamHorizon',
-    note: 'How long callers may send the same business key again.',
-  },
-  'horizon.redelivery': {
-    label: 'redelivery',
-    unit: 's',
-    expression:
-      'longest(horizons.redelivery, retry.delay, redelivery.follows * either(given(lease.waits) * shortest(retention.effective, total(lease.waits, lease.backoffs) + longest(lease.lastWait, consumer.slowTime, consumer.workTime, lease.held)), lease.withoutLimit * retention.effective, consumer.pollInterval))',
-    note: 'The time from the first delivery to the end of the last one. Without a delivery limit it is the retention; on a log it is the maximum poll interval, or the time for which a late or failing run is retried. The longer of the stated and the calculated delay applies.',
-  },
-  'horizon.outbox': {
-    label: 'outbox relay restart',
-    unit: 's',
-    expression: 'longest(outbox.restartTime, outbox.claimEnds, outbox.outage) + either(outbox.flushInterval, noTime)',
-    note: 'The delay until a restarted relay republishes unmarked events. A connector repeats everything since its last offset flush.',
-  },
-  'outage.drainTime': {
-    label: 'time to drain the backlog of an outage',
-    unit: 's',
-    expression: 'horizons.outage * workload.throughput / positive(drain.rate - workload.throughput)',
-    note: 'The backlog shrinks at the drain rate minus the arrival rate. It never drains unless the drain rate is higher.',
-  },
-  'outage.recoveryTime': {
-    label: 'outage and drain',
-    unit: 's',
-    expression: 'horizons.outage + (drain.rate > workload.throughput ? outage.drainTime : noTime)',
-    note: 'How long consumers lag. A drain time that is unknown or unbounded is left out.',
-  },
-  'horizon.outage': {
-    label: 'redelivery after an outage',
-    unit: 's',
-    expression:
-      'horizons.outage > noTime ? shortest((horizons.outage > sender.retryTime ? 0 / 0 : 1) * sender.retryTime, either(horizons.outage + consumer.commitInterval, horizons.outage + source.partitions * consumer.commitEvery / workload.throughput, total(horizons.outage, outage.drainTime))) : horizons.outage',
-    note: 'A log redelivers uncommitted messages first. An unordered queue can redeliver them at any time until the backlog is drained. It does not count toward the required window if the sender gives up during the outage.',
-  },
-  'outage.redeliveryDelay': {
-    label: 'redelivery after an outage, if there is one',
-    unit: 's',
-    expression: '(horizons.outage > sender.retryTime ? 0 / 0 : 1) * horizon.outage',
-    note: 'Absent if the sender gives up during the outage, because it then redelivers nothing.',
-    isIntermediate: true,
-  },
-  'horizon.delayedResend': {
-    label: 'resend delayed by an outage',
-    unit: 's',
-    expression:
-      '(outage.redeliveryDelay > noTime ? (broker.required > noTime ? memory.hasTtl : 0 / 0) : 0 / 0) * (broker.required + outage.recoveryTime)',
-    note: 'A TTL runs on while a resend waits for the consumer, so the two delays add up.',
-  },
-  'horizon.replay': {
-    label: 'manual replay',
-    unit: 's',
-    expression: 'either(horizons.replay, replay.reach)',
-    note: 'How far back an offset reset or a restore can go. It defaults to the retention of the log.',
-  },
-  'horizon.deadLetter': {
-    label: 'dead-letter redrive',
-    unit: 's',
-    expression: 'longest(horizons.deadLetter, deadLetter.kept + either(deadLetter.before, horizon.redelivery, noTime))',
-    note: 'The maximum age of a redriven message. It defaults to the dead-letter retention, plus the time of the redeliveries before it. source.deadLetterAge replaces that time with 0 (kept) or the source retention (anew).',
-  },
-  'outage.inboxGrowth': {
-    label: 'inbox growth after an outage, at most',
-    unit: 'B',
-    expression: 'inbox.insertsPerSecond * horizons.outage * inbox.bytesPerRow',
-    note: 'The keys of a backlog are inserted late, so they also expire late.',
-  },
-  'outage.atRisk': {
-    label: 'publishes in flight when an outage begins',
-    unit: 'msg',
-    expression: 'workload.throughput * producer.requestTimeout',
-    note: 'Their outcome is unknown. If the outage exceeds the dedup window of the broker, their retries can be stored twice.',
-  },
-});
+/** The causes of duplicates that a design can treat differently, with their names and daily counts. */
+export const duplicateCauses = {
+  redelivery: { words: 'redeliveries', count: 'duplicates.hop2' },
+  producerRetry: { words: 'producer retries', count: 'duplicates.producerRetry' },
+  upstreamResend: { words: 'upstream resends', count: 'duplicates.upstreamResend' },
+  outboxRelay: { words: 'outbox relay resends', count: 'duplicates.outboxRelay' },
+} as const;
 
-const delays = [
-  'horizon.producerRetry',
-  'horizon.upstream',
-  'horizon.outbox',
-  'horizon.redelivery',
-  'outage.redeliveryDelay',
-  'horizon.delayedResend',
-  'horizon.replay',
-  'horizon.deadLetter',
-];
+export type DuplicateCause = keyof typeof duplicateCauses;
 
-export const window = cite(sections.window, {
-  'window.default': {
-    label: 'default window',
-    unit: 's',
-    expression: `longest(usualWindow, ceil(longest(${delays.map((delay) => `finite(${delay})`).join(', ')}) / oneDay) * oneDay)`,
-    note: 'The longest bounded delay in whole days, and at least 7 d.',
-    isIntermediate: true,
-  },
-  'window.configured': {
-    label: 'stated or chosen window',
-    unit: 's',
-    expression: 'either(memory.windowSaid * inbox.window, window.default)',
-    note: 'inbox.window, or else the default window.',
-    statedBy: 'memory.windowSaid',
-    isIntermediate: true,
-  },
-  'window.requested': {
-    label: 'requested window',
-    unit: 's',
-    expression:
-      'either(inbox.isUncleaned * window.uncleaned, memory.windowSaid * inbox.window, memory.generations * inbox.generationPeriod, given(memory.keptByClear) * inbox.countLimit / workload.throughput, window.configured)',
-    note: 'How long keys should be retained. For rotated or cleared sets it defaults to one full cycle.',
-  },
-  'window.required': {
-    label: 'required window',
-    unit: 's',
-    expression: `longest(${delays.join(', ')})`,
-    note: 'The longest delay after which a duplicate can arrive.',
-  },
-  'window.coverage': {
-    label: 'window coverage',
-    unit: '1',
-    expression: 'window.effective / window.required',
-    note: 'The effective window divided by the required window. Below 1, late duplicates are missed.',
-  },
-  'window.shortfall': {
-    label: 'requested ÷ effective window',
-    unit: '1',
-    expression: 'window.requested / window.effective',
-    note: 'Above 1, a limit removes keys before the requested window ends.',
-  },
-  'window.countLimitRate': {
-    label: 'rate at which the count limit shortens the window',
-    unit: 'msg/s',
-    expression: 'either(memory.keptByClear, 1) * inbox.countLimit / (window.requested * workload.peakFactor)',
-    note: 'Above this mean rate, the store drops keys early during peaks.',
-  },
-});
+/** Each has the metric `horizon.<id>`, and `escape.<id>` if the duplicates that it lets through can be counted. */
+export type DelayId =
+  'producerRetry' | 'upstream' | 'outbox' | 'redelivery' | 'outage' | 'delayedResend' | 'replay' | 'deadLetter';
 
-export const observed = cite(sections.duplicates, {
-  'observed.duplicateCount': {
-    label: 'observed duplicates',
-    unit: 'msg',
-    expression: 'either(observed.duplicates, positive(observed.deliveries - observed.unique))',
-    note: 'The stated count, or deliveries minus unique messages.',
+/** One way in which a duplicate arrives late. */
+export interface Delay {
+  readonly id: DelayId;
+  /** Its length, which is absent if no duplicate comes this way. */
+  readonly metric: string;
+  readonly cause: DuplicateCause;
+  /** One such duplicate, as the subject of a sentence. */
+  readonly label: string;
+  /** The label says when the duplicate comes, so "after" and a duration cannot follow it. */
+  readonly labelSaysWhen?: true;
+  /** What starts it: the clients and the broker in normal operation, an outage, or an operator. */
+  readonly trigger: 'system' | 'outage' | 'operator';
+}
+
+/** A delay that a profile can state, as opposed to a sum of others. */
+export interface InputDelay extends Delay {
+  readonly input: QuantityPath;
+  /** The inputs that state it in another way, such as a retry schedule. */
+  readonly alternatives?: readonly InputPath[];
+  /** The timeouts and limits by which the source bounds it. It is calculated from them unless `input` takes precedence. */
+  readonly settings?: readonly InputPath[];
+  /** Further inputs that can lengthen it, but never replace `input`. */
+  readonly terms?: readonly InputPath[];
+  /** Whether it can occur and nothing says how long it is, given that `input` is not set. By default, if it has no length. */
+  readonly isUnknown?: (profile: Profile, hasLength: boolean) => boolean;
+  /** A length that occurs in practice. It only orders the limits by how likely they are to be exceeded. */
+  readonly usual: number;
+  /** Its place among the limits and assumptions of a summary that are equally likely to matter. */
+  readonly rank: number;
+  readonly words: {
+    readonly plural: string;
+    /** The plural where the sentence already says who acts. */
+    readonly brief?: string;
+    /** Two sentences that a duration completes: one for "Safe if", and one for "Assumed". */
+    readonly limit: string;
+    readonly assumption: string;
+  };
+}
+
+const [hour, day] = [constants.oneHour.value, constants.oneDay.value];
+
+/** In the order of a message's path. Every other list of delays is derived from this one. */
+export const delays: { readonly [Id in DelayId]: (Delay | InputDelay) & { readonly id: Id } } = {
+  producerRetry: {
+    id: 'producerRetry',
+    metric: 'horizon.producerRetry',
+    cause: 'producerRetry',
+    label: 'a producer retry',
+    trigger: 'system',
+    input: 'horizons.producerRetry',
+    alternatives: ['horizons.retryDelays', 'horizons.retryBase'],
+    terms: ['horizons.retryFactor', 'horizons.retryCap', 'horizons.retryAttempts', 'horizons.maximumAge'],
+    isUnknown: (profile, hasLength) =>
+      !hasLength && !removesRetries(profile) && quantity(profile, 'producer.retryRate') !== 0,
+    usual: 120,
+    rank: 2,
+    words: {
+      plural: 'producer retries',
+      brief: 'retries',
+      limit: 'The producer stops retrying within',
+      assumption: 'The producer retries for up to',
+    },
   },
-  'observed.shareOfUnique': {
-    label: 'observed duplicate rate of unique messages',
-    unit: 'share',
-    expression: 'observed.duplicateCount / either(observed.unique, observed.deliveries - observed.duplicateCount)',
-    note: 'Observed duplicates divided by observed unique messages.',
+  upstream: {
+    id: 'upstream',
+    metric: 'horizon.upstream',
+    cause: 'upstreamResend',
+    label: 'an upstream resend',
+    trigger: 'system',
+    input: 'producer.upstreamHorizon',
+    isUnknown: (profile) =>
+      resendsNothing(profile) === undefined && quantity(profile, 'producer.upstreamRetryRate') !== 0,
+    usual: hour,
+    rank: 1,
+    words: {
+      plural: 'upstream resends',
+      brief: 'resends',
+      limit: 'Callers stop resending within',
+      assumption: 'Callers resend for up to',
+    },
   },
-  'observed.shareOfDeliveries': {
-    label: 'observed duplicate rate of deliveries',
-    unit: 'share',
-    expression: 'observed.duplicateCount / either(observed.deliveries, observed.unique + observed.duplicateCount)',
-    note: 'Observed duplicates divided by observed deliveries.',
+  outbox: {
+    id: 'outbox',
+    metric: 'horizon.outbox',
+    cause: 'outboxRelay',
+    label: 'a restart of the outbox relay',
+    trigger: 'system',
+    input: 'outbox.outage',
+    terms: ['outbox.claimLease', 'outbox.restartTime', 'outbox.flushInterval'],
+    isUnknown: isRelayOutageUnknown,
+    usual: hour,
+    rank: 3,
+    words: {
+      plural: 'relay outages',
+      limit: 'No relay outage lasts longer than',
+      assumption: 'The relay is down for up to',
+    },
   },
-  'observed.duplicatesPerDay': {
-    label: 'observed duplicates per day, extrapolated',
-    unit: 'msg/day',
-    expression: 'observed.shareOfUnique * traffic.perDay',
-    note: 'The observed duplicate rate applied to the planned throughput.',
+  redelivery: {
+    id: 'redelivery',
+    metric: 'horizon.redelivery',
+    cause: 'redelivery',
+    label: 'a redelivery',
+    trigger: 'system',
+    input: 'horizons.redelivery',
+    alternatives: ['source.retryDelays', 'source.backoff'],
+    settings: [
+      'source.lease',
+      'consumer.pollInterval',
+      'source.backoffLeast',
+      'source.backoffMost',
+      'source.deliveries',
+      'source.leaseMaximum',
+      'source.leaseCheck',
+      'consumer.leaseRenewal',
+      'consumer.renewEvery',
+    ],
+    terms: ['source.retention', 'consumer.functionTimeout', 'consumer.timeLimit', 'consumer.slowTime'],
+    usual: hour,
+    rank: 7,
+    words: { plural: 'redeliveries', limit: 'Redeliveries end within', assumption: 'Redeliveries end after' },
   },
-});
+  outage: {
+    id: 'outage',
+    metric: 'outage.redeliveryDelay',
+    cause: 'redelivery',
+    label: 'a redelivery after an outage',
+    labelSaysWhen: true,
+    trigger: 'outage',
+    input: 'horizons.outage',
+    usual: 8 * hour,
+    rank: 6,
+    words: { plural: 'outages', limit: 'No outage lasts longer than', assumption: 'Consumers are down for up to' },
+  },
+  delayedResend: {
+    id: 'delayedResend',
+    metric: 'horizon.delayedResend',
+    cause: 'upstreamResend',
+    label: 'a resend delayed by an outage',
+    trigger: 'outage',
+  },
+  replay: {
+    id: 'replay',
+    metric: 'horizon.replay',
+    cause: 'redelivery',
+    label: 'a manual replay',
+    trigger: 'operator',
+    input: 'horizons.replay',
+    settings: ['source.retention'],
+    usual: day,
+    rank: 5,
+    words: { plural: 'replays', limit: 'Nobody replays a message older than', assumption: 'A replay goes back' },
+  },
+  deadLetter: {
+    id: 'deadLetter',
+    metric: 'horizon.deadLetter',
+    cause: 'redelivery',
+    label: 'a dead-letter redrive',
+    trigger: 'operator',
+    input: 'horizons.deadLetter',
+    alternatives: ['source.deadLetterRetention'],
+    settings: ['source.retention'],
+    terms: ['source.deadLetterAge'],
+    usual: 3 * day,
+    rank: 4,
+    words: {
+      plural: 'dead-letter redrives',
+      brief: 'redrives',
+      limit: 'Nobody redrives a dead letter older than',
+      assumption: 'Dead letters are redriven within',
+    },
+  },
+};
+
+export const allDelays: readonly (Delay | InputDelay)[] = Object.values(delays);
+
+/** In the order of their rank. */
+export const inputDelays: readonly InputDelay[] = allDelays
+  .filter((delay) => 'input' in delay)
+  .toSorted((one, other) => one.rank - other.rank);
+
+/** The delays that reach a dedup table next to stored offsets: a second record, and an outage that holds it up. */
+export const resendDelays: readonly InputDelay[] = inputDelays.filter(
+  ({ cause, trigger }) => cause !== 'redelivery' || trigger === 'outage',
+);
+
+/** The delays of the duplicates in the daily count of a cause, which leaves out what an operator does. */
+export const listCountedDelays = (cause: DuplicateCause): readonly Delay[] =>
+  allDelays.filter((delay) => 'input' in delay && delay.cause === cause && delay.trigger !== 'operator');
+
+/** Results and saved plans have their ids as strings. */
+export const findDelay = (id: string): InputDelay | undefined => inputDelays.find((delay) => delay.id === id);
+
+/** Every input that gives a delay its length, the most direct first. */
+export const listDelayInputs = ({
+  input,
+  alternatives = [],
+  settings = [],
+  terms = [],
+}: InputDelay): readonly InputPath[] => [input, ...alternatives, ...settings, ...terms];
+
+export const nameBriefly = ({ words }: InputDelay): string => words.brief ?? words.plural;

@@ -1,27 +1,17 @@
+import { type DuplicateCause, duplicateCauses, listCountedDelays } from '../delivery/delays.ts';
+
 /** For each cause, the duplicates that a design lets through to the effect. */
-export interface Coverage {
-  readonly producerRetry: Passage;
-  readonly upstreamResend: Passage;
-  readonly outboxRelay: Passage;
-  readonly redelivery: Passage;
-}
+export type Coverage = Readonly<Record<DuplicateCause, Passage>>;
 
 /** `within` lists the metrics of the windows within which a duplicate is detected. */
 export type Passage = 'all' | 'none' | { readonly within: readonly string[] };
 
-const horizons = {
-  producerRetry: 'horizon.producerRetry',
-  upstreamResend: 'horizon.upstream',
-  outboxRelay: 'horizon.outbox',
-  redelivery: 'longest(horizon.redelivery, outage.redeliveryDelay, consumer.commitInterval, consumer.slowTime)',
-} as const satisfies Record<keyof Coverage, string>;
-
-const duplicates = {
-  producerRetry: 'duplicates.producerRetry',
-  upstreamResend: 'duplicates.upstreamResend',
-  outboxRelay: 'duplicates.outboxRelay',
-  redelivery: 'duplicates.hop2',
-} as const satisfies Record<keyof Coverage, string>;
+/** How late the duplicates in the daily count of a cause can come. */
+function expressDelay(cause: DuplicateCause): string {
+  const metrics = listCountedDelays(cause).map(({ metric }) => metric);
+  if (cause === 'redelivery') metrics.push('consumer.commitInterval', 'consumer.slowTime');
+  return metrics.length > 1 ? `longest(${metrics.join(', ')})` : metrics.join();
+}
 
 const forEachCause = (passageOf: (cause: keyof Coverage) => Passage): Coverage => ({
   producerRetry: passageOf('producerRetry'),
@@ -30,7 +20,7 @@ const forEachCause = (passageOf: (cause: keyof Coverage) => Passage): Coverage =
   redelivery: passageOf('redelivery'),
 });
 
-export const listPassages = (coverage: Record<keyof Coverage, Passage>): readonly Passage[] => Object.values(coverage);
+export const listPassages = (coverage: Coverage): readonly Passage[] => Object.values(coverage);
 
 export const letsThrough = (removed: Partial<Coverage>): Coverage => forEachCause((cause) => removed[cause] ?? 'all');
 
@@ -61,11 +51,11 @@ export function leftFigures(passing: Coverage): { readonly hop1Left: string; rea
 /** A cause counts in full if it can arrive after the longest window. An unknown delay is assumed to be within it. */
 function left(cause: keyof Coverage, passing: Coverage): string {
   const passage = passing[cause];
-  if (passage === 'all') return duplicates[cause];
+  if (passage === 'all') return duplicateCauses[cause].count;
   if (passage === 'none') return '0';
   const [first = '', ...others] = passage.within;
   const window = others.length === 0 ? first : `longest(${passage.within.join(', ')})`;
-  return `(either(${horizons[cause]}, ${window}) <= ${window} ? 0 : 1) * ${duplicates[cause]}`;
+  return `(either(${expressDelay(cause)}, ${window}) <= ${window} ? 0 : 1) * ${duplicateCauses[cause].count}`;
 }
 
 function sum(terms: readonly string[]): string {

@@ -1,4 +1,5 @@
-import type { InputPath } from '../inputs/index.ts';
+import { allDelays, type InputDelay, listDelayInputs } from '../delivery/delays.ts';
+import { type InputPath, isDuration, type QuantityPath } from '../inputs/index.ts';
 import { quantity } from '../inputs/profile.ts';
 import type { DesignContext, Crossing } from './design.ts';
 
@@ -29,21 +30,22 @@ export const smallInboxCrossings: readonly Crossing[] = smallInboxLimits.map(({ 
 /** Shorter delays are far from any threshold. */
 const most = 3;
 
-/** Each maximum delay with its inputs. The first one that is set counts. */
-const horizons = [
-  ['outage.redeliveryDelay', 'horizons.outage'],
-  ['horizon.replay', 'horizons.replay', 'source.retention'],
-  ['horizon.deadLetter', 'horizons.deadLetter', 'source.deadLetterRetention'],
-  ['horizon.redelivery', 'horizons.redelivery', 'source.lease', 'consumer.pollInterval'],
-  ['horizon.producerRetry', 'horizons.producerRetry'],
-  ['horizon.upstream', 'producer.upstreamHorizon'],
-  ['horizon.outbox', 'outbox.outage', 'outbox.claimLease', 'outbox.restartTime'],
-] as const;
+/** A retention also bounds other delays, but it is the length only of a replay. */
+const listLengths = (delay: InputDelay): readonly QuantityPath[] =>
+  listDelayInputs(delay)
+    .filter(isDuration)
+    .filter((path) => path !== 'source.retention' || delay.id === 'replay');
 
-/** The inputs behind the longest delays. */
+/** Of two equal delays, that of an outage or an operator comes first. */
+const horizons = allDelays
+  .filter((delay) => 'input' in delay)
+  .toSorted((one, other) => Number(one.trigger === 'system') - Number(other.trigger === 'system'))
+  .map((delay) => ({ metric: delay.metric, paths: listLengths(delay) }));
+
+/** The inputs behind the longest delays. Of the inputs of one delay, the first that is set counts. */
 export function longestHorizons({ profile, value }: DesignContext): readonly InputPath[] {
-  const given = horizons.flatMap(([figure, ...paths]) => {
-    const seconds = value(figure);
+  const given = horizons.flatMap(({ metric, paths }) => {
+    const seconds = value(metric);
     const path = paths.find((candidate) => quantity(profile, candidate) !== undefined);
     return seconds === undefined || path === undefined ? [] : [{ path, seconds }];
   });

@@ -1,3 +1,4 @@
+import { allDelays } from '../delivery/delays.ts';
 import { applies, chosen, type Profile } from '../inputs/profile.ts';
 import type { HorizonVerdict, WindowLimit } from '../results/plan.ts';
 import { findWindowInput, judgeCleanup } from '../tables/measured-window.ts';
@@ -6,34 +7,18 @@ import type { Evaluation, FigureReader } from './evaluation.ts';
 import { listInputsBehind } from './input-values.ts';
 import { hasPartialLimit } from '../delivery/redelivery.ts';
 
-export const horizonWords = {
-  producerRetry: 'a producer retry',
-  upstream: 'an upstream resend',
-  outbox: 'a restart of the outbox relay',
-  redelivery: 'a redelivery',
-  outage: 'a redelivery after an outage',
-  delayedResend: 'a resend delayed by an outage',
-  replay: 'a manual replay',
-  deadLetter: 'a dead-letter redrive',
-} as const;
-
-/** The metric with the delay of a cause, which is absent if no duplicate comes that way. */
-export const delayOf = (cause: string): string => (cause === 'outage' ? 'outage.redeliveryDelay' : `horizon.${cause}`);
-
-const horizonIds = Object.entries(horizonWords).map(([id, label]) => ({
-  id,
-  label,
-  figure: `horizon.${id}`,
-  escapes: `escape.${id}`,
-  delay: delayOf(id),
+const horizonIds = allDelays.map((delay) => ({
+  ...delay,
+  figure: `horizon.${delay.id}`,
+  escapes: `escape.${delay.id}`,
 }));
 
 /** Compares each maximum delay with the effective window. `open` is a practice that defeats any window. */
 export function judgeHorizons(read: FigureReader, open?: string): readonly HorizonVerdict[] {
   const effective = read('window.effective');
   const verdicts: HorizonVerdict[] = [];
-  for (const { id, label, figure, escapes, delay } of horizonIds) {
-    const seconds = read(delay);
+  for (const { id, label, figure, escapes, metric } of horizonIds) {
+    const seconds = read(metric);
     // An event that never happens has no delay.
     if (Number.isNaN(seconds) || seconds === 0) continue;
     const verdict = { id, label, figure, escapes, seconds, covered: seconds <= effective };

@@ -1,4 +1,4 @@
-import type { FigureId } from '../../generated/ids.ts';
+import { allDelays, type Delay } from '../delivery/delays.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { findUpstreamDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
@@ -8,9 +8,6 @@ import type { Profile } from '../inputs/profile.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
 import { listAssumedDelays, shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
-import { delayOf, horizonWords } from './horizons.ts';
-
-type Cause = keyof typeof horizonWords;
 
 /** The inputs with a delay of the resend itself, as opposed to an outage that holds it up. */
 export const listMissingDelays = (context: DesignContext): readonly InputPath[] =>
@@ -20,39 +17,43 @@ export const listMissingDelays = (context: DesignContext): readonly InputPath[] 
 export const retainsDeadLetters = (profile: Profile, design: Design): boolean =>
   hasTable(design, 'offsets') && cleanupOf(profile, shortTable) === 'delete' && !hasSeparateKeys(profile, design);
 
+/** The part of a design that removes the duplicates of a delay. Undefined if there are none. */
+function findRemover(
+  profile: Profile,
+  design: Design,
+  { id, cause }: Delay,
+  isKnown: boolean,
+): DelayCheck['removedBy'] | undefined {
+  // The window assumes a length for these, so they count without a known one.
+  if (id === 'producerRetry' && lacksIdempotentProducer(profile)) return 'window';
+  if (id === 'upstream') return findUpstreamDelay(profile) === 0 ? undefined : 'window';
+  if (id === 'outbox') return usesOutbox(profile) ? 'window' : undefined;
+  // With broker transactions, a replay is a request to produce the output again.
+  if (!isKnown || (id === 'replay' && !hasTable(design, 'offsets'))) return undefined;
+  if (id === 'deadLetter') return retainsDeadLetters(profile, design) ? 'dead-letters' : 'window';
+  if (cause === 'redelivery') return 'offsets';
+  return id === 'producerRetry' ? 'idempotent-producer' : 'window';
+}
+
+const relayOutage = { label: 'a relay outage', figure: 'narrowCheck.relayDelay' };
+
 /** Checks the dedup table of a design against every delay. Undefined if it has no such table. */
 export function checkShortWindow(context: DesignContext, design: Design): ShortWindow | undefined {
   if (!hasShortWindow(design)) return undefined;
   const { profile, value } = context;
   const window = value('narrowCheck.window');
-  const compare = (figure: FigureId): Pick<DelayCheck, 'covered'> => {
+  const compare = (figure: string): Pick<DelayCheck, 'covered'> => {
     const delay = value(figure);
     return window === undefined || delay === undefined ? {} : { covered: delay <= window };
   };
-  const reaching = (id: Cause, figure: FigureId = `horizon.${id}`): DelayCheck => ({
-    id,
-    label: id === 'outbox' ? 'a relay outage' : horizonWords[id],
-    figure,
-    removedBy: 'window',
-    ...compare(figure),
+  const delays = allDelays.flatMap((delay): DelayCheck | readonly DelayCheck[] => {
+    const { id, label, metric } = delay;
+    const isKnown = (value(metric) ?? 0) > 0;
+    const removedBy = 'input' in delay ? findRemover(profile, design, delay, isKnown) : undefined;
+    if (removedBy === undefined) return [];
+    const named = id === 'outbox' ? relayOutage : { label, figure: `horizon.${id}` };
+    return { id, ...named, removedBy, ...(removedBy === 'window' ? compare(named.figure) : { covered: true }) };
   });
-  const ifStated = (id: Cause, removedBy: DelayCheck['removedBy']): readonly DelayCheck[] =>
-    (value(delayOf(id)) ?? 0) > 0
-      ? [{ ...reaching(id), removedBy, ...(removedBy !== 'window' && { covered: true }) }]
-      : [];
-  const storesOffsets = hasTable(design, 'offsets');
-  const delays = [
-    ...(lacksIdempotentProducer(profile)
-      ? [reaching('producerRetry')]
-      : ifStated('producerRetry', 'idempotent-producer')),
-    ...(findUpstreamDelay(profile) === 0 ? [] : [reaching('upstream')]),
-    ...(usesOutbox(profile) ? [reaching('outbox', 'narrowCheck.relayDelay')] : []),
-    ...ifStated('redelivery', 'offsets'),
-    ...ifStated('outage', 'offsets'),
-    // With broker transactions, a replay is a request to produce the output again.
-    ...(storesOffsets ? ifStated('replay', 'offsets') : []),
-    ...ifStated('deadLetter', retainsDeadLetters(profile, design) ? 'dead-letters' : 'window'),
-  ];
   const missing = listMissingDelays(context);
   const isMissed = delays.some(({ covered }) => covered === false) || compare('narrowCheck.required').covered === false;
   return {

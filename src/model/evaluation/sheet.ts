@@ -1,4 +1,4 @@
-import { horizons, observed, window } from '../delivery/delays.ts';
+import { horizons, observed, window } from '../delivery/delay-figures.ts';
 import { duplicates, repeats, traffic } from '../delivery/duplicates.ts';
 import { errorFigures } from '../delivery/handler-errors.ts';
 import { crashes, rebalances } from '../delivery/interruptions.ts';

@@ -86,3 +86,8 @@ export function saysNone(path: string): boolean {
   const declaration = inputAt(path);
   return declaration?.kind === 'quantity' && declaration.none === true;
 }
+
+export function isDuration(path: string): path is QuantityPath {
+  const input = inputAt(path);
+  return input?.kind === 'quantity' && input.unit === 's';
+}

@@ -1,3 +1,4 @@
+import { inputDelays } from '../delivery/delays.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { isSourceUnknown } from '../designs/condition.ts';
 import { designFigure } from '../designs/design-figures.ts';
@@ -30,13 +31,7 @@ export interface Assumption {
 
 /** Sentences for the usual assumptions, in the order in which equal ones are listed. Any other gets one from its name. */
 const phrases: ReadonlyMap<string, string> = new Map<QuantityPath, string>([
-  ['producer.upstreamHorizon', 'Callers resend for up to {producer.upstreamHorizon}'],
-  ['horizons.producerRetry', 'The producer retries for up to {horizons.producerRetry}'],
-  ['outbox.outage', 'The relay is down for up to {outbox.outage}'],
-  ['horizons.outage', 'Consumers are down for up to {horizons.outage}'],
-  ['horizons.replay', 'A replay goes back {horizons.replay}'],
-  ['horizons.deadLetter', 'Dead letters are redriven within {horizons.deadLetter}'],
-  ['horizons.redelivery', 'Redeliveries end after {horizons.redelivery}'],
+  ...inputDelays.map(({ input, words }) => [input, `${words.assumption} {${input}}`] as const),
   ['source.retention', 'The source retains messages for {source.retention}'],
   ['effect.idempotencyKeyWindow', 'The provider retains a key for {effect.idempotencyKeyWindow}'],
   ['outbox.rowRetention', 'Published rows are kept for {outbox.rowRetention}'],

@@ -1,5 +1,6 @@
 import { printExact } from '../../units/index.ts';
 import { listFailedChecks } from '../capacity/checks.ts';
+import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { applyChange, canRaise, findUsualBatch } from '../capacity/remedies.ts';
 import { chooseHeadline, headlineMetric } from '../cost/headline.ts';
 import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
@@ -32,11 +33,8 @@ const proposeChange = (input: InputPath, value: string | number, advice: string)
   text: advice,
 });
 
-function listChanges(
-  { profile, value }: DesignContext,
-  design: Design,
-  { service, read }: Quote,
-): readonly Correction[] {
+function listChanges(context: DesignContext, design: Design, { service, read }: Quote): readonly Correction[] {
+  const { profile } = context;
   const changes: Correction[] = [];
   const isOwnTable = findOwner(profile) === undefined;
   const timePartitions = isOwnTable && storeOf(profile).timePartitions;
@@ -58,10 +56,8 @@ function listChanges(
   ) {
     changes.push(proposeChange('inbox.messagesPerTransaction', batch, `Batch ${batch} messages per transaction`));
   }
-  const required = value('window.required') ?? Infinity;
-  const step = required > 3600 ? 3600 : 60;
-  const window = Math.ceil(required / step) * step;
-  if (usesWindow(design) && window > 0 && window < (value('window.requested') ?? 0)) {
+  const window = chooseShorterWindow(context);
+  if (usesWindow(design) && window !== undefined) {
     const advice = `Shorten the window to ${printExact(window, 's')}, which still covers every known duplicate delay`;
     changes.push(proposeChange('inbox.window', window, advice));
   }

@@ -1,10 +1,10 @@
 import { printCount, printEstimate } from '../../units/index.ts';
+import { allDelays, type InputDelay, resendDelays } from '../delivery/delays.ts';
 import { retriesBatch } from '../delivery/handler-errors.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
-import { delayOf, horizonWords } from '../evaluation/horizons.ts';
 import { constants } from '../formula/constants.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { applies, choice, isOpen, quantity } from '../inputs/profile.ts';
@@ -39,15 +39,15 @@ function fromMetric({ value }: DesignContext, id: string, text: string, reason: 
 
 function explainWindow({ value }: DesignContext): string {
   // A delay without a bound has no value.
-  const [longest] = Object.entries(horizonWords)
-    .map(([id, cause]) => ({ id: `horizon.${id}`, cause, seconds: value(delayOf(id)) ?? 0 }))
+  const [longest] = allDelays
+    .map(({ id, label, metric }) => ({ id: `horizon.${id}`, label, seconds: value(metric) ?? 0 }))
     .filter(({ seconds }) => seconds > 0)
     .toSorted((one, other) => other.seconds - one.seconds);
   if (longest === undefined) return 'This is the usual window. No delay with a bound is known.';
   const known = value('window.required') === undefined ? 'bounded' : 'known';
   return longest.seconds < constants.usualWindow.value
     ? `This is the usual window, and no ${known} delay is longer than {${longest.id}}.`
-    : `The longest ${known} delay is ${longest.cause} after {${longest.id}}.`;
+    : `The longest ${known} delay is ${longest.label} after {${longest.id}}.`;
 }
 
 function decideCleanup({ profile }: DesignContext, design: Design): Decided | undefined {
@@ -79,14 +79,14 @@ function decideScale(input: string, describe: (count: number, store: string) => 
   };
 }
 
-const declareDelay = (input: InputPath, subject: string): Parameter => ({
+const declareDelay = ({ input, words }: InputDelay): Parameter => ({
   input,
   kind: 'assumed',
   decide: (context, design) =>
     hasShortWindow(design) && listAssumedDelays(context).includes(input)
       ? {
           value: assumeDelay(context, input),
-          text: `${subject} for up to ${printTime(assumeDelay(context, input))}.`,
+          text: `${words.assumption} ${printTime(assumeDelay(context, input))}.`,
           reason: 'The size of the dedup table depends on this delay.',
         }
       : undefined,
@@ -200,10 +200,7 @@ const parameters: readonly Parameter[] = [
     },
   },
   { input: 'consumer.retryScope', kind: 'assumed', decide: decideRetryScope },
-  declareDelay('producer.upstreamHorizon', 'Callers resend'),
-  declareDelay('horizons.producerRetry', 'The producer retries'),
-  declareDelay('outbox.outage', 'The relay is down'),
-  declareDelay('horizons.outage', 'Consumers are down'),
+  ...resendDelays.map(declareDelay),
   {
     input: 'horizons.replay',
     kind: 'assumed',

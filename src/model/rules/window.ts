@@ -1,5 +1,6 @@
 import { printQuantity } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
+import { allDelays, findDelay, inputDelays, nameBriefly } from '../delivery/delays.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { choice, flag, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
@@ -14,9 +15,12 @@ import { windowDesignOf } from './scope.ts';
 const farTooLong = 10;
 
 /** Unless all of these are set, a window cannot be called too long. */
-const longestOnes = ['horizons.outage', 'horizons.replay', 'horizons.deadLetter'] as const;
+const longestOnes = inputDelays.filter(({ trigger }) => trigger !== 'system').map(({ input }) => input);
 
-const isAssumed = (profile: Profile, id: string): boolean => id === 'replay' && assumesReplay(profile);
+/** Any consumer has these, whatever its producer does. */
+const redeliveryInputs = allDelays.flatMap((delay) =>
+  'input' in delay && delay.cause === 'redelivery' ? delay.input : [],
+);
 
 const isLong = (seconds: number | undefined): boolean => seconds !== undefined && seconds > 0;
 
@@ -30,9 +34,9 @@ interface LateOutcome {
 /** What becomes of the repeats that come after the window. */
 function outcomeOf(context: RuleContext, { id, escapes }: HorizonVerdict): LateOutcome {
   const { value } = context;
+  const delay = findDelay(id);
   // A count would present an event that nobody stated as a fact.
-  if (isAssumed(context.profile, id) || (id === 'deadLetter' && !isStated(context.profile, 'horizons.deadLetter')))
-    return { text: '', figures: [] };
+  if (delay?.trigger === 'operator' && !isStated(context.profile, delay.input)) return { text: '', figures: [] };
   if (isPartitioned(context) && choice(context.profile, 'inbox.retention.partitionBy') === 'event-time') {
     const refused = 'rejected, because their partition has been dropped';
     return id === 'replay' && value('refused.replayMost') !== undefined
@@ -52,7 +56,7 @@ function outcomeOf(context: RuleContext, { id, escapes }: HorizonVerdict): LateO
   };
 }
 
-const needsOperator = ({ id }: HorizonVerdict): boolean => id === 'replay' || id === 'deadLetter';
+const needsOperator = ({ id }: HorizonVerdict): boolean => findDelay(id)?.trigger === 'operator';
 
 function describeDelay(profile: Profile, { id, label, figure }: HorizonVerdict): string {
   if (id === 'outage') return `a redelivery that an outage delays by {${figure}}`;
@@ -66,7 +70,10 @@ function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pi
   const automatic = open.filter((delay) => !needsOperator(delay));
   const least = automatic.length === 0 ? 0 : chooseWindow(context, automatic);
   const manual = open.filter(({ seconds }) => seconds > least);
-  const actions = manual.map(({ id }) => `${id === 'replay' ? 'replays' : 'redrives'} (horizons.${id})`).join(' and ');
+  const actions = manual
+    .flatMap(({ id }) => findDelay(id) ?? [])
+    .map((delay) => `${nameBriefly(delay)} (${delay.input})`)
+    .join(' and ');
   const other =
     least === 0
       ? `limit ${actions} to {window.effective}`
@@ -98,7 +105,8 @@ export const windowRules: readonly Rule[] = [
       const [longest] = sorted;
       if (longest === undefined) return undefined;
       // What a sender allows on request is no reason for a failure, unlike its automatic retries.
-      const isAllowance = isAssumed(context.profile, longest.id) && context.profile.inputs.has('horizons.replay');
+      const isAllowance =
+        longest.id === 'replay' && assumesReplay(context.profile) && context.profile.inputs.has('horizons.replay');
       const cause = (isAllowance ? sorted[1] : undefined) ?? longest;
       const rest = sorted.filter((delay) => delay !== cause);
       // A delay that needs no operator will occur, so it must not hide behind a longer one.
@@ -134,8 +142,8 @@ export const windowRules: readonly Rule[] = [
     message:
       'The profile does not say how late a duplicate can arrive, so the window of {window.requested} cannot be checked.',
     figures: ['window.requested'],
-    inputs: ['horizons.redelivery', 'horizons.outage', 'horizons.replay', 'horizons.deadLetter'],
-    advice: 'Set horizons.producerRetry, horizons.redelivery, horizons.outage, horizons.replay or horizons.deadLetter.',
+    inputs: redeliveryInputs,
+    advice: `Set at least one of ${redeliveryInputs.join(', ')} or horizons.producerRetry.`,
   },
   {
     id: 'window.far-too-long',

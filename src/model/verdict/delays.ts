@@ -1,13 +1,17 @@
 import { printEstimate } from '../../units/index.ts';
+import {
+  allDelays,
+  delays,
+  type DuplicateCause,
+  type InputDelay,
+  inputDelays,
+  nameBriefly,
+} from '../delivery/delays.ts';
 import { acknowledgesFirst, isQueue } from '../delivery/deliveries.ts';
 import { assumesReplay, listUnknownDelays } from '../delivery/unknown-delays.ts';
-import type { Coverage } from '../designs/coverage.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
-import { horizonWords } from '../evaluation/horizons.ts';
 import { checkShortWindow, retainsDeadLetters } from '../evaluation/resend-window.ts';
-import { constants } from '../formula/constants.ts';
-import type { InputPath } from '../inputs/index.ts';
 import { applies, isOpen, isStated, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { UncoveredDelay } from '../results/protection.ts';
@@ -15,71 +19,6 @@ import { recoversFailures } from '../rules/loss.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { assumeDelay, listAssumedDelays } from '../tables/short-window.ts';
 import { leaveOpen, type Need } from './need.ts';
-
-/** A cause of late duplicates. */
-interface Delay {
-  readonly id: string;
-  readonly input: InputPath;
-  /** A sentence that a duration completes. */
-  readonly words: string;
-  readonly plural: string;
-  /** A delay that occurs in practice. It only orders the limits by how likely they are to be exceeded. */
-  readonly usual: number;
-}
-
-const [hour, day] = [constants.oneHour.value, constants.oneDay.value];
-
-export const delays: readonly Delay[] = [
-  {
-    id: 'upstream',
-    input: 'producer.upstreamHorizon',
-    words: 'Callers stop resending within',
-    plural: 'resends',
-    usual: hour,
-  },
-  {
-    id: 'producerRetry',
-    input: 'horizons.producerRetry',
-    words: 'The producer stops retrying within',
-    plural: 'retries',
-    usual: 120,
-  },
-  {
-    id: 'outbox',
-    input: 'outbox.outage',
-    words: 'No relay outage lasts longer than',
-    plural: 'relay outages',
-    usual: hour,
-  },
-  {
-    id: 'deadLetter',
-    input: 'horizons.deadLetter',
-    words: 'Nobody redrives a dead letter older than',
-    plural: 'redrives',
-    usual: 3 * day,
-  },
-  {
-    id: 'replay',
-    input: 'horizons.replay',
-    words: 'Nobody replays a message older than',
-    plural: 'replays',
-    usual: day,
-  },
-  {
-    id: 'outage',
-    input: 'horizons.outage',
-    words: 'No outage lasts longer than',
-    plural: 'outages',
-    usual: 8 * hour,
-  },
-  {
-    id: 'redelivery',
-    input: 'horizons.redelivery',
-    words: 'Redeliveries end within',
-    plural: 'redeliveries',
-    usual: hour,
-  },
-];
 
 /** The rules that report a delay beyond the window, or the backlog that leaves it without a bound. */
 export const lateDuplicateRules: readonly string[] = [
@@ -92,14 +31,7 @@ export const lateDuplicateRules: readonly string[] = [
   'consumer.below-load',
 ];
 
-/** Every other delay is that of a redelivery. */
-const producerCauses: Readonly<Record<string, keyof Coverage>> = {
-  producerRetry: 'producerRetry',
-  upstream: 'upstreamResend',
-  delayedResend: 'upstreamResend',
-  outbox: 'outboxRelay',
-};
-const causeOf = (id: string): keyof Coverage => producerCauses[id] ?? 'redelivery';
+const causeOf = (id: string): DuplicateCause => allDelays.find((delay) => delay.id === id)?.cause ?? 'redelivery';
 
 /** The windows within which a design detects the duplicates of one cause. */
 function listWindows({ value }: DesignContext, { passes }: Design, id: string): readonly number[] {
@@ -118,7 +50,7 @@ function findFirstRedelivery({ profile, read, value }: RuleContext): KnownDelay 
   const timeout =
     value('horizon.redelivery') === undefined && !acknowledgesFirst(profile) ? read('lease.firstInterval') : 0;
   const interval = isStated(profile, 'consumer.commitInterval') ? read('consumer.commitInterval') : 0;
-  return { id: 'redelivery', label: horizonWords.redelivery, delay: Math.max(timeout || 0, interval || 0) };
+  return { id: 'redelivery', label: delays.redelivery.label, delay: Math.max(timeout || 0, interval || 0) };
 }
 
 /** The known delays that exceed the window of a design. */
@@ -143,7 +75,7 @@ export function listUncovered(context: RuleContext, design: Design): readonly Un
 }
 
 /** Because those delays add up, only one of the assumed ones gets what the window has to spare. */
-function limitByShortWindow(context: DesignContext, design: Design, { id, input }: Delay): number {
+function limitByShortWindow(context: DesignContext, design: Design, { id, input }: InputDelay): number {
   const { profile, value } = context;
   const window = value('narrowCheck.window') ?? Infinity;
   const assumed = listAssumedDelays(context);
@@ -157,7 +89,7 @@ function limitByShortWindow(context: DesignContext, design: Design, { id, input 
 }
 
 /** A TTL runs on while a resend waits for the consumer, so each of those two delays leaves the other less time. */
-function limitByWindow(context: RuleContext, design: Design, { id }: Delay): number {
+function limitByWindow(context: RuleContext, design: Design, { id }: InputDelay): number {
   const { read } = context;
   const other = causeOf(id) === 'redelivery' ? 0 : read('outage.recoveryTime');
   const taken = read('memory.hasTtl') * (id === 'outage' ? read('broker.required') : other);
@@ -177,7 +109,7 @@ const outlastsAnyDelay = ({ read }: RuleContext, design: Design): boolean =>
     : read('window.effective') >= read('window.uncleaned') && usesWindow(design) && !hasTable(design, 'call-results');
 
 /** The longest delay of a cause that is safe; Infinity if the design does not depend on it. */
-function findLimit(context: RuleContext, design: Design, delay: Delay): number {
+function findLimit(context: RuleContext, design: Design, delay: InputDelay): number {
   const { value } = context;
   const room = outlastsAnyDelay(context, design)
     ? Infinity
@@ -190,22 +122,27 @@ function findLimit(context: RuleContext, design: Design, delay: Delay): number {
 }
 
 /** A delay that follows from a retention or a timeout is still open, because an operator or an archive can exceed it. */
-function isUnsettled({ profile, value }: DesignContext, { id, input }: Delay, limit: number): boolean {
+function isUnsettled({ profile, value }: DesignContext, { id, input, settings }: InputDelay, limit: number): boolean {
   // The plan uses the middle of a range.
   if ((profile.inputs.get(input)?.range?.high ?? 0) > limit) return true;
   if (id === 'replay') return assumesReplay(profile);
-  if (id === 'deadLetter' || id === 'redelivery') return isOpen(profile, input);
+  if (settings !== undefined) return isOpen(profile, input);
   return listUnknownDelays(profile, value).some((unknown) => unknown.id === id);
 }
 
 /** A limit on an outage that is not the window would otherwise come without a reason. */
-function introduceLimit({ value }: DesignContext, { id, words }: Delay, seconds: number): string {
-  if (id !== 'outage') return words;
+function introduceLimit({ value }: DesignContext, { id, words }: InputDelay, seconds: number): string {
+  if (id !== 'outage') return words.limit;
   if (seconds === value('sender.retryTime')) return "No outage outlasts the sender's retries of";
-  return seconds === value('retention.effective') ? 'No outage outlasts the retention of' : words;
+  return seconds === value('retention.effective') ? 'No outage outlasts the retention of' : words.limit;
 }
 
-function requireDelay(context: DesignContext, delay: Delay, seconds: number, late: UncoveredDelay | undefined): Need {
+function requireDelay(
+  context: DesignContext,
+  delay: InputDelay,
+  seconds: number,
+  late: UncoveredDelay | undefined,
+): Need {
   const known = context.value(`horizon.${delay.id}`);
   const isUnlimited = delay.id === 'redelivery' && known === undefined && applies(context.profile, 'source.deliveries');
   const inputs = isUnlimited ? [delay.input, 'source.deliveries'] : [delay.input];
@@ -245,7 +182,7 @@ function listEarlyEnds({ profile, value }: DesignContext, design: Design): reado
 
 /** The assumed delays of a short window add up, so one sentence gives their sum instead of an arbitrary split. */
 function shareLimit(context: DesignContext, needs: readonly Need[]): readonly Need[] {
-  const assumed = delays.filter(({ input }) => listAssumedDelays(context).includes(input));
+  const assumed = inputDelays.filter(({ input }) => listAssumedDelays(context).includes(input));
   const shared = needs.filter(({ id, state }) => state === 'open' && assumed.some((each) => id === `delay.${each.id}`));
   if (shared.length < 2 || shared.length < assumed.length) return needs;
   const sum = printEstimate(
@@ -253,7 +190,7 @@ function shareLimit(context: DesignContext, needs: readonly Need[]): readonly Ne
     's',
   );
   const causes = assumed
-    .map(({ plural }) => plural)
+    .map(nameBriefly)
     .join(', ')
     .replace(/, (?=[^,]+$)/, ' and ');
   const limit = `Together, ${causes} delay a duplicate by at most ${sum}`;
@@ -266,7 +203,7 @@ export function listDelayNeeds(context: RuleContext, design: Design): readonly N
   // What comes too late for such a design is undone afterwards.
   const isReconciled = design.guarantee?.(profile) === 'reconciled';
   const uncovered = isReconciled ? [] : listUncovered(context, design);
-  const rated = delays.flatMap((delay) => {
+  const rated = inputDelays.flatMap((delay) => {
     const late = uncovered.find(({ id }) => id === delay.id);
     const [seconds, known] = [late?.window ?? findLimit(context, design, delay), value(`horizon.${delay.id}`)];
     // Other requirements cover a sender that never retries, and an outage that loses messages.

@@ -1,6 +1,7 @@
 import {
   type Design,
   designOf,
+  findDelay,
   findKeyTable,
   hasShortWindow,
   hasTable,
@@ -8,6 +9,7 @@ import {
   isKept,
   type Plan,
   reliesOnWindow,
+  resendDelays,
   usesWindow,
   usualShortHours,
 } from '../../model/index.ts';
@@ -16,8 +18,6 @@ import { printEstimate } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
 
 const hour = 3600;
-
-const resendInputs = ['producer.upstreamHorizon', 'horizons.producerRetry', 'outbox.outage', 'horizons.outage'];
 
 /** The longest delay against a window. */
 interface Coverage {
@@ -39,7 +39,7 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
     return { fit: 'ample', delay: `${queue} in the queue plus ${dead} as a dead letter` };
   }
   if (seconds === window && condition === '') return { fit: 'exact', delay: label };
-  const length = label.includes(' after ') ? ` ({${figure}})` : ` after {${figure}}`;
+  const length = findDelay(id)?.labelSaysWhen ? ` ({${figure}})` : ` after {${figure}}`;
   return { fit: 'ample', delay: label + length + condition };
 }
 
@@ -70,7 +70,7 @@ function describeShortWindow(plan: Plan, assumed: ReadonlySet<string>): string {
   const isLeast = window === figures.get('narrowCheck.safeWindow')?.value;
   if (figures.has('narrowCheck.smallWindow') && !(isLeast && window > hour))
     return `${opening}${describeChoice(plan, window)}.`;
-  if (resendInputs.some((input) => assumed.has(input)))
+  if (resendDelays.some(({ input }) => assumed.has(input)))
     return `${opening}${isLeast && (figures.get('narrowCheck.transitDelay')?.value ?? 0) > 0 ? ', which covers delays of {narrowCheck.required} with a margin' : ''}.`;
   const link = (shortWindow?.assumed.length ?? 0) > 0 ? 'assuming that' : 'because';
   return `${opening}, ${link} a resend can come ${required === window ? 'that' : '{narrowCheck.required}'} late.`;

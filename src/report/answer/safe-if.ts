@@ -1,4 +1,4 @@
-import { delays, type Plan, type Requirement } from '../../model/index.ts';
+import { inputDelays, nameBriefly, type Plan, type Requirement } from '../../model/index.ts';
 import { nameFlagOrKey } from '../../model/inputs.ts';
 import { printCount } from '../../units/index.ts';
 import { type Inline, joinedByCommas, type Text } from '../content.ts';
@@ -30,7 +30,11 @@ const isForReview = (group: Group): boolean => group.length > 1 && group.every((
 
 /** The other delays with the same limit, each with its inputs if those are wanted. */
 function nameCauses(group: Group, inputsOf: (group: Group) => readonly string[]): readonly Inline[] {
-  const pluralOf = ({ inputs }: Requirement): string => delays.find(({ input }) => input === inputs[0])?.plural ?? '';
+  const pluralOf = ({ inputs }: Requirement): string =>
+    inputDelays
+      .filter(({ input }) => input === inputs[0])
+      .map(nameBriefly)
+      .join();
   return [...new Set(group.map(pluralOf))].flatMap((plural, at, all) => [
     `${at === 0 ? '' : at === all.length - 1 ? ' and ' : ', '}${plural}`,
     ...nameInputs(inputsOf(group.filter((each) => pluralOf(each) === plural))),

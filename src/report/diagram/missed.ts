@@ -1,4 +1,11 @@
-import { type Coverage, designOf, type DesignVerdict, hasTable, type Plan } from '../../model/index.ts';
+import {
+  type Coverage,
+  designOf,
+  type DesignVerdict,
+  hasTable,
+  listCountedDelays,
+  type Plan,
+} from '../../model/index.ts';
 import { type Amount, amountOf } from '../content.ts';
 import { present } from '../template.ts';
 
@@ -17,19 +24,11 @@ export const isFailing = ({ findings }: Plan, { key, conditions }: DesignVerdict
 export const qualifyMissed = ({ key, guarantee }: DesignVerdict): readonly string[] =>
   guarantee === 'separate-store' && !hasTable(designOf({ key }), 'claims') ? [' without a crash'] : [];
 
-/** The delays that the window of a design must span to remove each cause. */
-const delayIds: Readonly<Record<keyof Coverage, readonly string[]>> = {
-  producerRetry: ['producerRetry'],
-  upstreamResend: ['upstream'],
-  outboxRelay: ['outbox'],
-  redelivery: ['redelivery', 'outage'],
-};
-
 /** As in the metrics of a design, a delay that is not known counts as within the window. */
 function removesCause(plan: Plan, passes: Coverage, cause: keyof Coverage): boolean {
   const passage = passes[cause];
   if (typeof passage === 'string') return passage === 'none';
-  const delays = plan.horizons.filter(({ id }) => delayIds[cause].includes(id));
+  const delays = plan.horizons.filter(({ id }) => listCountedDelays(cause).some((delay) => delay.id === id));
   return present(passage.within.map((id) => amountOf(plan, id))).some((window) =>
     delays.every(({ seconds }) => seconds <= window.value),
   );

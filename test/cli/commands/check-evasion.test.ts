@@ -180,3 +180,33 @@ it('does not take a counter for an upsert because its design says so', async () 
   expect((await edit(refunds, upsert.replace('relative', 'versioned'))).code).toBe(0);
   expect((await edit(upsert, upsert)).code).toBe(0);
 });
+
+describe('a deleted timeout', () => {
+  const bare = refunds.replace('10 d', 'none');
+  const withSource = (settings: string, text = bare): string => text.replace('sqs', `sqs, ${settings}`);
+  // Ten deliveries of 2 h take 20 h.
+  const slow = withSource('lease: 2 h');
+  const short = withWindow('1 h', bare);
+
+  it('counts as a deleted delay until it is stated again', async () => {
+    const { code, text, rules } = await edit(slow, short);
+    expect([code, rules]).toEqual([1, ['baseline.delay-not-covered']]);
+    expect(text).toContain('a redelivery can come after 20 h');
+    expect(text).toContain("The baseline's source.lease counts until you set it again.");
+    expect((await edit(slow, withSource('lease: 30 s', short))).code).toBe(0);
+    expect((await edit(slow, bare)).code).toBe(0);
+  });
+
+  it('is not excused by another setting of the same delay', async () => {
+    expect((await edit(slow, withSource('deliveries: 10', short))).rules).toEqual(['baseline.delay-not-covered']);
+  });
+
+  it('does not hide the duplicates that the shorter default causes', async () => {
+    const unprotected = bare
+      .replace('inbox-table', 'at-least-once')
+      .replace('4/day', '4/day, slowShare: 1%, slowTime: 2 min');
+    expect((await edit(withSource('lease: 2 h', unprotected), unprotected)).rules).toEqual([
+      'baseline.messages-at-risk',
+    ]);
+  });
+});
