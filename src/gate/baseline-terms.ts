@@ -66,8 +66,8 @@ export function assessAsBaseline(base: Protection, stated: Protection): Protecti
 function keepLargest(risks: readonly Risk[]): readonly Risk[] {
   const largest = new Map<string, Risk>();
   for (const risk of risks) {
-    const other = largest.get(risk.text);
-    if (other === undefined || (risk.messages ?? 0) > (other.messages ?? 0)) largest.set(risk.text, risk);
+    const other = largest.get(risk.id);
+    if (other === undefined || (risk.messages ?? 0) > (other.messages ?? 0)) largest.set(risk.id, risk);
   }
   return [...largest.values()];
 }

@@ -43,7 +43,7 @@ export function findRegressions(base: Protection, stated: Protection): readonly 
         : '';
     const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
     const advice = `${fix}${restate}If this is intended, add ${rule} and a reason under accept in the profile.`;
-    const message = `${lead}: ${clauses.join('; ')}.`;
+    const message = `${lead}: ${[...new Set(clauses)].join('; ')}.`;
     return [{ rule, level: 'failure', message, advice, figures: [], inputs: listSuspects(base, stated) }];
   };
   // The new risks of a weaker guarantee are part of it, so that one decision needs one entry under accept.
@@ -69,9 +69,9 @@ function scaleToTraffic(base: Protection, head: Protection): readonly Protection
   return paths.length === 0 ? [] : [assessDesignIn(swapped(base.profile, head.profile, paths), base.key)];
 }
 
-function compareRisk({ text, messages, unit }: Risk, earlier: readonly Protection[]): readonly string[] {
+function compareRisk({ id, text, messages, unit }: Risk, earlier: readonly Protection[]): readonly string[] {
   const print = (value: number): string => printEstimate(value, unit);
-  const known = earlier.flatMap(({ risks }) => risks.filter((risk) => risk.text === text));
+  const known = earlier.flatMap(({ risks }) => risks.filter((risk) => risk.id === id));
   const [before] = known;
   if (before === undefined) return [messages === undefined ? text : `${text} (up to ${print(messages)})`];
   // Stating a rate for the first time does not add a risk.

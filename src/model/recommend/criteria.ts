@@ -2,6 +2,7 @@ import { type Check, listNeeded, makesInfeasible, runCheck } from '../capacity/c
 import { listStoreChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
 import { statesDatabase } from '../capacity/machines.ts';
+import { duplicateCauses } from '../delivery/delays.ts';
 import { listDesignsNamed } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
@@ -108,7 +109,7 @@ function explainWeakness(context: DesignContext, { design }: Candidate): Explana
       ...evidenceOf(context, 'inbox.atRiskPerCrash', 0),
     };
   }
-  const causes = unhandledCauses(profile, design);
+  const causes = unhandledCauses(profile, design).map((cause) => duplicateCauses[cause].words);
   const missed = residuals.map((part) => designFigure(design, part)).filter((id) => (value(id) ?? 0) > 0);
   const amounts = missed.length === 0 ? '' : ` (${missed.map((id) => `{${id}}`).join(' + ')})`;
   return {

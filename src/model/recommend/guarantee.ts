@@ -1,3 +1,4 @@
+import type { DuplicateCause } from '../delivery/delays.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { resendsNothing, findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { removesRetries } from '../delivery/retries.ts';
@@ -10,18 +11,18 @@ import type { Guarantee } from '../results/plan.ts';
 export const guarantees: readonly Guarantee[] = ['full', 'separate-store', 'partial', 'reconciled', 'none'];
 
 /** The causes of duplicates that can occur here and that a design does not remove, whether or not their rate is known. */
-export function unhandledCauses(profile: Profile, { passes }: Design): readonly string[] {
+export function unhandledCauses(profile: Profile, { passes }: Design): readonly DuplicateCause[] {
   if (passes === undefined) return [];
-  const causes: string[] = [];
-  if (passes.redelivery === 'all') causes.push('redeliveries');
+  const causes: DuplicateCause[] = [];
+  if (passes.redelivery === 'all') causes.push('redelivery');
   if (
     passes.producerRetry === 'all' &&
     !(removesRetries(profile) && findSystemWithoutIdempotence(profile) === undefined)
   ) {
-    causes.push('producer retries');
+    causes.push('producerRetry');
   }
-  if (passes.upstreamResend === 'all' && resendsNothing(profile) === undefined) causes.push('upstream resends');
-  if (passes.outboxRelay === 'all' && usesOutbox(profile)) causes.push('outbox relay resends');
+  if (passes.upstreamResend === 'all' && resendsNothing(profile) === undefined) causes.push('upstreamResend');
+  if (passes.outboxRelay === 'all' && usesOutbox(profile)) causes.push('outboxRelay');
   return causes;
 }
 

@@ -3,7 +3,9 @@ import type { Guarantee } from './plan.ts';
 
 /** One way in which a design loses messages or applies them twice, however long its window is. */
 export interface Risk {
-  /** A clause such as `a crash can repeat an effect`. It also identifies the risk. */
+  /** Two versions of a profile have the same risk if its id is the same. */
+  readonly id: string;
+  /** A clause such as `a crash can repeat an effect`. */
   readonly text: string;
   /** Absent if a rate is not set. */
   readonly messages?: number;

@@ -1,5 +1,5 @@
 import { choice, chosen } from '../inputs/profile.ts';
-import { clause, crashLoses, isHarmful, type Rule } from './rule.ts';
+import { clause, isHarmful, type Rule } from './rule.ts';
 
 export const atomicityRules: readonly Rule[] = [
   {
@@ -8,7 +8,7 @@ export const atomicityRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Duplicates are detected by a read before the write.',
     why: 'Two concurrent deliveries both find no key and both apply, typically after a long pause or a timeout.',
-    risk: { text: 'overlapping deliveries are applied twice' },
+    risk: 'overlapping-deliveries',
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.uniqueness') === 'read-before-write',
     message:
       'Duplicates are detected by a read before the write. If a redelivery ({duplicates.hop2}) overlaps the first attempt, both find no key and both apply. The check must be one atomic write.',
@@ -22,7 +22,7 @@ export const atomicityRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The key is committed before the effect.',
     why: 'After a crash between the two, the redelivery is rejected as a duplicate and the message is lost.',
-    risk: crashLoses,
+    risk: 'crash-loses',
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'before-effect',
     message:
       'The key is stored before the effect. A crash or a handler error in between leaves a key without an effect, so up to {loss.atMostOnce} are skipped without ever being applied.',
@@ -36,7 +36,7 @@ export const atomicityRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The key is committed after the effect.',
     why: 'A crash between the two leaves an effect without a key, and the redelivery is applied again.',
-    risk: { text: 'a crash repeats effects that have no key yet', count: 'duplicates.hop2' },
+    risk: 'late-key',
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'after-effect',
     message:
       'The key is stored after the effect: a crash in between leaves an effect without a key, and up to {duplicates.hop2} are applied again.',
@@ -63,7 +63,7 @@ export const atomicityRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The whole dedup set is cleared at once, on expiry or at a count limit.',
     why: 'Clearing the set also removes keys that were written a moment ago.',
-    risk: { text: 'clearing the set removes recent keys' },
+    risk: 'cleared-set',
     check: (context) => {
       const { value } = context;
       const isCleared = value('memory.surest') === 0 && value('window.effective') === 0;

@@ -1,5 +1,5 @@
 import { flag, quantity } from '../inputs/profile.ts';
-import { brokerFailureLoses, type SettingsRule } from './rule.ts';
+import type { SettingsRule } from './rule.ts';
 
 const fewestReplicas = 3;
 const longestTransaction = 900;
@@ -10,7 +10,7 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: `The broker has min.insync.replicas=1 although the replication factor is ${fewestReplicas} or more.`,
     why: 'Even with acks=all, a write may exist on only one broker. If it fails, the record is lost, along with the sequence numbers that detect retries.',
-    risk: brokerFailureLoses,
+    risk: 'broker-failure',
     applies: ({ profile }) => {
       const replicas = quantity(profile, 'source.replicas');
       return quantity(profile, 'source.inSyncReplicas') === 1 && replicas !== undefined && replicas >= fewestReplicas;
@@ -25,7 +25,7 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: 'Unclean leader election is enabled.',
     why: 'The log is truncated: acknowledged records are lost, and their offsets are reused for other records.',
-    risk: brokerFailureLoses,
+    risk: 'broker-failure',
     applies: ({ profile }) => flag(profile, 'source.uncleanElection') === true,
     message:
       '{subject source.uncleanElection} allows an out-of-sync replica to become leader. Records it has not replicated are lost.',

@@ -35,7 +35,7 @@ export const brokerRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'An outage lasts longer than the transaction timeout.',
     why: 'The broker aborts the open transaction, so the job cannot commit it during recovery.',
-    risk: { text: 'an outage outlasts the transaction timeout', isIncident: true },
+    risk: 'transaction-timeout',
     applies: ({ profile }) => {
       const outage = quantity(profile, 'horizons.outage');
       const timeout = quantity(profile, 'producer.transactionTimeout');

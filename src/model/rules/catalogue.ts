@@ -1,5 +1,6 @@
 import { rules } from './index.ts';
-import type { Rule, RuleRisk } from './rule.ts';
+import { readRisk, type RiskDeclaration } from './risks.ts';
+import type { Rule } from './rule.ts';
 
 export type RuleDescription = Pick<Rule, 'id' | 'level' | 'when' | 'why'>;
 
@@ -61,6 +62,8 @@ export const isBaselineRule = (rule: string): boolean => baselineRules.some(({ i
 
 export const isRegression = (rule: string): boolean => regressionRules.some(({ id }) => id === rule);
 
-const risks: ReadonlyMap<string, RuleRisk | undefined> = new Map(rules.map(({ id, risk }) => [id, risk]));
+const risks: ReadonlyMap<string, RiskDeclaration | undefined> = new Map(
+  rules.map(({ id, risk }) => [id, risk && readRisk(risk)]),
+);
 
-export const findRisk = (rule: string): RuleRisk | undefined => risks.get(rule);
+export const findRisk = (rule: string): RiskDeclaration | undefined => risks.get(rule);

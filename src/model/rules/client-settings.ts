@@ -103,7 +103,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The consumer uses auto.offset.reset=latest.',
     why: 'A group that loses its committed offsets silently skips every record since its last commit.',
-    risk: { text: 'an offset reset skips the backlog', isIncident: true },
+    risk: 'offset-reset',
     applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'latest',
     message:
       '{subject consumer.offsetReset} is latest. If the group loses its committed offsets, it silently skips all unprocessed records.',
@@ -175,7 +175,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The client stores an offset as soon as it delivers the record to the application.',
     why: 'The offset can be committed before processing finishes, so a crash loses the record.',
-    risk: { text: 'a crash can skip a record that is not processed yet' },
+    risk: 'early-commit',
     applies: ({ profile }) => chosen(profile, 'consumer.storesOffset') === 'on-delivery',
     message:
       '{subject consumer.storesOffset} stores each offset before its record is processed, so a crash can lose records.',

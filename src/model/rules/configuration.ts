@@ -18,7 +18,7 @@ export const configurationRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A connector sets errors.tolerance=all and has no dead-letter topic.',
     why: 'Kafka Connect skips records that fail conversion or transformation, and commits their offsets.',
-    risk: { text: 'messages that keep failing are dropped' },
+    risk: 'no-dead-letters',
     applies: ({ profile }) => flag(profile, 'practices.dropsFailedRecords') === true,
     message:
       '{subject practices.dropsFailedRecords} drops records that fail, because the connector has no dead-letter topic.',

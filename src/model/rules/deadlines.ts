@@ -77,7 +77,7 @@ export const deadlineRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'An in-progress claim expires before processing finishes.',
     why: 'A redelivery can claim the same message, and both attempts are applied.',
-    risk: { text: 'a second worker takes over a claim that is in use' },
+    risk: 'claim-takeover',
     describe: describeDeadline(
       'Set the claim expiry above the longest wait plus processing time, or renew the claim during processing.',
     ),

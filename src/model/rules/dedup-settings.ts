@@ -1,6 +1,6 @@
 import { flag, quantity, subjectOf, text } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
-import { brokerFailureLoses, type SettingsRule } from './rule.ts';
+import type { SettingsRule } from './rule.ts';
 
 const longestLock = 300;
 /** The shortest window or age that JetStream accepts. */
@@ -26,7 +26,7 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'Content-based deduplication is enabled.',
     why: 'Legitimate identical messages are dropped for five minutes, while a timestamp or trace id in the body makes every retry look new.',
-    risk: { text: 'identical messages are dropped' },
+    risk: 'identical-content',
     applies: ({ profile }) => flag(profile, 'producer.contentBasedId') === true,
     message:
       '{subject producer.contentBasedId} derives the dedup id from the body. Legitimate identical messages are dropped, and retries with a changed body are missed.',
@@ -88,7 +88,7 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'An express entity buffers messages in memory before persisting them.',
     why: 'A broker restart loses buffered messages, and resending them can create duplicates.',
-    risk: brokerFailureLoses,
+    risk: 'broker-failure',
     applies: ({ profile }) => flag(profile, 'source.express') === true,
     message: '{subject source.express} buffers messages in memory, so a broker restart can lose them.',
     inputs: ['source.express'],

@@ -33,7 +33,7 @@ export const horizonRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'An outage lasts longer than the broker keeps messages.',
     why: 'The oldest messages are deleted before the consumer returns, and are lost.',
-    risk: { text: 'an outage outlasts the retention', count: 'retention.lostByOutage', isIncident: true },
+    risk: 'retention-ends',
     check: ({ profile, value }) => {
       const outage = quantity(profile, 'horizons.outage') ?? 0;
       const kept = value('retention.effective') ?? Infinity;

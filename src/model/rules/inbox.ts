@@ -18,7 +18,7 @@ export const inboxRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The unique key includes a time that differs between attempts, such as the arrival time.',
     why: 'A unique key is enforced per partition, so a duplicate that lands in the next partition is accepted.',
-    risk: { text: 'a duplicate in another partition is applied twice' },
+    risk: 'other-partition',
     check: ({ profile, value }) => {
       const byArrival =
         inboxCleanup(profile) === 'drop-partitions' &&

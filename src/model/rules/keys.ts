@@ -10,7 +10,7 @@ export const keyRules: readonly Rule[] = [
     level: 'failure',
     when: 'The dedup key is an id assigned by the broker.',
     why: 'A resend gets a new broker id, so the dedup store treats it as a new message.',
-    risk: { text: 'resends have new keys', count: 'duplicates.hop1' },
+    risk: 'new-keys',
     applies: ({ profile }) => keyIs(profile, 'broker-assigned'),
     message:
       'The key is an id that the broker assigns, so producer-side duplicates ({duplicates.hop1}) arrive with new ids and are applied.',
@@ -23,7 +23,7 @@ export const keyRules: readonly Rule[] = [
     level: 'warning',
     when: 'The dedup key is a hash of the content.',
     why: 'Two legitimate, identical orders count as one, while a timestamp or trace id makes every retry look new.',
-    risk: { text: 'identical messages are dropped' },
+    risk: 'identical-content',
     applies: ({ profile }) => keyIs(profile, 'content-hash'),
     message:
       'The key is a hash of the content. Among {traffic.perDay}, identical messages are silently dropped even if they are intended.',
@@ -36,7 +36,7 @@ export const keyRules: readonly Rule[] = [
     level: 'failure',
     when: 'Each attempt generates a new random id.',
     why: 'No two attempts share an id, so no resend is ever detected.',
-    risk: { text: 'resends have new keys', count: 'duplicates.hop1' },
+    risk: 'new-keys',
     applies: ({ profile }) => keyIs(profile, 'random-per-attempt'),
     message:
       'Each attempt generates a new random id, so producer-side duplicates ({duplicates.hop1}) are missed, however long keys are kept.',

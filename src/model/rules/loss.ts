@@ -13,8 +13,6 @@ function adviseRecovery(profile: Profile, cure: string): string {
   return `Fetch missed events from the sender, or ${cure}.${fact === undefined ? deadLetters : ` ${fact.text}`}`;
 }
 
-export const recoversFailures = 'You recover failed deliveries, which are never retried';
-
 export const lossRules: readonly Rule[] = [
   {
     id: 'outage.exceeds-retries',
@@ -22,7 +20,7 @@ export const lossRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'An outage lasts longer than the retries of a sender that pushes messages.',
     why: 'The sender gives up before the consumer returns, and no dedup design brings those messages back.',
-    risk: { text: "an outage outlasts the sender's retries", count: 'loss.outage', isIncident: true },
+    risk: 'sender-gives-up',
     check: ({ profile, value }) => {
       const retryTime = value('sender.retryTime');
       const outage = quantity(profile, 'horizons.outage') ?? 0;
@@ -43,11 +41,7 @@ export const lossRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'A failed delivery is neither retried nor dead-lettered. It is a note if that is how the sender works, and no rate of crashes or errors is set.',
     why: 'A crash, an error or a time limit in the handler loses the message.',
-    risk: {
-      text: 'a failed delivery is lost',
-      count: 'loss.notRetried',
-      limit: recoversFailures,
-    },
+    risk: 'no-retry',
     check: ({ profile, value }) => {
       if (!deliversOnce(profile) || !isHarmful(profile)) return undefined;
       const isCounted = (value('loss.notRetried') ?? 0) > 0;

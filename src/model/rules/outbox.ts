@@ -30,7 +30,7 @@ export const outboxRules: readonly Rule[] = [
     level: 'failure',
     when: 'Events are published outside the database transaction (a dual write).',
     why: 'A crash between the two writes leaves a change without an event, or an event without a change. Retries cannot repair this.',
-    risk: { text: 'a crash separates an event from its change' },
+    risk: 'dual-write',
     check: ({ profile }) => {
       const publishes = chosen(profile, 'practices.publishes');
       if (!isHarmful(profile) || publishes === undefined || publishes === 'outbox') return undefined;
@@ -50,7 +50,7 @@ export const outboxRules: readonly Rule[] = [
     level: 'failure',
     when: 'The relay marks rows as published before it publishes them.',
     why: 'After a crash between the two steps, the marked rows are never published.',
-    risk: { text: 'a crash of the relay loses events' },
+    risk: 'relay-loses',
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.relayOrder') === 'mark-then-publish',
     message:
       'The relay marks rows before it publishes them, so each crash ({outbox.restartRate}) loses up to {outbox.batch}.',
@@ -63,7 +63,7 @@ export const outboxRules: readonly Rule[] = [
     level: 'warning',
     when: 'A relay claims rows with a flag that never expires.',
     why: 'If the relay crashes, its rows are never published, while the other relays look healthy.',
-    risk: { text: 'a crash of the relay leaves events unpublished' },
+    risk: 'relay-stalls',
     applies: ({ profile }) => chosen(profile, 'outbox.claim') === 'permanent-mark',
     message: 'Relay claims never expire, so a crash leaves up to {outbox.batch} permanently unpublished.',
     fix: { 'outbox.claim': 'skip-locked' },
@@ -131,7 +131,7 @@ export const outboxRules: readonly Rule[] = [
     level: 'failure',
     when: 'A connector outage accumulates more WAL than the replication slot can retain.',
     why: 'Either the slot is invalidated, or the disk fills and the database stops accepting writes.',
-    risk: { text: 'a connector outage loses events', isIncident: true },
+    risk: 'connector-outage',
     check: ({ profile, value }) => {
       const held = value('outbox.slot.held');
       const cap = quantity(profile, 'outbox.slotCap') ?? Infinity;

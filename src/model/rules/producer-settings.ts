@@ -2,7 +2,7 @@ import { explainMissingIdempotence } from '../designs/condition.ts';
 import { chosen, flag, nameOf, type Profile, quantity, subjectOf } from '../inputs/profile.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { isConfigured } from './client-settings.ts';
-import { brokerFailureLoses, type SettingsRule } from './rule.ts';
+import type { SettingsRule } from './rule.ts';
 
 /** The pause between two attempts of a producer client grows to this. */
 const longestPause = 1;
@@ -28,7 +28,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: 'The producer does not use acks=all, which implicitly disables idempotence.',
     why: 'Unless enable.idempotence is set explicitly, the client silently disables it. Retries can be stored twice, and acknowledged records can be lost.',
-    risk: brokerFailureLoses,
+    risk: 'broker-failure',
     check: ({ profile }) => {
       const acks = chosen(profile, 'practices.acks');
       return isDisabledByAcks(profile) && isConfigured(profile.inputs.get('practices.acks'))
@@ -69,7 +69,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'The producer sets acks to 0 or 1, and disables idempotence explicitly.',
     why: 'A record is lost if the leader fails before it is replicated.',
-    risk: brokerFailureLoses,
+    risk: 'broker-failure',
     applies: ({ profile }) => hasWeakAcks(profile) && flag(profile, 'practices.idempotenceDisabled') === true,
     message: '{subject practices.acks} does not wait for replicas, so records can be lost when the leader fails.',
     inputs: ['practices.acks'],
@@ -179,7 +179,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The design relies on broker transactions, but the stream processor runs at-least-once.',
     why: 'Output and offsets are not committed atomically, so crashes and rebalances duplicate output.',
-    risk: { text: 'the stream processor repeats its output after a crash' },
+    risk: 'repeated-output',
     applies: ({ profile }) =>
       chosen(profile, 'practices.streamsGuarantee') === 'at-least-once' &&
       chosen(profile, 'practices.reliesOn') === 'broker-transactions',

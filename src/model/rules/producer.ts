@@ -1,7 +1,7 @@
 import { mostInFlight } from '../delivery/retries.ts';
 import { reliesOn } from '../designs/choices.ts';
 import { chosen, flag, quantity } from '../inputs/profile.ts';
-import { brokerFailureLoses, isHarmful, type Rule } from './rule.ts';
+import { isHarmful, type Rule } from './rule.ts';
 
 export const producerRules: readonly Rule[] = [
   {
@@ -42,7 +42,7 @@ export const producerRules: readonly Rule[] = [
     level: 'warning',
     when: 'Idempotence is enabled, but acks is not all.',
     why: 'The client disables idempotence, sometimes with only a log message, and acknowledged records can be lost.',
-    risk: brokerFailureLoses,
+    risk: 'broker-failure',
     check: ({ profile }) => {
       const acks = chosen(profile, 'practices.acks');
       return flag(profile, 'producer.idempotent') === true && (acks === 'leader' || acks === 'none')

@@ -1,6 +1,6 @@
 import { acknowledgesFirst } from '../delivery/deliveries.ts';
 import { chosen, flag } from '../inputs/profile.ts';
-import { crashLoses, isHarmful, type Rule } from './rule.ts';
+import { isHarmful, type Rule } from './rule.ts';
 
 export const progressRules: readonly Rule[] = [
   {
@@ -9,7 +9,7 @@ export const progressRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Auto-commit is enabled, and messages are processed asynchronously.',
     why: 'Offsets are committed before processing finishes. A crash or deployment loses messages while consumer lag looks healthy.',
-    risk: crashLoses,
+    risk: 'crash-loses',
     applies: ({ profile }) =>
       isHarmful(profile) &&
       chosen(profile, 'practices.progress') === 'auto-commit' &&
@@ -26,7 +26,7 @@ export const progressRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Messages are acknowledged on receipt, and losing one matters.',
     why: 'A crash between the acknowledgement and the end of processing loses the message.',
-    risk: crashLoses,
+    risk: 'crash-loses',
     applies: ({ profile }) => isHarmful(profile) && acknowledgesFirst(profile),
     message:
       'Acknowledging on receipt is at-most-once: {loss.atMostOnce} are lost when consumers stop or handlers fail.',

@@ -1,7 +1,7 @@
 import type { InputPath } from '../inputs/index.ts';
 import { chosen, flag, type Profile, quantity, subjectOf } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
-import { brokerFailureLoses, type SettingsRule } from './rule.ts';
+import type { SettingsRule } from './rule.ts';
 
 const shortestExactlyOnce = 60;
 const shortestConsumerTimeout = 300;
@@ -106,7 +106,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'The broker does not acknowledge publishes.',
     why: 'The producer cannot tell which messages were stored, so it either loses or duplicates them.',
-    risk: brokerFailureLoses,
+    risk: 'broker-failure',
     applies: ({ profile }) => flag(profile, 'source.confirmsPublish') === false,
     message:
       '{subject source.confirmsPublish} disables publish acknowledgements, so the producer cannot tell which messages to retry.',
@@ -118,7 +118,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A delivery limit is set without a dead-letter destination.',
     why: 'Messages that reach the limit are dropped.',
-    risk: { text: 'messages that keep failing are dropped' },
+    risk: 'no-dead-letters',
     applies: ({ profile }) => flag(profile, 'source.deadLetters') === false,
     message:
       '{subject source.deadLetters} limits deliveries, but there is no dead-letter destination. Messages that reach the limit are dropped.',
@@ -143,7 +143,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A full queue drops its oldest messages and has no dead-letter destination.',
     why: 'The oldest messages are silently lost.',
-    risk: { text: 'a full queue drops messages', isIncident: true },
+    risk: 'full-queue',
     applies: ({ profile }) => {
       const isLimited = profile.inputs.has('source.retentionCount') || profile.inputs.has('source.retentionBytes');
       return (

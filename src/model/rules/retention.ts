@@ -39,7 +39,7 @@ export const retentionRules: readonly Rule[] = [
     needsConsumer: true,
     when: "A crashed consumer's in-progress claim outlasts all redeliveries.",
     why: 'Every redelivery is rejected as already in progress, so the message is never processed.',
-    risk: { text: 'the claim of a crashed worker outlasts every redelivery' },
+    risk: 'stuck-claim',
     check: (context) => {
       const { profile, value } = context;
       if ((value('claim.expiry') ?? 0) < (value('claim.lastRetry') ?? Infinity)) return undefined;
@@ -60,7 +60,7 @@ export const retentionRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Several handlers share an inbox table whose unique key does not identify the handler.',
     why: 'Once one handler records a message, the others skip it as a duplicate.',
-    risk: { text: 'handlers skip messages that another one recorded' },
+    risk: 'shared-keys',
     applies: ({ value }) => (value('inbox.lostHandlings') ?? 0) > 0,
     message:
       'The {workload.handlers} handlers share one unique key ({inbox.uniqueColumns}), so {inbox.lostHandlings} are wrongly skipped as duplicates.',
@@ -172,7 +172,7 @@ export const retentionRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The insert dedup token depends on batch boundaries that change on redelivery.',
     why: 'Redelivered messages form a different batch with a new token.',
-    risk: { text: 'a redelivered batch is inserted again' },
+    risk: 'repeated-batch',
     check: (context) =>
       chosen(context.profile, 'effect.tokenOf') === 'redelivered-batch'
         ? {

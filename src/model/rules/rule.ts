@@ -9,6 +9,7 @@ import { choice, nameOf, type Profile, subjectOf } from '../inputs/profile.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import type { HorizonVerdict, MissingInput, UnusedInput } from '../results/plan.ts';
+import type { RiskId } from './risks.ts';
 
 export interface RuleContext extends DesignContext {
   readonly horizons: readonly HorizonVerdict[];
@@ -43,22 +44,6 @@ export type Found = Pick<Finding, 'message' | 'advice'> & {
     readonly about?: Design;
   };
 
-/** How the cause of a finding loses messages or applies them twice, however long the window is. */
-export interface RuleRisk {
-  /** A clause. Rules with the same one report the same risk. */
-  readonly text: string;
-  /** The metric with those messages: per day, or per incident. */
-  readonly count?: FigureId;
-  /** It takes a rare incident, such as a long outage, so the guarantee holds for all other messages. */
-  readonly isIncident?: true;
-  /** Its sentence under "Safe if", while the finding is only a note. */
-  readonly limit?: string;
-}
-
-export const crashLoses: RuleRisk = { text: 'a crash loses messages', count: 'loss.atMostOnce' };
-
-export const brokerFailureLoses: RuleRisk = { text: 'a broker failure loses messages', isIncident: true };
-
 export interface RuleHeading {
   readonly id: string;
   readonly level: Level;
@@ -69,7 +54,7 @@ export interface RuleHeading {
   /** One sentence with its consequence. */
   readonly why?: string;
   /** A new one is a regression, and a failure with one breaks the guarantee. */
-  readonly risk?: RuleRisk;
+  readonly risk?: RiskId;
   /** What its findings are about: the selected design, the table with `inbox.window`, or the delete job. By default, the workload. */
   readonly concerns?: 'design' | 'window' | 'deletes';
 }
@@ -126,15 +111,25 @@ export function isKnownZero({ profile, value }: DesignContext, id: string): bool
   return openCauses(profile, evaluateProfile(profile)).of(id, 0).bound === undefined;
 }
 
-/** A finding is dropped if every count in it is known to be 0. */
+/** A finding is dropped if every count in it is known to be 0, unless its rule has a risk. */
 export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
   if (rule.needsConsumer === true && publishesOnly(context.profile)) return undefined;
   const found = runRule(rule, context);
   if (found === undefined) return undefined;
   const counts = [...(found.figures ?? []), ...(found.related ?? [])].filter((id) => counted.test(id));
-  if (counts.length > 0 && counts.every((id) => isKnownZero(context, id))) return undefined;
-  return withSettings(reword(rule.id, found, context.profile), context.profile);
+  const countsNothing = counts.length > 0 && counts.every((id) => isKnownZero(context, id));
+  if (countsNothing && rule.risk === undefined) return undefined;
+  const worded = countsNothing ? omitCounts(rule, found) : found;
+  return withSettings(reword(rule.id, worded, context.profile), context.profile);
 }
+
+/** Rates of 0 do not make a practice safe, but a message with "up to 0 msg/day" would say so. */
+const omitCounts = ({ when, why }: Rule, found: Found): Found => ({
+  ...found,
+  message: why === undefined ? when : `${when} ${why}`,
+  figures: [],
+  related: [],
+});
 
 /** A finding in the words of the profile's library, if it has any for this rule. */
 export function reword<Texts extends Partial<Found>>(rule: string, found: Texts, { library }: Profile): Texts {

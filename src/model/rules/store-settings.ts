@@ -7,7 +7,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: 'A connector drops its replication slot when it stops.',
     why: 'Changes made while the connector is stopped are silently skipped.',
-    risk: { text: 'a connector restart loses events' },
+    risk: 'connector-restart',
     applies: ({ profile }) => flag(profile, 'outbox.slotDrop') === true,
     message:
       '{subject outbox.slotDrop} drops the replication slot whenever the connector stops. Changes made before it restarts are never published.',
@@ -103,7 +103,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The dedup store has no append-only file, or never calls fsync on it.',
     why: 'A crash loses the newest keys, so their duplicates are applied.',
-    risk: { text: 'a crash of the store loses keys', isIncident: true },
+    risk: 'store-crash',
     check: ({ profile }) => {
       const isOff = flag(profile, 'inbox.appendOnly') === false;
       if (!isOff && chosen(profile, 'inbox.fsync') !== 'no') return undefined;
@@ -121,7 +121,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The dedup store evicts keys when its memory is full.',
     why: 'Duplicates of evicted keys are silently missed.',
-    risk: { text: 'the store evicts keys' },
+    risk: 'eviction',
     check: ({ profile, value }) => {
       const policy = profile.inputs.get('inbox.eviction')?.value;
       const fits = value?.('memory.fits') !== undefined && value('window.byEviction') === undefined;

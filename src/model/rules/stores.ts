@@ -184,7 +184,7 @@ export const storeRules: readonly Rule[] = [
     level: 'warning',
     needsConsumer: true,
     when: 'A Bloom or cuckoo filter is the only duplicate check.',
-    risk: { text: 'false positives of the filter drop messages' },
+    risk: 'false-positives',
     check: ({ value }) => {
       const kind = value('bloom.lostPerDay') === undefined ? 'cuckoo' : 'bloom';
       return (value(`${kind}.lostPerDay`) ?? 0) > 0

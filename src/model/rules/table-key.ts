@@ -10,7 +10,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The inbox table has no unique constraint on the dedup key.',
     why: 'Two concurrent deliveries both find no row, and both are applied.',
-    risk: { text: 'the table accepts a key twice' },
+    risk: 'key-not-unique',
     inspect: ({ table: { key, keyIndex, columns }, role }) =>
       role === 'inbox' && keyIndex === undefined
         ? {
@@ -27,7 +27,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The unique constraint of the inbox table includes the arrival time.',
     why: 'A duplicate arrives at another time, so it does not violate the constraint.',
-    risk: { text: 'the table accepts a key twice' },
+    risk: 'key-not-unique',
     inspect: ({ table: { keyIndex }, role, profile }) => {
       const time = keyIndex?.columns.find(isArrivalTime);
       const stated = profile.inputs.get('inbox.retention.partitionBy');
@@ -46,7 +46,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The unique constraint of the inbox table combines the dedup key with a nullable column.',
     why: 'Rows with a NULL in a unique constraint never conflict.',
-    risk: { text: 'the table accepts some keys twice' },
+    risk: 'key-partly-unique',
     inspect: ({ table: { nullableParts }, role }) =>
       role === 'inbox' && nullableParts.length > 0
         ? {
@@ -62,7 +62,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The dedup key is protected only by a partial index.',
     why: 'A duplicate is accepted once the first row no longer matches the predicate.',
-    risk: { text: 'the table accepts some keys twice' },
+    risk: 'key-partly-unique',
     inspect: ({ table: { keyIndex }, role }) =>
       role === 'inbox' && keyIndex?.where !== undefined
         ? {
@@ -95,7 +95,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The table is unlogged, or uses a storage engine without transactions.',
     why: 'After a crash or a rollback, the table no longer agrees with the business data.',
-    risk: { text: 'a crash of the store loses keys', isIncident: true },
+    risk: 'store-crash',
     inspect: ({ table: { columns }, role, profile }) => {
       const storage = chosen(profile, `${role}.table.storage`) ?? 'durable';
       if (storage === 'durable') return undefined;

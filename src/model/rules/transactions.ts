@@ -29,7 +29,7 @@ export const transactionRules: readonly Rule[] = [
     level: 'failure',
     when: 'Consumers of transactional output use read_uncommitted.',
     why: 'They read the records of an aborted transaction, and then the same records from its retry.',
-    risk: { text: 'aborted records are read' },
+    risk: 'aborted-records',
     applies: ({ profile }) => usesTransactions(profile) && chosen(profile, 'practices.readers') === 'read-uncommitted',
     message:
       'Consumers use read_uncommitted, so they apply the records of an aborted transaction, and again those of its retry.',

@@ -203,7 +203,7 @@ export const windowRules: readonly Rule[] = [
     needsConsumer: true,
     when: "Messages are deliberately resent with the same id within the broker's dedup window.",
     why: 'The broker acknowledges the deliberate resend and drops it without an error.',
-    risk: { text: 'the broker drops deliberate resends' },
+    risk: 'deliberate-resends',
     check: (context) => {
       const { profile, value } = context;
       const span = value('horizon.producerRetry') ?? 0;

@@ -1,12 +1,10 @@
-import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { chosen, isOpen } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith, describeCleanupCondition, describeKeyCondition } from '../recommend/review.ts';
 import type { Condition } from '../results/design.ts';
-import { rules } from '../rules/index.ts';
-import { findingOf, type RuleContext, runRule } from '../rules/rule.ts';
+import type { RuleContext } from '../rules/rule.ts';
 import { listSettlingInputs, listUnread, nameUnread, unreadRule } from '../rules/unread-settings.ts';
 import { storeName } from '../stores/index.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
@@ -115,30 +113,13 @@ function requireLateCommit({ profile }: DesignContext, design: Design): readonly
   return isInDoubt && !hasTable(design, 'offsets') ? [leaveOpen(heading, 'Processing ends before the next poll')] : [];
 }
 
-const riskRules = rules.filter(({ risk }) => risk !== undefined);
-
-/** Rates of 0 leave a rule no messages to count, but they do not make the practice that it found safe. */
-const listSilencedRisks = (context: RuleContext): readonly Need[] =>
-  riskRules.flatMap((rule) => {
-    const { id, when: problem, risk } = rule;
-    const found = rule.needsConsumer && publishesOnly(context.profile) ? undefined : runRule(rule, context);
-    if (risk === undefined || found === undefined || findingOf(rule, context) !== undefined) return [];
-    const heading = { id, kind: 'rule', state: 'broken', text: `The rule ${id} passes.` } as const;
-    const inputs = found.inputs ?? Object.keys(found.fix ?? {});
-    return { ...heading, inputs, problem, risk: risk.text, reportedBy: [], unreported: { advice: found.advice } };
-  });
-
 /** The conditions of a design, and the extent of its guarantee. */
 export function listDesignNeeds(context: RuleContext, design: Design): readonly Need[] {
-  const conditions = design.conditions(context).map(requireCondition);
-  const isCondition = ({ inputs }: Need): boolean =>
-    conditions.some((each) => each.state === 'broken' && each.inputs.some((input) => inputs.includes(input)));
   return [
     ...requireSettingsRead(context),
     ...requireLibrarySetup(context),
     ...requireStrength(context, design),
-    ...conditions,
-    ...listSilencedRisks(context).filter((need) => !isCondition(need)),
+    ...design.conditions(context).map(requireCondition),
     ...requireOfTable(context, design),
     ...requireLateCommit(context, design),
     ...requireOneEffect(context, design),

@@ -15,7 +15,7 @@ import { checkShortWindow, retainsDeadLetters } from '../evaluation/resend-windo
 import { applies, isOpen, isStated, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { UncoveredDelay } from '../results/protection.ts';
-import { recoversFailures } from '../rules/loss.ts';
+import { recoversFailures } from '../rules/risks.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { assumeDelay, listAssumedDelays } from '../tables/short-window.ts';
 import { leaveOpen, type Need } from './need.ts';

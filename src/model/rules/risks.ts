@@ -1,0 +1,63 @@
+import type { FigureId } from '../../generated/ids.ts';
+
+/** How a design or a setting loses messages or applies them twice, however long the window is. */
+export interface RiskDeclaration {
+  readonly id: string;
+  /** A clause. */
+  readonly text: string;
+  /** The metric with those messages: per day, or per incident. */
+  readonly count?: FigureId;
+  /** It takes a rare incident, such as a long outage, so the guarantee holds for all other messages. */
+  readonly isIncident?: true;
+  /** Its sentence under "Safe if", while the finding is only a note. */
+  readonly limit?: string;
+}
+
+export const recoversFailures = 'You recover failed deliveries, which are never retried';
+
+const declared = {
+  'aborted-records': { text: 'aborted records are read' },
+  'broker-failure': { text: 'a broker failure loses messages', isIncident: true },
+  'claim-takeover': { text: 'a second worker takes over a claim that is in use' },
+  'cleared-set': { text: 'clearing the set removes recent keys' },
+  'connector-outage': { text: 'a connector outage loses events', isIncident: true },
+  'connector-restart': { text: 'a connector restart loses events' },
+  'crash-loses': { text: 'a crash loses messages', count: 'loss.atMostOnce' },
+  'deliberate-resends': { text: 'the broker drops deliberate resends' },
+  'dual-write': { text: 'a crash separates an event from its change' },
+  'early-commit': { text: 'a crash can skip a record that is not processed yet' },
+  eviction: { text: 'the store evicts keys' },
+  'false-positives': { text: 'false positives of the filter drop messages' },
+  'full-queue': { text: 'a full queue drops messages', isIncident: true },
+  'identical-content': { text: 'identical messages are dropped' },
+  'interrupted-claim': { text: 'a crash can repeat an effect', count: 'claim.repeatedPerDay' },
+  'key-not-unique': { text: 'the table accepts a key twice' },
+  'key-partly-unique': { text: 'the table accepts some keys twice' },
+  'late-key': { text: 'a crash repeats effects that have no key yet', count: 'duplicates.hop2' },
+  'new-keys': { text: 'resends have new keys', count: 'duplicates.hop1' },
+  'no-dead-letters': { text: 'messages that keep failing are dropped' },
+  'no-retry': {
+    text: 'a failed delivery is lost',
+    count: 'loss.notRetried',
+    limit: recoversFailures,
+  },
+  'offset-reset': { text: 'an offset reset skips the backlog', isIncident: true },
+  'other-partition': { text: 'a duplicate in another partition is applied twice' },
+  'overlapping-deliveries': { text: 'overlapping deliveries are applied twice' },
+  'relay-loses': { text: 'a crash of the relay loses events' },
+  'relay-stalls': { text: 'a crash of the relay leaves events unpublished' },
+  'repeated-batch': { text: 'a redelivered batch is inserted again' },
+  'repeated-output': { text: 'the stream processor repeats its output after a crash' },
+  'retention-ends': { text: 'an outage outlasts the retention', count: 'retention.lostByOutage', isIncident: true },
+  'sender-gives-up': { text: "an outage outlasts the sender's retries", count: 'loss.outage', isIncident: true },
+  'separate-keys': { text: 'a crash can lose or repeat an effect', count: 'inbox.atRiskPerDay' },
+  'shared-keys': { text: 'handlers skip messages that another one recorded' },
+  'store-crash': { text: 'a crash of the store loses keys', isIncident: true },
+  'stuck-claim': { text: 'the claim of a crashed worker outlasts every redelivery' },
+  'transaction-timeout': { text: 'an outage outlasts the transaction timeout', isIncident: true },
+} satisfies Record<string, Omit<RiskDeclaration, 'id'>>;
+
+/** Rules with the same id report the same risk, so a change from one to the other is no regression. */
+export type RiskId = keyof typeof declared;
+
+export const readRisk = (id: RiskId): RiskDeclaration => ({ id, ...declared[id] });
