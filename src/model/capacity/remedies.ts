@@ -203,8 +203,7 @@ function describeChange(profile: Profile, { rule }: Check, input: QuantityPath, 
     value,
     ...(time !== undefined && { with: { 'effect.transactionTime': time } }),
     limit: rule,
-    text:
-      describeSetting(profile, input, value)?.replace(' to ', ' = ') ?? (phrases[input]?.(amount) ?? amount) + duration,
+    text: describeSetting(profile, input, value, '=') ?? (phrases[input]?.(amount) ?? amount) + duration,
   };
 }
 

@@ -171,6 +171,11 @@ export const conditionalUpdate = (context: DesignContext): Condition =>
     text: 'The stored offset is updated only if it equals the offset of the previous record, which stops a replaced consumer and one that skipped a record.',
   });
 
+export const wordCoverage = (window: string, delay: string): Pick<Condition, 'text' | 'negation'> => ({
+  text: `${window} covers ${delay}.`,
+  negation: `${window} does not cover ${delay}.`,
+});
+
 export function windowCoversTheHorizons({ profile, value, assumed }: DesignContext): Condition {
   const coverage = value('window.coverage');
   const given = assumed.map((path) => `${path} {${path}}`).join(', ');
@@ -180,10 +185,12 @@ export function windowCoversTheHorizons({ profile, value, assumed }: DesignConte
     id: 'window-covers-the-horizons',
     step: 'sizing',
     compares: { needed: 'window.required', available: 'window.effective' },
-    text:
+    ...wordCoverage(
+      'The window ({window.effective})',
       coverage === undefined
-        ? 'The window ({window.effective}) covers the longest duplicate delay, which has no known bound.'
-        : `The window ({window.effective}) covers the longest duplicate delay ({window.required}${given === '' ? '' : `, assuming ${given}`}).`,
+        ? 'the longest duplicate delay, which has no known bound'
+        : `the longest duplicate delay ({window.required}${given === '' ? '' : `, assuming ${given}`})`,
+    ),
     // An assumed or unknown delay can fail a window, but cannot confirm one.
     holds: coverage === undefined || (coverage >= 1 && isInDoubt()) ? undefined : coverage >= 1,
   };
@@ -196,7 +203,7 @@ export const defineCoverage =
     const [length, required] = [value(available), value(needed)];
     const holds = length === undefined || required === undefined ? undefined : length >= required;
     const [has, needs] = holds === undefined ? ['', ''] : [` ({${available}})`, ` ({${needed}})`];
-    return { id, step, holds, compares: { needed, available }, text: `${window}${has} covers ${delay}${needs}.` };
+    return { id, step, holds, compares: { needed, available }, ...wordCoverage(window + has, delay + needs) };
   };
 
 type Term = readonly [words: string, metric: FigureId];

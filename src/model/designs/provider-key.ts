@@ -1,7 +1,7 @@
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { callsTable } from '../tables/call-results.ts';
-import { because, businessKey, listEvictionConditions, practice, unless } from './condition.ts';
+import { because, businessKey, listEvictionConditions, practice, unless, wordCoverage } from './condition.ts';
 import { letsThrough, coversWithin } from './coverage.ts';
 import type { Design, DesignContext, Crossing } from './design.ts';
 import { longestHorizons, transactionCrossings } from './thresholds.ts';
@@ -26,14 +26,12 @@ function providerHasKeys({ profile }: DesignContext): Condition {
 
 function keyWindowCovers({ value }: DesignContext): Condition {
   const coverage = value('keys.coverage');
+  const [has, needs] = coverage === undefined ? ['', ''] : [' ({effect.idempotencyKeyWindow})', ' ({window.required})'];
   return {
     id: 'key-window-covers-the-horizons',
     step: 'correct',
     compares: { needed: 'window.required', available: 'keys.window' },
-    text:
-      coverage === undefined
-        ? "The provider's key retention covers the longest duplicate delay."
-        : "The provider's key retention ({effect.idempotencyKeyWindow}) covers the longest duplicate delay ({window.required}).",
+    ...wordCoverage(`The provider's key retention${has}`, `the longest duplicate delay${needs}`),
     holds: coverage === undefined ? undefined : coverage >= 1,
   };
 }

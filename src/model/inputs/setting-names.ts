@@ -48,9 +48,14 @@ export function printSetting(profile: Profile, path: SettingPath, value: number)
 }
 
 /** A new value under the name that the library has for it, such as `QueryDelay to 1 min`. Undefined if it has none. */
-export function describeSetting({ library }: Profile, path: string, value: number | string): string | undefined {
+export function describeSetting(
+  { library }: Profile,
+  path: string,
+  value: number | string,
+  link: 'to' | '=' = 'to',
+): string | undefined {
   const [setting, input] = [library?.settings?.[path], inputAt(path)];
   if (setting === undefined || setting.means !== undefined) return undefined;
   const isTime = typeof value === 'number' && input?.kind === 'quantity' && input.unit === 's';
-  return `${setting.name} to ${isTime ? printDuration(value, setting.unit) : value}`;
+  return `${setting.name} ${link} ${isTime ? printDuration(value, setting.unit) : value}`;
 }

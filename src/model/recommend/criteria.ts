@@ -42,8 +42,7 @@ export function evidenceOf(context: DesignContext, figure: string, limit?: numbe
 /** One sentence that lists unmet conditions, each with what the profile has instead. */
 export function describeUnmet(conditions: readonly Condition[]): string {
   const [only, other] = conditions;
-  if (other === undefined && only?.compares && only.text.includes(' covers '))
-    return only.text.replace(' covers ', ' does not cover ');
+  if (other === undefined && only?.negation !== undefined) return only.negation;
   const clauses = conditions.map(({ text, instead }) => {
     const requirement = text.charAt(0).toLowerCase() + text.slice(1).replace(/\.$/, '');
     return `that ${requirement}${instead === undefined ? '' : ` (${instead})`}`;

@@ -74,29 +74,32 @@ const findFlaw = (broken: readonly Requirement[]): Requirement | undefined =>
   broken.find(({ kind }) => kind === 'condition') ??
   broken.find(({ kind, level, risk }) => kind === 'delay' || (level === 'failure' && risk !== undefined));
 
+type Judgement = Pick<DesignReview, 'verdict' | 'headline' | 'objection'>;
+
+const raiseObjection = (verdict: DesignReview['verdict'], text: string, requirement?: string): Judgement => ({
+  verdict,
+  headline: `This design ${text}`,
+  objection: { text, ...(requirement !== undefined && { requirement }) },
+});
+
 function verdictOf(
   { profile }: DesignContext,
   design: Design,
   rejection: Rejection | undefined,
   feasibility: Feasibility,
   broken: readonly Requirement[],
-): Pick<DesignReview, 'verdict' | 'headline'> {
-  if (rejection?.step === 'possible') {
-    return { verdict: 'impossible', headline: `This design cannot run on these systems. ${rejection.reason}` };
-  }
+): Judgement {
+  if (rejection?.step === 'possible')
+    return raiseObjection('impossible', `cannot run on these systems. ${rejection.reason}`);
   const flaw = findFlaw(broken);
-  if (flaw !== undefined)
-    return { verdict: 'unsafe', headline: `This design is not safe as configured. ${flaw.problem}` };
-  if (feasibility.feasible === false) {
-    return {
-      verdict: 'over-capacity',
-      headline: `This design does not fit as configured: ${describeLimits(feasibility.limits)}`,
-    };
-  }
-  if (broken.some(({ kind }) => kind === 'guarantee')) {
-    const headline = `This design gives a weaker guarantee: keys in ${storeName(profile)} do not commit with the effect.`;
-    return { verdict: 'weaker', headline };
-  }
+  if (flaw !== undefined) return raiseObjection('unsafe', `is not safe as configured. ${flaw.problem}`, flaw.id);
+  if (feasibility.feasible === false)
+    return raiseObjection('over-capacity', `does not fit as configured: ${describeLimits(feasibility.limits)}`);
+  if (broken.some(({ kind }) => kind === 'guarantee'))
+    return raiseObjection(
+      'weaker',
+      `gives a weaker guarantee: keys in ${storeName(profile)} do not commit with the effect.`,
+    );
   const condition = describeTableConditions(profile, design);
   if (rejection === undefined) {
     const caveat = condition === undefined ? '' : ` It is correct ${condition}.`;

@@ -21,6 +21,8 @@ export interface Condition {
   readonly isPractice?: true;
   /** The pipeline step that it belongs to; `possible` by default. A `sizing` condition is met by a longer window. */
   readonly step?: 'correct' | 'sizing';
+  /** A template that says the opposite of `text`, where that is clearer than naming the requirement. */
+  readonly negation?: string;
   /** The two metrics that it compares. */
   readonly compares?: { readonly needed: string; readonly available: string };
 }

@@ -13,6 +13,8 @@ export interface Finding {
   readonly rule: string;
   readonly level: Level;
   readonly message: string;
+  /** The sentences of `message` that say what it assumes. A shortened message keeps them. */
+  readonly assumptions?: readonly string[];
   /** The metrics and inputs that decided it. */
   readonly figures: readonly string[];
   readonly advice: string;

@@ -168,6 +168,8 @@ export interface DesignReview extends NamedDesign, Feasibility {
   readonly verdict: 'recommended' | 'acceptable' | 'weaker' | 'over-capacity' | 'unsafe' | 'impossible';
   /** A template. */
   readonly headline: string;
+  /** Why the design cannot be kept: the headline without its subject, and the id of a requirement that it breaks. */
+  readonly objection?: { readonly text: string; readonly requirement?: string };
   readonly conditions: readonly Condition[];
   /** Absent if it is the recommended design. */
   readonly rejection?: Rejection;

@@ -100,10 +100,12 @@ export function judgeRule(rule: Rule, context: RuleContext): Judged | undefined 
   const deciding = [alone, needed].find(({ length }) => length > 0) ?? all;
   const paths = deciding.map(({ input }) => input);
   const orFile = resourceSettings.some((input) => paths.includes(input)) ? ', or add the file that declares it' : '';
+  const assumption = `This assumes ${deciding.map(({ words }) => words).join(' and ')}.`;
   return {
     ...finding,
     level: isUnderReview(rule, context) ? 'failure' : 'warning',
-    message: `${finding.message} This assumes ${deciding.map(({ words }) => words).join(' and ')}.`,
+    message: `${finding.message} ${assumption}`,
+    assumptions: [...(finding.assumptions ?? []), assumption],
     question: `If the assumption is wrong, set ${paths.join(' and ')}${orFile}.`,
     assumed: paths,
   };

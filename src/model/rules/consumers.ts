@@ -16,14 +16,21 @@ export const consumerRules: readonly Rule[] = [
       const grows = (figure: FigureId): string =>
         (value(figure) ?? 0) > 0 ? `the backlog grows by {${figure}} per hour` : 'the backlog does not drain';
       const isLog = choice(profile, 'source.kind') === 'log';
-      const isAssumed = profile.inputs.has('consumer.instances') && isOpen(profile, 'consumer.concurrency');
-      const assumption = isAssumed ? ' This assumes one handler per instance (consumer.concurrency).' : '';
       const isBound =
         !isOpen(profile, 'source.partitions') && groupHandlersOf(profile) === quantity(profile, 'source.partitions');
-      const reason = isBound ? ' A partition feeds one handler, and the source has {source.partitions}.' : assumption;
+      const assumesOneHandler =
+        !isBound && profile.inputs.has('consumer.instances') && isOpen(profile, 'consumer.concurrency');
+      const assumptions = assumesOneHandler ? ['This assumes one handler per instance (consumer.concurrency).'] : [];
+      const reasons = isBound
+        ? ['A partition feeds one handler, and the source has {source.partitions}.']
+        : assumptions;
       if (isFailure)
         return {
-          message: `The load is {consumer.utilisation} of consumer capacity${copies}, so ${grows('consumer.backlogPerHour')}.${reason}`,
+          message: [
+            `The load is {consumer.utilisation} of consumer capacity${copies}, so ${grows('consumer.backlogPerHour')}.`,
+            ...reasons,
+          ].join(' '),
+          assumptions,
           figures: ['consumer.utilisation', 'consumer.backlogPerHour', 'consumer.handlersNeeded'],
           advice: isLog
             ? 'Shorten the processing time (consumer.workTime) or move the work to a queue, because it takes {consumer.handlersNeeded} handlers and as many partitions.'

@@ -31,7 +31,7 @@ export function createRuleContext(profile: Profile, read: FigureReader, choose?:
 }
 
 /** The result of a rule. `level` overrides the rule's own. */
-export type Found = Pick<Finding, 'message' | 'advice'> & {
+export type Found = Pick<Finding, 'message' | 'assumptions' | 'advice'> & {
   readonly figures?: readonly ValueId[];
   /** Further metrics, whose ids are built at run time. */
   readonly related?: readonly string[];
@@ -63,7 +63,7 @@ export interface RuleHeading {
  * A finding whose texts are always the same. In its message, `{name source.lease}` stands for the user's setting and its
  * line, or else the path, and `{subject source.lease}` for the same at the start of a sentence.
  */
-interface FixedFinding<Context> extends Omit<Found, 'level' | 'about'> {
+interface FixedFinding<Context> extends Omit<Found, 'level' | 'about' | 'assumptions'> {
   readonly applies: (context: Context) => boolean;
 }
 

@@ -1,15 +1,10 @@
-import { type Correction, type Finding, isBaselineRule, type Level, type Plan } from '../../model/index.ts';
+import { type Correction, type Finding, isBaselineRule, type Plan } from '../../model/index.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { describeProblem, findProblem } from '../sections/problem.ts';
-import { templateText } from '../template.ts';
+import { present, templateText } from '../template.ts';
 import type { Statement } from './parts.ts';
 
-/** The first sentence, and any that says what it assumes. */
-const shorten = (template: string): string =>
-  template
-    .split(/(?<=[^.]\.) (?=[A-Z{])/)
-    .filter((sentence, index) => index === 0 || sentence.startsWith('This assumes'))
-    .join(' ');
+const keepFirstSentence = (template: string): string => template.split(/(?<=[^.]\.) (?=[A-Z{])/)[0] ?? '';
 
 function stateWorst(plan: Plan, { level }: Finding): Statement {
   const [cause = '', advice = '', result] = describeProblem(plan).map(({ text }) => text);
@@ -17,8 +12,13 @@ function stateWorst(plan: Plan, { level }: Finding): Statement {
   return { kind: 'statement', topic: 'problem', mark: levelMarks[level], tone: level, sentences };
 }
 
-function stateOther(plan: Plan, level: Level, templates: readonly string[]): Statement {
-  const text = templateText(templates.map(shorten).join(' '), plan);
+function stateOther(plan: Plan, { level, message, assumptions = [] }: Finding, advice?: string): Statement {
+  const text = templateText(
+    present([message, ...assumptions, advice])
+      .map(keepFirstSentence)
+      .join(' '),
+    plan,
+  );
   const topic = level === 'failure' ? level : 'warning';
   return { kind: 'statement', topic, mark: levelMarks[level], tone: level, sentences: [text] };
 }
@@ -49,23 +49,27 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
   const isApplied = ({ fix }: Finding): boolean =>
     fix?.options[0]?.every(({ input }) => stated.corrected?.changes.some((each) => each.input === input)) === true;
   const before = ranked.flatMap((finding, index) => {
-    const { rule, level, message, advice } = finding;
+    const { rule, level, advice } = finding;
     if (finding === worst) return stateWorst(stated, finding);
     const isAdvised = ranked.slice(0, index).some((each) => each.advice === advice || each.fix?.rules.includes(rule));
     // The plan after the fixes is not compared with the baseline.
     const isGone = !isApplied(finding) && !isBaselineRule(rule) && remaining.every((each) => each.rule !== rule);
     if (level === 'warning' && (isAdvised || isGone)) return [];
     const isSuperseded = finding.fix?.options[0]?.some(({ input }) => further.some((each) => each.input === input));
-    if (isSuperseded === true) return stateOther(stated, level, [message]);
+    if (isSuperseded === true) return stateOther(stated, finding);
     const isCovered = isAdvised || (isSuperseded ?? isGone);
-    return stateOther(stated, level, [message, isCovered ? 'The fix above covers this.' : advice]);
+    return stateOther(stated, finding, isCovered ? 'The fix above covers this.' : advice);
   });
   const exposed = remaining
     // An observation was made without the fix.
     .filter(({ rule }) => rule !== 'observed.unexplained' && ranked.every((each) => each.rule !== rule))
-    .map(({ level, message, advice }): Statement => {
+    .map((finding): Statement => {
       // The marks are those of the stated profile, like the exit code.
-      const { kind, topic, sentences } = stateOther(plan, level, [`After the fix: ${message}`, advice]);
+      const { kind, topic, sentences } = stateOther(
+        plan,
+        { ...finding, message: `After the fix: ${finding.message}` },
+        finding.advice,
+      );
       return { kind, topic, sentences };
     });
   return [...before, ...stateChanges(further), ...exposed];

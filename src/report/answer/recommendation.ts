@@ -53,14 +53,15 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
   const condition = describeTableConditions(plan.profile, designOf(review));
   if (review.verdict === 'recommended')
     return `${yours} is the recommended one.${condition === undefined ? '' : ` It is correct ${condition}.`}`;
-  if (review.verdict === 'acceptable') return `${yours} is ${present(['correct', condition]).join(' ')}.`;
+  const { objection } = review;
+  if (objection === undefined) return `${yours} is ${present(['correct', condition]).join(' ')}.`;
   const problem = findProblem(stated);
   const isReported =
     problem !== undefined &&
     (problem.concerns?.role === 'reviewed' ||
       problem.inputs?.[0] === 'design' ||
-      review.headline.includes(problem.message));
-  return isReported ? undefined : review.headline.replace('This design', yours);
+      problem.rule === objection.requirement);
+  return isReported ? undefined : `${yours} ${objection.text}`;
 }
 
 /**

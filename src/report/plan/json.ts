@@ -236,7 +236,10 @@ function feasibilityDocument(
   };
 }
 
-function reviewDocument(plan: Plan, review: DesignReview): NonNullable<PlanDocument['review']> {
+function reviewDocument(
+  plan: Plan,
+  { objection: _inHeadline, ...review }: DesignReview,
+): NonNullable<PlanDocument['review']> {
   return {
     ...review,
     headline: fillTemplate(review.headline, plan),

@@ -32,10 +32,12 @@ function describeResult({ case: kind, before, after }: NonNullable<Cure['duplica
 export function describeProblem(plan: Plan): readonly ProblemLine[] {
   const problem = findProblem(plan);
   if (problem === undefined) return [];
-  const { rule, level, message, advice, fix } = problem;
-  const assumption = / This assumes .*/.exec(message)?.[0] ?? '';
+  const { rule, level, message, assumptions = [], advice, fix } = problem;
   // The result gives the count, which the message of a cure would repeat.
-  const cause = templateText(fix?.rules[0] === rule && fix.cause !== message ? fix.cause + assumption : message, plan);
+  const cause = templateText(
+    fix?.rules[0] === rule && fix.cause !== message ? [fix.cause, ...assumptions].join(' ') : message,
+    plan,
+  );
   return present<ProblemLine>([
     { label: level === 'failure' ? 'Failure' : 'Warning', text: cause },
     { label: 'Fix', text: templateText(advice, plan) },
