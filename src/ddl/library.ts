@@ -1,3 +1,4 @@
+import type { RuleId } from '../generated/ids.ts';
 import {
   findStore,
   hasAgeColumn,
@@ -72,7 +73,7 @@ function buildIndex(subject: Subject): readonly DdlPart[] {
       ? [`Add the column ${column}, with the time of the insert as its default. Existing rows get the present time.`]
       : []),
     `Cleanup needs an index on ${column}, or it scans the whole table.`,
-    library.findings?.['table.no-cleanup-index']?.advice ?? [],
+    library.findings?.['table.no-cleanup-index' satisfies RuleId]?.advice ?? [],
     sql?.liveTable.note ?? [],
   ].flat();
   const setup = sql && [

@@ -1,3 +1,4 @@
+import type { RuleId } from '../generated/ids.ts';
 import {
   assessProtection,
   type BudgetVerdict,
@@ -35,7 +36,7 @@ const growthRule = 'baseline.growth';
 const exceedsBaseline = ({ outcome, baseline }: BudgetVerdict): boolean => !holds(outcome) && baseline !== undefined;
 
 /** The message of a finding is a template, in which braces would be placeholders. */
-const toFinding = (rule: string, level: Finding['level'], message: string, advice: string): Finding => ({
+const toFinding = (rule: RuleId, level: Finding['level'], message: string, advice: string): Finding => ({
   rule,
   level,
   message: message.replaceAll('{', '(').replaceAll('}', ')'),

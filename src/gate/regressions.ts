@@ -1,10 +1,10 @@
+import type { RuleId } from '../generated/ids.ts';
 import {
   assessDesignIn,
   type Finding,
   guarantees,
   guaranteeWords,
   type Protection,
-  type regressionRules,
   type Risk,
   type UncoveredDelay,
 } from '../model/index.ts';
@@ -58,8 +58,6 @@ export function findRegressions(base: Protection, stated: Protection): readonly 
       : []),
   ];
 }
-
-type RuleId = (typeof regressionRules)[number]['id'];
 
 /** The baseline's design under the new traffic, if that differs. More traffic alone is no regression. */
 function scaleToTraffic(base: Protection, head: Protection): readonly Protection[] {

@@ -70,13 +70,7 @@ export type * from './results/plan.ts';
 export type * from './results/resources.ts';
 export type * from './results/protection.ts';
 export type * from './results/uncertainty.ts';
-export {
-  isBaselineRule,
-  isRegression,
-  type regressionRules,
-  ruleCatalogue,
-  type RuleDescription,
-} from './rules/catalogue.ts';
+export { isBaselineRule, isOfRule, isRegression, ruleCatalogue, type RuleDescription } from './rules/catalogue.ts';
 export { rules, settingsRules } from './rules/index.ts';
 export { createRuleContext, type Found, runRule, type SettingsRule } from './rules/rule.ts';
 export { schemaRules } from './rules/table-schema.ts';

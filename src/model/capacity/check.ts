@@ -1,3 +1,4 @@
+import type { RuleId } from '../../generated/ids.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import type { InputPath, QuantityPath } from '../inputs/index.ts';
@@ -11,7 +12,7 @@ type Measure = (context: DesignContext) => number;
 /** A need compared with a capacity. The finding, `feasible`, the rejection, the threshold and the remedy all come from it. */
 export interface Check {
   /** The rule that reports it. */
-  readonly rule: string;
+  readonly rule: RuleId;
   /** The metrics that add up to the need, which is unknown without the first, or a function that computes it. */
   readonly needed: Terms | Measure;
   /** The metrics and inputs of a computed need, if they are few. That speeds up the search for a threshold. */
@@ -23,9 +24,9 @@ export interface Check {
   /** Exceeding it slows a design down or repeats a few messages, but leaves it feasible. */
   readonly isAdvisory?: true | ((context: DesignContext) => boolean);
   /** The rules that report its further consequences. */
-  readonly related?: readonly string[] | undefined;
+  readonly related?: readonly RuleId[] | undefined;
   /** The rule of a weaker check, which need not be reported as well. */
-  readonly implies?: string;
+  readonly implies?: RuleId;
   readonly table?: TableSpec;
   /** A template: a clause that states the problem. */
   readonly problem: (context: DesignContext) => string;

@@ -1,4 +1,4 @@
-import type { ValueId } from '../../generated/ids.ts';
+import type { RuleId, ValueId } from '../../generated/ids.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import { bufferOf } from '../delivery/deliveries.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
@@ -32,7 +32,7 @@ const bySize = (table: TableSpec, subject: string, space: string): NonNullable<C
 });
 
 /** The inbox and the outbox each have a delete job. */
-function checkCleanup(rule: string, table: TableSpec, available: ValueId): Check {
+function checkCleanup(rule: RuleId, table: TableSpec, available: ValueId): Check {
   const [deletes, isOutbox] = [metricOf(table, 'deletesPerSecond'), table.role === 'outbox'];
   return {
     rule,

@@ -1,3 +1,4 @@
+import type { RuleId } from '../../generated/ids.ts';
 import { printCount, printEstimate } from '../../units/index.ts';
 import { retriesBatch } from '../delivery/handler-errors.ts';
 import type { DesignContext } from '../designs/design.ts';
@@ -145,7 +146,11 @@ function cureErrors(context: DesignContext): Cure | undefined {
   if (option.length === 0) return undefined;
   const duplicates = countDuplicates(profile, option, [['duplicates.handlerError', 'duplicates.handlerErrorWorst']]);
   return {
-    rules: ['consumer.errors-repeat-work', 'consumer.poison-batch-repeats', 'consumer.batch-comes-back-whole'],
+    rules: [
+      'consumer.errors-repeat-work',
+      'consumer.poison-batch-repeats',
+      'consumer.batch-comes-back-whole',
+    ] satisfies RuleId[],
     cause: describeRetries(context),
     options: [option],
     ...(duplicates && { duplicates }),

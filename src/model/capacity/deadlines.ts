@@ -1,3 +1,4 @@
+import type { RuleId } from '../../generated/ids.ts';
 import { printQuantity } from '../../units/index.ts';
 import { acknowledgesFirst, isQuorumQueue, isRenewed, isShorter } from '../delivery/deliveries.ts';
 import { lateCounts } from '../delivery/leases.ts';
@@ -120,7 +121,7 @@ const declareBuffer = (profile: Profile): Deadline => {
   });
 };
 
-const stopRules: Readonly<Partial<Record<Stop['input'], string>>> = {
+const stopRules: Readonly<Partial<Record<Stop['input'], RuleId>>> = {
   'consumer.pollInterval': 'consumer.poll-interval-below-work',
   'producer.transactionTimeout': 'transaction.open-beyond-timeout',
 };

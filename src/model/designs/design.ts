@@ -1,4 +1,4 @@
-import type { ValueId } from '../../generated/ids.ts';
+import type { RuleId, ValueId } from '../../generated/ids.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import type { Lookup } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -33,7 +33,7 @@ export interface Crossing<Id extends string = ValueId> {
   readonly larger: Id;
   readonly smaller: Id;
   /** The finding that is raised while `larger` exceeds `smaller`, with a template for each direction. */
-  readonly finding?: { readonly rule: string; readonly appears: string; readonly clears: string };
+  readonly finding?: { readonly rule: RuleId; readonly appears: string; readonly clears: string };
 }
 
 export type Expressions = Readonly<Partial<Record<DesignPart, string>>>;

@@ -38,7 +38,8 @@ const toOption = (remedy: Change | Choice): Option =>
 function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): Fix | undefined {
   const design = concerns === undefined ? context.choice().selected : designOf(concerns);
   const shortfall = listShortfalls(context, design).find(
-    ({ check }) => check.rule === rule || (check.table !== undefined && check.related?.includes(rule) === true),
+    ({ check }) =>
+      check.rule === rule || (check.table !== undefined && check.related?.some((id) => id === rule) === true),
   );
   if (shortfall === undefined) return undefined;
   const { changes, choices } = shortfall.findRemedies();

@@ -1,11 +1,12 @@
+import type { RuleId } from '../../generated/ids.ts';
 import { rules } from './index.ts';
 import { readRisk, type RiskDeclaration } from './risks.ts';
 import type { Rule } from './rule.ts';
 
-export type RuleDescription = Pick<Rule, 'id' | 'level' | 'when' | 'why'>;
+export type RuleDescription = { readonly id: string } & Pick<Rule, 'level' | 'when' | 'why'>;
 
 /** The ways in which a change protects messages less well than its baseline. */
-export const regressionRules = [
+const regressionRules = [
   {
     id: 'baseline.weaker-guarantee',
     level: 'failure',
@@ -57,6 +58,10 @@ export const ruleCatalogue: readonly RuleDescription[] = [
   requirementRule,
   ...baselineRules,
 ];
+
+/** A finding has its rule as a string, because it can come from another release. This checks the ids that it is compared with. */
+export const isOfRule = ({ rule }: { readonly rule: string }, ...ids: readonly RuleId[]): boolean =>
+  ids.some((id) => id === rule);
 
 export const isBaselineRule = (rule: string): boolean => baselineRules.some(({ id }) => id === rule);
 

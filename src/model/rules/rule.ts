@@ -1,4 +1,4 @@
-import type { ValueId, FigureId } from '../../generated/ids.ts';
+import type { FigureId, RuleId, ValueId } from '../../generated/ids.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { openCauses } from '../evaluation/causes.ts';
@@ -45,7 +45,7 @@ export type Found = Pick<Finding, 'message' | 'assumptions' | 'advice'> & {
   };
 
 export interface RuleHeading {
-  readonly id: string;
+  readonly id: RuleId;
   readonly level: Level;
   /** It does not run for a producer alone (`effect.kind: none`). */
   readonly needsConsumer?: true;
@@ -132,7 +132,7 @@ const omitCounts = ({ when, why }: Rule, found: Found): Found => ({
 });
 
 /** A finding in the words of the profile's library, if it has any for this rule. */
-export function reword<Texts extends Partial<Found>>(rule: string, found: Texts, { library }: Profile): Texts {
+export function reword<Texts extends Partial<Found>>(rule: RuleId, found: Texts, { library }: Profile): Texts {
   const own = library?.findings?.[rule];
   return own === undefined ? found : { ...found, ...own };
 }

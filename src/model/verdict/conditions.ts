@@ -1,3 +1,4 @@
+import type { RuleId } from '../../generated/ids.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { chosen, isOpen } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
@@ -53,7 +54,7 @@ function requireStrength(context: RuleContext, design: Design): readonly Need[] 
 
 /** The definition of the user's table shows no cleanup, and may not show that its key identifies a message. */
 function requireOfTable({ profile }: DesignContext, design: Design): readonly Need[] {
-  const doubt = (id: string, condition: string | undefined, input: string, doubtedBy: string): readonly Need[] =>
+  const doubt = (id: string, condition: string | undefined, input: string, doubtedBy: RuleId): readonly Need[] =>
     condition === undefined
       ? []
       : [

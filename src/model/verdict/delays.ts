@@ -1,3 +1,4 @@
+import type { RuleId } from '../../generated/ids.ts';
 import { printEstimate } from '../../units/index.ts';
 import {
   allDelays,
@@ -21,7 +22,7 @@ import { assumeDelay, listAssumedDelays } from '../tables/short-window.ts';
 import { leaveOpen, type Need } from './need.ts';
 
 /** The rules that report a delay beyond the window, or the backlog that leaves it without a bound. */
-export const lateDuplicateRules: readonly string[] = [
+export const lateDuplicateRules: readonly RuleId[] = [
   'window.not-covered',
   'window.resend-not-covered',
   'window.redrive-not-covered',

@@ -1,14 +1,15 @@
+import type { RuleId } from '../../generated/ids.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Requirement } from '../results/verdict.ts';
 
 /** A requirement before the rules have run. */
 export interface Need extends Omit<Requirement, 'rule' | 'level' | 'accepted'> {
   /** The rules that report it if it is broken. By default, any whose finding names one of its inputs. */
-  readonly reportedBy?: readonly string[];
+  readonly reportedBy?: readonly RuleId[];
   /** The level and the advice of its finding, if no rule reports it. By default, it is a warning. */
   readonly unreported?: Partial<Pick<Finding, 'level' | 'advice'>>;
   /** The rule of a note or warning that casts enough doubt on it to withhold the tick. */
-  readonly doubtedBy?: string;
+  readonly doubtedBy?: RuleId;
 }
 
 /** A requirement that nothing in the profile confirms. */

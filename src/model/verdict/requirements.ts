@@ -1,3 +1,4 @@
+import type { RuleId } from '../../generated/ids.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, oncePerDesign } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
@@ -30,7 +31,7 @@ const listNeeds = oncePerDesign((context: RuleContext, design): readonly Need[] 
 );
 
 /** A design that does not suit the service has one of these findings for all that it lacks. */
-const unsuitable: ReadonlySet<string> = new Set([
+const unsuitable: ReadonlySet<string> = new Set<RuleId>([
   'design.unsuitable',
   'reliance.nothing',
   'reliance.position-on-a-queue',
@@ -53,7 +54,7 @@ function findReport(
       level !== 'info' && rule !== unreadRule.id && (concerns?.key ?? design.key) === design.key,
   );
   const reports = (finding: Finding): boolean =>
-    reportedBy?.includes(finding.rule) ?? inputs.some((input) => finding.inputs?.includes(input));
+    reportedBy?.some((rule) => rule === finding.rule) ?? inputs.some((input) => finding.inputs?.includes(input));
   return (
     own.find(({ rule }) => rule === id) ??
     own.find(reports) ??

@@ -1,7 +1,9 @@
+import type { RuleId } from '../../generated/ids.ts';
 import {
   designOf,
   type Gate,
   headlineDeclarations,
+  isOfRule,
   keepsKeysForever,
   needsConsumer,
   type Plan,
@@ -22,16 +24,16 @@ import { describeIdleWindow } from './retention.ts';
 import { listSpreads } from '../sections/ranges.ts';
 
 /** Notes that answer what a user asks about their own table: its message key, widths, window and cleanup. */
-const tableNotes: readonly string[] = [
+const tableNotes: readonly RuleId[] = [
   'table.message-key',
   'table.assumed-width',
   'table.window-measured',
   'table.cleanup-keeps-up',
 ];
 
-const quoteNotes = (plan: Plan, rules: readonly string[]): readonly Text[] =>
+const quoteNotes = (plan: Plan, rules: readonly RuleId[]): readonly Text[] =>
   plan.findings
-    .filter(({ rule, level }) => level === 'info' && rules.includes(rule))
+    .filter((finding) => finding.level === 'info' && isOfRule(finding, ...rules))
     .map(({ message }) => templateText(message, plan));
 
 /** A measurement that is close to the estimate needs no comparison. */

@@ -1,4 +1,4 @@
-import { type Correction, type Finding, isBaselineRule, type Plan } from '../../model/index.ts';
+import { type Correction, type Finding, isBaselineRule, isOfRule, type Plan } from '../../model/index.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { describeProblem, findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
@@ -62,7 +62,9 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
   });
   const exposed = remaining
     // An observation was made without the fix.
-    .filter(({ rule }) => rule !== 'observed.unexplained' && ranked.every((each) => each.rule !== rule))
+    .filter(
+      (finding) => !isOfRule(finding, 'observed.unexplained') && ranked.every(({ rule }) => rule !== finding.rule),
+    )
     .map((finding): Statement => {
       // The marks are those of the stated profile, like the exit code.
       const { kind, topic, sentences } = stateOther(

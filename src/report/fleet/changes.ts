@@ -7,6 +7,7 @@ import {
   headlineIds,
   type InputChange,
   isBaselineRule,
+  isOfRule,
   type ProfileChange,
   type SnapshotFinding,
 } from '../../model/index.ts';
@@ -67,7 +68,9 @@ const statusWords: Readonly<Record<ProfileChange['status'], string>> = {
 
 function describeStatus({ status, renamedFrom, findings }: ProfileChange): string {
   if (renamedFrom !== undefined) return ` (renamed from ${shorten(renamedFrom)})`;
-  return findings.came.some(({ rule }) => rule === 'baseline.invalid') ? ' (not compared)' : statusWords[status];
+  return findings.came.some((finding) => isOfRule(finding, 'baseline.invalid'))
+    ? ' (not compared)'
+    : statusWords[status];
 }
 
 export function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: number): Section {

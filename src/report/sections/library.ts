@@ -2,6 +2,7 @@ import {
   findDeclaredTable,
   findStore,
   hasLibraryLayout,
+  isOfRule,
   isSameName,
   type Plan,
   rowSizeBasis,
@@ -51,4 +52,4 @@ export function librarySection(plan: Plan): Section | undefined {
 
 /** Whether the user's table is probably that of a library, so that a verdict on it as their own would mislead. */
 export const awaitsLibrary = ({ findings }: Plan): boolean =>
-  findings.some(({ rule, level }) => rule === 'table.cleanup-unknown' && level !== 'info');
+  findings.some((finding) => isOfRule(finding, 'table.cleanup-unknown') && finding.level !== 'info');

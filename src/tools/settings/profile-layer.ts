@@ -1,3 +1,4 @@
+import type { RuleId } from '../../generated/ids.ts';
 import {
   createRuleContext,
   evaluateProfile,
@@ -117,7 +118,7 @@ export interface SettingsFinding {
 }
 
 /** Rules of a plan that hold for settings alone too. */
-const alsoRules = new Set([
+const alsoRules = new Set<RuleId>([
   'transaction.random-id',
   'transaction.shared-id',
   'transaction.readers-uncommitted',
@@ -130,7 +131,7 @@ const alsoRules = new Set([
 ]);
 
 const others = rules.filter(({ id }) => alsoRules.has(id));
-const misspelledRule = 'settings.misspelled';
+const misspelledRule: RuleId = 'settings.misspelled';
 
 /** A finding for each setting that its program does not know, where it stands. */
 export function misspelledFindings(misspelled: readonly Misspelled[]): readonly SettingsFinding[] {
