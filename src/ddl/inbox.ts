@@ -1,3 +1,4 @@
+import { sentenceCase } from '../model/inputs.ts';
 import { printEstimate, printQuantity } from '../units/index.ts';
 import { type Cleanup, type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeDedupKey } from './message-key.ts';
@@ -23,7 +24,7 @@ export function buildInbox(sql: Dialect, plan: Plan, inbox: KeyTable): readonly 
 function nameTable({ table, spec }: KeyTable): string {
   if (table === 'retried_inbox') return 'Dedup table for messages that upstream cannot resend';
   const { label } = spec === expiringTable ? plainTable : spec;
-  return label.charAt(0).toUpperCase() + label.slice(1);
+  return sentenceCase(label);
 }
 
 function describeWindow({ windowSeconds, insertsPerSecond, missingInput, keepsWindow }: KeyTable): string {

@@ -1,4 +1,5 @@
 import { InputError } from '../errors/input-error.ts';
+import { isExplicit } from '../model/inputs.ts';
 import type { Cleanup, Dialect, RoutineSql } from './dialect.ts';
 import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
@@ -8,10 +9,7 @@ export const nameWindowInput = ({ spec }: SqlTable): 'inbox.shortWindow.length' 
   spec.role === 'short-window' ? 'inbox.shortWindow.length' : 'inbox.window';
 
 /** Any other window is calculated, and an earlier release may have calculated another from the same arguments. */
-export function statesWindow(table: SqlTable): boolean {
-  const input = table.context.profile.inputs.get(nameWindowInput(table));
-  return input !== undefined && input.isMeasured !== true && !['default', 'system'].includes(input.origin.kind);
-}
+export const statesWindow = (table: SqlTable): boolean => isExplicit(table.context.profile, nameWindowInput(table));
 
 /** @throws InputError unless the window is stated. Without SQL, the installed one is known only to the deployed code. */
 export function requireStatedWindow(table: SqlTable): void {

@@ -21,7 +21,7 @@ import {
   readHeadline,
   summarizeProtection,
 } from '../model/index.ts';
-import { fleetFigures, levels, summedFigures } from '../model/inputs.ts';
+import { fleetFigures, isDefault, levels, summedFigures } from '../model/inputs.ts';
 import type { FailurePolicy } from './fail-on.ts';
 import { holds } from './judge.ts';
 import { listRefusals } from './refusals.ts';
@@ -98,7 +98,7 @@ function listUnpinned({ profile, decisions, review, assessment, windowDesign, wi
   const usesWindow = windowDesign.key === assessment.key && window?.limitedBy === 'inbox.window';
   return [
     ...(review === undefined ? ['design'] : []),
-    ...(usesWindow && profile.inputs.get('inbox.window')?.origin.kind === 'default' ? ['inbox.window'] : []),
+    ...(usesWindow && isDefault(profile, 'inbox.window') ? ['inbox.window'] : []),
     ...decisions
       .map(({ input }) => input)
       .filter((input) => input === 'inbox.messagesPerTransaction' || input === 'provision.shards'),

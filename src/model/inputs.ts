@@ -1,7 +1,15 @@
 // Inputs and profiles, without loading the planner.
 export { constants } from './formula/constants.ts';
 export { flaggedInputs, nameFlagOrKey } from './inputs/flags.ts';
-export { inputAt, type InputPath, inputPaths, inputs, type QuantityPath, saysNone } from './inputs/index.ts';
+export {
+  inputAt,
+  type InputPath,
+  inputPaths,
+  inputs,
+  isDuration,
+  type QuantityPath,
+  saysNone,
+} from './inputs/index.ts';
 export {
   type Applicability,
   type ChoiceInput,
@@ -14,6 +22,7 @@ export {
   type TextInput,
 } from './inputs/input.ts';
 export { lacksCleanup, type Library, type LibraryTable } from './inputs/library.ts';
+export { listPlaceholders, lowerFirst, placeholder, sentenceCase } from './inputs/template.ts';
 export { describeSetting } from './inputs/setting-names.ts';
 export {
   type BillingModel,
@@ -40,6 +49,8 @@ export {
   type ResolvedInput,
   type TableSection,
   withValues,
+  isDefault,
+  isExplicit,
   isOpen,
   isStated,
   isTyped,

@@ -1,9 +1,8 @@
 import type { Plan } from '../model/index.ts';
-import { inputAt } from '../model/inputs.ts';
+import { inputAt, sentenceCase } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import { type InputMark, showInput } from '../report/html/input-value.ts';
 import { labelInput, listOptions, type Options } from '../report/html/input-words.ts';
-import { sentenceCase } from '../report/template.ts';
 import { parseQuantity, type Unit } from '../units/index.ts';
 import { defineInput } from './core-inputs.ts';
 import { element } from './element.ts';

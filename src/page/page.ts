@@ -1,8 +1,8 @@
 import type { Plan } from '../model/index.ts';
+import { isExplicit } from '../model/inputs.ts';
 import { answerOf } from '../report/answer/index.ts';
 import { renderMarkdown } from '../report/plan/design-note.ts';
 import { titlePage } from '../report/html/heading.ts';
-import { isStated } from '../report/html/input-value.ts';
 import { regions } from '../report/html/regions.ts';
 import { byId, element } from './element.ts';
 import { openExplanations } from './explanations.ts';
@@ -38,7 +38,7 @@ function start(): void {
   const showForm = buildForm(byId('controls'), {
     change: (path, text) => {
       const changes = new Map([...edits.changes, [path, text]]);
-      if (text === '' && !isStated(findBase(embedded, edits), path)) changes.delete(path);
+      if (text === '' && !isExplicit(findBase(embedded, edits), path)) changes.delete(path);
       edit({ ...edits, changes });
     },
     undo: (path) => {

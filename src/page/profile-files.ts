@@ -1,6 +1,5 @@
 import { Document, isScalar } from 'yaml';
-import type { Profile, ResolvedInput } from '../model/inputs.ts';
-import { isStated } from '../report/html/input-value.ts';
+import { isExplicit, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { inputUnit } from '../report/template.ts';
 import { printExact } from '../units/index.ts';
 import { findExtendedPreset } from './presets.ts';
@@ -24,7 +23,7 @@ export function listProfileFiles(profile: Profile): readonly Download[] {
   const document = new Document({ name, description, extends: extended });
   for (const input of profile.inputs.values()) {
     const { path, origin } = input;
-    if (!isStated(profile, path) || (origin.kind === 'preset' && extended !== undefined)) continue;
+    if (!isExplicit(profile, path) || (origin.kind === 'preset' && extended !== undefined)) continue;
     const node = document.createNode(path === 'cost.prices' ? prices?.name : toYamlValue(input));
     // These comments tell the planner that a value was measured.
     if (isScalar(node) && origin.kind === 'file') {

@@ -1,10 +1,9 @@
 import * as v from 'valibot';
 import { inputValue, origin } from '../documents/document.ts';
-import { inputAt, type Profile } from '../model/inputs.ts';
+import { inputAt, isExplicit, type Profile } from '../model/inputs.ts';
 import { plan, type Plan } from '../model/index.ts';
 import { type Sampling, withUncertainty } from '../model/explore.ts';
 import { type Fault, InputError, loadProfile } from '../profile/index.ts';
-import { isStated } from '../report/html/input-value.ts';
 import { detachPreset, findExtendedPreset, loadPreset, presetSources } from './presets.ts';
 
 const input = v.object({
@@ -76,6 +75,6 @@ function applyChanges(base: Profile, changes: Changes): Profile {
   const changed = loadProfile({ flags, unset, base }, presetSources);
   const extended = unset.length === 0 ? undefined : findExtendedPreset(changed);
   // No profile can remove a value of the preset that it extends, so this one must state the others itself.
-  const removesInherited = extended !== undefined && unset.some((path) => isStated(loadPreset(extended), path));
+  const removesInherited = extended !== undefined && unset.some((path) => isExplicit(loadPreset(extended), path));
   return removesInherited ? loadProfile({ base: detachPreset(changed) }, presetSources) : changed;
 }

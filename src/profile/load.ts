@@ -3,6 +3,7 @@ import {
   inputAt,
   type InputDeclaration,
   inputPaths,
+  isExplicit,
   listRecords,
   type NamedSystems,
   type Profile,
@@ -213,10 +214,8 @@ function profileOf(
 }
 
 /** What somebody said in a loaded profile; what followed from that or from nothing is found again. */
-function layerOf({ inputs }: Profile): Layer {
-  const said = [...inputs.values()].filter(
-    ({ origin, isMeasured }) => isMeasured !== true && origin.kind !== 'default' && origin.kind !== 'system',
-  );
+function layerOf(profile: Profile): Layer {
+  const said = [...profile.inputs.values()].filter(({ path }) => isExplicit(profile, path));
   return new Map(said.map((input) => [input.path, { ...input, place: input.path }]));
 }
 

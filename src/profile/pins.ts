@@ -7,7 +7,7 @@ import {
   publishesOnly,
   readHeadline,
 } from '../model/index.ts';
-import { inputAt } from '../model/inputs.ts';
+import { isDuration } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 
 /** A choice of the planner, as a profile states it. */
@@ -22,9 +22,7 @@ export function listPins({ profile, assessment, decisions, review }: Plan): read
   const chosen = decisions
     .filter(({ kind, input }) => kind === 'chosen' && !input.startsWith('inbox.retention.'))
     .map(({ input: path, value }): Pin => {
-      const input = inputAt(path);
-      const isDuration = typeof value === 'number' && input?.kind === 'quantity' && input.unit === 's';
-      return { path, value: isDuration ? printExact(value, 's') : value };
+      return { path, value: typeof value === 'number' && isDuration(path) ? printExact(value, 's') : value };
     });
   const isNamed = review?.input === 'design' || review?.input === 'practices.reliesOn';
   if (isNamed || publishesOnly(profile)) return chosen;

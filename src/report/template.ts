@@ -1,4 +1,13 @@
-import { applies, inputAt, type Origin, type Profile, type ResolvedInput, saysNone } from '../model/inputs.ts';
+import {
+  applies,
+  inputAt,
+  listPlaceholders,
+  type Origin,
+  placeholder,
+  type Profile,
+  type ResolvedInput,
+  saysNone,
+} from '../model/inputs.ts';
 import { listKnownFigures, type Plan, usesOutbox } from '../model/index.ts';
 import { printQuantity, toDaily, type Unit } from '../units/index.ts';
 import {
@@ -89,20 +98,13 @@ export function applicableInputs(profile: Profile): ResolvedInput[] {
   );
 }
 
-const placeholder = /\{([A-Za-z][\w.]*)\}/g;
-
 /** A number in brackets, which a sentence can do without. */
-const aside = / \(\{([A-Za-z][\w.]*)\}\)/g;
+const aside = new RegExp(String.raw` \(${placeholder.source}\)`, 'g');
 
 /** "Up to" says nothing before a number that is unknown or a lower bound. */
-const upperBound = /\bup to (\{([A-Za-z][\w.]*)\})/g;
+const upperBound = new RegExp(String.raw`\bup to (${placeholder.source})`, 'g');
 
 const isKnown = (id: string, plan: Plan): boolean => (amountNamed(id, plan) ?? statedAt(id, plan)) !== undefined;
-
-/** The ids of the figures and inputs that a template names, each once, in order. */
-export function placeholders(text: string): string[] {
-  return [...new Set(Array.from(text.matchAll(placeholder), ([, id]) => id ?? ''))];
-}
 
 /** A template with the figure or input of the plan in place of each `{figure.or.input.id}`, or words if it has no value. */
 export function templateText(template: string, plan: Plan): Text {
@@ -178,7 +180,7 @@ function statedAt(path: string, plan: Plan): Stated | undefined {
  */
 export function sentence(plan: Plan, clauses: readonly string[]): Paragraph | undefined {
   const sayable = clauses.filter((clause) =>
-    placeholders(clause).every((id) => plan.figures.has(id) && isKnown(id, plan)),
+    listPlaceholders(clause).every((id) => plan.figures.has(id) && isKnown(id, plan)),
   );
   return sayable.length === 0 ? undefined : paragraph(templateText(`${sayable.join(', ')}.`, plan));
 }
@@ -199,11 +201,6 @@ export function listOf(heading: string | undefined, items: readonly ListItem[]):
 /** A section of the blocks that exist; undefined when none does. */
 export function sectionOf(title: string, blocks: readonly (Block | undefined)[]): Section | undefined {
   return present(blocks).length === 0 ? undefined : { title, blocks: present(blocks) };
-}
-
-/** Words at the beginning of a sentence. */
-export function sentenceCase(words: string): string {
-  return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
 /** A table of the rows that exist; undefined when none does. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate, inputText, placeholders } from '../../src/report/template.ts';
+import { listPlaceholders } from '../../src/model/inputs.ts';
+import { fillTemplate, inputText } from '../../src/report/template.ts';
 import { figure, figuresById, planFixture } from './plan-fixture.ts';
 
 describe('fillTemplate', () => {
@@ -37,7 +38,7 @@ describe('fillTemplate', () => {
 
 describe('placeholders', () => {
   it('names each id once, in order', () => {
-    expect(placeholders('{b.two} {a.one} {b.two} {}')).toEqual(['b.two', 'a.one']);
+    expect(listPlaceholders('{b.two} {a.one} {b.two} {}')).toEqual(['b.two', 'a.one']);
   });
 });
 

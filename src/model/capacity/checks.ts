@@ -3,7 +3,7 @@ import { printEstimate, printQuantity } from '../../units/index.ts';
 import { bufferOf } from '../delivery/deliveries.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
-import { flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
+import { flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Change } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
@@ -121,7 +121,7 @@ const flushCeiling: Check = {
 };
 
 const lacksTransactionTime = (profile: Profile): boolean =>
-  precedenceOf(profile, 'source.partitions') > 1 &&
+  isStated(profile, 'source.partitions') &&
   !profile.inputs.has('effect.transactionTime') &&
   storeOf(profile).load !== undefined &&
   holdsEffect(profile);

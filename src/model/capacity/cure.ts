@@ -7,6 +7,7 @@ import { evaluateProfile, evaluateWith, type FigureReader } from '../evaluation/
 import { readerOf } from '../evaluation/input-values.ts';
 import { inputAt } from '../inputs/index.ts';
 import { chosen, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
+import { sentenceCase } from '../inputs/template.ts';
 import type { Correction, Cure } from '../results/cure.ts';
 import { isExceeded } from './check.ts';
 import { listWorkloadChecks } from './checks.ts';
@@ -93,10 +94,8 @@ export function countDuplicates(
   return { case: side === 0 ? 'mean' : 'worst', ...(isCounted && { before: now }), after: add(after, side) };
 }
 
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 export const describeOverrun = (context: DesignContext, { problem, consequence }: Deadline): string =>
-  `${capitalize(problem(context))}. ${consequence(context)}`;
+  `${sentenceCase(problem(context))}. ${consequence(context)}`;
 
 function cureOverruns(context: DesignContext): Cure | undefined {
   const overruns = listOverruns(context);
@@ -173,5 +172,7 @@ export const describeOption = (option: readonly Correction[]): string =>
 /** The advice of a cure, as sentences. */
 export const describeCure = ({ options }: Cure): string =>
   options
-    .map((option, index) => (index === 0 ? `${capitalize(describeOption(option))}.` : `Or ${describeOption(option)}.`))
+    .map((option, index) =>
+      index === 0 ? `${sentenceCase(describeOption(option))}.` : `Or ${describeOption(option)}.`,
+    )
     .join(' ');

@@ -1,4 +1,4 @@
-import { type DerivedInput, choice, chosen, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, chosen, type DerivedInput, flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import type { CommitRule } from '../inputs/system.ts';
 
 export const commitPaths = [
@@ -21,22 +21,16 @@ const movePaths = [
   'consumer.movedShare',
 ] as const;
 
-/** Whether the value is a default, of the system or of the input. */
-function isAssumed(profile: Profile, path: string): boolean {
-  const kind = profile.inputs.get(path)?.origin.kind;
-  return kind === undefined || kind === 'default' || kind === 'system';
-}
-
 const hasRule = ({ systems }: Profile, rule: CommitRule): boolean => systems?.source?.commits?.[rule] !== undefined;
 
 /** What triggers a commit. A stated interval or count overrides the client's default, if the client supports it. */
 export function commitRule(profile: Profile): CommitRule | undefined {
   if (choice(profile, 'source.kind') !== 'log') return undefined;
   if (quantity(profile, 'consumer.commitInterval') === 0) return 'fetch';
-  const isTimed = !isAssumed(profile, 'consumer.commitInterval');
-  const isCounted = !isAssumed(profile, 'consumer.commitEvery') || !isAssumed(profile, 'consumer.commitBytes');
+  const isTimed = isStated(profile, 'consumer.commitInterval');
+  const isCounted = isStated(profile, 'consumer.commitEvery') || isStated(profile, 'consumer.commitBytes');
   const by = chosen(profile, 'consumer.commitBy');
-  if (by !== undefined && !isAssumed(profile, 'consumer.commitBy')) return by;
+  if (by !== undefined && isStated(profile, 'consumer.commitBy')) return by;
   if (isTimed && (by === undefined || hasRule(profile, 'timer'))) return 'timer';
   if (isCounted && (by === undefined || hasRule(profile, 'count'))) return 'count';
   return by ?? 'timer';
@@ -49,7 +43,7 @@ export const lacksFetch = (profile: Profile): boolean =>
 /** If both an interval and a count are stated, both apply. */
 function timedCommit(profile: Profile): number {
   const rule = commitRule(profile);
-  const isTimed = rule === 'timer' || (rule === 'count' && !isAssumed(profile, 'consumer.commitInterval'));
+  const isTimed = rule === 'timer' || (rule === 'count' && isStated(profile, 'consumer.commitInterval'));
   return isTimed ? (quantity(profile, 'consumer.commitInterval') ?? Number.NaN) : Number.NaN;
 }
 

@@ -1,6 +1,6 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, type DerivedInput, flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, type DerivedInput, flag, isStated, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { commitPaths, commitRule } from './commits.ts';
 import {
@@ -82,9 +82,7 @@ export function findTimeLimit(profile: Profile): Stop | undefined {
 
 /** The input with the number of messages in one call of the handler. The default poll of a client is not a batch. */
 export const findBatchInput = (profile: Profile): 'consumer.batch' | 'consumer.fetch' =>
-  !profile.inputs.has('consumer.batch') && precedenceOf(profile, 'consumer.fetch') > 1
-    ? 'consumer.fetch'
-    : 'consumer.batch';
+  !profile.inputs.has('consumer.batch') && isStated(profile, 'consumer.fetch') ? 'consumer.fetch' : 'consumer.batch';
 
 export function findSizeInput(profile: Profile, { spans }: Stop): 'consumer.batch' | 'consumer.fetch' | undefined {
   if (spans === 'message') return undefined;

@@ -1,5 +1,5 @@
 import type { InputPath } from '../inputs/index.ts';
-import { choice, findOwner, flag } from '../inputs/profile.ts';
+import { choice, findOwner, flag, isFromSystem } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
 import { expiringTable, partitionedTable, plainTable } from '../tables/inbox.ts';
@@ -27,8 +27,7 @@ const gapIsAccepted: Condition = {
 };
 
 function storeHasPartitions({ profile }: DesignContext): Condition {
-  const isManaged =
-    findOwner(profile) !== undefined || profile.inputs.get('inbox.retention.kind')?.origin.kind === 'system';
+  const isManaged = findOwner(profile) !== undefined || isFromSystem(profile, 'inbox.retention.kind');
   return {
     id: 'store-has-partitions',
     text: 'The dedup store can drop time partitions.',

@@ -2,6 +2,7 @@ import { sheetFor } from '../evaluation/sheet.ts';
 import { listInputsBehind } from '../evaluation/input-values.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { applies, isOpen, type Profile } from '../inputs/profile.ts';
+import { listPlaceholders } from '../inputs/template.ts';
 import { watchInputs } from '../inputs/watched-inputs.ts';
 import type { Finding } from '../results/finding.ts';
 import { type Rule, type RuleContext, runRule } from '../rules/rule.ts';
@@ -15,8 +16,6 @@ function listReads(rule: Rule, context: RuleContext): readonly string[] {
   runRule(rule, { ...context, profile });
   return [...paths];
 }
-
-const placeholder = /\{([A-Za-z][\w.]*)\}/g;
 
 /** These select a rule, but changing them is never its fix. */
 const circumstances: ReadonlySet<string> = new Set(['effect.harm', 'effect.kind', 'source.kind']);
@@ -38,7 +37,7 @@ export function listTriggers(
 ): readonly string[] {
   const { profile } = context;
   if (finding.inputs !== undefined) return finding.inputs;
-  const named = Array.from(finding.message.matchAll(placeholder), ([, id = '']) => id);
+  const named = listPlaceholders(finding.message);
   const read = listReads(rule, context);
   const behind = listInputsBehind(sheetFor(profile).figures, [...finding.figures, ...named]);
   const given = selectGiven(profile, [...proposed, ...named, ...read, ...behind]);

@@ -1,14 +1,15 @@
 import type { Checked, IdMap } from './ids.ts';
 import type { Column } from './input.ts';
 import {
-  type ChoiceWord,
   type ChoicePath,
+  type ChoiceWord,
   inputAt,
+  type InputPath,
   inputs,
+  isDuration,
   type QuantityPath,
   type SwitchPath,
   type TextPath,
-  type InputPath,
 } from './index.ts';
 import { printExact, type QuantityRange, type Unit } from '../../units/index.ts';
 import type { Library } from './library.ts';
@@ -167,9 +168,21 @@ export function precedenceOf<Path extends string>(profile: Profile, path: Checke
 export const isOpen = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   precedenceOf<string>(profile, path) === 0;
 
+/** Whether an open input has a value, which is its built-in default or a choice of the planner. */
+export const isDefault = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
+  profile.inputs.get<string>(path)?.origin.kind === 'default';
+
+/** Whether only a named system or library gives this input. It is then neither open nor stated. */
+export const isFromSystem = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
+  profile.inputs.get<string>(path)?.origin.kind === 'system';
+
 /** Whether the user or a preset gives this input, as opposed to a system or a default. */
 export const isStated = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   precedenceOf<string>(profile, path) >= precedences.preset;
+
+/** Whether this input itself is stated, as opposed to a measurement that it is calculated from. */
+export const isExplicit = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
+  isStated<string>(profile, path) && profile.inputs.get<string>(path)?.isMeasured !== true;
 
 /** Whether the user wrote this value for the planner, as opposed to a preset, a configuration file or a measurement. */
 export const isTyped = (input: ResolvedInput | undefined): boolean =>
@@ -189,9 +202,8 @@ export const findOwner = ({ library }: Profile, section: TableSection = 'inbox')
   library?.section === section ? library : undefined;
 
 function printValue(path: string, value: InputValue): string {
-  const declaration = inputAt(path);
   if (typeof value === 'object') return JSON.stringify(value);
-  const hasUnit = typeof value === 'number' && declaration?.kind === 'quantity' && declaration.unit === 's';
+  const hasUnit = typeof value === 'number' && isDuration(path);
   return hasUnit ? printExact(value, 's') : String(value);
 }
 

@@ -1,6 +1,6 @@
 import { printQuantity } from '../../units/index.ts';
-import { inputAt, inputs, type QuantityPath } from './index.ts';
-import { flag, nameOf, type Profile } from './profile.ts';
+import { inputs, isDuration, type QuantityPath } from './index.ts';
+import { flag, isFromSystem, nameOf, type Profile } from './profile.ts';
 import type { NativeSetting } from './system.ts';
 
 /** An input that advice can name. A list stands for each of its entries. */
@@ -31,7 +31,7 @@ export const nameSetting = (profile: Profile, path: SettingPath): string =>
 
 /** Follows a value that only the default of a system gives. The limits of a sender that pushes are no settings. */
 export const markAssumed = (profile: Profile, path: SettingPath): string =>
-  profile.inputs.get(path)?.origin.kind === 'system' && flag(profile, 'source.pushes') !== true ? ' (assumed)' : '';
+  isFromSystem(profile, path) && flag(profile, 'source.pushes') !== true ? ' (assumed)' : '';
 
 const perSecond = { s: 1, ms: 1000 } as const;
 
@@ -54,8 +54,8 @@ export function describeSetting(
   value: number | string,
   link: 'to' | '=' = 'to',
 ): string | undefined {
-  const [setting, input] = [library?.settings?.[path], inputAt(path)];
+  const setting = library?.settings?.[path];
   if (setting === undefined || setting.means !== undefined) return undefined;
-  const isTime = typeof value === 'number' && input?.kind === 'quantity' && input.unit === 's';
+  const isTime = typeof value === 'number' && isDuration(path);
   return `${setting.name} ${link} ${isTime ? printDuration(value, setting.unit) : value}`;
 }

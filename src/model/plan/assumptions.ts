@@ -8,8 +8,9 @@ import { evaluateWith } from '../evaluation/evaluation.ts';
 import { listInputsBehind } from '../evaluation/input-values.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
 import { inputAt, inputs, type QuantityPath } from '../inputs/index.ts';
-import { flag, isOpen, isStated, quantity } from '../inputs/profile.ts';
+import { flag, isFromSystem, isOpen, isStated, quantity } from '../inputs/profile.ts';
 import { findNativeSetting } from '../inputs/setting-names.ts';
+import { sentenceCase } from '../inputs/template.ts';
 import { partitionInput } from '../recommend/partitions.ts';
 import { batchInput, isBusy, shardInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
@@ -47,7 +48,7 @@ const phrases: ReadonlyMap<string, string> = new Map<QuantityPath, string>([
 ]);
 
 /** Of the values that a system supplies, only its settings and its limit for a replay depend on the user. */
-function isAssumed({ profile }: Plan, path: QuantityPath): boolean {
+function needsConfirmation({ profile }: Plan, path: QuantityPath): boolean {
   // A declared table has a key length of its own.
   if (path === 'inbox.key.length' && findDeclaredTable(profile) !== undefined) return false;
   const kind = profile.inputs.get(path)?.origin.kind;
@@ -108,7 +109,7 @@ const neutralPhrases: Readonly<Partial<Record<QuantityPath, string>>> = {
 function phrase({ profile }: Plan, input: QuantityPath): string {
   const neutral = quantity(profile, input) === 1 ? neutralPhrases[input] : undefined;
   const name = findNativeSetting(profile, input)?.name.replace(/^the /, 'The ');
-  const label = (inputAt(input)?.label ?? input).replace(/^./, (letter) => letter.toUpperCase());
+  const label = sentenceCase(inputAt(input)?.label ?? input);
   return neutral ?? phrases.get(input) ?? `${name === undefined ? `${label}:` : `${name} is`} {${input}}`;
 }
 
@@ -117,7 +118,7 @@ const vary = (input: QuantityPath, value: number): number =>
   inputs[input].unit === 'share' && value > 0.5 ? value / 2 : 2 * value;
 
 const isDetail = ({ profile }: Plan, input: QuantityPath): boolean =>
-  !phrases.has(input) && profile.inputs.get(input)?.origin.kind !== 'system';
+  !phrases.has(input) && !isFromSystem(profile, input);
 
 /** The assumed values that decide the numbers of the worst finding. They outweigh all others, because it leads the answer. */
 export function weighProblem(plan: Plan): readonly Assumption[] {
@@ -126,7 +127,7 @@ export function weighProblem(plan: Plan): readonly Assumption[] {
   if (worst === undefined || worst.level === 'info') return [];
   const used = withUsedDefaults(plan);
   return listRead(plan, worst.figures).flatMap((input) => {
-    const value = isAssumed(plan, input) && !isStated(profile, input) ? quantity(used, input) : undefined;
+    const value = needsConfirmation(plan, input) && !isStated(profile, input) ? quantity(used, input) : undefined;
     if (value === undefined || isDetail(plan, input)) return [];
     const other = evaluateWith(profile, { [input]: vary(input, value) });
     const isDecisive = worst.figures.some(
@@ -146,7 +147,7 @@ function listQuantities(plan: Plan, design: Design, withDetails: boolean): reado
   return [...new Set([...usual, ...read])].flatMap((input) => {
     if (input === unread || (!withDetails && isDetail(plan, input))) return [];
     const decision = plan.decisions.find((each) => each.input === input && each.kind === 'assumed');
-    const value = decision?.value ?? (isAssumed(plan, input) ? quantity(used, input) : undefined);
+    const value = decision?.value ?? (needsConfirmation(plan, input) ? quantity(used, input) : undefined);
     if (typeof value !== 'number' || value === 0) return [];
     const text = decision?.text.slice(0, -1) ?? phrase(plan, input);
     // The retention of a log is already named as the replay that it allows.

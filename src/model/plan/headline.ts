@@ -3,6 +3,7 @@ import { headlineMetric } from '../cost/headline.ts';
 import { type Design, reliesOnWindow, usesWindow } from '../designs/design.ts';
 import { designOf, designs, hasShortWindow } from '../designs/index.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
+import { isDefault } from '../inputs/profile.ts';
 import { listOwnTables } from '../recommend/alternative.ts';
 import { type Headline, type HeadlineFigure, type HeadlineId, headlineIds } from '../results/headline.ts';
 import type { PlanSnapshot } from '../results/diff.ts';
@@ -41,7 +42,7 @@ export function keepsExpired({ figures }: Source, table: TableSpec): boolean {
 }
 
 const isUncounted = ({ profile }: Source, table: TableSpec): boolean =>
-  table === offsetsTable && profile.inputs.get('source.partitions')?.origin.kind === 'default';
+  table === offsetsTable && isDefault(profile, 'source.partitions');
 
 const isPerPartition = (subject: Subject): boolean =>
   subject.tables.length === 1 && subject.tables.every((table) => isUncounted(subject, table));

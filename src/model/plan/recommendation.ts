@@ -4,6 +4,7 @@ import { nameDesign } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasSeparateKeys, type Rationale } from '../designs/design.ts';
 import { applies, choice, findOwner } from '../inputs/profile.ts';
+import { listPlaceholders } from '../inputs/template.ts';
 import type { DesignChoice, StatedDesign } from '../recommend/choice.ts';
 import { suitsLibrary } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
@@ -17,7 +18,6 @@ import { explainDesign } from './rationale.ts';
 import { inboxAlternative } from './table-rationale.ts';
 
 const decidingNumbers = 3;
-const placeholder = /\{([A-Za-z][\w.]*)\}/g;
 
 /** The recommended design with its reasons, its feasibility and the alternatives that were rejected. */
 export function recommend(
@@ -30,7 +30,7 @@ export function recommend(
 ): Recommendation {
   const { profile, value } = context;
   const isKnown = (id: string): boolean => value(id) !== undefined || (profile.inputs.has(id) && applies(profile, id));
-  const isSayable = (text: string): boolean => [...text.matchAll(placeholder)].every(([, id = '']) => isKnown(id));
+  const isSayable = (text: string): boolean => listPlaceholders(text).every(isKnown);
   const { headline, reason, reasons, decidedBy, uncovered } = explainChoice(context, design);
   const feasibility = checkFeasibility(context, design, requirements);
   const price = describeOverhead(context, design);

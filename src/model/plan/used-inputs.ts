@@ -1,5 +1,5 @@
 import { commitRule } from '../delivery/commits.ts';
-import { type Profile, type Values, withValues } from '../inputs/profile.ts';
+import { isDefault, type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { Plan } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { hasFlatRowSize } from '../tables/row-size-basis.ts';
@@ -9,9 +9,9 @@ import { hasFlatRowSize } from '../tables/row-size-basis.ts';
  * ones, because the `inbox.*` metrics and the other designs are evaluated with them.
  */
 export function withUsedDefaults({ profile, decisions }: Pick<Plan, 'profile' | 'decisions'>): Profile {
-  const isDefault = (path: string): boolean => profile.inputs.get(path)?.origin.kind === 'default';
   const replaced = decisions.filter(
-    ({ input, kind, value }) => kind === 'chosen' && isDefault(input) && profile.inputs.get(input)?.value !== value,
+    ({ input, kind, value }) =>
+      kind === 'chosen' && isDefault(profile, input) && profile.inputs.get(input)?.value !== value,
   );
   const { model, medium } = storeOf(profile);
   const unused = [
@@ -23,7 +23,7 @@ export function withUsedDefaults({ profile, decisions }: Pick<Plan, 'profile' | 
   ];
   const values: Values = {
     ...Object.fromEntries(replaced.map(({ input, value }) => [input, value])),
-    ...Object.fromEntries(unused.filter(isDefault).map((path) => [path, undefined])),
+    ...Object.fromEntries(unused.filter((path) => isDefault(profile, path)).map((path) => [path, undefined])),
   };
   return withValues(profile, values, 'default');
 }

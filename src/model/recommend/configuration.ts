@@ -3,7 +3,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf, evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
-import { isOpen, type Profile, text, type Values, withValues } from '../inputs/profile.ts';
+import { isDefault, isOpen, type Profile, text, type Values, withValues } from '../inputs/profile.ts';
 import { chooseDesigns, type DesignChoice } from './choice.ts';
 import { fitToServer, shortWindowInput } from './fitting-window.ts';
 import { countPartitions, partitionInput } from './partitions.ts';
@@ -30,7 +30,7 @@ const unchosen: Values = {
 export function reopen(profile: Profile): Profile {
   if (publishesOnly(profile)) return narrowToProducer(profile);
   const earlier = Object.entries(unchosen).filter(
-    ([path, value]) => profile.inputs.get(path)?.origin.kind === 'default' && profile.inputs.get(path)?.value !== value,
+    ([path, value]) => isDefault(profile, path) && profile.inputs.get(path)?.value !== value,
   );
   return earlier.length === 0 ? profile : withValues(profile, Object.fromEntries(earlier), 'default');
 }

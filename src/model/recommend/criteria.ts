@@ -8,6 +8,7 @@ import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
+import { lowerFirst } from '../inputs/template.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
 import { storeName, storeOf } from '../stores/index.ts';
@@ -44,7 +45,7 @@ export function describeUnmet(conditions: readonly Condition[]): string {
   const [only, other] = conditions;
   if (other === undefined && only?.negation !== undefined) return only.negation;
   const clauses = conditions.map(({ text, instead }) => {
-    const requirement = text.charAt(0).toLowerCase() + text.slice(1).replace(/\.$/, '');
+    const requirement = lowerFirst(text).replace(/\.$/, '');
     return `that ${requirement}${instead === undefined ? '' : ` (${instead})`}`;
   });
   const last = clauses.pop() ?? '';

@@ -4,6 +4,7 @@ import { listStoredTables } from '../capacity/demand.ts';
 import { type Design, type DesignContext } from '../designs/design.ts';
 import type { Evaluation } from '../evaluation/evaluation.ts';
 import { quantity } from '../inputs/profile.ts';
+import { placeholder } from '../inputs/template.ts';
 import type { Rejection } from '../results/plan.ts';
 import { chooseDesigns } from './choice.ts';
 import { configureFor } from './configuration.ts';
@@ -51,9 +52,9 @@ export function compareDeployed(context: DesignContext, design: Design, recommen
 
 /** A report fills a template with the metrics of the plan, so those that differ are filled in here. */
 const fillDifferences = (template: string, planned: DesignContext, { context, evaluation }: Deployment): string =>
-  template.replaceAll(/\{([\w.]+)\}/g, (placeholder, id: string) => {
+  template.replaceAll(placeholder, (written, id: string) => {
     const [value, unit] = [context.value(id), evaluation?.figures.find((figure) => figure.id === id)?.unit];
     return value === undefined || unit === undefined || value === planned.value(id)
-      ? placeholder
+      ? written
       : printEstimate(value, unit);
   });

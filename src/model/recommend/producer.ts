@@ -1,6 +1,6 @@
 import { markedBy } from '../delivery/relay.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { precedenceOf, type Profile, text, type Values, withValues } from '../inputs/profile.ts';
+import { isOpen, type Profile, text, type Values, withValues } from '../inputs/profile.ts';
 import { findStore } from '../stores/index.ts';
 
 const ofConsumer =
@@ -14,7 +14,7 @@ export const needsConsumer = (path: string): boolean => ofConsumer.test(path) &&
 /** A producer's size and load need a retention and a payload. The retention is the one that `ddl` prints. */
 function assumeRows(profile: Profile): Values {
   const has = (path: InputPath): boolean => profile.inputs.has(path);
-  const isSized = has('outbox.payload') || has('outbox.table.columns') || precedenceOf(profile, 'outbox.rowSize') > 0;
+  const isSized = has('outbox.payload') || has('outbox.table.columns') || !isOpen(profile, 'outbox.rowSize');
   return {
     ...(!has('outbox.rowRetention') && markedBy(profile) !== 'delete' && { 'outbox.rowRetention': 86_400 }),
     ...(!isSized && { 'outbox.payload': 1000 }),

@@ -2,7 +2,7 @@ import { isQueue } from '../delivery/deliveries.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { applies, flag, isOpen, type Values, withValues } from '../inputs/profile.ts';
+import { applies, flag, isFromSystem, isOpen, type Values, withValues } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { listAssumedDelays } from '../tables/short-window.ts';
 import { createRuleContext, type Rule, type RuleContext } from './rule.ts';
@@ -45,7 +45,7 @@ function listAssumptions(context: RuleContext): readonly Assumption[] {
     // A failure that remains with the longest possible lock does not depend on the queue.
     const harmless =
       input === 'source.lease' && hasTrait(profile, 'source', 'five-minute-lock') ? longestLock : undefined;
-    if (profile.inputs.get(input)?.origin.kind === 'system') assumptions.push({ input, harmless, words });
+    if (isFromSystem(profile, input)) assumptions.push({ input, harmless, words });
   }
   return assumptions;
 }

@@ -1,5 +1,5 @@
 import { leaseOverFunction } from '../capacity/deadlines.ts';
-import { chosen, flag, nameOf, quantity, type ResolvedInput, subjectOf } from '../inputs/profile.ts';
+import { chosen, flag, isFromSystem, nameOf, quantity, type ResolvedInput, subjectOf } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { SettingsRule } from './rule.ts';
 
@@ -41,10 +41,9 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       const isUnread = flag(profile, 'practices.sourceRead') === false && chosen(profile, 'source.kind') === 'queue';
       if (!isUnread || profile.inputs.has('source.lease')) return undefined;
       const message = 'The queue was not read, so its visibility timeout (source.lease) is unknown.';
-      const advice =
-        profile.inputs.get('source.retention')?.origin.kind === 'system'
-          ? 'Set source.lease and source.retention, or add the file that declares the queue. Until then, the default retention is assumed.'
-          : 'Set source.lease, or add the file that declares the queue.';
+      const advice = isFromSystem(profile, 'source.retention')
+        ? 'Set source.lease and source.retention, or add the file that declares the queue. Until then, the default retention is assumed.'
+        : 'Set source.lease, or add the file that declares the queue.';
       if (timeout === undefined) {
         const isAsked = [profile.inputs.get('practices.unknown')?.value].flat().includes('source.lease');
         return isAsked && hasTrait(profile, 'source', 'lambda-queue') ? { message, advice } : undefined;

@@ -1,6 +1,6 @@
 import type { FigureId } from '../../generated/ids.ts';
 import { groupHandlersOf } from '../delivery/deliveries.ts';
-import { choice, chosen, isOpen, quantity } from '../inputs/profile.ts';
+import { choice, chosen, isFromSystem, isOpen, quantity } from '../inputs/profile.ts';
 import { reportCheck } from './report-check.ts';
 import { clause, type Rule } from './rule.ts';
 
@@ -103,8 +103,7 @@ export const consumerRules: readonly Rule[] = [
     check: (context) => {
       const { profile } = context;
       const prefetch = quantity(profile, 'consumer.prefetch') ?? 0;
-      const isStated = profile.inputs.get('source.deliveries')?.origin.kind !== 'system';
-      return isStated &&
+      return !isFromSystem(profile, 'source.deliveries') &&
         quantity(profile, 'source.deliveries') !== undefined &&
         prefetch > (quantity(profile, 'consumer.concurrency') ?? 1)
         ? {

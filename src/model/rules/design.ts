@@ -2,7 +2,7 @@ import { deliversOnce } from '../delivery/loss.ts';
 import { offered } from '../designs/condition.ts';
 import { type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { choice, chosen, flag, type Profile, text, precedenceOf } from '../inputs/profile.ts';
+import { choice, chosen, flag, isOpen, type Profile, text } from '../inputs/profile.ts';
 import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith } from '../recommend/review.ts';
@@ -63,7 +63,7 @@ export const designRules: readonly Rule[] = [
       if (choice(profile, 'effect.kind') === 'external-call') return undefined;
       const inUse = context.choice().selected;
       // Until the effect is rewritten as an upsert, the keys in the store that the profile names are all there is.
-      const usesKeys = inUse === designs.idempotentUpsert && precedenceOf(profile, 'inbox.store') > 0;
+      const usesKeys = inUse === designs.idempotentUpsert && !isOpen(profile, 'inbox.store');
       const about = usesKeys ? configuredInbox(context) : inUse;
       const isAvoidable = keysAreSeparate(profile) && couldHoldKeys(context);
       const isClaimed = hasTable(about, 'claims');

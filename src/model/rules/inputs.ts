@@ -3,7 +3,7 @@ import { isSourceUnknown } from '../designs/condition.ts';
 import { causeFigures } from '../evaluation/causes.ts';
 import { commonFigures } from '../evaluation/sheet.ts';
 import { isInputPath } from '../inputs/ids.ts';
-import { flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import { flag, isDefault, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import type { MissingInput } from '../results/plan.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
@@ -197,7 +197,7 @@ export const inputRules: readonly Rule[] = [
       const counted =
         open[0]?.input === 'workload.throughput' &&
         value('inbox.impliedThroughput') !== undefined &&
-        profile.inputs.get('inbox.window')?.origin.kind !== 'default';
+        !isDefault(profile, 'inbox.window');
       const deciding = missing.filter(({ decides }) => decides).map(({ label }) => label);
       const hangs =
         deciding.length === 0

@@ -3,7 +3,7 @@ import { reliesOn } from '../designs/choices.ts';
 import { type DesignContext, hasTable } from '../designs/design.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
 import { longestHorizons } from '../designs/thresholds.ts';
-import { choice, chosen, flag, precedenceOf, quantity } from '../inputs/profile.ts';
+import { choice, chosen, flag, isStated, quantity } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
 import { clause, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
@@ -18,7 +18,7 @@ const machinery: ReadonlySet<string> = new Set([
 
 function isStatedDelay(context: DesignContext): boolean {
   const [longest] = longestHorizons(context);
-  return longest !== undefined && precedenceOf(context.profile, longest) > 1;
+  return longest !== undefined && isStated(context.profile, longest);
 }
 
 const adviseRecommended = (context: RuleContext): string =>

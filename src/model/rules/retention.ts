@@ -1,6 +1,6 @@
 import { makesInfeasible } from '../capacity/check.ts';
 import { listOverruns } from '../capacity/deadlines.ts';
-import { chosen, flag, precedenceOf, quantity } from '../inputs/profile.ts';
+import { chosen, flag, isStated, quantity } from '../inputs/profile.ts';
 import { hasTable } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { nameSetting } from '../inputs/setting-names.ts';
@@ -152,8 +152,8 @@ export const retentionRules: readonly Rule[] = [
       const retained = value('effect.dedupWindow');
       const required = value('window.required');
       const isRecut = chosen(profile, 'effect.tokenOf') === 'redelivered-batch';
-      const isReliedOn = (['effect.dedupTime', 'effect.dedupBlocks', 'effect.tokenOf'] as const).some(
-        (path) => precedenceOf(profile, path) > 1,
+      const isReliedOn = (['effect.dedupTime', 'effect.dedupBlocks', 'effect.tokenOf'] as const).some((path) =>
+        isStated(profile, path),
       );
       return !isRecut && retained !== undefined && required !== undefined && required > retained
         ? {

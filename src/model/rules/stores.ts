@@ -1,4 +1,4 @@
-import { quantity, text } from '../inputs/profile.ts';
+import { isFromSystem, quantity, text } from '../inputs/profile.ts';
 import { findStore, modelledStores, storeOf } from '../stores/index.ts';
 import { isIntegerPair } from '../stores/key-order.ts';
 import { hasFlatRowSize, rowSizeBasis, shapeOverridesRowSize, usesMeasuredSize } from '../tables/row-size-basis.ts';
@@ -111,7 +111,7 @@ export const storeRules: readonly Rule[] = [
     check: ({ profile }) => {
       const store = text(profile, 'inbox.store');
       if (store === undefined || storeOf(profile).model !== undefined || usesMeasuredSize(profile)) return undefined;
-      const isListed = findStore(store) !== undefined || profile.inputs.get('inbox.store')?.origin.kind === 'system';
+      const isListed = findStore(store) !== undefined || isFromSystem(profile, 'inbox.store');
       return {
         level: isListed ? 'info' : 'warning',
         message: 'There is no size model for {inbox.store}, so a row size of {inbox.bytesPerRow} is assumed.',

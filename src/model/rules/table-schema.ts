@@ -1,5 +1,6 @@
 import { printEstimate } from '../../units/index.ts';
 import { chosen, findOwner, quantity } from '../inputs/profile.ts';
+import { placeholder } from '../inputs/template.ts';
 import { isNamedLike } from '../schema/column-names.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
 import { isSameName } from '../schema/library-table.ts';
@@ -182,7 +183,7 @@ export const tableSchemaRules: readonly Rule[] = schemaRules.map(({ inspect, ...
       ...(problems.some(({ level }) => level === 'failure') && { level: 'failure' }),
       // Braces in a user's names must not become placeholders.
       message: problems.map(({ message }) => message.replaceAll(/[{}]/g, '')).join(' '),
-      advice: [...new Set(problems.map(({ advice }) => advice.replaceAll(/\{([A-Za-z][\w.]*)\}/g, '$1')))].join(' '),
+      advice: [...new Set(problems.map(({ advice }) => advice.replaceAll(placeholder, '$1')))].join(' '),
     };
   },
 }));

@@ -1,4 +1,5 @@
 import { isTyped, type Profile } from '../inputs/profile.ts';
+import { placeholder } from '../inputs/template.ts';
 import { listRecords } from '../schema/declared-table.ts';
 import type { Found, Rule } from './rule.ts';
 
@@ -14,7 +15,7 @@ export const listSettlingInputs = (entries: readonly UnreadEntry[]): readonly st
 ];
 
 /** A name in braces would be a placeholder in a template. */
-const sanitize = (text: string): string => text.replaceAll(/\p{C}/gu, '').replaceAll(/\{([\w.]+)\}/g, '($1)');
+const sanitize = (text: string): string => text.replaceAll(/\p{C}/gu, '').replaceAll(placeholder, '($1)');
 
 export const nameUnread = ({ setting = '', at }: UnreadEntry): string =>
   sanitize(at === undefined ? setting : `${setting} (${at})`);

@@ -2,7 +2,7 @@ import { printQuantity } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { allDelays, findDelay, inputDelays, nameBriefly } from '../delivery/delays.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
-import { choice, flag, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, flag, isDefault, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
@@ -233,7 +233,7 @@ export const windowRules: readonly Rule[] = [
     why: 'A partition is dropped only when its newest row has expired, so most stored rows are no longer needed.',
     check: (context) => {
       const { profile, value } = context;
-      return profile.inputs.get('inbox.retention.partition')?.origin.kind !== 'default' &&
+      return !isDefault(profile, 'inbox.retention.partition') &&
         partitionLength(profile) > farTooLong * (value('window.requested') ?? Infinity) &&
         isPartitioned(context)
         ? {

@@ -1,12 +1,12 @@
 import { cite, type Declarations, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
+import { lowerFirst } from '../inputs/template.ts';
 
 type IndexPart = 'UniqueIndex' | 'SecondaryIndex';
 
 const freshPart = (part: IndexPart | 'Heap'): string => `table.fresh${part}BytesPerRow`;
 
-const steadyPart = (part: IndexPart | 'Heap'): string =>
-  `table.${part.charAt(0).toLowerCase()}${part.slice(1)}BytesPerRow`;
+const steadyPart = (part: IndexPart | 'Heap'): string => `table.${lowerFirst(part)}BytesPerRow`;
 
 const total = (names: readonly string[]): string =>
   names.length === 1 ? names.join('') : `total(${names.join(', ')})`;

@@ -3,6 +3,7 @@ import {
   chosen,
   type DerivedInput,
   type Intermediate,
+  isOpen,
   precedenceOf,
   type Profile,
   quantity,
@@ -22,7 +23,7 @@ const usualPartitionLengths = [day, 60 * minute, 10 * minute];
 /** Seconds per inbox partition. A partition outlives the window by its length, so the default follows the window. */
 export function partitionLength(profile: Profile): number {
   const stated = quantity(profile, 'inbox.retention.partition');
-  if (stated !== undefined && precedenceOf(profile, 'inbox.retention.partition') > 0) return stated;
+  if (stated !== undefined && !isOpen(profile, 'inbox.retention.partition')) return stated;
   const window = quantity(profile, 'inbox.window') ?? Infinity;
   return usualPartitionLengths.find((length) => 3 * length <= window) ?? minute;
 }
@@ -31,7 +32,7 @@ const inboxPartitions: Intermediate = { from: ['inbox.retention.partition', 'inb
 
 /** In Redis, "dedup:" and a consumer name of 12 characters precede the key. A stated length already includes them. */
 function listPrefix({ profile, store }: TableContext, { key }: StatedColumns): readonly LayoutColumn[] {
-  const hasLength = key.length === 1 && key.every(isVariable) && precedenceOf(profile, 'inbox.key.length') > 0;
+  const hasLength = key.length === 1 && key.every(isVariable) && !isOpen(profile, 'inbox.key.length');
   if (store.medium !== 'memory' || hasLength || profile.inputs.has('inbox.key.groups')) return [];
   return [defineColumn('prefix', 'text', { use: 'prefix', values: 'few', length: 18 })];
 }

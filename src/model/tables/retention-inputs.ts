@@ -1,6 +1,5 @@
 import { retentionInputs, warehouseInputs } from '../delivery/broker-retention.ts';
-import type { InputPath } from '../inputs/index.ts';
-import { choice, chosen, type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, chosen, type DerivedInput, isOpen, type Profile, quantity } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { statedInbox } from './inbox.ts';
 import { claimInputs } from './claims.ts';
@@ -27,11 +26,6 @@ function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random'
 const expiresWhole = (profile: Profile): boolean => chosen(profile, 'practices.expiry') === 'whole-set';
 
 const forgets = (profile: Profile): 'oldest' | 'half' | 'all' => choice(profile, 'inbox.forgets');
-
-const isStated = (profile: Profile, path: InputPath): boolean => {
-  const origin = profile.inputs.get(path)?.origin.kind;
-  return origin !== undefined && origin !== 'default';
-};
 
 const generations = (profile: Profile): number =>
   quantity(profile, 'inbox.generations') ?? (expiresWhole(profile) ? 1 : Number.NaN);
@@ -68,7 +62,7 @@ const limitInputs = {
     unit: '1',
     note: '1 if inbox.window is set, otherwise absent.',
     from: ['inbox.window'],
-    value: (profile) => (isStated(profile, 'inbox.window') ? 1 : Number.NaN),
+    value: (profile) => (isOpen(profile, 'inbox.window') ? Number.NaN : 1),
   },
   'memory.expiresKeys': {
     label: 'keys expire individually',
@@ -76,7 +70,7 @@ const limitInputs = {
     note: '1 if keys expire by age. Absent for rotated sets, and for sets cleared by count without a stated window.',
     from: ['inbox.generations', 'practices.expiry', 'inbox.forgets', 'inbox.window'],
     value: (profile) =>
-      Number.isNaN(generations(profile)) && (forgets(profile) === 'oldest' || isStated(profile, 'inbox.window'))
+      Number.isNaN(generations(profile)) && (forgets(profile) === 'oldest' || !isOpen(profile, 'inbox.window'))
         ? 1
         : Number.NaN,
   },

@@ -1,5 +1,5 @@
 import { intern } from '../formula/intern.ts';
-import { precedenceOf, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
+import { isOpen, precedenceOf, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
 import { contentLength, type Layout, type LayoutColumn, sumOf } from '../schema/layout.ts';
 import { isVariable } from '../schema/sql-types.ts';
 import { storeOf } from '../stores/index.ts';
@@ -53,7 +53,7 @@ export function shapeOverridesRowSize(profile: Profile, table: TableSection = 'i
 
 /** Whether a stated row size is used instead of the model of the store. */
 export const hasFlatRowSize = (profile: Profile, table: TableSection = 'inbox'): boolean =>
-  precedenceOf(profile, paths[table].rowSize) > 0 && !shapeOverridesRowSize(profile, table);
+  !isOpen(profile, paths[table].rowSize) && !shapeOverridesRowSize(profile, table);
 
 /** What the default row size of 120 B leaves for a header, a timestamp and an index entry next to a key of 30 B. */
 const usualOverhead = 90;

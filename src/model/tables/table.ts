@@ -1,6 +1,6 @@
 import type { Declarations } from '../formula/figure.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { choice, type Intermediate, precedenceOf, type Profile, type TableSection } from '../inputs/profile.ts';
+import { choice, type Intermediate, isOpen, type Profile, type TableSection } from '../inputs/profile.ts';
 import type { CleanupMethod, Layout } from '../schema/layout.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import type { Store, TableRole } from '../stores/store.ts';
@@ -109,5 +109,5 @@ export const addsNoCommit = (profile: Profile, table: TableSpec): boolean =>
 export function chooseRowCleanup(profile: Profile, { ttl }: Store, section: TableSection = 'inbox'): CleanupMethod {
   if (ttl === undefined) return 'delete';
   const path = `${section}.retention.kind` as const;
-  return choice(profile, path) === 'delete' && precedenceOf(profile, path) > 0 ? 'delete' : 'ttl';
+  return choice(profile, path) === 'delete' && !isOpen(profile, path) ? 'delete' : 'ttl';
 }

@@ -2,6 +2,7 @@ import type { RuleId } from '../../generated/ids.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, oncePerDesign } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
+import { lowerFirst } from '../inputs/template.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Requirement } from '../results/verdict.ts';
 import { findRisk, requirementRule } from '../rules/catalogue.ts';
@@ -78,7 +79,7 @@ export function reportRequirements(context: RuleContext, findings: readonly Find
     {
       rule: requirementRule.id,
       level: broken.some(({ unreported }) => unreported?.level === 'failure') ? 'failure' : requirementRule.level,
-      message: `The design is not safe as configured: ${problems.charAt(0).toLowerCase()}${problems.slice(1)}`,
+      message: `The design is not safe as configured: ${lowerFirst(problems)}`,
       figures: [],
       advice:
         broken[0]?.unreported?.advice ??

@@ -1,7 +1,7 @@
 import type { Plan } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import type { Amount, Cell, Inline, Section, Table, Text } from '../content.ts';
 import { listCauses } from '../sections/duplicates.ts';
-import { sentenceCase } from '../template.ts';
 import { assumesBacklog, describeInterruption, type Interruption } from './interruption.ts';
 import { type Answer, labelRanked, type Part } from './parts.ts';
 

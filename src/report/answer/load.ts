@@ -12,7 +12,7 @@ import {
   storeName,
   storeOf,
 } from '../../model/index.ts';
-import { quantity } from '../../model/inputs.ts';
+import { lowerFirst, quantity } from '../../model/inputs.ts';
 import { printQuantity } from '../../units/index.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
 import { describeBill, headlinePrice, printCost } from '../sections/cost.ts';
@@ -151,7 +151,7 @@ export function summarizeCost(plan: Plan, withPrice: boolean): readonly Text[] {
   if (designOf(plan.assessment).hasUniqueRow) return ['The key is stored in your own rows, which are not priced.'];
   const price = readHeadline(plan).cost?.value ?? null;
   if (!withPrice || price === null || plan.cost?.lines.length === 0) return [bill];
-  return [[{ strong: printCost(price) }, ` per month: ${bill.charAt(0).toLowerCase()}${bill.slice(1)}`]];
+  return [[{ strong: printCost(price) }, ` per month: ${lowerFirst(bill)}`]];
 }
 
 /** The size at the end of the projection, and the first limit. */

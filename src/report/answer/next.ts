@@ -7,7 +7,15 @@ import {
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
-import { findOwner, inputAt, lacksCleanup, type Library, nameFlagOrKey, type Origin } from '../../model/inputs.ts';
+import {
+  findOwner,
+  inputAt,
+  isStated,
+  lacksCleanup,
+  type Library,
+  nameFlagOrKey,
+  type Origin,
+} from '../../model/inputs.ts';
 import { printExact } from '../../units/index.ts';
 import type { Inline } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
@@ -24,7 +32,7 @@ const nameOrigin = (origin: Origin): string | undefined => {
 /** The argument that names this profile, if one file or preset has all of its values. */
 function findArgument({ profile }: Plan): string | undefined {
   const origins = [...profile.inputs.values()]
-    .filter(({ origin }) => origin.kind !== 'default' && origin.kind !== 'system')
+    .filter(({ path }) => isStated(profile, path))
     .map(({ origin }) => nameOrigin(origin));
   // A preset that extends another has the values of both.
   const own = `--preset ${profile.name}`;

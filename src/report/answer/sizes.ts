@@ -16,15 +16,14 @@ import {
   usesOutbox,
   usesWindow,
 } from '../../model/index.ts';
-import { findOwner, quantity } from '../../model/inputs.ts';
+import { findOwner, isDefault, quantity, sentenceCase } from '../../model/inputs.ts';
 import { type Cell, joinedByCommas, plainText, type Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { differsBy } from '../sections/problem.ts';
-import { present, sentenceCase, templateText } from '../template.ts';
+import { present, templateText } from '../template.ts';
 import { explainRows } from './added-rows.ts';
 import { describeKeysOnly } from './key-only.ts';
 import { type Comparison, labelLine, type Part } from './parts.ts';
-import { isAssumed } from './workload.ts';
 import { listHeadlineColumns, measureDesign, printHeadline, toFigure } from '../headline.ts';
 
 /** The state of a design or of one of its tables. */
@@ -164,7 +163,7 @@ function compareDesigns(stated: Plan, plan: Plan, withAlternative: boolean): rea
   const alternative = findAlternative(plan, recommended);
   if (alternative === undefined) return [];
   // Unless the designs are compared for their own sake, a row for an unknown number of offsets says nothing.
-  const isWhole = plan.cost !== undefined || (plan.systems.length > 0 && isAssumed(plan, 'source.partitions'));
+  const isWhole = plan.cost !== undefined || (plan.systems.length > 0 && isDefault(plan.profile, 'source.partitions'));
   const own = isWhole ? [measureWhole(plan, recommended)] : measureTables(plan, recommended);
   return [...own.map(mark), measureAlternative(plan, alternative, !usesWindow(recommended))];
 }

@@ -1,4 +1,5 @@
 import type { Plan } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { listWatched } from '../sections/watch.ts';
 
@@ -11,5 +12,5 @@ export function summarizeWatch(plan: Plan): readonly Text[] {
   const line = limits
     .map((_, at) => `${limits.slice(0, at + 1).join('; ')}.`)
     .findLast(({ length }) => length <= mostCharacters);
-  return line === undefined ? [] : [line.charAt(0).toUpperCase() + line.slice(1)];
+  return line === undefined ? [] : [sentenceCase(line)];
 }

@@ -1,12 +1,8 @@
-import { chosen, findOwner } from '../../model/inputs.ts';
+import { chosen, findOwner, isDefault } from '../../model/inputs.ts';
 import { findStore, type Plan, publishesOnly, storeOf, usesOutbox } from '../../model/index.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
 import { present } from '../template.ts';
-
-/** Whether an input has its built-in default value. */
-export const isAssumed = ({ profile }: Pick<Plan, 'profile'>, path: string): boolean =>
-  profile.inputs.get(path)?.origin.kind === 'default';
 
 const periods = [
   ['s', 1],
@@ -61,7 +57,7 @@ function listStages({ profile, systems }: Plan): readonly string[] {
     const { id, name } = storeOf(profile, 'outbox');
     return [
       id === '' ? 'outbox' : `${name} outbox`,
-      profile.inputs.has('source.system') || !isAssumed({ profile }, 'source.kind') ? broker : 'broker',
+      profile.inputs.has('source.system') || !isDefault(profile, 'source.kind') ? broker : 'broker',
     ];
   }
   const kind = effects[chosen(profile, 'effect.kind') ?? ''];

@@ -8,10 +8,9 @@ import {
   publishesOnly,
   storeName,
 } from '../../model/index.ts';
-import { chosen, type Role } from '../../model/inputs.ts';
-import { isAssumed } from '../answer/workload.ts';
+import { chosen, isDefault, type Role, sentenceCase } from '../../model/inputs.ts';
 import { amountOf, joinedByCommas, type Text, type Tone } from '../content.ts';
-import { fillTemplate, present, sentenceCase, templateText } from '../template.ts';
+import { fillTemplate, present, templateText } from '../template.ts';
 import { classifyCause, countMissed, isFailing, qualifyMissed } from './missed.ts';
 import { listUnmet } from '../answer/safe-if.ts';
 
@@ -82,7 +81,7 @@ function nameTarget({ profile }: Plan): string {
 
 function describeCount(plan: Plan, path: string, noun: string): Text | undefined {
   const value = plan.profile.inputs.get(path)?.value;
-  if (typeof value !== 'number' || isAssumed(plan, path)) return undefined;
+  if (typeof value !== 'number' || isDefault(plan.profile, path)) return undefined;
   return [{ value, unit: '1' }, value === 1 ? ` ${noun}` : ` ${noun}s`];
 }
 

@@ -1,5 +1,5 @@
 import { allTables, listOperands, type Operand, type Plan, type Term } from '../../model/index.ts';
-import { inputAt, type ResolvedInput, withValues } from '../../model/inputs.ts';
+import { inputAt, isStated, type ResolvedInput, withValues } from '../../model/inputs.ts';
 import type { Block, Cell, Inline } from '../content.ts';
 import { inputText, labelColumns, originText, present, tableOf } from '../template.ts';
 import { printOperand, printTerm } from './arithmetic.ts';
@@ -90,7 +90,7 @@ function describeInput(plan: Plan, operand: Operand): readonly Cell[] | undefine
 function listStated({ profile }: Plan, { name = '', value }: Operand): readonly ResolvedInput[] {
   const derived = derivedNamed(name);
   return present((derived?.from ?? []).map((path) => profile.inputs.get(path))).filter((input) => {
-    if (input.origin.kind === 'default' || input.origin.kind === 'system') return false;
+    if (!isStated(profile, input.path)) return false;
     if (typeof input.value !== 'number') return !/^(?:design|source|effect)\b/.test(input.path);
     return derived?.value(withValues(profile, { [input.path]: 2 * input.value + 1 })) !== value;
   });

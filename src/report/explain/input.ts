@@ -9,9 +9,9 @@ import {
   usesWindow,
   withUsedDefaults,
 } from '../../model/index.ts';
-import { applies, inputAt, type ResolvedInput } from '../../model/inputs.ts';
+import { applies, inputAt, type ResolvedInput, sentenceCase } from '../../model/inputs.ts';
 import { amountText, type Block } from '../content.ts';
-import { fillRounded, inputText, labelColumns, originText, present, sentenceCase, tableOf } from '../template.ts';
+import { fillRounded, inputText, labelColumns, originText, present, tableOf } from '../template.ts';
 import { whyAbsent } from './origins.ts';
 import type { Whiteboard } from './whiteboard.ts';
 

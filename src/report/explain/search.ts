@@ -1,7 +1,7 @@
 import type { ExplainDocument } from '../../documents/explain.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import type { SearchMatch } from '../../profile/search.ts';
 import { findSystem } from '../../systems/index.ts';
-import { sentenceCase } from '../template.ts';
 import { type Layout, onOneLine, type ReportLayout, wrap } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 

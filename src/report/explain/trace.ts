@@ -11,8 +11,9 @@ import {
   simplify,
   type Term,
 } from '../../model/index.ts';
+import { listPlaceholders } from '../../model/inputs.ts';
 import type { Unit } from '../../units/index.ts';
-import { inputUnit, placeholders } from '../template.ts';
+import { inputUnit } from '../template.ts';
 import { constantNamed, derivedNamed } from './origins.ts';
 
 /** Follows the numbers of a plan to where they are computed or stated. */
@@ -31,7 +32,7 @@ const generalize = (unit: Unit): string => unit.replace(/^row/, 'msg').replace('
 export const findDecision = ({ decisions, figures }: Plan, name: string): Decision | undefined =>
   decisions.find(
     ({ input, text, value }) =>
-      input === name || (placeholders(text)[0] === name && figures.get(name)?.value === value),
+      input === name || (listPlaceholders(text)[0] === name && figures.get(name)?.value === value),
   );
 
 export function tracePlan(plan: Plan): Trace {

@@ -1,5 +1,5 @@
 import { commonFigures, inputNumber, type Plan, type SheetFigure } from '../../model/index.ts';
-import { sentenceCase } from '../template.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import { renderBlocks } from '../text/blocks.ts';
 import { type Layout, onOneLine, wrap, wrapBeside } from '../text/wrap.ts';
 import {

@@ -10,8 +10,9 @@ import {
   type SheetFigure,
   simplify,
 } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import { amountText, plainText } from '../content.ts';
-import { fillRounded, present, sentenceCase } from '../template.ts';
+import { fillRounded, present } from '../template.ts';
 import { printOperand } from './arithmetic.ts';
 import { calculate, type Calculation } from './calculation.ts';
 import { absenceBlocks, declaredFigure, valueText } from './origins.ts';

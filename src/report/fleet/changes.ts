@@ -81,7 +81,9 @@ export function reviewChange(change: ProfileChange, row: FleetRow | undefined, m
   const warnings = findings.came.filter((finding) => finding.level === 'warning' && !failures.includes(finding));
   const resolved = status === 'removed' ? [] : findings.went.filter(({ level }) => level !== 'info');
   // Extending another preset changes many inputs, which must not push out what the author wrote.
-  const shownInputs = inputs.toSorted((one, other) => Number(isStated(other)) - Number(isStated(one))).slice(0, most);
+  const shownInputs = inputs
+    .toSorted((one, other) => Number(isByAuthor(other)) - Number(isByAuthor(one)))
+    .slice(0, most);
   const edits = shownInputs.map(compareInput);
   const repeatsEdit = ([label, ...sides]: readonly Cell[]): boolean =>
     label === headlineDeclarations.window.label &&
@@ -125,7 +127,7 @@ function tabulate(rows: readonly (readonly Cell[])[]): Block {
   return { kind: 'table', columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) };
 }
 
-const isStated = ({ base, head }: InputChange): boolean =>
+const isByAuthor = ({ base, head }: InputChange): boolean =>
   [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
 
 const compareInput = ({ path, base, head }: InputChange): Cell[] => [

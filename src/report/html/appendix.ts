@@ -1,8 +1,9 @@
 import type { DesignResources, Plan, ResourceName } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import { amountOf, type Section } from '../content.ts';
 import { listDetails, type PlanSection } from '../plan/review.ts';
 import { describeBasis, labelResources, listUtilized, printUtilization, resourceLabels } from '../sections/load.ts';
-import { labelColumns, sentenceCase } from '../template.ts';
+import { labelColumns } from '../template.ts';
 import { renderBar } from './bar.ts';
 import { sectionHtml } from './blocks.ts';
 import { type Html, html, scopeTo } from './markup.ts';

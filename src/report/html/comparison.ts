@@ -10,6 +10,7 @@ import {
   type Rejection,
   usesOutbox,
 } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { countMissed, qualifyMissed } from '../diagram/missed.ts';
 import { findReviewed, labelRecommendation } from '../diagram/subjects.ts';
@@ -17,7 +18,6 @@ import { renderBar } from './bar.ts';
 import { type Html, html, textHtml } from './markup.ts';
 import { listDistinct, nameAlternative } from '../answer/alternatives.ts';
 import { measureDesign, printHeadline } from '../headline.ts';
-import { sentenceCase } from '../template.ts';
 
 interface Reading {
   readonly value: number;

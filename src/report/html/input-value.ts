@@ -1,5 +1,5 @@
 import { designOf, evaluateProfile, findKeyTable, type Plan, resolveName, statedInbox } from '../../model/index.ts';
-import { inputAt, type Profile } from '../../model/inputs.ts';
+import { inputAt, isExplicit } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { inputText } from '../template.ts';
 
@@ -11,13 +11,6 @@ export interface ShownInput {
   /** As `--set` takes it. Empty if the plan has no value for it. */
   readonly text: string;
   readonly mark?: InputMark;
-}
-
-/** Whether the user or a preset gave the input. */
-export function isStated({ inputs }: Profile, path: string): boolean {
-  const input = inputs.get(path);
-  if (input === undefined || input.isMeasured === true) return false;
-  return input.origin.kind !== 'default' && input.origin.kind !== 'system';
 }
 
 /** The metrics that formulas read in place of an input, where the plan can supersede it. */
@@ -66,7 +59,7 @@ function describeValue(plan: Plan, path: string): ShownInput {
     return plan.missing.some((each) => each.input === path) ? { text: '', mark: 'missing' } : { text: '' };
   }
   const isOwnValue = decision === undefined && value === input?.value;
-  if (isOwnValue && isStated(plan.profile, path)) {
+  if (isOwnValue && isExplicit(plan.profile, path)) {
     const text = typeof value === 'number' ? input.written : inputText(input);
     return plan.unused.some((each) => each.input === path) ? { text, mark: 'unused' } : { text };
   }

@@ -1,9 +1,8 @@
 import { listPriceFiles } from '../../generated/prices.ts';
 import { allDesigns, modelledStores } from '../../model/index.ts';
-import { inputAt, type Role } from '../../model/inputs.ts';
+import { inputAt, type Role, sentenceCase } from '../../model/inputs.ts';
 import { findSystem, systemIds } from '../../systems/index.ts';
 import { libraries } from '../../systems/libraries.ts';
-import { sentenceCase } from '../template.ts';
 
 /** The values of an input, each with the words for it. */
 export type Options = ReadonlyMap<string, string>;

@@ -1,5 +1,5 @@
 import { type Design, designOf, type Headline, type Plan, reliesOnWindow } from '../../model/index.ts';
-import { findOwner } from '../../model/inputs.ts';
+import { findOwner, sentenceCase } from '../../model/inputs.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
 import { isVacuous, plainText, type Text } from '../content.ts';
@@ -8,7 +8,7 @@ import { measureDesign, printHeadline } from '../headline.ts';
 import { nameService } from '../sections/cost.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { findProblem } from '../sections/problem.ts';
-import { present, sentenceCase } from '../template.ts';
+import { present } from '../template.ts';
 import { linkField } from './field-links.ts';
 import { type Html, html, textHtml } from './markup.ts';
 

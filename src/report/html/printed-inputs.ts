@@ -1,7 +1,7 @@
-import { applies } from '../../model/inputs.ts';
+import { applies, isExplicit } from '../../model/inputs.ts';
 import type { Plan } from '../../model/index.ts';
 import type { ListedAssumption } from '../answer/assumptions.ts';
-import { isStated, showInput } from './input-value.ts';
+import { showInput } from './input-value.ts';
 import { labelInput, listOptions } from './input-words.ts';
 import { type Html, html } from './markup.ts';
 
@@ -10,7 +10,7 @@ export function renderPrintedInputs(plan: Plan, assumptions: readonly ListedAssu
   const assumed = assumptions.flatMap(({ inputs }) => inputs);
   const { profile, decisions } = plan;
   const stated = [...profile.inputs.values()]
-    .filter(({ path, value }) => typeof value !== 'object' && isStated(profile, path) && applies(profile, path))
+    .filter(({ path, value }) => typeof value !== 'object' && isExplicit(profile, path) && applies(profile, path))
     .map(({ path }) => path);
   const items = [...new Set([...stated, ...decisions.map(({ input }) => input), ...assumed])].flatMap((path) => {
     const { text, mark } = showInput(plan, path, assumed.includes(path));

@@ -1,10 +1,10 @@
 import { type SizeCurves, type SizeStep, traceSizes } from '../../model/explore.ts';
 import { designOf, type Plan } from '../../model/index.ts';
-import { quantity } from '../../model/inputs.ts';
+import { quantity, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { measureDesign, printHeadline } from '../headline.ts';
-import { present, sentenceCase } from '../template.ts';
+import { present } from '../template.ts';
 import { scaleLogarithmically, toPercent } from './bar.ts';
 import { type Html, html, textHtml } from './markup.ts';
 

@@ -10,13 +10,14 @@ import {
   type ShortWindow,
   usesWindow,
 } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { type Amount, amountOf, type Text, type Tone } from '../content.ts';
 import { measureDesign, printHeadline } from '../headline.ts';
 import { describeDelayCheck } from '../sections/short-window.ts';
 import { describeWindow } from '../sections/window-verdict.ts';
-import { present, sentenceCase } from '../template.ts';
+import { present } from '../template.ts';
 import { renderBar, scaleLogarithmically, toPercent } from './bar.ts';
 import { linkFields } from './field-links.ts';
 import { type Html, html, textHtml } from './markup.ts';

@@ -7,9 +7,10 @@ import {
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
 import type { Cell, Section, Table, TableColumn } from '../content.ts';
-import { listOf, paragraph, present, sentenceCase, toItem } from '../template.ts';
+import { listOf, paragraph, present, toItem } from '../template.ts';
 
 export function printCost(monthly: number | null, isLowerBound = false): string {
   if (monthly === null || (isLowerBound && monthly < 0.01)) return 'unknown';

@@ -7,11 +7,11 @@ import {
   type Plan,
   reliesOnWindow,
 } from '../../model/index.ts';
+import { isDefault } from '../../model/inputs.ts';
 import { type Amount, amountOf, type Inline, type Text } from '../content.ts';
 import { markFor } from './findings.ts';
 import { describeMargin, describeShortWindow } from './short-window.ts';
 import { fillRounded } from '../template.ts';
-import { isAssumed } from '../answer/workload.ts';
 
 /** The dedup window of the selected design. */
 export function describeWindow(plan: Plan): Text | undefined {
@@ -44,9 +44,9 @@ function describeLength(plan: Plan): readonly Inline[] | undefined {
   if (requested !== undefined && requested.value !== effective.value)
     return [effective, ' (', requested, ' requested)'];
   if (plan.profile.inputs.get('inbox.window')?.isMeasured === true) return [effective, ' (measured)'];
-  const isDefault =
-    isAssumed(plan, 'inbox.window') && effective.value === plan.profile.inputs.get('inbox.window')?.value;
-  return isDefault ? [effective, ' (chosen)'] : [effective];
+  const isChosen =
+    isDefault(plan.profile, 'inbox.window') && effective.value === plan.profile.inputs.get('inbox.window')?.value;
+  return isChosen ? [effective, ' (chosen)'] : [effective];
 }
 
 /** How long the provider retains a key, unless the design reconciles the calls that come later. */

@@ -1,5 +1,5 @@
 import type { DrillDocument } from './document.ts';
-import { chosen, flag, type Profile } from '../../model/inputs.ts';
+import { chosen, flag, isStated, type Profile } from '../../model/inputs.ts';
 import type { Deviation } from './consumer/config.ts';
 
 /** How the consumers reproduce each practice. An empty list means that the printed SQL already follows it. */
@@ -20,9 +20,9 @@ function reproduce(profile: Profile, path: string, value: string): readonly Devi
 }
 
 const listStated = (profile: Profile): readonly { readonly path: string; readonly value: string }[] =>
-  [...profile.inputs.values()].flatMap(({ path, value, origin }) => {
-    const isStated = path.startsWith('practices.') && origin.kind !== 'default' && origin.kind !== 'system';
-    return isStated && typeof value !== 'object' ? [{ path, value: String(value) }] : [];
+  [...profile.inputs.values()].flatMap(({ path, value }) => {
+    const isPractice = path.startsWith('practices.') && isStated(profile, path);
+    return isPractice && typeof value !== 'object' ? [{ path, value: String(value) }] : [];
   });
 
 export const listDeviations = (profile: Profile): readonly Deviation[] =>

@@ -10,7 +10,15 @@ import {
   type SettingsRule,
   settingsRules,
 } from '../../model/index.ts';
-import { inputAt, type InputValue, type Origin, type Profile, type ResolvedInput } from '../../model/inputs.ts';
+import {
+  inputAt,
+  type InputValue,
+  listPlaceholders,
+  type Origin,
+  placeholder,
+  type Profile,
+  type ResolvedInput,
+} from '../../model/inputs.ts';
 import { printExact } from '../../units/index.ts';
 import type { SettingsValue } from '../../profile/index.ts';
 import { systemDefaults } from '../../profile/system-defaults.ts';
@@ -240,9 +248,8 @@ function withoutFigures(rule: (typeof rules)[number]): SettingsRule {
 
 /** The text with its inputs in it, or undefined where it speaks of a figure, which needs a plan. */
 function filled(template: string, layer: SettingsLayer): string | undefined {
-  const holes = [...template.matchAll(/\{([\w.]+)\}/g)].map(([, path = '']) => path);
-  if (holes.some((path) => !layer.has(path))) return undefined;
-  return template.replaceAll(/\{([\w.]+)\}/g, (_hole, path: string) => layer.get(path)?.written ?? '');
+  if (listPlaceholders(template).some((path) => !layer.has(path))) return undefined;
+  return template.replaceAll(placeholder, (_hole, path: string) => layer.get(path)?.written ?? '');
 }
 
 /** A profile of the layer that notes what a rule asked it for: the first answer is what it was about. */

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { applies } from '../../../src/model/inputs/profile.ts';
+import { listPlaceholders } from '../../../src/model/inputs/template.ts';
 import { rules, settingsRules } from '../../../src/model/rules/index.ts';
-import { fillTemplate, placeholders } from '../../../src/report/template.ts';
+import { fillTemplate } from '../../../src/report/template.ts';
 import { inputAt } from '../../../src/model/inputs/index.ts';
 import { type Given, planOf } from '../given.ts';
 import { ruleCases } from './cases.ts';
@@ -22,7 +23,7 @@ describe.each(ruleCases)('$rule', ({ rule, speaks, silent, says }) => {
     expect(message).toMatch(/^[A-Z].*\.$/s);
     expect(advice).toMatch(/^[A-Z].*\.$/s);
     for (const id of finding.figures) expect(planned.figures.has(id), id).toBe(true);
-    for (const id of placeholders(finding.message)) {
+    for (const id of listPlaceholders(finding.message)) {
       const known = planned.figures.has(id) || (inputAt(id) !== undefined && applies(planned.profile, id));
       expect(known, id).toBe(true);
     }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { inputAt } from '../../../src/model/inputs/index.ts';
 import type { Profile, ResolvedInput } from '../../../src/model/inputs/profile.ts';
+import { listPlaceholders } from '../../../src/model/inputs/template.ts';
 import { settingsRules } from '../../../src/model/rules/index.ts';
 import { runRule } from '../../../src/model/rules/rule.ts';
-import { placeholders } from '../../../src/report/template.ts';
 import { type Given, profileOf } from '../given.ts';
 import { settingsRuleCases } from './settings-cases.ts';
 
@@ -36,7 +36,7 @@ describe.each(settingsRuleCases)('$rule', ({ rule, speaks, silent, says }) => {
     expect(found.message).toMatch(/^[A-Z].*\.$/s);
     expect(found.advice).toMatch(/^[A-Z].*\.$/s);
     expect(`${found.message} `).toMatch(/some\.setting \(app\.conf:7\)|\{practices\.misspelled\}/);
-    for (const path of placeholders(found.message)) expect(Object.keys(speaks), path).toContain(path);
+    for (const path of listPlaceholders(found.message)) expect(Object.keys(speaks), path).toContain(path);
     const [deciding] = found.inputs ?? [];
     expect(Object.keys(speaks)).toContain(deciding);
   });

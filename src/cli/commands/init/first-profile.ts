@@ -1,5 +1,5 @@
 import { plan } from '../../../model/index.ts';
-import { inputAt } from '../../../model/inputs.ts';
+import { inputAt, lowerFirst } from '../../../model/inputs.ts';
 import { commonInputs } from '../../../profile/common-inputs.ts';
 import { profileText, type WrittenInput } from '../../../profile/profile-text.ts';
 import { exampleOf } from '../../../profile/value.ts';
@@ -34,7 +34,7 @@ export function writeFirstProfile(
 export function describeAnswer(path: string, value: string): string {
   const declaration = inputAt(path);
   const meaning = declaration?.kind === 'choice' ? declaration.meanings?.[value] : findSystem(value)?.name;
-  return meaning ?? declaration?.note.replace(/\.(?: .*)?$/, '').replace(/^./, (first) => first.toLowerCase()) ?? '';
+  return meaning ?? lowerFirst(declaration?.note.replace(/\.(?: .*)?$/, '') ?? '');
 }
 
 function describeInput(path: string, comment: string, value?: string): WrittenInput {

@@ -1,0 +1,13 @@
+/** In a template, `{inbox.bytes}` stands for that metric or input. The group is its id. */
+export const placeholder = /\{([A-Za-z][\w.]*)\}/g;
+
+/** The ids that a template names, each once, in order. */
+export const listPlaceholders = (template: string): readonly string[] => [
+  ...new Set(Array.from(template.matchAll(placeholder), ([, id = '']) => id)),
+];
+
+/** Words at the beginning of a sentence. */
+export const sentenceCase = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+
+/** A sentence as the continuation of another. */
+export const lowerFirst = (sentence: string): string => sentence.charAt(0).toLowerCase() + sentence.slice(1);
