@@ -46,12 +46,11 @@ export function listDeletedDelays({ profile: base }: Protection, { profile: head
 }
 
 /** The changed design under the impact and the stated delays of its baseline, so that no edit of those excuses it. */
-export function assessAsBaseline(base: Protection, stated: Protection): Protection {
+export function assessAsBaseline(base: Protection, stated: Protection, deleted: readonly string[]): Protection {
   const head =
     rateImpact(stated) < rateImpact(base)
       ? assessDesignIn(swapped(stated.profile, base.profile, ['effect.harm']), stated.key)
       : stated;
-  const deleted = listDeletedDelays(base, head);
   if (deleted.length === 0) return head;
   // A window that the planner chose would grow with the delays.
   const { read } = evaluateProfile(head.profile);

@@ -9,7 +9,7 @@ import type {
 } from '../model/index.ts';
 import { applies, type Profile } from '../model/inputs.ts';
 import { inputChanges, swapped } from './input-changes.ts';
-import { judgeAgainst } from './judge-change.ts';
+import { judgeSnapshot } from './judge-change.ts';
 
 /** The design that is recommended for a profile, with its parts, as one word. */
 export type Recommend = (profile: Profile) => string;
@@ -44,7 +44,7 @@ function withPricesOf(profile: Profile, { pricing, inputs }: Profile): Profile {
  * @param recommend Plans a profile, to find the input that changed the recommendation.
  */
 export function diffPlans(base: PlanSnapshot, planned: PlanSnapshot, recommend: Recommend): PlanDiff {
-  const head = { ...planned, ...judgeAgainst(base, planned) };
+  const head = judgeSnapshot(base, planned);
   const inputs = inputChanges(base.profile, head.profile);
   const changed = designKey(base.recommendation) !== designKey(head.recommendation);
   return {

@@ -1,36 +1,30 @@
 import {
   type Acceptance,
-  assessProtection,
   type Finding,
   isRegression,
   listAcceptEntries,
-  type Plan,
   type PlanSnapshot,
   type Protection,
   type SnapshotAcceptance,
-  withFindings,
 } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
-import { findRegressions } from './regressions.ts';
+import { compareProtection } from './regressions.ts';
 
-interface Judged<Found> {
+interface Version<Found> {
   readonly findings: readonly Found[];
   readonly accepted?: readonly Acceptance<Found>[];
-}
-
-interface Version<Found> extends Judged<Found> {
   readonly protection?: Protection;
 }
 
 /**
- * The findings of a plan, with its regressions first. An entry under `accept` excuses only the change that adds it;
- * otherwise it would excuse every later regression of that service as well.
+ * The findings of a plan with its regressions first, and its protection under the impact and the delays of the baseline.
+ * An entry under `accept` excuses only the change that adds it; otherwise it would excuse every later regression too.
  */
-export function judgeAgainst<Found>(base: PlanSnapshot, head: Version<Found>): Judged<Found | Finding> {
-  const { protection, findings, accepted = [] } = head;
-  if (base.protection === undefined || protection === undefined)
+export function judgeAgainst<Found>(base: PlanSnapshot, head: Version<Found>): Version<Found | Finding> {
+  const { findings, accepted = [] } = head;
+  if (base.protection === undefined || head.protection === undefined)
     return { findings, ...(head.accepted && { accepted }) };
-  const regressions = findRegressions(base.protection, protection);
+  const { protection, regressions } = compareProtection(base.protection, head.protection);
   const entries = listAcceptEntries(protection.profile)
     .filter(({ rule }) => isRegression(rule))
     .map((entry): Acceptance => {
@@ -43,7 +37,7 @@ export function judgeAgainst<Found>(base: PlanSnapshot, head: Version<Found>): J
       entries.some(({ rule }) => rule === finding.rule) ? { ...finding, advice: spentAdvice } : finding,
     );
   const all = [...entries, ...accepted];
-  return { findings: [...open, ...findings], ...(all.length > 0 && { accepted: all }) };
+  return { findings: [...open, ...findings], ...(all.length > 0 && { accepted: all }), protection };
 }
 
 export const spentAdvice =
@@ -52,17 +46,10 @@ export const spentAdvice =
 export const isListed = ({ rule, reason }: SnapshotAcceptance, profile: Profile): boolean =>
   listAcceptEntries(profile).some((entry) => entry.rule === rule && entry.reason === reason);
 
-export function withRegressions(plan: Plan, base: PlanSnapshot): Plan {
-  const protection = assessProtection(plan);
-  return withFindings(
-    plan,
-    judgeAgainst<Finding>(base, {
-      findings: plan.findings,
-      ...(plan.accepted && { accepted: plan.accepted }),
-      protection,
-    }),
-  );
-}
+export const judgeSnapshot = (base: PlanSnapshot, head: PlanSnapshot): PlanSnapshot => ({
+  ...head,
+  ...judgeAgainst(base, head),
+});
 
 /** What a reviewer is asked to approve: the accepted findings whose entries the baseline does not have. */
 export const listNewlyAccepted = (

@@ -10,9 +10,8 @@ import {
   type Protection,
   withFindings,
 } from '../model/index.ts';
-import { assessAsBaseline } from './baseline-terms.ts';
 import type { Budget } from './budget.ts';
-import { isListed, spentAdvice, withRegressions } from './judge-change.ts';
+import { isListed, judgeAgainst, spentAdvice } from './judge-change.ts';
 import { judgePlan } from './judge-plan.ts';
 import { type Baseline, holds, summarizeBudgets } from './judge.ts';
 
@@ -25,8 +24,6 @@ export type Counterpart =
 export interface GateResult {
   readonly plan: Plan;
   readonly gate: Gate;
-  /** The same plan without its regressions, for a comparison that finds them itself. */
-  readonly uncompared: Plan;
   /** Under the impact and the delays of the baseline, if there is one. */
   readonly protection?: Protection;
 }
@@ -86,13 +83,11 @@ export function judgeGate(stated: Plan, budgets: readonly Budget[], baseline: Co
   const judged = judgePlan(budgets, stated, baseline);
   if (baseline.kind === 'missing') {
     const plan = baseline.isInvalid === true ? reportInvalid(stated, baseline.reason) : stated;
-    return { plan, gate: judged, uncompared: plan };
+    return { plan, gate: judged };
   }
-  const compared = withRegressions(stated, baseline);
-  const protection = baseline.protection && assessAsBaseline(baseline.protection, assessProtection(stated));
-  return {
-    ...acceptGrowth(compared, judged, baseline),
-    uncompared: acceptGrowth(stated, judged, baseline).plan,
-    ...(protection && { protection }),
-  };
+  const { protection, ...compared } = judgeAgainst<Finding>(baseline, {
+    ...stated,
+    protection: assessProtection(stated),
+  });
+  return { ...acceptGrowth(withFindings(stated, compared), judged, baseline), ...(protection && { protection }) };
 }

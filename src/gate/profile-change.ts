@@ -5,16 +5,18 @@ import {
   type ProfileChange,
   summarizeProtection,
 } from '../model/index.ts';
-import { assessAsBaseline } from './baseline-terms.ts';
 import { findingChanges } from './diff.ts';
 import { inputChanges } from './input-changes.ts';
-import { judgeAgainst, listNewlyAccepted } from './judge-change.ts';
+import { listNewlyAccepted } from './judge-change.ts';
 
 /** A plan, or only the findings of a service whose settings are checked without a throughput. */
 export type ProfileVersion =
   PlanSnapshot | (Pick<PlanSnapshot, 'findings' | 'accepted'> & { readonly profile?: never });
 
-/** Compares two versions of a profile, either of which may not exist. Returns undefined if nothing changed. */
+/**
+ * Compares two versions of a profile, either of which may not exist. Returns undefined if nothing changed.
+ * @param head already judged against the base, so that its findings include the regressions
+ */
 export function compareVersions(
   profile: string,
   base: ProfileVersion | undefined,
@@ -23,19 +25,18 @@ export function compareVersions(
 ): ProfileChange | undefined {
   if (base === undefined && head === undefined) return undefined;
   const [before, after] = [base, head].map((side) => (side?.profile === undefined ? undefined : side));
-  const judged = before && after ? judgeAgainst(before, after) : head;
-  const { came, went } = findingChanges(base ?? { findings: [] }, judged ?? { findings: [] });
+  const { came, went } = findingChanges(base ?? { findings: [] }, head ?? { findings: [] });
   const [oldPrices, newPrices] = [before?.profile.priceFile?.text, after?.profile.priceFile?.text];
   const price = chooseComparedMetric([before, after].filter((side) => side !== undefined));
   const change: ProfileChange = {
     profile,
     status: base === undefined ? 'added' : head === undefined ? 'removed' : 'changed',
     findings: { came, went },
-    accepted: listNewlyAccepted(before?.profile, judged?.accepted),
+    accepted: listNewlyAccepted(before?.profile, head?.accepted),
     inputs: before === undefined || after === undefined ? [] : inputChanges(before.profile, after.profile),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
     ...(before && { base: summarizeDesign(before, price) }),
-    ...(after && { head: summarizeDesign(withBaselineTerms(before, after), price) }),
+    ...(after && { head: summarizeDesign(after, price) }),
     ...(renamedFrom !== undefined && { renamedFrom }),
   };
   const isSame =
@@ -45,11 +46,6 @@ export function compareVersions(
     JSON.stringify({ ...change.base, headline: null }) === JSON.stringify({ ...change.head, headline: null });
   return isSame ? undefined : change;
 }
-
-const withBaselineTerms = (base: PlanSnapshot | undefined, head: PlanSnapshot): PlanSnapshot =>
-  base?.protection && head.protection
-    ? { ...head, protection: assessAsBaseline(base.protection, head.protection) }
-    : head;
 
 function summarizeDesign(
   { selected, recommendation, figures, protection, headline }: PlanSnapshot,

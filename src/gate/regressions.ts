@@ -15,15 +15,30 @@ import { inputChanges, swapped } from './input-changes.ts';
 /** Measured rates drift, which must not fail every change that updates them. */
 const tolerance = 1.1;
 
-/** How a change protects messages less well than its baseline. The texts contain no placeholders. */
-export function findRegressions(base: Protection, stated: Protection): readonly Finding[] {
-  const head = assessAsBaseline(base, stated);
+/** A change under the impact and the delays of its baseline. */
+interface Comparison {
+  readonly protection: Protection;
+  /** How it protects messages less well. The texts contain no placeholders. */
+  readonly regressions: readonly Finding[];
+}
+
+export function compareProtection(base: Protection, stated: Protection): Comparison {
+  const deleted = listDeletedDelays(base, stated);
+  const protection = assessAsBaseline(base, stated, deleted);
+  return { protection, regressions: findRegressions(base, stated, protection, deleted) };
+}
+
+function findRegressions(
+  base: Protection,
+  stated: Protection,
+  head: Protection,
+  deleted: readonly string[],
+): readonly Finding[] {
   if (head.profile.inputs.get('effect.harm')?.value === 'none') return [];
   const earlier = [base, ...scaleToTraffic(base, head)];
   const isLower = guarantees.indexOf(head.guarantee) > guarantees.indexOf(base.guarantee);
   const waivers = listWaivers(base, stated);
   const isWeaker = isLower || waivers.length > 0;
-  const deleted = listDeletedDelays(base, stated);
   const late = head.uncovered.filter(
     ({ id, cause }) => !base.ignored.includes(cause) && !base.uncovered.some((other) => other.id === id),
   );

@@ -21,7 +21,6 @@ import type { Layout } from '../text/wrap.ts';
 import { isNegligible } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { printCost } from '../sections/cost.ts';
-import { listNewlyAccepted } from '../../gate/judge-change.ts';
 import { compareVersions } from '../../gate/profile-change.ts';
 import { compareDesigns, reviewChange } from '../fleet/changes.ts';
 
@@ -87,9 +86,7 @@ export interface PrintedDiff extends PlanDiff {
 function summarizeDiff(diff: PrintedDiff, most: number): Section {
   const { base, head, findings, cause, full } = diff;
   const change = compareVersions(head.name, base, head);
-  // The head has already been judged against the base.
-  const accepted = listNewlyAccepted(base.profile, head.accepted);
-  const blocks = change ? reviewChange({ ...change, findings, accepted }, undefined, most).blocks : [];
+  const blocks = change ? reviewChange(change, undefined, most).blocks : [];
   const isSame = diff.inputs.length + diff.figures.length + findings.came.length + findings.went.length === 0;
   const notes = present([
     cause &&

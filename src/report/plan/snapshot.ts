@@ -11,7 +11,7 @@ import type { Profile } from '../../model/inputs.ts';
 import { fillRounded } from '../template.ts';
 
 /** One side of a diff, with the numbers filled into its findings. */
-export function snapshotPlan(name: string, plan: Plan): PlanSnapshot {
+export function snapshotPlan(name: string, plan: Plan, protection = assessProtection(plan)): PlanSnapshot {
   const { profile, figures, recommendation, assessment, accepted } = plan;
   const fill = ({ rule, level, message, advice }: Finding): SnapshotFinding => ({
     rule,
@@ -30,7 +30,7 @@ export function snapshotPlan(name: string, plan: Plan): PlanSnapshot {
     ...(accepted && {
       accepted: accepted.map(({ finding, ...entry }) => ({ ...entry, ...(finding && { finding: fill(finding) }) })),
     }),
-    protection: assessProtection(plan),
+    protection,
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findRegressions } from '../../../src/gate/regressions.ts';
+import { compareProtection } from '../../../src/gate/regressions.ts';
 import { assessProtection, type Protection } from '../../../src/model/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { log, planOf } from '../given.ts';
@@ -26,7 +26,9 @@ it('compares a risk by its id, however it is worded', () => {
     assessProtection(planOf({ ...log, design: 'stored-offsets-only', 'producer.upstreamRetryRate': rate }));
   const [low, high] = [protect('0.1%'), protect('5%')];
   const reworded = { ...low, risks: low.risks.map((risk) => ({ ...risk, text: 'other words' })) };
-  expect(findRegressions(reworded, low)).toEqual([]);
+  expect(compareProtection(reworded, low).regressions).toEqual([]);
   // 5% and 0.1% of 8,640,000 messages a day
-  expect(findRegressions(reworded, high)[0]?.message).toContain('(up to 432,000 msg/day, was 8,640 msg/day)');
+  expect(compareProtection(reworded, high).regressions[0]?.message).toContain(
+    '(up to 432,000 msg/day, was 8,640 msg/day)',
+  );
 });

@@ -63,7 +63,7 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
     const row = fleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection);
     if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
     const renamedFrom = baseline.kind === 'plan' ? baseline.renamedFrom : undefined;
-    const head = snapshotPlan(name, judged.uncompared);
+    const head = snapshotPlan(name, judged.plan, judged.protection);
     return { row, change: compareVersions(row.profile, toVersion(baseline), head, renamedFrom) };
   } catch (error) {
     if (error instanceof InputError) return { row: faultyRow(name, error.faults) };

@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
-import { compareVersions, faultyRow, pairRenames, type UnpairedProfile } from '../../../gate/index.ts';
+import { compareVersions, faultyRow, judgeSnapshot, pairRenames, type UnpairedProfile } from '../../../gate/index.ts';
 import type { DirectoryDiff, FleetFault, PlanSnapshot, ProfileChange } from '../../../model/index.ts';
 import { FaultList } from '../../../profile/fault-list.ts';
 import { InputError, isProfile, type ProfileText } from '../../../profile/index.ts';
@@ -43,7 +43,7 @@ export function diffDirectories(
     const change = compareVersions(
       name,
       old.snapshot,
-      now.snapshot,
+      old.snapshot && now.snapshot ? judgeSnapshot(old.snapshot, now.snapshot) : now.snapshot,
       earlier && displayName(resolve(io.cwd, head, earlier), io.cwd),
     );
     if (change !== undefined) changes.push(change);
