@@ -32,6 +32,17 @@ export class Checkout {
   }
 
   /**
+   * Whether the checkout is this commit or builds on it, as it does after a step that commits generated files.
+   * @param {string} commit
+   */
+  contains(commit) {
+    return (
+      this.readHead().parents.some((parent) => parent === commit) ||
+      this.#spawn(['merge-base', '--is-ancestor', commit, 'HEAD']).status === 0
+    );
+  }
+
+  /**
    * Checks out a revision in `baselineDirectory` while `use` runs.
    * @template T
    * @param {string} revision @param {(commit: string) => T} use

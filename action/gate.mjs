@@ -9,6 +9,7 @@ import { describeError, readInput, readLines, withoutInputs } from './environmen
 /**
  * @typedef {object} Platform
  * @property {import('./checkout.mjs').Checkout} checkout
+ * @property {() => void} [verifyCheckout] throws unless the checkout has the change
  * @property {() => string | Promise<string>} findBaseline
  * @property {'github' | 'text'} format of the job log
  * @property {string} reports an empty directory
@@ -47,12 +48,13 @@ export async function runGate(platform) {
 }
 
 /** @param {Platform} platform */
-async function checkChange({ checkout, findBaseline, format, reports, log }) {
+async function checkChange({ checkout, verifyCheckout, findBaseline, format, reports, log }) {
   const profiles = readLines('profiles').map((path) => (path.startsWith('-') ? `./${path}` : path));
   // GitHub does not enforce `required`.
   if (profiles.length === 0) throw new Error('The input "profiles" is missing. Set it to a file or directory.');
   if (!/^(?:true|false)?$/i.test(readInput('comment'))) throw new Error('The input "comment" must be true or false.');
   if (!existsSync('.git')) throw new Error('The workspace is not a git repository. Check it out in an earlier step.');
+  verifyCheckout?.();
   const args = [
     ...profiles,
     ...['budgets', 'fail-on'].flatMap((name) => (readInput(name) === '' ? [] : `--${name}=${readInput(name)}`)),

@@ -29,6 +29,14 @@ const checkout = new Checkout([
   [header, `Authorization: Basic ${btoa(`x-access-token:${readInput('fetch-token')}`)}`],
 ]);
 
+/** pull_request_target checks out the base branch by default, so every change would pass, whatever the baseline is. */
+function verifyCheckout() {
+  if (!event.pull_request) return;
+  const commits = [event.pull_request.head.sha, ...(eventName === 'pull_request' ? [readVariable('GITHUB_SHA')] : [])];
+  if (commits.some((sha) => checkout.contains(sha))) return;
+  throw new Error('The checkout is not this pull request. Check out its head or merge commit.');
+}
+
 /** The commit that the change builds on, so that later commits on the base branch do not count as changes. */
 async function findBaseline() {
   const { sha, parents } = checkout.readHead();
@@ -37,9 +45,7 @@ async function findBaseline() {
     if (sha === head.sha) return findMergeBase(base.sha, sha);
     // base.sha can be older than the commit that GitHub merged the pull request into.
     const isMerge = parents[1] === head.sha || (eventName === 'pull_request' && sha === readVariable('GITHUB_SHA'));
-    if (isMerge && parents[0] !== undefined) return parents[0];
-    // pull_request_target does not check out the change, so every change would pass.
-    throw new Error('The checkout is not this pull request. Check out its head or merge commit, or set "baseline".');
+    return (isMerge ? parents[0] : undefined) ?? findMergeBase(base.sha, head.sha);
   }
   if (event.merge_group) return event.merge_group.base_sha;
   // A scheduled or manual run has no change, but growth budgets fail without a baseline.
@@ -85,6 +91,7 @@ function openThread(number) {
 const reports = mkdtempSync(join(readVariable('RUNNER_TEMP'), 'dedup-planner-'));
 const { code, report } = await runGate({
   checkout,
+  verifyCheckout,
   findBaseline,
   format: 'github',
   reports,

@@ -75,15 +75,27 @@ describe('the baseline', () => {
     expect((await pipeline.github()).summary).toContain(regression);
   });
 
-  it('is not compared with itself on pull_request_target', async () => {
+  it.each([{}, { baseline: 'main' }])('is not compared with itself on pull_request_target, with %j', async (inputs) => {
     const pipeline = await Pipeline.open(unsafe);
     pipeline.event = { name: 'pull_request_target' };
     pipeline.checkOut('main');
-    expect(await pipeline.github()).toMatchObject({
-      code: 2,
-      summary: expect.stringContaining('not this pull request'),
-    });
+    const { code, summary } = await pipeline.github(inputs);
+    expect([code, summary]).toEqual([2, expect.stringContaining('not this pull request')]);
+    expect(summary).not.toContain('baseline');
+    for (const advised of ['change', 'merge']) {
+      pipeline.checkOut(advised);
+      expect(await pipeline.github(inputs)).toMatchObject({ code: 1, summary: expect.stringContaining(regression) });
+    }
   });
+
+  it.each([{}, { baseline: 'main' }])(
+    'is compared with commits that the job adds to the change, with %j',
+    async (inputs) => {
+      const pipeline = await Pipeline.open(unsafe);
+      for (const message of ['Format', 'Generate']) pipeline.git('workspace', 'commit', '--allow-empty', '-m', message);
+      expect(await pipeline.github(inputs)).toMatchObject({ code: 1, summary: expect.stringContaining(regression) });
+    },
+  );
 
   const none = { 'services/orders.yaml': null, 'services/reports.yaml': null, 'services/mail.yaml': null };
 
