@@ -5,7 +5,6 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { build } from 'esbuild';
 import { coreChunk } from './build/core-chunk.mjs';
-import { lazyPackage } from './build/lazy-package.mjs';
 import { listBundledFiles, renderNotices } from './build/notices.mjs';
 import './generate.mjs';
 
@@ -52,16 +51,7 @@ const bundles = await Promise.all([
   build({
     ...program,
     entryPoints: { cli: 'src/cli/main.ts' },
-    plugins: [coreChunk('src/cli/run.ts'), lazyPackage('yaml')],
-  }),
-  // A plan from flags or a preset parses no YAML.
-  build({
-    ...program,
-    entryPoints: { yaml: 'yaml' },
-    format: 'cjs',
-    splitting: false,
-    banner: {},
-    outExtension: { '.js': '.cjs' },
+    plugins: [coreChunk('src/cli/run.ts')],
   }),
   // Built separately, so that it does not load the planner.
   build({ ...program, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),

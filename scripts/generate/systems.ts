@@ -9,7 +9,7 @@ import {
   type Sources,
   sourcesSchema,
 } from './system-schema.ts';
-import { printForPage } from './page-systems.ts';
+import { trimForPage } from './page-systems.ts';
 
 const folder = 'src/systems/data';
 const sourcesFile = 'sources.yaml';
@@ -27,7 +27,7 @@ export function generateSystems(): Readonly<Record<'records' | 'pageRecords' | '
   const titles = Object.fromEntries(Object.entries(sources).map(([id, { source }]) => [id, source]));
   return {
     records: printRecords(records),
-    pageRecords: printForPage(records),
+    pageRecords: printRecords(records.map(trimForPage)),
     sources: `export const sources = ${JSON.stringify(titles, undefined, 2)};`,
   };
 }

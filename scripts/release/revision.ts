@@ -1,9 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 
-/** The revision that the benchmark compares with by default: the last build of 0.3.0. */
-export const lastRelease = '26f382f';
-
 /** Builds a git revision in an empty folder. It installs its own packages, because this checkout may have dropped one. */
 export function buildRevision(revision: string, folder: string): void {
   const archive = join(folder, 'source.tar');

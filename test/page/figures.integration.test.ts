@@ -39,7 +39,7 @@ describe('the figures of the page', () => {
     for (const id of Object.keys(numbersOf({ figures }))) {
       expect(words).toContain(`data-explain="${id}" data-value="${String(figures[id]?.value)}"`);
     }
-    expect(html.stdout.length).toBeLessThan(1_600_000);
+    expect(html.stdout.length).toBeLessThan(2_000_000);
     expect(html.stdout).not.toMatch(/(?:src|href)=["']?https?:/);
   });
 

@@ -1,4 +1,3 @@
-import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { trimForPage } from '../../scripts/generate/page-systems.ts';
 import { pageAsset } from '../../src/generated/page-asset.ts';
@@ -19,6 +18,5 @@ test.each([
   ['"without-dedup":', true],
   ['"confirm-latency":', false],
 ])('the script of the page has the fact %s %s', (key, isEmbedded) => {
-  const [, packed = ''] = /atob\("([^"]{1000,})"\)/.exec(pageAsset.script) ?? [];
-  expect(inflateRawSync(Buffer.from(packed, 'base64')).includes(key)).toBe(isEmbedded);
+  expect(pageAsset.script.includes(key)).toBe(isEmbedded);
 });

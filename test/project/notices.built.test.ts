@@ -11,7 +11,7 @@ test.each([
   ['the CLI', 'mathjs/LICENSE'],
   ['the CLI', 'mathjs/NOTICE'],
   ['a dependency of a dependency', 'decimal.js/LICENCE.md'],
-  ['the HTML page', 'fflate/LICENSE'],
+  ['the HTML page', 'quickselect/LICENSE'],
   ['the HCL grammar', '@tree-sitter-grammars/tree-sitter-hcl/LICENSE'],
 ])('the notices cover %s: %s', (_part, file) => {
   const text = read(`node_modules/${file}`).replaceAll('\r\n', '\n').trim();

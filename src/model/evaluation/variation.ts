@@ -1,6 +1,6 @@
 import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import { findDependencies, findDependents } from '../formula/dependencies.ts';
-import { copyInputs, type InputValue, type Intermediate, type Profile, type ResolvedInput } from '../inputs/profile.ts';
+import type { InputValue, Intermediate, Profile, ResolvedInput } from '../inputs/profile.ts';
 import { findIntermediate, inputNumber, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { isOfSelectedDesign } from './worksheet.ts';
@@ -58,7 +58,7 @@ export class Variation {
       const origin = given?.range === undefined ? ({ kind: 'program' } as const) : given.origin;
       return { path, value: given?.value ?? Number.NaN, written: given?.written ?? '', origin };
     });
-    const inputs = copyInputs(profile);
+    const inputs = new Map<string, ResolvedInput>(profile.inputs);
     for (const input of this.#varied) inputs.set(input.path, input);
     this.profile = { ...profile, inputs };
     // Setting an input can select other formulas: inbox.rowSize replaces the store's row model.

@@ -210,16 +210,9 @@ function printValue(path: string, value: InputValue): string {
 /** Values by input path, in base units. Undefined removes an input. */
 export type Values = Readonly<Record<string, InputValue | undefined>>;
 
-/** The constructor of a map would allocate a pair for each input, in every trial of a search. */
-export function copyInputs(profile: Profile): Map<string, ResolvedInput> {
-  const copy = new Map<string, ResolvedInput>();
-  profile.inputs.forEach((input, path) => copy.set(path, input));
-  return copy;
-}
-
 /** A copy of the profile with these inputs set. */
 export function withValues(profile: Profile, values: Values, kind: 'program' | 'default' = 'program'): Profile {
-  const changed = copyInputs(profile);
+  const changed = new Map<string, ResolvedInput>(profile.inputs);
   for (const [path, value] of Object.entries(values)) {
     if (value === undefined) changed.delete(path);
     else changed.set(path, { path, value, written: printValue(path, value), origin: { kind } });
