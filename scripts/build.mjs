@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { build } from 'esbuild';
 import { coreChunk } from './build/core-chunk.mjs';
 import { listBundledFiles, renderNotices } from './build/notices.mjs';
+import { runStep } from './build/step.mjs';
 import './generate.mjs';
 
 /** @type {{ peerDependencies: Record<string, string> }} */
@@ -13,16 +14,6 @@ const { peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
 
 /** @type {import('esbuild').BuildOptions} */
 const shared = { bundle: true, splitting: true, format: 'esm', platform: 'node', target: 'node20' };
-
-rmSync('dist', { recursive: true, force: true });
-
-await build({
-  ...shared,
-  entryPoints: ['src/index.ts'],
-  outdir: 'dist',
-  chunkNames: 'chunks/[name]-[hash]',
-  packages: 'external',
-});
 
 /**
  * The programs include their dependencies, because loading them file by file would dominate the start-up time.
@@ -47,21 +38,40 @@ const program = {
   },
 };
 
-const bundles = await Promise.all([
-  build({
-    ...program,
-    entryPoints: { cli: 'src/cli/main.ts' },
-    plugins: [coreChunk('src/cli/run.ts')],
-  }),
-  // Built separately, so that it does not load the planner.
-  build({ ...program, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
-]);
-
-/** @type {string[]} */
-const embedded = JSON.parse(readFileSync('src/generated/embedded-files.json', 'utf8'));
-const bundled = bundles.flatMap(({ metafile }) => listBundledFiles(metafile));
-writeFileSync('dist/THIRD-PARTY-NOTICES.txt', renderNotices([...bundled, ...embedded]));
-
-for (const name of ['profile', 'plan']) {
-  writeFileSync(`dist/${name}.schema.json`, execFileSync(process.execPath, ['bin/dedup-planner.js', 'schema', name]));
+/** @param {string} asset @returns {string[]} */
+function listEmbeddedFiles(asset) {
+  /** @type {{ embedded: string[] }} */
+  const { embedded } = JSON.parse(readFileSync(`src/generated/${asset}-files.json`, 'utf8'));
+  return embedded;
 }
+
+// npx runs the build again when it first links a clone.
+await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => {
+  rmSync('dist', { recursive: true, force: true });
+
+  await build({
+    ...shared,
+    entryPoints: ['src/index.ts'],
+    outdir: 'dist',
+    chunkNames: 'chunks/[name]-[hash]',
+    packages: 'external',
+  });
+
+  const bundles = await Promise.all([
+    build({
+      ...program,
+      entryPoints: { cli: 'src/cli/main.ts' },
+      plugins: [coreChunk('src/cli/run.ts')],
+    }),
+    // Built separately, so that it does not load the planner.
+    build({ ...program, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
+  ]);
+
+  const embedded = ['grammar', 'page'].flatMap(listEmbeddedFiles);
+  const bundled = bundles.flatMap(({ metafile }) => listBundledFiles(metafile));
+  writeFileSync('dist/THIRD-PARTY-NOTICES.txt', renderNotices([...bundled, ...embedded]));
+
+  for (const name of ['profile', 'plan']) {
+    writeFileSync(`dist/${name}.schema.json`, execFileSync(process.execPath, ['bin/dedup-planner.js', 'schema', name]));
+  }
+});

@@ -1,21 +1,12 @@
 // Writes src/generated/, which the CLI, the library, the page and the tests all import. Run from the project root.
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { globSync } from 'tinyglobby';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { runStep } from './build/step.mjs';
 import { runTypeScript } from './run-typescript.mjs';
 
-const stamp = 'src/generated/.checksum';
+const data = ['src/systems/**/*.yaml', 'presets', 'prices'];
+const pageFiles = 'src/generated/page-*';
 
-/** Covers the generator's inputs and its output, so that an edited or deleted module is generated again. */
-function checksum() {
-  const hash = createHash('sha256');
-  const files = globSync(['src', 'presets', 'prices', 'scripts/generate', 'scripts/build', 'package-lock.json']);
-  for (const file of files.toSorted()) hash.update(file).update(readFileSync(file));
-  return hash.digest('hex');
-}
-
-if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== checksum()) {
-  mkdirSync('src/generated', { recursive: true });
+await runStep('data', [...data, 'src/generated', `!${pageFiles}`], async () => {
   // The model imports the modules that are generated from it. A copy from an older checkout may no longer load.
   writeFileSync('src/generated/formulas.ts', 'export const formulas = {};\n');
   writeFileSync('src/generated/formula-trees.ts', 'export const formulaTrees = {};\n');
@@ -23,7 +14,13 @@ if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== checksum()) {
   // The defaults of the systems are checked by the reader of profiles, which imports the systems and libraries.
   writeFileSync('src/generated/systems.ts', 'export const systemRecords = [];\n');
   writeFileSync('src/generated/libraries.ts', 'export const libraries = [];\n');
-  await runTypeScript('scripts/generate/model.ts');
-  await runTypeScript('scripts/generate/main.ts');
-  writeFileSync(stamp, checksum());
-}
+  return [...(await runTypeScript('scripts/generate/model.ts')), ...(await runTypeScript('scripts/generate/main.ts'))];
+});
+
+// The page also imports the reports, whose changes do not concern the step above.
+await runStep('page', [pageFiles], async () => {
+  const program = await runTypeScript('scripts/generate/page.ts');
+  /** @type {{ imported: string[] }} */
+  const { imported } = JSON.parse(readFileSync('src/generated/page-files.json', 'utf8'));
+  return [...program, ...imported];
+});

@@ -11,11 +11,16 @@ export interface Asset {
   readonly files: readonly string[];
 }
 
+interface Bundle extends Asset {
+  /** Every file that was read, including those of which nothing is left. */
+  readonly imported: readonly string[];
+}
+
 /**
  * The script and styles that an HTML report embeds, with their hashes for its Content Security Policy.
  * @param systems the module that takes the place of the full system records
  */
-export async function generatePageAsset(systems: string): Promise<Asset> {
+export async function generatePageAsset(systems: string): Promise<Bundle> {
   const replaceSystems: Plugin = {
     name: 'page-systems',
     setup: (bundler) =>
@@ -35,10 +40,10 @@ export async function generatePageAsset(systems: string): Promise<Asset> {
   const text = `import type { PageAsset } from '../report/html/page.ts';
 
 export const pageAsset: PageAsset = ${JSON.stringify(asset, undefined, 2)};`;
-  return { text, files: [...script.files, ...styles.files] };
+  return { text, files: [...script.files, ...styles.files], imported: [...script.imported, ...styles.imported] };
 }
 
-async function bundle(entry: string, plugins: Plugin[] = []): Promise<Asset> {
+async function bundle(entry: string, plugins: Plugin[] = []): Promise<Bundle> {
   const { outputFiles, metafile } = await build({
     entryPoints: [entry],
     plugins,
@@ -51,7 +56,7 @@ async function bundle(entry: string, plugins: Plugin[] = []): Promise<Asset> {
   });
   const text = outputFiles.map((file) => file.text).join('');
   if (/<\/(?:script|style)|<!--/i.test(text)) throw new Error(`${entry} contains markup and cannot be inlined in HTML`);
-  return { text, files: listBundledFiles(metafile) };
+  return { text, files: listBundledFiles(metafile), imported: Object.keys(metafile.inputs) };
 }
 
 /** HTML allows no control characters but white space, and the minifier writes those of string literals unescaped. */

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { generateHclGrammar, generatePageAsset } from './assets.ts';
+import { generateHclGrammar } from './assets.ts';
 import { generateIds } from './ids.ts';
 import { generateLibraries } from './libraries.ts';
 import { generatePresets } from './presets.ts';
@@ -19,8 +19,5 @@ writeModule('preset-trees', presets.trees);
 writeModule('prices', generatePrices());
 const grammar = generateHclGrammar();
 writeModule('hcl-grammar', grammar.text);
-// Last, because the page imports the systems, presets and prices.
-const page = await generatePageAsset(systems.pageRecords);
-writeModule('page-asset', page.text);
-// The build sees these assets only as strings, but needs their sources for the license notices.
-writeFileSync('src/generated/embedded-files.json', JSON.stringify([...grammar.files, ...page.files], undefined, 2));
+// The build sees this asset only as a string, but needs its source for the license notices.
+writeFileSync('src/generated/grammar-files.json', JSON.stringify({ embedded: grammar.files }, undefined, 2));

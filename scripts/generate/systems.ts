@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { SystemRecord } from '../../src/systems/system.ts';
 import { type DataText, readDataFile } from './data-file.ts';
+import { printRecords } from './print-records.ts';
 import {
   defineFactsSchema,
   defineRecordSchema,
@@ -9,7 +10,6 @@ import {
   type Sources,
   sourcesSchema,
 } from './system-schema.ts';
-import { trimForPage } from './page-systems.ts';
 
 const folder = 'src/systems/data';
 const sourcesFile = 'sources.yaml';
@@ -19,26 +19,16 @@ const readText = (file: string): DataText => ({
   text: readFileSync(`${folder}/${file}`, 'utf8'),
 });
 
-/** The records, the part of them that the page embeds, and the titles that the settings tables cite. */
-export function generateSystems(): Readonly<Record<'records' | 'pageRecords' | 'sources', string>> {
+/** The records, and the titles that the settings tables cite. */
+export function generateSystems(): Readonly<Record<'records' | 'sources', string>> {
   const sources = readSources(readText(sourcesFile));
   const files = readdirSync(folder).filter((file) => file.endsWith('.yaml') && file !== sourcesFile);
   const records = readSystems(files.toSorted().map(readText), sources);
   const titles = Object.fromEntries(Object.entries(sources).map(([id, { source }]) => [id, source]));
   return {
     records: printRecords(records),
-    pageRecords: printRecords(records.map(trimForPage)),
     sources: `export const sources = ${JSON.stringify(titles, undefined, 2)};`,
   };
-}
-
-function printRecords(records: readonly SystemRecord[]): string {
-  const { constants, expression } = printWithoutRepeats(records);
-  return `import type { SystemRecord } from '../systems/system.ts';
-
-${constants.join('\n')}
-
-export const systemRecords: readonly SystemRecord[] = ${expression};`;
 }
 
 export function readSources(text: DataText): Sources {
@@ -64,36 +54,4 @@ export function readSystems(texts: readonly DataText[], sources: Sources): reado
       return { ...written, ...record, facts };
     });
   });
-}
-
-/** Declares each repeated object or long text once. Every run loads the records, and aliases multiply them. */
-function printWithoutRepeats(root: unknown): { readonly constants: readonly string[]; readonly expression: string } {
-  const counts = new Map<string, number>();
-  function count(value: unknown): void {
-    const json = JSON.stringify(value);
-    const seen = counts.get(json) ?? 0;
-    counts.set(json, seen + 1);
-    if (seen === 0 && typeof value === 'object' && value !== null) Object.values(value).forEach(count);
-  }
-  const names = new Map<string, string>();
-  const constants: string[] = [];
-  function print(value: unknown): string {
-    const json = JSON.stringify(value);
-    if (json.length < 20 || counts.get(json) === 1) return printLiteral(value);
-    const known = names.get(json);
-    if (known !== undefined) return known;
-    const literal = printLiteral(value);
-    const name = `part${names.size}`;
-    names.set(json, name);
-    constants.push(`const ${name} = ${literal} as const;`);
-    return name;
-  }
-  function printLiteral(value: unknown): string {
-    if (Array.isArray(value)) return `[${value.map(print).join(', ')}]`;
-    if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-    const entries = Object.entries(value).map(([key, each]) => `${JSON.stringify(key)}: ${print(each)}`);
-    return `{ ${entries.join(', ')} }`;
-  }
-  count(root);
-  return { expression: print(root), constants };
 }
