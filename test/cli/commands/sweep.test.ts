@@ -95,3 +95,10 @@ describe('what is wrong exits with 2 and names the flag', () => {
     expect(stderr).toContain(message);
   });
 });
+
+test('the CSV has the id of the design, as that of check does', async () => {
+  const line = 'sweep --preset payments-ledger --vary inbox.window=1h..7d --format csv';
+  const [head, ...rows] = (await runInMemory(line.split(' '))).stdout.trimEnd().split('\r\n');
+  expect(head).toMatch(/,recommended,findings,changes,recommended\.design$/);
+  expect(new Set(rows.map((row) => row.split(',').at(-1)))).toEqual(new Set(['stored-position']));
+});

@@ -107,6 +107,7 @@ describe('the CSV of a sweep', () => {
       'recommended',
       'findings',
       'changes',
+      'recommended.design',
     ]);
     expect(rows.slice(1).map(([window]) => Number(window))).toEqual(windows.values);
     expect(rows.slice(1).map((row) => Number(row[1]))).toEqual(one.cells.map(({ numbers }) => numbers[0]));

@@ -11,7 +11,8 @@ import { jsonWithLines } from '../../json.ts';
 
 /**
  * A sweep for a spreadsheet (RFC 4180), a place a line: the inputs, the figures in the unit of their column (empty when
- * one does not apply, Infinity when it has no end), the answer, its failures and warnings, and what is new.
+ * one does not apply, Infinity when it has no end), the answer, its failures and warnings, what is new, and the
+ * id of the answer.
  */
 export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): string {
   const heads = [
@@ -20,6 +21,7 @@ export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): strin
     'recommended',
     'findings',
     'changes',
+    'recommended.design',
   ];
   const lines = cells.map(({ at, numbers, verdict, changes }) => [
     ...at.map(String),
@@ -27,6 +29,7 @@ export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): strin
     verdicts[verdict]?.answer.name ?? '',
     verdicts[verdict]?.findings.map(({ rule }) => rule).join(' ') ?? '',
     changes.map(changeWords).join('; '),
+    verdicts[verdict]?.answer.design ?? '',
   ]);
   return stringify([heads, ...lines], { record_delimiter: 'windows', escape_formulas: true });
 }
