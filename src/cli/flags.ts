@@ -261,7 +261,7 @@ export const forceFlag = {
   force: {
     type: 'boolean',
     group: 'Output',
-    describe: 'Overwrite an existing file even if dedup-planner did not create it.',
+    describe: 'Overwrite an existing file even if dedup-planner did not create it, or you edited it.',
   },
 } as const satisfies Record<string, Flag>;
 

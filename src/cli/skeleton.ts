@@ -19,13 +19,15 @@ export interface Steps<Kind extends DocumentKind, Input> {
   /** Reads all that comes from outside, and throws an InputError for what is wrong with it. */
   readonly read: (forms: readonly string[]) => Input | Promise<Input>;
   readonly compute: (input: Input) => Documents[Kind] | Promise<Documents[Kind]>;
+  /** Throws an InputError if the document must not replace this earlier output without `--force`. */
+  readonly checkReplacement?: (document: Documents[Kind], replacedText: string) => Promise<void>;
   /** What the run comes to, when it can fail on what the document says. */
   readonly verdict?: (document: Documents[Kind], input: Input) => Verdict | Promise<Verdict>;
 }
 
 /** Goes this way. The outputs are opened before anything is read, and nothing that is read is overwritten. */
 export async function report<Kind extends DocumentKind, Input>(
-  { document: kind, read, compute, verdict }: Steps<Kind, Input>,
+  { document: kind, read, compute, checkReplacement, verdict }: Steps<Kind, Input>,
   args: ReportArguments,
   io: Io,
 ): Promise<ExitCode> {
@@ -37,8 +39,9 @@ export async function report<Kind extends DocumentKind, Input>(
   for (const [index, { format, output }] of forms.entries()) {
     const layout = papers[index];
     if (layout === undefined) continue;
+    if (output.replacedText !== undefined) await checkReplacement?.(document, output.replacedText);
     const text = await (await rendererOf(kind, format))(document, layout);
-    output.write(output.isStandardOutput ? logged(text, format) : text + (formats[format]?.signature?.(version) ?? ''));
+    output.write(output.isStandardOutput ? logged(text, format) : (formats[format]?.sign?.(text) ?? text));
   }
   return pronounced((await verdict?.(document, input)) ?? { code: exitCodes.fine }, io);
 }

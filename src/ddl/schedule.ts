@@ -1,5 +1,5 @@
 import type { FigureId } from '../generated/ids.ts';
-import { choice, quantity, type QuantityPath } from '../model/inputs.ts';
+import { choice, isStated, quantity, type QuantityPath } from '../model/inputs.ts';
 import {
   inputNumber,
   type Layout,
@@ -86,7 +86,7 @@ export function scheduleShortWindow(plan: Plan, table: SqlTable): readonly KeyTa
   const perSecond = readMetric(plan, table.spec, 'insertsPerSecond') ?? 0;
   const share = quantity(profile, 'producer.upstreamShare') ?? 1;
   const [window = Number.NaN, other] = [readMetric(plan, table.spec, 'window'), figure('narrowCheck.otherWindow')];
-  const open = shortWindow?.assumed ?? [];
+  const open = isStated(profile, 'inbox.shortWindow.length') ? [] : (shortWindow?.assumed ?? []);
   const retain = (seconds: number, rate: number): KeyTable => ({
     ...schedule(plan, table, seconds, rate),
     ...(open.length > 0 && { missingInput: open.join(' and ') }),

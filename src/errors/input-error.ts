@@ -6,6 +6,8 @@ export interface Fault extends InputLocation {
   readonly given?: string;
   /** The problem: `"2000" has no unit`. */
   readonly message: string;
+  /** Further lines, for a problem that one sentence cannot explain. */
+  readonly details?: readonly string[];
   /** What is valid here: `a message rate`. */
   readonly expected?: string;
   /** A valid value in the syntax of this place: `throughput: 2000 msg/s`, `--throughput "2000 msg/s"`. */
@@ -34,8 +36,8 @@ function printFaults(faults: readonly Fault[]): string {
   return [...blocks, ...(rest > 0 ? ['Further errors are not shown.'] : [])].join('\n');
 }
 
-function printFault({ place, given, message, expected, example, suggestion }: Fault): string {
-  const lines = [`${place}: ${message}`];
+function printFault({ place, given, message, details = [], expected, example, suggestion }: Fault): string {
+  const lines = [`${place}: ${message}`, ...details.map((line) => `  ${line}`)];
   // Many messages quote what was given; saying it twice helps nobody.
   if (given !== undefined && !message.includes(given)) lines.push(`  given "${given}"`);
   if (expected !== undefined) lines.push(`  expected ${expected}`);

@@ -17,8 +17,8 @@ import {
 import { samplingOf } from '../parsing/whole-numbers.ts';
 import { profileOf } from '../profile/profile-arguments.ts';
 import type { Io } from '../io.ts';
-import type { SaveArguments } from '../output/save-profile.ts';
-import { report, type Steps } from '../skeleton.ts';
+import type { PlanSteps, SaveArguments } from '../output/save-profile.ts';
+import { report } from '../skeleton.ts';
 import type { ExitCode } from '../verdict.ts';
 import { planVerdict } from '../gate/plan-verdict.ts';
 
@@ -78,7 +78,7 @@ export const plan = command({
 });
 
 async function reportOrSave<Input extends { readonly profile: Profile }>(
-  steps: Required<Steps<'plan', Input>>,
+  steps: PlanSteps<Input>,
   args: SaveArguments,
   io: Io,
 ): Promise<ExitCode> {

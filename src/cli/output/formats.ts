@@ -14,6 +14,7 @@ import type { PrintedDiff } from '../../report/diff/review.ts';
 import type { Question } from '../../report/explain/explain.ts';
 import type { Solved } from '../../report/explore/solution.ts';
 import type { DatedComparison } from '../../tools/measure/report.ts';
+import { signMarkdown, signScript, signText } from './signature.ts';
 
 /** What commands print, by the command. */
 export interface Documents {
@@ -56,8 +57,8 @@ export interface Format {
   readonly purpose: string;
   /** The endings of file names that mean it. */
   readonly endings: readonly string[];
-  /** Ends a file of a form that does not name this tool, so that a later run knows the file for its own. */
-  readonly signature?: (version: string) => string;
+  /** Marks a file, so that a later run may replace it. A format without this needs a pattern in `signature.ts`. */
+  readonly sign?: (text: string) => string;
   /** The documents that have this form, each with what prints it; a printer is loaded when it is needed. */
   readonly of: { readonly [Kind in DocumentKind]?: () => Promise<Renderer<Documents[Kind]>> };
 }
@@ -70,7 +71,7 @@ export const formats: Readonly<Record<string, Format>> = {
   text: {
     purpose: 'for a terminal',
     endings: ['txt'],
-    signature: (version) => `\ndedup-planner ${version}\n`,
+    sign: signText,
     of: {
       plan: async () => renderPlanText,
       check: async () => (await import('../../report/fleet/review.ts')).renderFleetText,
@@ -115,7 +116,7 @@ export const formats: Readonly<Record<string, Format>> = {
   markdown: {
     purpose: 'for a pull request',
     endings: ['md', 'markdown'],
-    signature: (version) => `\n<!-- dedup-planner ${version} -->\n`,
+    sign: signMarkdown,
     of: {
       plan: async () => renderPlanMarkdown,
       check: async () => (await import('../../report/fleet/review.ts')).renderFleetMarkdown,
@@ -149,7 +150,7 @@ export const formats: Readonly<Record<string, Format>> = {
   chart: {
     purpose: 'for a plot in the terminal',
     endings: [],
-    signature: (version) => `\ndedup-planner ${version}\n`,
+    sign: signText,
     of: { sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.chart },
   },
   junit: {
@@ -164,6 +165,7 @@ export const formats: Readonly<Record<string, Format>> = {
   github: {
     purpose: 'for GitHub Actions annotations',
     endings: [],
+    sign: signText,
     of: {
       check: async () => (await import('../../report/fleet/github.ts')).renderFleetGithub,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsGithub,
@@ -180,6 +182,7 @@ export const formats: Readonly<Record<string, Format>> = {
   sql: {
     purpose: 'for a database client',
     endings: ['sql'],
+    sign: signScript,
     of: { ddl: async () => renderSql },
   },
 };

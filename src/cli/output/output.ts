@@ -1,35 +1,38 @@
 import {
   chmodSync,
   closeSync,
-  fstatSync,
+  constants,
+  copyFileSync,
   openSync,
-  readSync,
   realpathSync,
   renameSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { Chalk } from 'chalk';
 import { InputError } from '../../errors/input-error.ts';
-import type { Layout } from '../../report/text/wrap.ts';
+import { type Layout, onOneLine } from '../../report/text/wrap.ts';
 import type { ColorChoice } from '../flags.ts';
 import { systemReason } from '../../files/system-error.ts';
 import type { Io } from '../io.ts';
 import { readWholeNumber } from '../parsing/whole-numbers.ts';
 import { EnvironmentError } from '../../errors/environment-error.ts';
 import { type DocumentKind, formatNames, formats } from './formats.ts';
+import { readSignature, readSignedFile, type Signed } from './signature.ts';
 
 /** Where a result goes. */
 export interface Output {
   /**
-   * @throws InputError instead of overwriting what the run has read or, without force, what this tool did not write;
+   * @throws InputError instead of overwriting what the run has read or, without force, a foreign or edited file;
    * EnvironmentError when the disk fills, say.
    */
   readonly write: (text: string) => void;
   /** Throws now what `write` would refuse by then. */
   readonly check: () => void;
+  /** What the file holds now, unless it is replaced by force. */
+  readonly replacedText?: string | undefined;
   /** Whether the result is seen in the terminal, with its colours and width. */
   readonly isStandardOutput: boolean;
 }
@@ -44,7 +47,7 @@ export interface Overwriting {
   readonly flag?: Named['flag'];
   /** With an explicit format, any file extension is accepted. */
   readonly format?: string | undefined;
-  /** The document whose extensions an error lists. */
+  /** The document to be written. */
   readonly kind?: DocumentKind;
 }
 
@@ -76,17 +79,25 @@ export function openOutput(
   if (replaced?.isDirectory() === true) throw fault(named, 'it is a directory', 'a file name');
   const writer = replaced === undefined || replaced.isFile() ? atomically : directly;
   attempt(named, () => writer.check(path));
-  const isForeign = !force && replaced?.isFile() === true && replaced.size > 0 && !attempt(named, () => isOurs(path));
+  const isProtected = !force && !edits && replaced?.isFile() === true && replaced.size > 0;
+  const signed = isProtected ? attempt(named, () => readSignedFile(path)) : undefined;
   const check = (): void => {
     if (edits) return;
     if (io.filesRead.has(path)) throw fault(named, 'it is an input of this command', 'another file');
-    if (isForeign)
-      throw fault(named, 'the file exists and was not created by dedup-planner', 'another name, or --force');
+    const obstacle = signed && obstacles[signed.state];
+    if (obstacle !== undefined) throw fault(named, obstacle, 'another name, or --force');
   };
+  // Stopping would break the jobs that rewrite the files of an earlier release.
+  const mayLoseEdits = (text: string): boolean =>
+    signed?.state === 'unchecked' && (kind === 'plan' || kind === 'ddl') && signed.body !== readSignature(text).body;
   return {
     write: (text) => {
       check();
       try {
+        if (mayLoseEdits(text)) {
+          const note = `${file} had no checksum to show whether it was edited, so a copy is in ${relative(io.cwd, backUp(path))}.`;
+          io.stderr.write(`${onOneLine(note)}\n`);
+        }
         writer.write(path, text);
       } catch (error) {
         throw new EnvironmentError(`${flag} ${file}: cannot be written: ${systemReason(error)}`);
@@ -94,26 +105,21 @@ export function openOutput(
     },
     check,
     isStandardOutput: false,
+    replacedText: signed?.body,
   };
 }
 
-/** The heads of our tables for a spreadsheet, which have no place for a name. */
-const tableHeads = /^(?:profile,name,status,|[^\n]*,recommended,findings,changes\r?\n)/;
+const obstacles: Readonly<Partial<Record<Signed['state'], string>>> = {
+  foreign: 'the file exists and was not created by dedup-planner',
+  edited: 'the file was edited after dedup-planner wrote it',
+};
 
-/** Every other form names this tool at its beginning or its end; a profile may name it too, and is nobody's output. */
-function isOurs(path: string): boolean {
-  if (/\.ya?ml$/i.test(path)) return false;
-  const file = openSync(path, 'r');
-  try {
-    const edge = Buffer.alloc(1000);
-    const { size } = fstatSync(file);
-    const edges = [0, Math.max(0, size - edge.length)].map((start) =>
-      edge.toString('utf8', 0, readSync(file, edge, 0, edge.length, start)),
-    );
-    return edges.some((text) => text.includes('dedup-planner') || tableHeads.test(text));
-  } finally {
-    closeSync(file);
-  }
+/** Copies a file to a name that is not taken, and returns that name. */
+function backUp(path: string, count = 1): string {
+  const copy = `${path}${count === 1 ? '' : `.${count}`}.bak`;
+  if (existing(copy) !== undefined) return backUp(path, count + 1);
+  copyFileSync(path, copy, constants.COPYFILE_EXCL);
+  return copy;
 }
 
 interface Writer {

@@ -22,10 +22,12 @@ export type SaveArguments = ReportArguments &
   BudgetArguments &
   Partial<Record<(typeof runFlags)[number], string | undefined>>;
 
+export type PlanSteps<Input> = Required<Omit<Steps<'plan', Input>, 'checkReplacement'>>;
+
 /** Runs the steps of `plan`, and writes a profile in place of the report. */
 export async function saveProfile<Input extends { readonly profile: Profile }>(
   file: string,
-  { read, compute, verdict }: Required<Steps<'plan', Input>>,
+  { read, compute, verdict }: PlanSteps<Input>,
   args: SaveArguments,
   io: Io,
 ): Promise<ExitCode> {

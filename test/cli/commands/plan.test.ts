@@ -89,7 +89,7 @@ test('exits with 1 on a finding that --fail-on does not accept, and says which',
 });
 
 test('writes --output whole, without colours, and keeps the mode of the file', async () => {
-  const cwd = folderWith({ 'plan.txt': 'a plan of dedup-planner' });
+  const cwd = folderWith({ 'plan.txt': 'a plan\n\ndedup-planner 0.4.0\n' });
   chmodSync(join(cwd, 'plan.txt'), 0o640);
   const { code, stdout, stderr } = await runInMemory([...preset, '--output', 'plan.txt'], { cwd, terminal: 200 });
   expect({ code, stdout, stderr }).toEqual({ code: 0, stdout: '', stderr: '' });

@@ -51,7 +51,8 @@ export const ddl = command({
     ...outputFlags,
     force: {
       ...outputFlags.force,
-      describe: 'Overwrite any file with --output, or a file that you edited with --directory.',
+      describe:
+        'Replace files that you edited, or that have another design or window. With --output, replace any file.',
     },
   },
   examples: [
@@ -84,6 +85,15 @@ export const ddl = command({
             requireStore(planned, target, options);
             return { plan: planned, target, ...options };
           },
+          checkReplacement: async (document, replacedText) => {
+            const [{ renderDdl }, { rejectUnstatedChange }] = await Promise.all([
+              import('../../../library/ddl.ts'),
+              import('./replacement.ts'),
+            ]);
+            rejectUnstatedChange(`--output ${args.output}`, [replacedText], document.plan, (each) => [
+              renderDdl(each, target, options),
+            ]);
+          },
           verdict: (_document, planned) => judge(planned),
         },
         args,
@@ -98,7 +108,7 @@ export const ddl = command({
       import('../../../library/ddl.ts'),
       import('./directory.ts'),
     ]);
-    writeDirectory(directory, renderDdlFiles(planned, target, options), io, args.force);
+    writeDirectory(directory, planned, (each) => renderDdlFiles(each, target, options), io, args.force);
     return pronounced(judge(planned), io);
   },
 });

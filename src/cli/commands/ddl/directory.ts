@@ -1,36 +1,54 @@
-import { createHash } from 'node:crypto';
-import { lstatSync, mkdirSync, readFileSync } from 'node:fs';
-import { extname, join, resolve } from 'node:path';
+import { existsSync, lstatSync, mkdirSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import type { DdlFile } from '../../../ddl/index.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { systemReason } from '../../../files/system-error.ts';
+import type { Plan } from '../../../model/index.ts';
 import { onOneLine } from '../../../report/text/wrap.ts';
 import type { Io } from '../../io.ts';
 import { openOutput } from '../../output/output.ts';
+import { readSignedFile, signScript } from '../../output/signature.ts';
+import { rejectUnstatedChange } from './replacement.ts';
 
-const commentMarks: Readonly<Record<string, string>> = { '.sql': '-- ', '.lua': '-- ', '.mjs': '// ', '.yaml': '# ' };
-const signature = /^(?:-- |\/\/ |# )?dedup-planner checksum (\w+)\n/;
-
-const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
-
-/** The checksum tells a later run whether the user has changed the file. */
-const sign = ({ name, text }: DdlFile): string =>
-  `${commentMarks[extname(name)] ?? ''}dedup-planner checksum ${digest(text)}\n${text}`;
+const isFile = (path: string): boolean => lstatSync(path).isFile();
 
 /** Why a file must not be replaced, if there is a reason. */
 function findObstacle(path: string, force: boolean): string | undefined {
-  const existing = lstatSync(path, { throwIfNoEntry: false });
-  if (existing === undefined) return undefined;
-  // Git may have converted the line endings.
-  const text = existing.isFile() ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : '';
-  const checksum = signature.exec(text)?.[1];
-  if (checksum === undefined) return 'exists and was not created by dedup-planner. Move it, or use another directory';
-  if (force || checksum === digest(text.replace(signature, ''))) return undefined;
-  return 'was edited after dedup-planner wrote it. Move it, or use --force to discard the changes';
+  if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return undefined;
+  const state = isFile(path) ? readSignedFile(path).state : 'foreign';
+  if (state === 'intact' || (state === 'edited' && force)) return undefined;
+  return state === 'edited'
+    ? 'was edited after dedup-planner wrote it. Move it, or use --force to discard the changes'
+    : 'exists and was not created by dedup-planner. Move it, or use another directory';
 }
 
-/** Writes the files and lists them. If any of them must not be replaced, none is written. */
-export function writeDirectory(directory: string, files: readonly DdlFile[], io: Io, force = false): void {
+const generatedName = /^(?:(?:consumer|producer)\.[\w-]+|library|alerts)\.\w+$/;
+
+/** The files that earlier runs wrote. */
+function readGenerated(directory: string): readonly DdlFile[] {
+  const names = existsSync(directory) ? readdirSync(directory).toSorted() : [];
+  return names
+    .filter((name) => generatedName.test(name) && isFile(join(directory, name)))
+    .flatMap((name) => {
+      const { state, body } = readSignedFile(join(directory, name));
+      return state === 'intact' || state === 'edited' ? { name, text: body } : [];
+    });
+}
+
+const selectConsumer = (files: readonly DdlFile[]): readonly string[] =>
+  files.filter(({ name }) => name.startsWith('consumer.')).map(({ text }) => text);
+
+/** A schema and the upgrade to it are written by separate runs, and belong together. */
+const namePurpose = ({ name }: DdlFile): string => name.replace('.upgrade.', '.schema.');
+
+/** Writes the files of a plan and lists them. If any of them must not be replaced, none is written. */
+export function writeDirectory(
+  directory: string,
+  plan: Plan,
+  render: (plan: Plan) => readonly DdlFile[],
+  io: Io,
+  force = false,
+): void {
   const attempt = <Result>(action: () => Result): Result => {
     try {
       return action();
@@ -41,12 +59,18 @@ export function writeDirectory(directory: string, files: readonly DdlFile[], io:
   };
   if (directory === '')
     throw new InputError([{ place: '--directory', message: 'is empty', example: '--directory dedup' }]);
-  const targets = files.map((file) => ({ path: join(directory, file.name), text: sign(file) }));
+  const files = render(plan);
+  const targets = files.map((file) => ({ path: join(directory, file.name), text: signScript(file.text) }));
   const faults = targets.flatMap(({ path }) => {
     const message = attempt(() => findObstacle(resolve(io.cwd, path), force));
     return message === undefined ? [] : { place: path, message };
   });
   if (faults.length > 0) throw new InputError(faults);
+  const generated = attempt(() => readGenerated(resolve(io.cwd, directory)));
+  const replaced = generated.filter(({ name }) => files.some((file) => file.name === name));
+  // Queries do not name their design, and another design can have other file names.
+  const existing = selectConsumer([...new Set([...replaced, ...generated])]);
+  if (!force) rejectUnstatedChange(`--directory ${directory}`, existing, plan, (each) => selectConsumer(render(each)));
   attempt(() => mkdirSync(resolve(io.cwd, directory), { recursive: true }));
   // The checksums have shown that the existing files are ours.
   const overwriting = { flag: '--directory', force: true } as const;
@@ -56,4 +80,8 @@ export function writeDirectory(directory: string, files: readonly DdlFile[], io:
     output.write(text);
     io.stdout.write(`${onOneLine(path)}\n`);
   }
+  for (const { name } of generated.filter((file) => !files.map(namePurpose).includes(namePurpose(file))))
+    io.stderr.write(
+      `${onOneLine(join(directory, name))} is not part of this output. Delete it if you no longer use it.\n`,
+    );
 }

@@ -1,0 +1,96 @@
+import { hasSameCode, type PrintedDesign, readPrintedDesign } from '../../../ddl/printed-design.ts';
+import { InputError } from '../../../errors/input-error.ts';
+import { hasShortWindow, listDesignsNamed, plan, type Plan } from '../../../model/index.ts';
+import { chosen, isExplicit, nameFlagOrKey, type Profile, withValues } from '../../../model/inputs.ts';
+import { printExact } from '../../../units/index.ts';
+
+/** Prints the consumer's scripts for a plan, with the options of this run. */
+type Render = (plan: Plan) => readonly string[];
+
+type Inputs = Readonly<Record<string, string | number>>;
+
+/** The first script that names a design counts. With `--short`, its window is among the queries, which name none. */
+function findDesign(scripts: readonly string[]): PrintedDesign | undefined {
+  const queries = scripts.filter((script) => readPrintedDesign(script) === undefined);
+  return readPrintedDesign([scripts.find((script) => !queries.includes(script)), ...queries].join('\n'));
+}
+
+const nameWindowInput = ({ design }: PrintedDesign): string =>
+  design && hasShortWindow(design) ? 'inbox.shortWindow.length' : 'inbox.window';
+
+const changesWindow = (old: PrintedDesign, next: PrintedDesign): boolean =>
+  nameWindowInput(old) === nameWindowInput(next) &&
+  old.windows.length > 0 &&
+  next.windows.length > 0 &&
+  old.windows.join() !== next.windows.join();
+
+/** A name that also stands for the old design, as `keyed-inbox` does for both inboxes, leaves the change to the planner. */
+function statesOtherDesign(profile: Profile, { design }: PrintedDesign): boolean {
+  const name = chosen(profile, 'design');
+  return name !== undefined && listDesignsNamed(name).every((each) => each !== design);
+}
+
+const isIntended = (profile: Profile, old: PrintedDesign, next: PrintedDesign): boolean =>
+  (hasSameCode(old, next) || statesOtherDesign(profile, old)) &&
+  (!changesWindow(old, next) || isExplicit(profile, nameWindowInput(next)));
+
+/** The inputs with which the same command prints this design and window. Each candidate is tested by printing it. */
+function findInputs({ profile }: Plan, wanted: PrintedDesign, render: Render): Inputs | undefined {
+  const {
+    design,
+    windows: [seconds],
+  } = wanted;
+  const input = nameWindowInput(wanted);
+  const isWindowStated = isExplicit(profile, input);
+  const windows = seconds === undefined || isWindowStated ? [{}] : [{ [input]: seconds }, {}];
+  const names = design === undefined ? [] : [...(design.choices ?? []), design.id];
+  return names
+    .flatMap((name) => windows.map((window): Inputs => ({ design: name, ...window })))
+    .find((inputs) => {
+      try {
+        const printed = findDesign(render(plan(withValues(profile, inputs), { details: false })));
+        return (
+          printed !== undefined && hasSameCode(wanted, printed) && (isWindowStated || !changesWindow(wanted, printed))
+        );
+      } catch (error) {
+        if (error instanceof InputError) return false;
+        throw error;
+      }
+    });
+}
+
+const printArguments = (inputs: Inputs): string =>
+  Object.entries(inputs)
+    .map(([path, value]) => {
+      const text = typeof value === 'number' ? printExact(value, 's').replaceAll(/[ ,]/g, '') : value;
+      const name = nameFlagOrKey(path);
+      return name === path ? `--set ${path}=${text}` : `${name} ${text}`;
+    })
+    .join(' ');
+
+const describe = ({ name, windows }: PrintedDesign): string =>
+  windows.length === 0 ? name : `${name}, keys kept for ${windows.map((each) => printExact(each, 's')).join(' and ')}`;
+
+/**
+ * The planner's choices follow the inputs and the release, but installed tables do not.
+ * @param existing the scripts that are about to be replaced
+ * @throws InputError if the new ones have another design or window, and the profile does not state it.
+ */
+export function rejectUnstatedChange(place: string, existing: readonly string[], planned: Plan, render: Render): void {
+  const old = findDesign(existing);
+  const next = old && findDesign(render(planned));
+  if (old === undefined || next === undefined || isIntended(planned.profile, old, next)) return;
+  const [keeping, changing] = [old, next].map((wanted) => findInputs(planned, wanted, render));
+  const statesChange = changing !== undefined && isIntended(withValues(planned.profile, changing), old, next);
+  const changed = hasSameCode(old, next) || statesOtherDesign(planned.profile, old) ? 'window' : 'design';
+  const details = [
+    `Existing: ${describe(old)}`,
+    `Planned:  ${describe(next)}`,
+    keeping === undefined
+      ? 'No value of --design prints the existing code from these inputs.'
+      : `To keep what you have, use: ${printArguments(keeping)}`,
+    `To replace it, use: ${statesChange ? printArguments(changing) : '--force'}`,
+  ];
+  const message = `nothing was written, because this would change the ${changed} to one that you did not state`;
+  throw new InputError([{ place, message, details }]);
+}
