@@ -1,10 +1,11 @@
 // Usage: node scripts/record-keys.mjs REVISION
-// Builds a released revision, and writes the keys of its JSON plans to test/released/REVISION/keys.json.
+// Builds a released revision, and writes the keys of its JSON plans and its default choices to test/released/REVISION.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as library from '../../src/index.ts';
+import { describeChoices, grid } from '../../test/released/choices.ts';
 import { listKeys, listServices, type PlanKeys, type RecordedKeys } from '../../test/released/keys.ts';
 import { buildRevision } from './revision.ts';
 
@@ -41,6 +42,8 @@ try {
     fields: Object.keys(tabulate('fields')),
   };
   writeFileSync(join(release, 'keys.json'), `${JSON.stringify(recorded, undefined, 1)}\n`);
+  const choices = [...grid].map(([name, text]) => [name, describeChoices({ loadProfile, plan }, text)]);
+  writeFileSync(join(release, 'choices.json'), `${JSON.stringify(Object.fromEntries(choices), undefined, 1)}\n`);
 } finally {
   rmSync(folder, { recursive: true });
 }

@@ -201,19 +201,21 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     },
   );
 
-  test.each([
-    ['offsets', 'inbox', planPreset('payments-ledger')],
-    ['outbox', 'inbox', planPreset('outbox-to-broker')],
-    ['inbox-table', 'inbox', planPreset('payments-ledger-queue', { design: 'inbox-table' })],
-    ['time-partitioned-inbox', 'inbox', planPreset('payments-ledger-queue')],
-    ['batched-inbox', 'inbox', plan(loadProfile({ file: 'test/released/26f382f/profiles/batched-inbox.yaml' }))],
-    ['provider-key', 'provider_call', planPreset('notifications')],
-  ])('takes the %s of 26f382f with its rows and without a warning', async (name, table, planned) => {
-    const { session } = await installScript(server, `../released/26f382f/sql/${name}.DIALECT.sql`, planned);
-    const values = { event_time: printTime(Date.now()), message_key: 'old', idempotency_key: 'old' };
-    await session.execute(table === 'inbox' ? 'remember' : 'claim', values);
-    await upgrade(server, session, planned);
-    expect(await session.numbers(`SELECT count(*) FROM ${table}`)).toEqual([1]);
-    expect(session.connection.warnings).toEqual([]);
+  describe.each(['26f382f', '58a444e'])('from %s', (release) => {
+    test.each([
+      ['offsets', 'inbox', planPreset('payments-ledger')],
+      ['outbox', 'inbox', planPreset('outbox-to-broker')],
+      ['inbox-table', 'inbox', planPreset('payments-ledger-queue', { design: 'inbox-table' })],
+      ['time-partitioned-inbox', 'inbox', planPreset('payments-ledger-queue')],
+      ['batched-inbox', 'inbox', plan(loadProfile({ file: `test/released/${release}/profiles/batched-inbox.yaml` }))],
+      ['provider-key', 'provider_call', planPreset('notifications')],
+    ])('takes the %s with its rows and without a warning', async (name, table, planned) => {
+      const { session } = await installScript(server, `../released/${release}/sql/${name}.DIALECT.sql`, planned);
+      const values = { event_time: printTime(Date.now()), message_key: 'old', idempotency_key: 'old' };
+      await session.execute(table === 'inbox' ? 'remember' : 'claim', values);
+      await upgrade(server, session, planned);
+      expect(await session.numbers(`SELECT count(*) FROM ${table}`)).toEqual([1]);
+      expect(session.connection.warnings).toEqual([]);
+    });
   });
 });

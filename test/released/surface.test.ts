@@ -83,7 +83,7 @@ describe.each(releases)('release %s', (release) => {
     const text = read(`profiles/${name}`);
     const document: unknown = parse(text);
     expect(validateProfile(document), ajv.errorsText(validateProfile.errors)).toBe(true);
-    const { inputs } = library.loadProfile({ text });
+    const { inputs } = library.loadProfile({ file: join(cwd, 'profiles', name) });
     const paths = listKeys(document)
       .filter((key) => !isHeading(key))
       .map((key) => (sections.has(key) ? `${key}.columns` : migratePath(key)));
@@ -91,7 +91,10 @@ describe.each(releases)('release %s', (release) => {
   });
 
   test('check plans every profile and warns at most once', async () => {
-    const { code, stdout, stderr } = await runInMemory(['check', 'profiles', '--format', 'json'], { cwd });
+    // A profile can have a budget that needs a baseline.
+    const { code, stdout, stderr } = await runInMemory(['check', 'profiles', '--baseline', '.', '--format', 'json'], {
+      cwd,
+    });
     expect(code).toBe(0);
     expect(profiles.length).toBeGreaterThanOrEqual(21);
     expect(JSON.parse(stdout)).toMatchObject({ totals: { profiles: profiles.length, passing: profiles.length } });
@@ -148,8 +151,8 @@ test('the budget and price files of 7136128 give their results', async () => {
   expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
 });
 
-test('the budget and price files of 26f382f give their results', async () => {
-  const cwd = locateRelease('26f382f');
+test.each(['26f382f', '58a444e'])('the budget and price files of %s give their results', async (release) => {
+  const cwd = locateRelease(release);
   const run = (flags: string) =>
     runInMemory(['plan', 'profiles/sqs-to-postgres.yaml', '--format=json', ...flags.split(' ')], { cwd });
   const gated = await run(
@@ -160,9 +163,17 @@ test('the budget and price files of 26f382f give their results', async () => {
   expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
 });
 
+test('the accepted growth of 58a444e passes against its baseline', async () => {
+  const line = 'check profiles/accepted-growth.yaml --baseline profiles/batched-inbox.yaml';
+  expect(await runInMemory(line.split(' '), { cwd: locateRelease('58a444e') })).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('baseline.growth'),
+  });
+});
+
 const linksSchema = v.array(v.object({ profile: v.string(), fragment: v.string(), shows: names }));
 
-test.each(['7136128', '26f382f'])('the page links of %s show their plans', (release) => {
+test.each(['7136128', '26f382f', '58a444e'])('the page links of %s show their plans', (release) => {
   const cwd = locateRelease(release);
   const links = v.parse(linksSchema, JSON.parse(readFileSync(join(cwd, 'links.json'), 'utf8')));
   for (const { profile: file, fragment, shows } of links) {

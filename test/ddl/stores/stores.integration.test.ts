@@ -202,7 +202,7 @@ function readReleased(store: string, design: string, release = '7136128'): Writt
   return { folder: folderWith(files), names: Object.keys(files), read: (name) => files[name] ?? '' };
 }
 
-const installations = ['7136128', '26f382f'].flatMap((release) =>
+const installations = ['7136128', '26f382f', '58a444e'].flatMap((release) =>
   releasedStores.map((store) => ({ ...store, release })),
 );
 
