@@ -1,5 +1,13 @@
-import { countShards, designOf, listTables, type Plan, publishesOnly, type TableSpec } from '../model/index.ts';
-import { choice, findOwner } from '../model/inputs.ts';
+import {
+  countShards,
+  designOf,
+  keysInsertedRow,
+  listTables,
+  type Plan,
+  publishesOnly,
+  type TableSpec,
+} from '../model/index.ts';
+import { findOwner } from '../model/inputs.ts';
 import type { Side } from './schema.ts';
 
 /** The tables of the selected design, and the producer's outbox unless a library brings that. */
@@ -8,11 +16,7 @@ export const listSpecs = ({ profile, selected }: Plan, side?: Side): readonly Ta
     role === 'outbox' ? side !== 'consumer' && profile.library?.hasOutbox !== true : side !== 'producer',
   );
 
-/** Whether the handler stores the dedup key in the row that it inserts. An insert that becomes an upsert does too. */
-export function keysOwnRow({ profile, selected }: Plan): boolean {
-  const { hasUniqueRow, hasIdempotentEffect } = designOf(selected);
-  return hasUniqueRow === true || (hasIdempotentEffect === true && choice(profile, 'effect.kind') === 'append');
-}
+export const keysOwnRow = ({ profile, selected }: Plan): boolean => keysInsertedRow(profile, designOf(selected));
 
 /** The consumer if there is one and no library has its table, and the producer if it has an outbox. */
 export const listSides = (plan: Plan): readonly Side[] => [

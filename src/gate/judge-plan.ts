@@ -1,7 +1,17 @@
 import { sampleFigures, usualSampling } from '../model/explore.ts';
-import { type BudgetVerdict, findUnselectedTable, type Gate, type Plan } from '../model/index.ts';
+import {
+  type BudgetVerdict,
+  designOf,
+  findKeyPlace,
+  findUnselectedTable,
+  type Gate,
+  isOfSelectedDesign,
+  lacksRowRetention,
+  type Plan,
+} from '../model/index.ts';
 import { printSignificant } from '../units/index.ts';
 import type { Budget } from './budget.ts';
+import { prepareChoiceNote } from './choice-note.ts';
 import { type Baseline, type Figures, holds, judgeBudgets, noBaseline } from './judge.ts';
 
 /** Gives a frequency to about three percentage points, and is quick enough for a fleet. */
@@ -13,9 +23,15 @@ export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Base
   const ids = [...new Set(gate.budgets.flatMap(({ figures }) => figures))];
   const { seed } = plan.uncertainty ?? usualSampling;
   const sampled = sampleFigures(plan.profile, ids, { samples, seed });
+  const describeChoices = prepareChoiceNote(plan);
   const verdicts = gate.budgets.map((verdict, index) => {
-    const notes = [describeUnselected(plan, verdict), describeRange(budgets[index], verdict, sampled)].filter(Boolean);
-    return notes.length === 0 ? verdict : { ...verdict, note: notes.join('; ') };
+    const notes = [
+      describeUnselected(plan, verdict),
+      describeRange(budgets[index], verdict, sampled),
+      describeOwnKeys(plan, verdict),
+      describeChoices(verdict),
+    ].filter(Boolean);
+    return notes.length === 0 ? verdict : { ...verdict, note: notes.join('. ') };
   });
   return { ...gate, budgets: verdicts };
 }
@@ -28,6 +44,18 @@ function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | un
     return `${id} describes the ${table.label}, but the selected design is ${plan.assessment.name}; use ${instead} for that`;
   }
   return undefined;
+}
+
+/** How to get a decision for a design that keeps its keys outside any table of ours. */
+function describeOwnKeys({ profile, assessment, figures }: Plan, verdict: BudgetVerdict): string | undefined {
+  const design = designOf(assessment);
+  if (holds(verdict.outcome) || verdict.limit === undefined || verdict.baseline !== undefined) return undefined;
+  const own = verdict.figures.filter(isOfSelectedDesign).flatMap((id) => figures.get(id) ?? []);
+  if (lacksRowRetention(profile, design) && own.some(({ grows }) => grows))
+    return 'Each key stays in your own row, so set inbox.rowRetention to how long you keep those rows';
+  return verdict.outcome === 'unknown' && own.some(({ bound }) => bound) && findKeyPlace(profile, design)
+    ? `The load of writing the keys is not estimated for this design, so limit ${design.hasUniqueRow ? 'cost.storage or ' : ''}provision.dataBytes instead`
+    : undefined;
 }
 
 /** A baseline has only its likely values, so a limit relative to it is not sampled. */

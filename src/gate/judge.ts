@@ -133,7 +133,7 @@ const mostOpen = 12;
 function undecidable(open: readonly OpenFigure[]): string {
   const causes = [...new Set(open.flatMap(({ without = [] }) => without))].join(', ');
   const ends = open.map(({ id, bound }) => `${id} is only ${bound === 'at-most' ? 'an upper' : 'a lower'} bound`);
-  return `cannot be decided: ${ends.join(', ')} while ${causes} is unknown`;
+  return `cannot be decided: ${ends.join(', ')}${causes === '' ? '' : ` while ${causes} is unknown`}`;
 }
 
 type Computed = { readonly value: number; readonly scope: ReadonlyMap<string, number> } | { readonly reason: string };

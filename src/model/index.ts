@@ -31,6 +31,7 @@ export {
   usesWindow,
 } from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
+export { findKeyPlace, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
 export { readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';
 export { evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
@@ -55,6 +56,7 @@ export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
 export { listObjections, withFindings } from './verdict/verdict.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';
+export { listUnitScale } from './recommend/scale.ts';
 export { describeBatch, describeShards } from './recommend/parameters.ts';
 export { findAlternative, haveSameTables, listOwnTables } from './recommend/alternative.ts';
 export { configure } from './recommend/configuration.ts';

@@ -3,6 +3,7 @@ import {
   headlineDeclarations,
   headlineIds,
   listObjections,
+  listUnitScale,
   type Plan,
   publishesOnly,
   readHeadline,
@@ -17,10 +18,10 @@ export interface Pin {
 }
 
 /** What the planner chose for the profile. The cleanup method follows from the design, and is left out. */
-export function listPins({ profile, assessment, decisions, review }: Plan): readonly Pin[] {
+export function listChoices({ profile, assessment, decisions, review }: Plan): readonly Pin[] {
   const { id, choices = [] } = designOf(assessment);
   const chosen = decisions
-    .filter(({ kind, input }) => kind === 'chosen' && !input.startsWith('inbox.retention.'))
+    .filter(({ kind, input }) => kind === 'chosen' && input !== 'inbox.retention.kind')
     .map(({ input: path, value }): Pin => {
       return { path, value: typeof value === 'number' && isDuration(path) ? printExact(value, 's') : value };
     });
@@ -28,6 +29,12 @@ export function listPins({ profile, assessment, decisions, review }: Plan): read
   if (isNamed || publishesOnly(profile)) return chosen;
   return [{ path: 'design', value: choices[0] ?? id }, ...chosen];
 }
+
+/** Those choices, and the choice not to batch or shard, which another release could make differently. */
+export const listPins = (plan: Plan): readonly Pin[] => [
+  ...listChoices(plan),
+  ...listUnitScale(plan.profile, designOf(plan.assessment)).map((path) => ({ path, value: 1 })),
+];
 
 const listProblems = ({ findings, verdict }: Plan): readonly string[] =>
   [...findings, ...listObjections(verdict)].flatMap(({ level, rule }) => (level === 'info' ? [] : `${level} ${rule}`));

@@ -1,6 +1,7 @@
 import type { Unit } from '../../units/index.ts';
 import type { Design } from '../designs/design.ts';
 import { allDesigns, designs } from '../designs/index.ts';
+import type { KeyPlace } from '../designs/key-place.ts';
 import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
 import { countRows } from '../stores/load.ts';
 import type { Store } from '../stores/store.ts';
@@ -35,18 +36,33 @@ export function listTableSets(): readonly (readonly TableSpec[])[] {
   return [...new Map(sets.map((tables) => [joinKeys(tables), tables])).values()];
 }
 
-/** What these tables need together, whatever it costs. */
-export function declareDemand(tables: readonly TableSpec[], medium: Store['medium']): Declarations {
+/** Like an uncleaned table, rows without a retention are sized for one year. */
+const ownRows = 'inbox.insertsPerSecond * either(inbox.rowRetention, oneYear)';
+
+const keySizes: Readonly<Record<KeyPlace, string>> = {
+  'unique-index': `${ownRows} * either(uniqueKey.bytesPerRow, uniqueKey.length)`,
+  'written-row': `${ownRows} * uniqueKey.length`,
+  'state-store': 'narrowCheck.bytes',
+};
+
+const addHeadroom = (bytes: string): string =>
+  `(${bytes}) / load.shards * (1 + either(provision.headroom, ${defaultHeadroom}))`;
+
+const sizeKeys = (place: KeyPlace, medium: Store['medium']): Record<'data' | 'disk' | 'memory', string> => ({
+  data: keySizes[place],
+  disk: { disk: addHeadroom('provision.dataBytes'), memory: '0', items: 'provision.dataBytes' }[medium],
+  memory: medium === 'memory' ? 'provision.dataBytes / load.shards' : '0',
+});
+
+/** What these tables need together, or the keys of a design without any, whatever it costs. */
+export function declareDemand(tables: readonly TableSpec[], medium: Store['medium'], place?: KeyPlace): Declarations {
   const keyed = withoutOffsets(tables);
   const add = (name: string, among = tables): string => sum(...among.map((table) => metricOf(table, name)));
   const duplicates = keyed[0]?.role === 'short-window' ? 'duplicates.hop1' : 'duplicates.total';
-  const { data, disk, memory } = {
+  const ofTables = {
     disk: {
       data: add('maxBytes'),
-      disk:
-        tables.length === 0
-          ? '0'
-          : `(${add('weekdayBytes')}) / load.shards * (1 + either(provision.headroom, ${defaultHeadroom}))`,
+      disk: tables.length === 0 ? '0' : addHeadroom(add('weekdayBytes')),
       memory: `(${add('hotBytes', keyed)})${keyed.length === 0 ? '' : ' / load.shards'}`,
     },
     memory: {
@@ -56,12 +72,13 @@ export function declareDemand(tables: readonly TableSpec[], medium: Store['mediu
     },
     items: { data: add('maxBytes'), disk: 'provision.dataBytes', memory: '0' },
   }[medium];
+  const { data, disk, memory } = place === undefined ? ofTables : sizeKeys(place, medium);
   return {
     'provision.dataBytes': declare(
       'peak dedup data',
       'B',
       data,
-      'The tables of the selected design in the dedup store, at their largest.',
+      'The tables of the selected design in the dedup store, at their largest. Without tables, the keys in your own rows or in a state store.',
     ),
     'provision.diskBytes': declare(
       'disk per node',
@@ -78,7 +95,7 @@ export function declareDemand(tables: readonly TableSpec[], medium: Store['mediu
     'provision.writesPerSecond': declare(
       'writes to the dedup store',
       'row/s',
-      add('writesPerSecond'),
+      place === 'state-store' ? 'narrowCheck.writesPerSecond' : add('writesPerSecond'),
       'Inserts, updates and explicit deletes at the mean rate.',
     ),
     'provision.rejectedPerSecond': declare(

@@ -1,4 +1,5 @@
 import type { Design, DesignContext } from '../designs/design.ts';
+import type { KeyPlace } from '../designs/key-place.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import { compileOnce, evaluateWorksheet, type FixedValues, type Worksheet } from '../evaluation/worksheet.ts';
 import { chosen, type Profile } from '../inputs/profile.ts';
@@ -9,8 +10,11 @@ import { declareDemand, joinKeys, selectStored } from './demand-figures.ts';
 export const listStoredTables = (profile: Profile, design: Design): readonly TableSpec[] =>
   design.tables.length === 0 ? design.tables : selectStored(design, keysAreSeparate(profile));
 
-/** Evaluates the `provision.*` metrics for one design. */
-export function sizeDemand(context: DesignContext, design: Design): Worksheet {
+/**
+ * Evaluates the `provision.*` metrics for one design.
+ * @param place of keys outside any table. Capacity checks leave them out, because the user's own rows decide there.
+ */
+export function sizeDemand(context: DesignContext, design: Design, place?: KeyPlace): Worksheet {
   const { profile } = context;
   const [tables, { medium }, read] = [listStoredTables(profile, design), storeOf(profile), readerOf(context)];
   const isStoredApart = (chosen(profile, 'practices.marker') ?? 'same-transaction') !== 'same-transaction';
@@ -29,7 +33,7 @@ export function sizeDemand(context: DesignContext, design: Design): Worksheet {
     },
   };
   return evaluateWorksheet(
-    compileOnce(medium + joinKeys(tables), () => declareDemand(tables, medium)),
+    compileOnce(medium + (place ?? joinKeys(tables)), () => declareDemand(tables, medium, place)),
     fixed,
     read,
   );

@@ -1,6 +1,7 @@
 import type { Unit } from '../../units/index.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
+import type { KeyPlace } from '../designs/key-place.ts';
 import {
   compileOnce,
   evaluateWorksheet,
@@ -43,9 +44,13 @@ function listLimits(machine: Machine): FixedValues {
 }
 
 /** Returns the load of a design as a function of the machine. What does not depend on it is evaluated once. */
-export function prepareLoad(context: DesignContext, design: Design): (machine: Machine) => Load {
+export function prepareLoad(context: DesignContext, design: Design, place?: KeyPlace): (machine: Machine) => Load {
   const { profile } = context;
-  const [tables, store, demand] = [listStoredTables(profile, design), storeOf(profile), sizeDemand(context, design)];
+  const [tables, store, demand] = [
+    listStoredTables(profile, design),
+    storeOf(profile),
+    sizeDemand(context, design, place),
+  ];
   const section = publishesOnly(profile) ? 'outbox' : 'inbox';
   const sheet = compileOnce(`load ${store.id} ${section} ${joinKeys(tables)}`, () =>
     declareStoreLoad(tables, store, section),
@@ -86,9 +91,9 @@ export function findUtilization(machine: Machine, load: Worksheet): number {
 }
 
 /** Without prices: the load on the user's database, or on the smallest typical node that carries it. */
-export function sizeLoad(context: DesignContext, design: Design): Load {
+export function sizeLoad(context: DesignContext, design: Design, place?: KeyPlace): Load {
   const { profile } = context;
-  const loadOn = prepareLoad(context, design);
+  const loadOn = prepareLoad(context, design, place);
   if (!statesDatabase(profile)) {
     for (const node of typicalNodes) {
       const load = loadOn(node);

@@ -1,8 +1,9 @@
-import { listStoredTables } from '../capacity/demand.ts';
+import { listStoredTables, sizeDemand } from '../capacity/demand.ts';
 import { findAllocatedBytes } from '../capacity/largest-size.ts';
 import { findTargetUtilization, findUtilization, type Load, prepareLoad, sizeLoad } from '../capacity/load.ts';
 import { findLargestMachine, toMachine } from '../capacity/machines.ts';
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
+import { findKeyPlace, type KeyPlace } from '../designs/key-place.ts';
 import { atLeastOnce } from '../designs/stateless.ts';
 import { findInstance, GiB, type Instance, isDatabaseServer, type Service } from '../inputs/prices.ts';
 import { choice, text } from '../inputs/profile.ts';
@@ -48,10 +49,13 @@ function completeQuote(context: DesignContext, design: Design, load: Load, wante
   };
 }
 
+/** A unique key is in the database that is priced. A warehouse or a state store is another system. */
+const findBilledKeys = ({ hasUniqueRow }: Design): KeyPlace | undefined => hasUniqueRow && 'unique-index';
+
 /** The instance and volume with the lowest whole bill among those that carry the load. More RAM can save IOPS. */
 function buyServer(context: DesignContext, design: Design, service: Service, least?: Instance, base?: Quote): Quote {
   const { profile } = context;
-  const [loadOn, target] = [prepareLoad(context, design), findTargetUtilization(profile)];
+  const [loadOn, target] = [prepareLoad(context, design, findBilledKeys(design)), findTargetUtilization(profile)];
   const atLimit = loadOn(findLargestMachine(profile));
   // Without a load model, nothing shows what a smaller cache would cost.
   const cache = storeOf(profile).load === undefined ? atLimit.read('provision.memoryBytes') : 0;
@@ -85,7 +89,7 @@ function recall(context: DesignContext, design: Design, service: Service, comput
 function computeQuote(context: DesignContext, design: Design, service: Service): Quote {
   const { profile } = context;
   if (!isDatabaseServer(service)) {
-    const load = sizeLoad(context, design);
+    const load = sizeLoad(context, design, findBilledKeys(design));
     const placement = placeMemory(service, load.read('provision.memoryBytes'), findCommandThreads(profile, load));
     return completeQuote(context, design, load, { service, placement, base: undefined });
   }
@@ -106,5 +110,19 @@ export const quoteDesign = (context: DesignContext, design: Design, service: Ser
 /** The `provision.*` metrics of a design and, if a service is named, its `cost.*` metrics. */
 export function evaluateDesign(context: DesignContext, design: Design): Load {
   const service = context.profile.pricing?.service;
-  return service === undefined ? sizeLoad(context, design) : quoteDesign(context, design, service);
+  const place = findKeyPlace(context.profile, design);
+  if (service === undefined) return sizeLoad(context, design, place);
+  const quote = quoteDesign(context, design, service);
+  if (place === findBilledKeys(design)) return quote;
+  // Keys that are not on this bill still have a size.
+  const sizes = new Map(
+    sizeDemand(context, design, place)
+      .listFigures()
+      .map((figure) => [figure.id, figure]),
+  );
+  return {
+    machine: quote.machine,
+    read: (id) => sizes.get(id)?.value ?? quote.read(id),
+    listFigures: () => quote.listFigures().map((figure) => sizes.get(figure.id) ?? figure),
+  };
 }

@@ -13,15 +13,27 @@ import { letsThrough } from './coverage.ts';
 import { type Design, type DesignContext, otherEffects, type Rationale } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 
+const keyPaths = ['inbox.key.type', 'inbox.key.columns', ...listDeclaredPaths('inbox')] as const;
+
+const measureKey = (profile: Profile): number =>
+  sumOf(nameKey(readColumns({ profile, section: 'inbox' }).key, 'key', 'key'), countBytes);
+
 export const uniqueKeyInputs = {
+  'uniqueKey.length': {
+    label: 'length of the dedup key',
+    unit: 'B/row',
+    note: 'All that is counted for a key that gets no index of its own, as in a warehouse or as the id of a document.',
+    from: keyPaths,
+    value: measureKey,
+  },
   'uniqueKey.keyBytes': {
     label: 'key length in the inserted row',
     unit: 'B/row',
     note: 'Absent unless the effect is an insert, and in a store where the dedup key becomes the id of the row.',
-    from: ['effect.kind', 'inbox.store', 'inbox.key.type', 'inbox.key.columns', ...listDeclaredPaths('inbox')],
+    from: ['effect.kind', 'inbox.store', ...keyPaths],
     value: (profile) =>
       choice(profile, 'effect.kind') === 'append' && storeOf(profile).rowId === undefined
-        ? sumOf(nameKey(readColumns({ profile, section: 'inbox' }).key, 'key', 'key'), countBytes)
+        ? measureKey(profile)
         : Number.NaN,
   },
 } as const satisfies Record<string, DerivedInput>;

@@ -6,6 +6,7 @@ import { describeMemory, explainInstance } from '../cost/instance-choice.ts';
 import { evaluateDesign, listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
+import { lacksRowRetention } from '../designs/key-place.ts';
 import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
 import type { Figure } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
@@ -21,6 +22,7 @@ import {
   type Unpriced,
 } from '../results/cost.ts';
 import { once } from './once.ts';
+import { lacksKeyLoad } from './partial.ts';
 import { compareServices, findSaving } from './savings.ts';
 
 /** A metric of the selected design, even if its value is unknown. */
@@ -46,7 +48,7 @@ export function estimateCost(
   const instance = hasState ? explainInstance(context, design, quote) : undefined;
   const saving = comparison ? findSaving(context, design, quote) : undefined;
   const { sources, region } = findBasis(quote);
-  const unpriced = Number.isFinite(quote.monthly) ? undefined : explainUnknown(quote);
+  const unpriced = Number.isFinite(quote.monthly) ? undefined : explainUnknown(quote, design);
   const listServices = once(() => (comparison ? compareServices(profile, pricing) : []));
   return {
     service: service.id,
@@ -55,18 +57,16 @@ export function estimateCost(
     currency: 'USD',
     basis: [sources.map(describeSource).join(' and ') || 'no prices', region ?? []].flat().join(', '),
     ...listAmounts(quote),
-    isLowerBound: false,
+    isLowerBound: lacksKeyLoad(profile, design),
     weaker: hasSeparateKeys(profile, design),
-    lines: hasState ? listLines(quote) : [],
+    lines: hasState || design.hasUniqueRow ? listLines(quote) : [],
     ...(unpriced && {
       problem: [`${pricing.place}:`, unpriced.reason, unpriced.detail ?? [], unpriced.fix ?? []].flat().join(' '),
     }),
     parts: { sources, ...(unpriced && { unpriced }) },
     ...(instance && { instance }),
     ...(saving && { saving }),
-    notes: hasState
-      ? [...listNotes(quote), ...describeUnusedPrices(quote)]
-      : ['This design stores nothing in this service.'],
+    notes: hasState ? [...listNotes(quote), ...describeUnusedPrices(quote)] : [describeWithoutTables(profile, design)],
     notSized: [
       ...(isDatabaseServer(service) && !Number.isFinite(quote.read('provision.vcpus')) ? ['CPU', 'IOPS'] : []),
       'data transfer',
@@ -77,6 +77,12 @@ export function estimateCost(
       return listServices();
     },
   };
+}
+
+function describeWithoutTables(profile: Profile, design: Design): string {
+  if (!design.hasUniqueRow) return 'This design stores nothing in this service.';
+  const when = lacksRowRetention(profile, design) ? ' after one year' : '';
+  return `This is only the storage that the key takes in your own rows${when}.`;
 }
 
 function listLines({ service, read, base }: Quote): readonly CostLine[] {
@@ -157,7 +163,7 @@ function describeUnusedPrices({ service, listFigures }: Quote): readonly string[
     );
 }
 
-function explainUnknown(quote: Quote): Unpriced {
+function explainUnknown(quote: Quote, { hasUniqueRow }: Design): Unpriced {
   const { service, placement, read } = quote;
   if (!Number.isFinite(read('provision.dataBytes') + read('provision.writesPerSecond'))) {
     return { reason: 'the size of the design is unknown.', fix: 'Set workload.throughput.' };
@@ -169,7 +175,7 @@ function explainUnknown(quote: Quote): Unpriced {
     return {
       reason: `no size of ${service.id} is large enough.`,
       detail: `The data needs ${needed} of storage, and the limit is ${limit}.`,
-      fix: 'Shorten the window, or split the workload with provision.shards.',
+      fix: `${hasUniqueRow ? 'Keep the rows for less time (inbox.rowRetention)' : 'Shorten the window'}, or split the workload with provision.shards.`,
     };
   }
   const largest = service.instances.at(-1);

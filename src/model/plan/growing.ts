@@ -1,3 +1,5 @@
+import type { Design } from '../designs/design.ts';
+import { lacksRowRetention } from '../designs/key-place.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { isUncleaned } from '../tables/uncleaned.ts';
@@ -12,10 +14,11 @@ const origins = [
 const sizeUnits: ReadonlySet<string> = new Set(['row', 'page', 'B']);
 
 /** Marks the windows and the rows of the tables that are never cleaned, and every size that is computed from those rows. */
-export function markGrowing(profile: Profile, figures: Map<string, Figure>): void {
+export function markGrowing(profile: Profile, selected: Design, figures: Map<string, Figure>): void {
   const uncleaned = origins.filter(([role]) => isUncleaned(profile, role));
   const read = (id: string): number => figures.get(id)?.value ?? Number.NaN;
   const ids = new Set<string>(uncleaned.flatMap(([, , rows]) => rows));
+  if (lacksRowRetention(profile, selected)) ids.add('provision.dataBytes');
   // Eviction can still limit a window, and the keys in memory.
   if (ids.has('inbox.rows') && read('memory.rows') > 0.999 * read('inbox.rows')) ids.add('memory.rows');
   const windows = uncleaned.flatMap(([, each]) => each).filter((id) => read(id) >= read('window.uncleaned'));

@@ -61,12 +61,12 @@ function selectState(subject: Subject, name: 'rows' | 'bytes' | 'writesPerSecond
     .map((table) => metricOf(table, name === 'bytes' && keepsExpired(subject, table) ? 'peakBytes' : name));
 }
 
-function selectWindow({ design }: Subject): readonly string[] {
+function selectWindow({ design, figures }: Subject): readonly string[] {
   if (design === designs.outboxAlone) return ['outbox.rowRetention'];
   if (hasShortWindow(design)) return ['narrowCheck.window'];
   return usesWindow(design)
     ? ['window.effective']
-    : ['keys.window', 'broker.window'].filter((id) => reliesOnWindow(design, id));
+    : ['keys.window', 'broker.window'].filter((id) => reliesOnWindow(design, id) && figures.get(id) !== undefined);
 }
 
 /** A design without tables needs nothing of a store. */
@@ -102,8 +102,9 @@ function findBasis(subject: Subject, id: HeadlineId): HeadlineFigure['basis'] {
 function readFigure(subject: Subject, id: HeadlineId): HeadlineFigure | undefined {
   const { label, unit, select } = headlineDeclarations[id];
   const read = (metric: string): number => subject.figures.get(metric)?.value ?? inputNumber(subject.profile, metric);
-  const metrics = select(subject).filter((metric) => Number.isFinite(read(metric)));
-  if (metrics.length === 0) return undefined;
+  const metrics = select(subject);
+  // A sum with an unknown term is unknown.
+  if (metrics.length === 0 || !metrics.every((metric) => Number.isFinite(read(metric)))) return undefined;
   const { bound, grows } = metrics.map((metric) => subject.figures.get(metric)).find((each) => each?.bound) ?? {};
   const basis = findBasis(subject, id);
   const value = metrics.reduce((sum, metric) => sum + read(metric), 0);

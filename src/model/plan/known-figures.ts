@@ -3,6 +3,7 @@ import { declareStoreLoad } from '../capacity/load-figures.ts';
 import { declareBill } from '../cost/billing-figures.ts';
 import { declareDesign } from '../designs/design-figures.ts';
 import { allDesigns, allTables } from '../designs/index.ts';
+import { keyPlaces } from '../designs/key-place.ts';
 import { commonFigures } from '../evaluation/sheet.ts';
 import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
 import { billingModels } from '../inputs/prices.ts';
@@ -27,6 +28,7 @@ const listUnscoped = (): readonly (readonly [string, FigureDeclaration])[] => [
   ...allDesigns.flatMap(declareDesign),
   ...[
     commonFigures,
+    ...keyPlaces.flatMap((place) => media.map((medium) => declareDemand([], medium, place))),
     ...listTableSets().flatMap(listProvisioning),
     ...billingModels.toReversed().map(declareBill),
   ].flatMap((figures) => Object.entries(figures)),

@@ -44,6 +44,7 @@ import { estimateCost } from './cost-estimate.ts';
 import { markGrowing } from './growing.ts';
 import { recommendOnQueue } from './on-queue.ts';
 import { once } from './once.ts';
+import { markPartialLoad, markPartialSums } from './partial.ts';
 import { listDroppedInputs, selectProducerFigures } from './producer.ts';
 import { planProvisioning } from './provisioning.ts';
 import { recommend, selectDesign } from './recommendation.ts';
@@ -127,7 +128,9 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   // These stay out of the context, where they would stand in for a metric that another design lacks.
   const figures = isProducer ? selectProducerFigures(all) : withoutUnjudged(all, judged);
   for (const figure of load.listFigures()) if (Number.isFinite(figure.value)) figures.set(figure.id, figure);
-  markGrowing(profile, figures);
+  markGrowing(profile, selected, figures);
+  markPartialSums(judged, figures);
+  markPartialLoad(profile, selected, figures);
   const shortWindow = checkShortWindow(context, selected) ?? checkShortWindow(context, designToBuild(choice));
   return {
     profile: withLookupsOf(stated, profile),

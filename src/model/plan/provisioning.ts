@@ -86,7 +86,7 @@ function describeScale(
 ): Pick<DesignResources, 'batch' | 'shards' | 'bytes' | 'writesPerSecond'> {
   const [batch, shards] = [quantity(profile, batchInput) ?? 1, countShards(profile)];
   const add = (part: 'bytes' | 'writesPerSecond'): number =>
-    listOwnTables(design).reduce((sum, table) => sum + (value(listTerms(table)[part] ?? '') ?? 0), 0);
+    listOwnTables(design).reduce((sum, table) => sum + (value(listTerms(table)[part] ?? '') ?? Number.NaN), 0);
   const [bytes, writesPerSecond] = [add('bytes'), add('writesPerSecond')];
   return {
     ...(batch > 1 && { batch }),

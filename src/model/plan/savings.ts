@@ -18,6 +18,7 @@ import type { Correction } from '../results/cure.ts';
 import { storeOf, findStore, keysAreSeparate } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
+import { lacksKeyLoad } from './partial.ts';
 
 /** In USD per month. A smaller saving is not worth a change. */
 const smallestSaving = 1;
@@ -134,7 +135,7 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
       service: service.id,
       design: design.name,
       ...listAmounts(quoteDesign(context, design, service)),
-      isLowerBound: false,
+      isLowerBound: lacksKeyLoad(context.profile, design),
       weaker: hasSeparateKeys(context.profile, design),
     };
     return [{ cost, weakness: weaknessOf(context, design) }];

@@ -5,10 +5,12 @@ import { holdsEffect, sizeLoadAtLimit } from '../capacity/load.ts';
 import { statesDatabase } from '../capacity/machines.ts';
 import { canRaise, countDelivered, findLargestBatch, findUsualBatch } from '../capacity/remedies.ts';
 import { evaluateDesign } from '../cost/quote.ts';
+import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { choice, flag, isOpen, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
+import { countShards } from '../tables/load-settings.ts';
 import { chooseDesigns } from './choice.ts';
 import { countPartitions, partitionInput } from './partitions.ts';
 import { bytesPerWriteUnit, clearlyBelow, clearlyCheaper } from './price.ts';
@@ -54,14 +56,14 @@ const listValues = ({ batch, shards }: Pick<Trial, 'batch' | 'shards'>): Values 
 type TryScale = (batch: number, shards: number) => Trial;
 
 /** Only a transaction can hold several messages. */
-const canBatch = ({ profile }: DesignContext, design: Design): boolean =>
+const canBatch = ({ profile }: Pick<DesignContext, 'profile'>, design: Design): boolean =>
   holdsEffect(profile) &&
   flag(profile, 'effect.transactional') === true &&
   choice(profile, 'effect.kind') !== 'external-call' &&
   !hasTable(design, 'claims');
 
 /** The sizes to try, up to what the source delivers at once and the store commits at once. */
-function listBatches({ profile }: DesignContext): readonly number[] {
+function listBatches({ profile }: Pick<DesignContext, 'profile'>): readonly number[] {
   if (!isOpen(profile, batchInput) || !canRaise(profile, batchInput)) return [];
   const most = Math.floor(Math.min(findLargestBatch(profile), countDelivered(profile)));
   const sizes = [1, 2, 4, 10].map((factor) => Math.min(most, factor * findUsualBatch(profile)));
@@ -75,6 +77,21 @@ export const describesServer = (profile: Profile): boolean =>
   statesDatabase(profile) || serverInputs.some((path) => !isOpen(profile, path));
 
 const canShard = (profile: Profile): boolean => isOpen(profile, shardInput) && !describesServer(profile);
+
+/** The inputs that the planner could have raised for this design, and has left at 1. */
+export function listUnitScale(profile: Profile, design: Design): readonly string[] {
+  if (publishesOnly(profile)) return [];
+  const raised = new Set(listChecks(profile, design).flatMap(({ raisedBy }) => raisedBy));
+  const mayBatch =
+    (raised.has(batchInput) || design.tables.length > 0) &&
+    canBatch({ profile }, design) &&
+    listBatches({ profile }).length > 0;
+  const mayShard = raised.has(shardInput) && canShard(profile);
+  return [
+    ...(mayBatch && quantity(profile, batchInput) === 1 ? [batchInput] : []),
+    ...(mayShard && countShards(profile) === 1 ? [shardInput] : []),
+  ];
+}
 
 const mostShards = 1024;
 

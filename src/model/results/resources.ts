@@ -19,7 +19,7 @@ export const resources = v.object({
   monthly: v.exactOptional(described(v.nullable(number), 'USD per month; null if unknown.')),
   usageMonthly: v.exactOptional(described(v.nullable(number), 'The stepless share of the bill; null if unknown.')),
   /** Always false, because a delay that a size needs is assumed. */
-  isLowerBound: described(flag, 'True only in plans of earlier releases, for a dedup table of unknown size.'),
+  isLowerBound: described(flag, 'Whether the price leaves out a part of the design, such as the load of a unique key.'),
 });
 
 export type Growth = Shape<typeof growth>;

@@ -131,7 +131,10 @@ export function summarizeLoad(plan: Plan, assumed: ReadonlySet<string>): readonl
   return present([
     // A short summary keeps the first sentence, which must answer a user who described their database.
     ...(plan.provisioning.spare ? needs.toReversed() : needs),
-    work === undefined && !isNegligible(plan) && profile.inputs.has('inbox.store')
+    work === undefined &&
+    !isNegligible(plan) &&
+    profile.inputs.has('inbox.store') &&
+    profile.inputs.has('workload.throughput')
       ? templateText(`CPU and IOPS are not estimated for ${storeName(profile)}; test them.`, plan)
       : undefined,
   ]);
@@ -144,11 +147,19 @@ export function summarizeOutbox(plan: Plan, withPrice: boolean): readonly Text[]
   return present([describeProducer(plan, withPrice)]);
 }
 
+/** The comparison has no price for a unique key, because only its storage is known. */
+function describeKeyPrice({ figures }: Plan): string {
+  const storage = figures.get('cost.storage')?.value ?? 0;
+  if (storage < 1) return 'The key is stored in your own rows, which are not priced.';
+  const when = figures.get('provision.dataBytes')?.grows ? ' after one year' : '';
+  return `Storing the key costs ${printCost(storage)} per month${when}. Your own rows and their writes are not priced.`;
+}
+
 /** @param withPrice whether no table has the price */
 export function summarizeCost(plan: Plan, withPrice: boolean): readonly Text[] {
   const bill = describeBill(plan, !withPrice);
   if (bill === undefined) return [];
-  if (designOf(plan.assessment).hasUniqueRow) return ['The key is stored in your own rows, which are not priced.'];
+  if (designOf(plan.assessment).hasUniqueRow) return [describeKeyPrice(plan)];
   const price = readHeadline(plan).cost?.value ?? null;
   if (!withPrice || price === null || plan.cost?.lines.length === 0) return [bill];
   return [[{ strong: printCost(price) }, ` per month: ${lowerFirst(bill)}`]];

@@ -17,9 +17,6 @@ type Tile = readonly [value: Text, note: Html | string];
 
 const askFor = (path: string): Tile => ['unknown', html`set ${linkField(path)}`];
 
-/** Without a throughput, only a part of the size is known, such as that of the offsets. */
-const lacksRate = ({ profile }: Plan): boolean => !profile.inputs.has('workload.throughput');
-
 function showWindow(design: Design, { window }: Headline): Tile {
   if (window === undefined && reliesOnWindow(design, 'keys.window')) return askFor('effect.idempotencyKeyWindow');
   if (window === undefined) return ['none', design.hasUniqueRow ? 'each key stays in its row' : 'no keys expire'];
@@ -71,17 +68,19 @@ export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html 
     : key === plan.recommendation.key
       ? labelRecommendation(plan)
       : 'Your design';
+  const unsized =
+    headline.size === undefined && !plan.profile.inputs.has('workload.throughput')
+      ? askFor('workload.throughput')
+      : undefined;
   const tiles = {
     window: showWindow(design, headline),
-    size: lacksRate(plan) ? askFor('workload.throughput') : showSize(headline),
+    size: unsized ?? showSize(headline),
     duplicates: showDuplicates(plan, headline),
-    cost: lacksRate(plan) ? askFor('workload.throughput') : showCost(plan, headline),
+    cost: unsized ?? showCost(plan, headline),
   };
   // A sum of tables and a price are no single metric, but the assessed design has a calculation for them.
   const sums =
-    key === plan.assessment.key && !lacksRate(plan)
-      ? present([headline.size && 'size', headline.cost?.value ? 'cost' : undefined])
-      : [];
+    key === plan.assessment.key ? present([headline.size && 'size', headline.cost?.value ? 'cost' : undefined]) : [];
   return html`<div class="design-name">
       <h2>${sentenceCase(design.name)}</h2>
       <span class="badge">${role}${plan === stated ? '' : ', with the fix below'}</span>
@@ -113,7 +112,7 @@ export function renderBrief(stated: Plan, { plan, key }: FullAnswer): Html {
     <span class="mark">${mark}</span>
     <span class="name">${plan === stated ? sentenceCase(design) : `With the fix: ${design}`}</span>
     <span
-      >${present([window, lacksRate(plan) ? undefined : size])
+      >${present([window, size])
         .map((figure) => plainText(printHeadline(figure)))
         .join(' · ')}</span
     >

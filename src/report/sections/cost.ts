@@ -119,7 +119,7 @@ export function costSection(plan: Plan): Section | undefined {
   return {
     title: 'Cost',
     blocks: [
-      paragraph([{ strong: printCost(price) }, ` for ${cost.design} on ${cost.serviceName}`]),
+      paragraph([{ strong: printCost(price, cost.isLowerBound) }, ` for ${cost.design} on ${cost.serviceName}`]),
       paragraph([...explainShare(plan, cost), `Based on ${cost.basis}.`].join(' ')),
       ...(cost.lines.length === 0 ? [] : [tabulateBill(cost)]),
       ...listOf(undefined, remarks.map(toItem)),
@@ -168,7 +168,8 @@ function printLine({ label, quantity, unit, unitPrice, monthly }: CostLine): rea
 /** The services of a provider side by side. */
 export function servicesSection(plan: Plan): Section | undefined {
   const { cost } = plan;
-  if (cost === undefined || cost.services.every(({ monthly }) => monthly === 0)) return undefined;
+  if (cost === undefined || cost.services.every(({ monthly, isLowerBound }) => monthly === 0 || isLowerBound))
+    return undefined;
   const designs = [...new Set(cost.services.map(({ design }) => design))];
   const table: Table = {
     kind: 'table',
@@ -181,8 +182,8 @@ export function servicesSection(plan: Plan): Section | undefined {
     ],
     rows: cost.services.map((row) => [
       { code: row.service },
-      printCost(headlinePrice(plan, row)),
-      printCost(row.totalMonthly),
+      printCost(headlinePrice(plan, row), row.isLowerBound),
+      printCost(row.totalMonthly, row.isLowerBound),
       row.weaker ? 'weaker' : 'strongest',
       `(${designs.indexOf(row.design) + 1})`,
     ]),

@@ -210,7 +210,12 @@ const pipelines: readonly Readonly<Record<string, string>>[] = [
 ];
 
 test.each(pipelines)('%j has a size from the answers of init alone', (pipeline) => {
-  const { figures } = planOf({ ...pipeline, 'workload.throughput': '800/s' });
+  const { figures, selected } = planOf({ ...pipeline, 'workload.throughput': '800/s' });
   expect(figures.get('provision.dataBytes')?.value).toBeGreaterThanOrEqual(0);
-  expect([...figures.values()].filter(({ id, bound }) => id.startsWith('provision.') && bound)).toEqual([]);
+  const open = [...figures.values()]
+    .filter(({ id, bound }) => id.startsWith('provision.') && bound)
+    .map(({ id }) => id);
+  // The keys of an upsert last as long as the user's own rows, and their load is not estimated.
+  const ofUpsert = ['provision.dataBytes', 'provision.diskBytes', 'provision.memoryBytes'];
+  expect(open).toEqual(selected.parts.includes('upsert-by-key') ? ofUpsert : []);
 });

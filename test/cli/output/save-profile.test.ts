@@ -42,6 +42,10 @@ async function roundTrip(args: readonly string[], request: ProfileRequest): Prom
   expect(stdout.includes('"unpinned"')).toBe(/Not pinned: (?!inbox\.(?:claim|short))/.test(stderr));
   const chosen = new Set([
     'design',
+    // Not to batch or shard is a choice too.
+    ...['inbox.messagesPerTransaction', 'provision.shards'].filter(
+      (path) => after.profile.inputs.get(path)?.value === 1,
+    ),
     ...before.decisions.flatMap(({ kind, input }) => (kind === 'chosen' ? input : [])),
   ]);
   return [...after.profile.inputs.keys()].filter(
@@ -94,7 +98,7 @@ test.each([
   expect(await readAnswer([file], cwd)).toEqual(await readAnswer(args, cwd));
 });
 
-test('only the flags, the design and its window are written', async () => {
+test('only the flags, the design and the chosen values are written', async () => {
   const { code, stdout, written } = await save([...kafka, '--retry-rate', '0.02%..0.2%', '--samples', '100']);
   expect({ code, stdout }).toEqual({ code: 0, stdout: '' });
   expect(written).toEqual({
@@ -103,7 +107,8 @@ test('only the flags, the design and its window are written', async () => {
     producer: { retryRate: '0.02%..0.2%' },
     source: { system: 'kafka' },
     effect: { system: 'postgres' },
-    inbox: { shortWindow: { length: '6 h' } },
+    inbox: { shortWindow: { length: '6 h' }, messagesPerTransaction: 1 },
+    provision: { shards: 1 },
   });
 });
 
@@ -154,4 +159,18 @@ test.each([
   const cwd = folderWith();
   await runInMemory(['plan', ...kafka, ...args], { cwd });
   expect(readFileSync(join(cwd, args.at(-1) ?? ''), 'utf8')).toMatch(start);
+});
+
+test.each([
+  '--source kafka --database postgres --partitions 600',
+  '--source kinesis --database dynamodb --partitions 600',
+  '--source sqs --database mysql --design time-partitioned-inbox',
+  '--source sqs --database postgres --effect insert',
+  '--source sqs --database redis --effect call',
+])('a profile saved for %s leaves nothing to choose at a higher load', async (service) => {
+  const { cwd } = await save(`${service} --throughput 200/s`.split(' '));
+  const request = { profile: readProfile(file, cwd), flags: [readSetting('workload.throughput=300000/s')] };
+  const { decisions } = plan(loadProfile(request, profileSources(cwd)), { details: false });
+  // The cleanup method is a part of the design.
+  expect(decisions.filter(({ kind, input }) => kind === 'chosen' && input !== 'inbox.retention.kind')).toEqual([]);
 });

@@ -31,7 +31,7 @@ test.each(tables)('%s holds a year of rows, and fails any size budget', async (f
   expect(read('provision.dataBytes')).toBeGreaterThan(50 * yearOfRows);
   expect(problems).not.toContain('window.not-covered');
   const budget = '--budget provision.dataBytes<=900TB';
-  expect((await run(`plan ${service} ${budget}`)).code).toBe(0);
+  expect((await run(`plan ${service} --set practices.expiry=each-key ${budget}`)).code).toBe(0);
   const { code, stdout } = await run(`plan ${service} ${none} ${budget}`);
   expect(code).toBe(1);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/in a year 3,153,600,000 .*with the fix.*has no bound/);

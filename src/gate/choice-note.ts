@@ -1,0 +1,35 @@
+import { type BudgetVerdict, isOfSelectedDesign, once, plan, type Plan } from '../model/index.ts';
+import { isDuration, withValues } from '../model/inputs.ts';
+import { listChoices, type Pin } from '../profile/pins.ts';
+
+/** The metrics with a much smaller value in place of a chosen one, because a bill changes only in steps. */
+function planWithout({ profile, decisions }: Plan, { path }: Pin): Plan['figures'] {
+  const chosen = Number(decisions.find(({ input }) => input === path)?.value);
+  const other = withValues(profile, { [path]: isDuration(path) ? chosen / 10 : 1 });
+  return plan(other, { comparison: false, unused: false }).figures;
+}
+
+/**
+ * Returns a function that names the planner's choices on which a failed budget depends. The user may run something
+ * else, such as the choice of an earlier release.
+ */
+export function prepareChoiceNote(planned: Plan): (verdict: BudgetVerdict) => string | undefined {
+  const choices = listChoices(planned).map((pin) => ({ ...pin, readOther: once(() => planWithout(planned, pin)) }));
+  return ({ outcome, figures }) => {
+    if (outcome !== 'broken') return undefined;
+    const deciding = choices.filter(({ path, readOther }) =>
+      figures.some((id) =>
+        path === 'design'
+          ? isOfSelectedDesign(id) && planned.review === undefined && planned.profile.library === undefined
+          : readOther().get(id)?.value !== planned.figures.get(id)?.value,
+      ),
+    );
+    if (deciding.length === 0) return undefined;
+    const values = deciding
+      .map(({ path, value }) => `${path} (${value})`)
+      .join(', ')
+      .replace(/, (?=[^,]+$)/, ' and ');
+    const [inputs, them] = deciding.length > 1 ? ['inputs', 'them'] : ['an input', 'it'];
+    return `This depends on ${inputs} that the planner chose: ${values}. Set ${them} if you run something else`;
+  };
+}

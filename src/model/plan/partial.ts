@@ -1,0 +1,42 @@
+import { designFigure } from '../designs/design-figures.ts';
+import type { Design } from '../designs/design.ts';
+import { findKeyPlace } from '../designs/key-place.ts';
+import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
+import type { Figure } from '../formula/figure.ts';
+import { isInputPath } from '../inputs/ids.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { storeOf } from '../stores/index.ts';
+
+function markLowerBound(figures: Map<string, Figure>, id: string, without: readonly string[]): void {
+  const figure = figures.get(id);
+  if (figure !== undefined && figure.bound === undefined) figures.set(id, { ...figure, bound: 'at-least', without });
+}
+
+/** The state of a design is a sum over its parts, which leaves out a part whose size is unknown. */
+export function markPartialSums(designs: readonly Design[], figures: Map<string, Figure>): void {
+  for (const design of designs) {
+    for (const part of ['rows', 'bytes', 'writesPerSecond'] as const) {
+      const id = designFigure(design, part);
+      const unknown = figures.get(id)?.reads.filter((term) => !figures.has(term) && !isInputPath(term)) ?? [];
+      if (unknown.length > 0) markLowerBound(figures, id, unknown);
+    }
+  }
+}
+
+/** Keys outside a table have a size, but no load model. An id in a store that bills by item adds nothing but storage. */
+export const lacksKeyLoad = (profile: Profile, design: Design): boolean =>
+  findKeyPlace(profile, design) !== undefined && !(design.hasUniqueRow && storeOf(profile).medium === 'items');
+
+const keyLoad = [
+  ...['memoryBytes', 'addedVcpus', 'pagesRead', 'readIops', 'writeUnits'].map((name) => `provision.${name}`),
+  ...['instance', 'iops', 'writes'].map((name) => `cost.${name}`),
+];
+
+/** Marks the load and the charges that leave out those keys, and what is computed from them. */
+export function markPartialLoad(profile: Profile, selected: Design, figures: Map<string, Figure>): void {
+  if (!lacksKeyLoad(profile, selected)) return;
+  const own = [...figures.values()].filter(({ id }) => isOfSelectedDesign(id));
+  const ids = new Set(selected.hasUniqueRow ? keyLoad : [...keyLoad, 'cost.storage']);
+  for (const partial of ids) for (const { id, reads } of own) if (reads.includes(partial)) ids.add(id);
+  for (const id of ids) markLowerBound(figures, id, []);
+}
