@@ -154,7 +154,7 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
   test.each(['12 min', '2.5 h'])('makes a stated short window of %s unsafe', (length) => {
     const plan = ledger({ ...offsets, inbox: { shortWindow: { length } } });
     expect([plan.shortWindow?.covered, levelOf(plan, 'window.resend-not-covered')]).toEqual([false, 'failure']);
-    expect(summarize(plan)).not.toContain('This design is correct');
+    expect(plan.verdict.safe).toBe(false);
   });
 });
 

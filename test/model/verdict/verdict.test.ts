@@ -146,10 +146,12 @@ it.each([
 });
 
 it('leaves a delay open if only the middle of its range is covered', async () => {
-  expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..10d`)).toContain(
+  expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..10d --samples 100`)).toContain(
     'Safe if Nobody redrives a dead letter older than 7 d',
   );
-  expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..6d`)).not.toContain('Nobody redrives');
+  expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..6d --samples 100`)).not.toContain(
+    'Nobody redrives',
+  );
 });
 
 it('leaves room for the drain in the limit of an outage', async () => {
@@ -175,4 +177,11 @@ describe('an input of a design that is not built', () => {
     expect(text).toMatch(/time-partitioned inbox, 7 d 1,209,600,000 .* 6 h in the inbox/);
     expect(text).not.toContain('Ignored');
   });
+});
+
+it('gives no tick to a design that leaves resends, even if it is the best one and no requirement is broken', () => {
+  const { recommendation, verdict } = plan(loadProfile({ preset: 'flink-to-kafka' }));
+  expect(recommendation.guarantee).toBe('partial');
+  expect(verdict.requirements.filter(({ state, rule }) => state === 'broken' || rule !== undefined)).toEqual([]);
+  expect(verdict.safe).toBe(false);
 });
