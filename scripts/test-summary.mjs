@@ -1,10 +1,27 @@
 // Lists the slowest files and the failures in vitest's JSON reports, adds them up, and fails if any test was skipped.
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+
+/**
+ * The files that take over 3% of `npm test`. They only get a note, because times vary with the load of the machine.
+ * @param {[file: string, seconds: number][]} quick
+ */
+function listOutgrown(quick) {
+  const total = quick.reduce((sum, [, seconds]) => sum + seconds, 0);
+  return quick
+    .filter(([, seconds]) => seconds > 0.03 * total)
+    .map(
+      ([file, seconds]) =>
+        `${file} takes ${((100 * seconds) / total).toFixed(1)}% of npm test. Sample it, or list it as slow in test/tiers.ts.`,
+    );
+}
 
 /** @type {[file: string, seconds: number][]} */
 const times = [];
 /** @type {string[]} */
 const failures = [];
+/** @type {string[]} */
+const outgrown = [];
 let [passed, failed, skipped] = [0, 0, 0];
 for (const file of process.argv.slice(2)) {
   /**
@@ -21,6 +38,7 @@ for (const file of process.argv.slice(2)) {
   /** @type {typeof times} */
   const own = JSON.parse(readFileSync(`${file}.times`, 'utf8'));
   times.push(...own);
+  if (basename(file) === 'quick.json') outgrown.push(...listOutgrown(own));
   for (const { name, assertionResults } of report.testResults.filter(({ status }) => status === 'failed')) {
     const tests = assertionResults.filter(({ status }) => status === 'failed');
     failures.push(`Failed: ${name}`, ...tests.map(({ fullName }) => `  ${fullName}`));
@@ -32,6 +50,6 @@ for (const file of process.argv.slice(2)) {
 console.log('The slowest files:');
 for (const [file, seconds] of times.toSorted((one, other) => other[1] - one[1]).slice(0, 20))
   console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
-for (const line of failures) console.log(line);
+for (const line of [...outgrown, ...failures]) console.log(line);
 console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
 if (passed === 0 || failed + skipped > 0) process.exitCode = 1;

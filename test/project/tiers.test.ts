@@ -1,7 +1,9 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
+import { folderWith } from '../cli/folder.ts';
 import { fullRunOnly, independent, slow } from '../tiers.ts';
 
 const cwd = join(import.meta.dirname, '../..');
@@ -34,4 +36,23 @@ test('npm test has a file in every area', () => {
 test('every run of CI has all tests of the printed code, and no slow file needs a server', () => {
   expect(globSync([...fullRunOnly], { cwd }).filter((file) => file.startsWith('test/ddl/'))).toEqual([]);
   expect(globSync([...slow], { cwd }).filter((file) => file.includes('.integration.'))).toEqual([]);
+});
+
+test('the summary of CI names each quick file that takes over 3% of its tier', () => {
+  const report = JSON.stringify({
+    numPassedTests: 1,
+    numFailedTests: 0,
+    numPendingTests: 0,
+    numTodoTests: 0,
+    testResults: [],
+  });
+  const folder = folderWith({
+    'quick.json': report,
+    'quick.json.times': JSON.stringify(Object.entries({ long: 94, above: 3.1, below: 2.9 })),
+    'slow.json': report,
+    'slow.json.times': JSON.stringify([['slow', 500]]),
+  });
+  const args = [join(cwd, 'scripts/test-summary.mjs'), 'quick.json', 'slow.json'];
+  const summary = execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+  expect(summary.match(/\w+ takes [\d.]+%/g)).toEqual(['long takes 94.0%', 'above takes 3.1%']);
 });
