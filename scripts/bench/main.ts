@@ -150,8 +150,9 @@ function growth() {
   for (let index = 0; index < 500; index++) plan(loadProfile({ preset }));
   const times = Array.from({ length: batches }, (_, batch) => {
     const start = processorSeconds();
+    // Every batch spans all rates, because a high one takes longer: it needs a search for a batch size.
     for (let index = 1; index <= size; index++)
-      plan(loadProfile({ preset, values: { workload: { throughput: batch * size + index } } }));
+      plan(loadProfile({ preset, values: { workload: { throughput: index * batches - batch } } }));
     return processorSeconds() - start;
   });
   const ratio = Math.min(...times.slice(-batches / 4)) / Math.min(...times.slice(0, batches / 4));
