@@ -1,11 +1,14 @@
 import { type BudgetVerdict, isOfSelectedDesign, once, plan, type Plan } from '../model/index.ts';
 import { isDuration, withValues } from '../model/inputs.ts';
 import { listChoices, type Pin } from '../profile/pins.ts';
+import { printEstimate } from '../units/index.ts';
+
+const readChosen = ({ decisions }: Plan, path: string): number =>
+  Number(decisions.find(({ input }) => input === path)?.value);
 
 /** The metrics with a much smaller value in place of a chosen one, because a bill changes only in steps. */
-function planWithout({ profile, decisions }: Plan, { path }: Pin): Plan['figures'] {
-  const chosen = Number(decisions.find(({ input }) => input === path)?.value);
-  const other = withValues(profile, { [path]: isDuration(path) ? chosen / 10 : 1 });
+function planWithout(planned: Plan, { path }: Pin): Plan['figures'] {
+  const other = withValues(planned.profile, { [path]: isDuration(path) ? readChosen(planned, path) / 10 : 1 });
   return plan(other, { comparison: false, unused: false }).figures;
 }
 
@@ -26,7 +29,7 @@ export function prepareChoiceNote(planned: Plan): (verdict: BudgetVerdict) => st
     );
     if (deciding.length === 0) return undefined;
     const values = deciding
-      .map(({ path, value }) => `${path} (${value})`)
+      .map(({ path, value }) => `${path} (${isDuration(path) ? printEstimate(readChosen(planned, path), 's') : value})`)
       .join(', ')
       .replace(/, (?=[^,]+$)/, ' and ');
     const [inputs, them] = deciding.length > 1 ? ['inputs', 'them'] : ['an input', 'it'];
