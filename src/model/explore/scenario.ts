@@ -8,12 +8,13 @@ import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/system.ts';
 import { watchInputs } from '../inputs/watched-inputs.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
-import { reopen } from '../recommend/configuration.ts';
+import { configure, reopen } from '../recommend/configuration.ts';
 import { fitToServer } from '../recommend/fitting-window.ts';
 import type { Level } from '../results/finding.ts';
 import { judgeLevel } from '../rules/assumptions.ts';
 import { rules } from '../rules/index.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
+import { countPartitions } from '../recommend/partitions.ts';
 
 export interface ScenarioDesign {
   readonly design: DesignId;
@@ -55,6 +56,10 @@ export class Scenario extends Variation {
 
   #choose(): DesignChoice {
     return (this.#choice ??= chooseDesigns(this.#context));
+  }
+
+  assumesPartitions(): boolean {
+    return countPartitions(this.#context, this.#choose().selected) > 1;
   }
 
   chooseScale(): Values | undefined {
@@ -107,7 +112,7 @@ export class Scenario extends Variation {
   }
 }
 
-/** Returns the scenario at some values, with the batch and the shards that a plan would choose for them. */
+/** Returns the scenario at some values, with the batch, the shards and the partitions that a plan would choose for them. */
 export function prepareScenarios(
   stated: Profile,
   paths: readonly string[],
@@ -125,6 +130,12 @@ export function prepareScenarios(
   };
   return (...values) => {
     const open = evaluate({}, values);
+    if (open.assumesPartitions()) {
+      // Their number differs at each value, so there is nothing to reuse.
+      const scenario = new Scenario(configure(open.profile).context.profile, [], sheetOf);
+      scenario.evaluate();
+      return scenario;
+    }
     const scale = open.chooseScale();
     return scale === undefined ? open : evaluate(scale, values);
   };
