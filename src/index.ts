@@ -5,7 +5,7 @@ import { profileSources, readProfile } from './files/profile-files.ts';
 import { pageAsset } from './generated/page-asset.ts';
 import type { Plan } from './model/index.ts';
 import type { Profile } from './model/inputs.ts';
-import { loadProfile as load, type ProfileRequest, type ProfileText } from './profile/index.ts';
+import { loadProfile as load, type ProfileRequest, type ProfileText, type ProfileValues } from './profile/index.ts';
 import { InputsWithFormerPaths } from './profile/migration.ts';
 import { renderFullText } from './report/plan/full-text.ts';
 import { renderExplanation } from './report/explain/explain.ts';
@@ -15,6 +15,7 @@ import { renderText as renderTextOn } from './report/plan/text.ts';
 import type { Settings } from './library/settings.ts';
 import { refuseConflicts, selectVariant } from './tools/settings/select-variant.ts';
 import { version } from './version.ts';
+import type { CheckedValues } from './profile/given-tree.ts';
 
 export {
   type Assessment,
@@ -35,6 +36,7 @@ export {
   type FlipChange,
   type FlipPoint,
   type Guarantee,
+  type HeadlineId,
   type HorizonVerdict,
   type Level,
   type MissingInput,
@@ -43,12 +45,14 @@ export {
   plan,
   type Plan,
   type PlannedTable,
+  type PlanSummary,
   type QueueAlternative,
   type Recommendation,
   type Rejection,
   type Requirement,
   type SelectedDesign,
   type ShortWindow,
+  summarize,
   type SystemVerdict,
   type UnknownCause,
   type UnknownDelay,
@@ -78,10 +82,13 @@ export type { PlanSource } from './library/plan-source.ts';
 export { readSettings, type Settings } from './library/settings.ts';
 export { solve } from './library/solve.ts';
 export { sweep, type SweepOptions, type SweepRange } from './library/sweep.ts';
+export type { QuantityName, ShortValues } from './profile/short-names.ts';
 export { version } from './version.ts';
 
 /** The sources of a profile. */
-export interface ProfileParts extends Pick<ProfileRequest, 'values' | 'preset'> {
+export interface ProfileParts<Values extends ProfileValues = ProfileValues> extends Pick<ProfileRequest, 'preset'> {
+  /** Inputs by short name, by dotted path or in sections. */
+  readonly values?: Values & CheckedValues<Values>;
   /** A profile file; a relative path starts from the working directory. Excludes `text`. */
   readonly file?: string;
   /** A profile in YAML or JSON. Excludes `file`. */
@@ -102,7 +109,13 @@ export interface TextOptions {
  * Loads and validates a profile. Precedence, highest first: values, file or text, settings, preset, defaults.
  * @throws InputError listing every error with its location.
  */
-export function loadProfile({ file, text, settings, values, preset }: ProfileParts): Profile {
+export function loadProfile<const Values extends ProfileValues>({
+  file,
+  text,
+  settings,
+  values,
+  preset,
+}: ProfileParts<Values>): Profile {
   if (file !== undefined && text !== undefined) throw new TypeError('loadProfile takes a file or a text, not both');
   const cwd = process.cwd();
   const profile = file === undefined ? named(text) : readProfile(file, cwd);

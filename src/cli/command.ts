@@ -3,10 +3,21 @@ import type { InputPath } from '../model/inputs.ts';
 import type { Unit } from '../units/index.ts';
 import type { Io } from './io.ts';
 import type { ExitCode } from './verdict.ts';
+import type { ShortName } from '../profile/short-names.ts';
 
 /** The headings under which help lists flags. */
 export type FlagGroup =
-  'Log' | 'Servers' | 'Store' | 'Key' | 'Load' | 'Workload' | 'Profile' | 'Budgets' | 'Ranges' | 'Sweep' | 'Output';
+  | 'Log'
+  | 'Servers'
+  | 'Store'
+  | 'Key'
+  | 'Load'
+  | ShortName['group']
+  | 'Profile'
+  | 'Budgets'
+  | 'Ranges'
+  | 'Sweep'
+  | 'Output';
 
 /** A flag as yargs takes it, with a correct value for messages and the input of the profile that it sets. */
 export interface Flag extends Options {

@@ -1,9 +1,11 @@
-import { flaggedInputs, inputAt, type InputPath } from '../model/inputs.ts';
+import { inputAt, type InputPath } from '../model/inputs.ts';
 import { libraries } from '../systems/libraries.ts';
 import type { Flag, FlagGroup, Positional } from './command.ts';
 import { formatNames, type DocumentKind, formats } from './output/formats.ts';
 import { failOnLevels, findingThresholds } from '../gate/fail-on.ts';
 import { type FlagValue, readSetting } from '../profile/index.ts';
+import { headlineIds } from '../model/index.ts';
+import { type ShortNameId, type ShortNameRecord, shortNameRecords } from '../profile/short-names.ts';
 
 interface TextFlag extends Flag {
   readonly type: 'string';
@@ -25,10 +27,10 @@ function inputFlags<Name extends string>(
 
 function mapped<Name extends string, From, To>(
   from: Readonly<Record<Name, From>>,
-  map: (value: From) => To,
+  map: (value: From, name: string) => To,
 ): Readonly<Record<Name, To>>;
-function mapped(from: Readonly<Record<string, unknown>>, map: (value: unknown) => unknown) {
-  return Object.fromEntries(Object.entries(from).map(([name, value]) => [name, map(value)]));
+function mapped(from: Readonly<Record<string, unknown>>, map: (value: unknown, name: string) => unknown) {
+  return Object.fromEntries(Object.entries(from).map(([name, value]) => [name, map(value, name)]));
 }
 
 function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
@@ -36,7 +38,7 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
   const choices = input?.kind === 'choice' ? input.choices : undefined;
   const hasDefault = (input?.kind === 'choice' || input?.kind === 'quantity') && input.defaultVaries !== true;
   const fallback = hasDefault ? input.default : undefined;
-  const example = input?.kind === 'quantity' ? input.example : (choices?.[0] ?? '');
+  const example = input?.kind === 'quantity' || input?.kind === 'text' ? input.example : (choices?.[0] ?? '');
   return {
     type: 'string',
     group,
@@ -50,32 +52,46 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
   };
 }
 
-const declared = inputFlags('Workload', flaggedInputs);
+/** What the help shows in place of the words of a short name or its input. */
+const helpTexts: ReadonlyMap<string, Partial<Pick<Flag, 'describe' | 'brief' | 'example'>>> = new Map(
+  Object.entries({
+    throughput: { brief: 'Mean message rate', example: '2000/s' },
+    'commit-interval': { brief: 'Time between offset commits' },
+    'rebalance-rate': { brief: 'How often the consumer group rebalances' },
+    'retry-rate': { brief: 'Fraction of sends that the producer retries' },
+    source: { brief: 'The broker: kafka, sqs, rabbitmq, webhook and others' },
+    database: { brief: 'The database that the handler writes to' },
+    effect: { brief: 'The handler: update, insert, upsert, call, publish', example: 'update' },
+    peak: { example: '3x' },
+    design: { example: 'inbox-table' },
+    library: { describe: `Review the table of a library: ${libraries.map(({ id }) => id).join(', ')}.` },
+    'batch-size': { example: '10' },
+    cost: { brief: 'Add prices for a cloud or one of its services' },
+  } satisfies Partial<Record<ShortNameId, object>>),
+);
 
-/** The inputs that have a flag of their own; `--set` reaches all the others. */
-export const workloadFlags = {
-  ...declared,
-  throughput: { ...declared.throughput, brief: 'Mean message rate', example: '2000/s' },
-  peak: {
-    ...declared.peak,
-    describe: 'Peak throughput, as a multiple of the mean or as a rate such as 6000/s.',
-    brief: 'Peak, as a multiple of the mean or as a rate',
-    example: '3x',
-  },
-  effect: { ...declared.effect, brief: 'The handler: update, insert, upsert, call, publish', example: 'update' },
-  impact: { ...declared.impact, brief: 'A duplicate: financial, user-visible, internal, none' },
-  design: { ...declared.design, example: 'inbox-table' },
-} as const satisfies Record<string, Flag>;
+/** A flag for each short name; `--set` reaches all other inputs. */
+export const serviceFlags = mapped(shortNameRecords, ({ group, path, note }: ShortNameRecord, name): TextFlag => ({
+  ...inputFlag(group, path),
+  ...(note !== undefined && { describe: note }),
+  ...helpTexts.get(name),
+}));
+
+const {
+  source: _source,
+  database: _database,
+  store: _store,
+  library: _library,
+  cost: costFlag,
+  prices: pricesFlag,
+  ...others
+} = serviceFlags;
+
+/** The flags that name no system. `drill` names its servers by URL instead. */
+export const workloadFlags = others;
 
 /** The flags that price a plan. */
-export const costFlags = {
-  cost: {
-    ...inputFlag('Workload', 'cost.service'),
-    brief: 'Add prices for a cloud or one of its services',
-    example: 'aws-rds',
-  },
-  prices: { ...inputFlag('Workload', 'cost.prices'), example: 'prices.yaml' },
-} as const satisfies Record<string, Flag>;
+export const costFlags = { cost: costFlag, prices: pricesFlag };
 
 /** The values of `costFlags`, for commands that load several profiles. */
 export const readCostFlags = ({
@@ -96,28 +112,6 @@ export const readInputFlags = (args: InputArguments): FlagValue[] => [
   ...readCostFlags(args),
 ];
 
-/** The systems of a profile. `drill` names its servers by URL instead. */
-export const systemFlags = {
-  source: {
-    ...inputFlag('Workload', 'source.system'),
-    describe: 'The broker that delivers the messages, or just log or queue. `dedup-planner systems` lists the names.',
-    brief: 'The broker: kafka, sqs, rabbitmq, webhook and others',
-    example: 'kafka',
-  },
-  database: {
-    ...inputFlag('Workload', 'effect.system'),
-    describe: 'The database that the consumer writes to, which is also the default dedup store.',
-    brief: 'The database that the handler writes to',
-    example: 'postgres',
-  },
-  library: {
-    ...inputFlag('Workload', 'library'),
-    describe: `Review the table of a library: ${libraries.map(({ id }) => id).join(', ')}.`,
-    example: 'masstransit',
-  },
-  ...costFlags,
-} as const satisfies Record<string, Flag>;
-
 /** The inputs of a key that have a flag where a store is measured. */
 export const keyFlags = inputFlags('Key', {
   'key-type': 'inbox.key.type',
@@ -133,9 +127,10 @@ export const setFlag = {
     type: 'string',
     array: true,
     group: 'Profile',
-    describe: 'Set a profile key or a native setting such as max.poll.records, as KEY=VALUE. Repeatable.',
+    describe:
+      'Set a profile key or a native setting such as max.poll.records, as KEY=VALUE. `dedup-planner explain WORD` finds a key. Repeatable.',
     brief: 'Set any profile key or native setting',
-    example: 'inbox.window=24h',
+    example: 'outbox.payload=2kB',
   },
 } as const satisfies Record<string, Flag>;
 
@@ -196,13 +191,14 @@ export const budgetFlags = {
     type: 'string',
     array: true,
     group: 'Budgets',
-    describe: 'A limit on a metric. Exits with 1 if it is not met. Repeatable.',
-    example: 'provision.dataBytes <= 50 GB',
+    describe: `A limit on ${headlineIds.join(', ')} or any metric. These describe the dedup design, as the summary does, and not your whole database. Exits with 1 if it is not met. Repeatable.`,
+    example: 'size <= 50 GB',
   },
   budgets: {
     type: 'string',
     group: 'Budgets',
-    describe: 'A file with a list of budgets in YAML or JSON, as under `budgets:` in a profile.',
+    describe:
+      'A file with a list of budgets in YAML or JSON, as under `budgets:` in a profile. To limit growth against --baseline, write `- {expression: size, baseline: +10%}`.',
     example: 'budgets.yaml',
   },
   baseline: {

@@ -3,7 +3,7 @@ import { InputError } from '../errors/input-error.ts';
 import { version } from '../version.ts';
 import { completionRequest } from './command.ts';
 import type { Io } from './io.ts';
-import { namedCommand, printGeneral, runCommand } from './parsing/parser.ts';
+import { namedCommand, printGeneral, runCommand, withDefaultCommand } from './parsing/parser.ts';
 import { type ExitCode, exitCodes } from './verdict.ts';
 import { EnvironmentError } from '../errors/environment-error.ts';
 
@@ -45,8 +45,9 @@ async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
     io.stdout.write((await complete(argv.slice(1))).map((word) => `${word}\n`).join(''));
     return exitCodes.fine;
   }
-  const name = await namedCommand(argv);
-  if (name !== undefined) return (await runCommand(name, argv, io)) ?? exitCodes.fine;
+  const words = withDefaultCommand(argv);
+  const name = await namedCommand(words);
+  if (name !== undefined) return (await runCommand(name, words, io)) ?? exitCodes.fine;
   await printGeneral(argv, io);
   return exitCodes.fine;
 }

@@ -8,6 +8,7 @@ import type { DdlPart } from './script.ts';
 import { countShards, expiringTable, plainTable, type Plan } from '../model/index.ts';
 import { createTable, describeSizing, findTimeColumn } from './table.ts';
 import { upgradeCleanup } from './upgrade-window.ts';
+import { shortenPaths } from '../profile/input-names.ts';
 
 /** A table of dedup keys and its maintenance. */
 export function buildInbox(sql: Dialect, plan: Plan, inbox: KeyTable): readonly DdlPart[] {
@@ -31,7 +32,9 @@ function describeWindow({ windowSeconds, insertsPerSecond, missingInput, keepsWi
   const planned = `${printQuantity(windowSeconds, 's')} at ${printEstimate(insertsPerSecond, 'row/s')}`;
   if (keepsWindow === true) return `Dedup window: as installed. The plan assumes ${planned}.`;
   const assumption =
-    missingInput === undefined ? '' : ` This window is an assumption: set ${missingInput} and print the script again.`;
+    missingInput === undefined
+      ? ''
+      : ` This window is an assumption: set ${shortenPaths(missingInput)} and print the script again.`;
   return `Dedup window: ${planned}.${assumption}`;
 }
 

@@ -1,6 +1,7 @@
 import type { Plan } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { type KeyTable, scheduleKeys, scheduleShortWindow, type SqlTable } from './schedule.ts';
+import { shortenPaths } from '../profile/input-names.ts';
 
 /** Keys outside a SQL database. One table holds them all, because each key has its own expiry. */
 export interface Keys extends KeyTable {
@@ -19,4 +20,6 @@ export const describeRetention = ({ windowSeconds, otherSeconds, missingInput }:
   (otherSeconds === undefined
     ? '.'
     : `, or ${printQuantity(otherSeconds, 's')} for a message that upstream cannot resend.`) +
-  (missingInput === undefined ? '' : ` This window is an assumption: set ${missingInput} and print it again.`);
+  (missingInput === undefined
+    ? ''
+    : ` This window is an assumption: set ${shortenPaths(missingInput)} and print it again.`);

@@ -36,7 +36,7 @@ function describeScope(keys: KeyTable | undefined): readonly string[] {
   if (keys === undefined) {
     return [
       'This design has no dedup table, so it cannot cover retry topics: a crash after a record is forwarded forwards it again. A second topic is therefore rejected until you declare it.',
-      'To use retry topics, set producer.upstreamHorizon to 10 min and producer.upstreamShare to 100%, and print the script again.',
+      'To use retry topics, set --resend-delay to 10 min and producer.upstreamShare to 100%, and print the script again.',
     ];
   }
   return [

@@ -3,6 +3,7 @@ import { isExplicit } from '../model/inputs.ts';
 import type { Cleanup, Dialect, RoutineSql } from './dialect.ts';
 import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
+import { nameFlagOrKey, nameKey, writeArguments } from '../profile/input-names.ts';
 
 /** The input that states the window of a table. */
 export const nameWindowInput = ({ spec }: SqlTable): 'inbox.shortWindow.length' | 'inbox.window' =>
@@ -18,9 +19,9 @@ export function requireStatedWindow(table: SqlTable): void {
   throw new InputError([
     {
       place: '--upgrade',
-      message: `the installed dedup window is unknown, and the new code must not change it. Set ${input}`,
+      message: `the installed dedup window is unknown, and the new code must not change it. Set ${nameFlagOrKey(input)}`,
       expected: 'the window in the first lines of the code that you have deployed',
-      example: `--set ${input}=7d`,
+      example: writeArguments(input, '7d'),
     },
   ]);
 }
@@ -77,7 +78,7 @@ function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: Ro
     warnIf(
       differs,
       `'${table} keeps its window of ', installed, ' s, but the plan and its alerts assume ${windowSeconds} s. '`,
-      `'${advise(`Set ${input} to the window that you want, and upgrade again.`)}'`,
+      `'${advise(`Set ${nameKey(input)} to the duration that you want, and upgrade again.`)}'`,
     ),
   ];
 }

@@ -16,6 +16,7 @@ import {
   text,
   texts,
 } from './document.ts';
+import { summary } from './summary.ts';
 
 const figures = v.object({
   'duplicates.total': v.exactOptional(number),
@@ -62,6 +63,7 @@ const totals = v.object({
 const profile = v.object({
   profile: described(text, 'The file, or preset:NAME.'),
   name: v.exactOptional(text),
+  summary: v.exactOptional(summary),
   status: described(v.picklist(['ok', 'warning', 'failure', 'error']), 'error: it could not be planned.'),
   passes: flag,
   safe: v.exactOptional(described(flag, 'As verdict.safe in its plan.')),
@@ -103,7 +105,7 @@ export const checkSchema = documentSchema(
   {
     title: 'Check results',
     description:
-      'The units field gives the unit of each metric. A value that does not apply is absent, never 0 or null.',
+      'The units field gives the unit of each metric. Outside a summary, a value that does not apply is absent, never 0 or null.',
   },
   {
     units,

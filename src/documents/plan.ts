@@ -33,6 +33,7 @@ import {
   unit,
 } from './document.ts';
 import { cost, provisioning } from './cost.ts';
+import { summary } from './summary.ts';
 
 export const input = v.object({
   value: inputValue,
@@ -311,9 +312,11 @@ export const planSchema = documentSchema(
   'plan/v1',
   {
     title: 'A deduplication plan',
-    description: 'Numbers are in the unit given with them. A number that does not apply is absent, never 0 or null.',
+    description:
+      'Numbers are in the unit given with them. Outside the summary, a number that does not apply is absent, never 0 or null.',
   },
   {
+    summary: v.exactOptional(summary),
     profile: v.object({
       name: v.exactOptional(text),
       description: v.exactOptional(text),

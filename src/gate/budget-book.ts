@@ -104,11 +104,13 @@ const isForeign = (tree: Tree): boolean =>
   tree.kind === 'list' ? tree.items.length > 0 && !tree.items.some(isBudget) : tree.kind !== 'mapping';
 
 const isBudget = (tree: Tree): boolean =>
-  tree.kind === 'mapping' && tree.entries.some(({ key }) => key === 'expression');
+  tree.kind === 'scalar'
+    ? /[<>≤≥]|[=!]= /.test(String(tree.value))
+    : tree.kind === 'mapping' && tree.entries.some(({ key }) => key === 'expression' || key === 'baseline');
 
 const budgetFile: Expectation = {
   expected: 'a list of budgets, at the top level or under the key "budgets"',
-  example: "- expression: 'provision.dataBytes <= 50 GB'",
+  example: '- size <= 50 GB',
 };
 
 const noBudgets = (name: string): Fault => ({ place: name, message: 'has no budgets', ...budgetFile });

@@ -1,15 +1,17 @@
-import { type BudgetVerdict, isOfSelectedDesign, once, plan, type Plan } from '../model/index.ts';
+import { type BudgetVerdict, once, plan, type Plan } from '../model/index.ts';
 import { isDuration, withValues } from '../model/inputs.ts';
 import { listChoices, type Pin } from '../profile/pins.ts';
 import { printEstimate } from '../units/index.ts';
+import { dependsOnDesign, type Figures, readFigures } from './results.ts';
+import { nameKey } from '../profile/input-names.ts';
 
 const readChosen = ({ decisions }: Plan, path: string): number =>
   Number(decisions.find(({ input }) => input === path)?.value);
 
 /** The metrics with a much smaller value in place of a chosen one, because a bill changes only in steps. */
-function planWithout(planned: Plan, { path }: Pin): Plan['figures'] {
+function planWithout(planned: Plan, { path }: Pin): Figures {
   const other = withValues(planned.profile, { [path]: isDuration(path) ? readChosen(planned, path) / 10 : 1 });
-  return plan(other, { comparison: false, unused: false }).figures;
+  return readFigures(plan(other, { comparison: false, unused: false }));
 }
 
 /**
@@ -23,13 +25,16 @@ export function prepareChoiceNote(planned: Plan): (verdict: BudgetVerdict) => st
     const deciding = choices.filter(({ path, readOther }) =>
       figures.some((id) =>
         path === 'design'
-          ? isOfSelectedDesign(id) && planned.review === undefined && planned.profile.library === undefined
-          : readOther().get(id)?.value !== planned.figures.get(id)?.value,
+          ? dependsOnDesign(id) && planned.review === undefined && planned.profile.library === undefined
+          : readOther().get(id)?.value !== readFigures(planned).get(id)?.value,
       ),
     );
     if (deciding.length === 0) return undefined;
     const values = deciding
-      .map(({ path, value }) => `${path} (${isDuration(path) ? printEstimate(readChosen(planned, path), 's') : value})`)
+      .map(
+        ({ path, value }) =>
+          `${nameKey(path)} (${isDuration(path) ? printEstimate(readChosen(planned, path), 's') : value})`,
+      )
       .join(', ')
       .replace(/, (?=[^,]+$)/, ' and ');
     const [inputs, them] = deciding.length > 1 ? ['inputs', 'them'] : ['an input', 'it'];

@@ -7,6 +7,7 @@ import { compileWithFormerUnits, isComparison, type ParsedExpression, parseExpre
 import { type BudgetProblem, BudgetRefusal, refuse } from './problem.ts';
 import { Typing } from './typed-expression.ts';
 import { rejectNegativeLimit } from './sign.ts';
+import { resolveKey, type SourceKind } from '../profile/short-names.ts';
 
 /** A constraint, or what is wrong with its text. */
 export type ConstraintReading =
@@ -20,10 +21,10 @@ const mirrored = { '<=': '>=', '>=': '<=', '<': '>', '>': '<', '==': '==', '!=':
  * Reads what `solve` has to make true, in the language of budgets with inputs besides: `inbox.bytes * 2 <= 50 GB`,
  * `window.required <= inbox.window`. Never throws; takes a bounded time on any text.
  */
-export function readConstraint(text: string): ConstraintReading {
+export function readConstraint(text: string, kind?: SourceKind): ConstraintReading {
   try {
     const written = text.trim().replaceAll(/\s+/gu, ' ');
-    const expression = parseExpression(written, 'figures and inputs');
+    const expression = parseExpression(written, (key) => resolveKey(key, kind));
     return { ok: true, constraint: compileWithFormerUnits(expression, (parsed) => constraintOf(written, parsed)) };
   } catch (error) {
     if (error instanceof BudgetRefusal) return { ok: false, problem: error.problem };

@@ -1,19 +1,20 @@
 import { isOperatorNode, isParenthesisNode, isRelationalNode, isSymbolNode, type MathNode, parse } from 'mathjs/number';
 import { inputAt } from '../model/inputs.ts';
-import { listKnownFigures, listPublicIds } from '../model/index.ts';
+import { headlineDeclarations, isHeadlineId, listKnownFigures, listPublicIds } from '../model/index.ts';
 import type { Unit } from '../units/index.ts';
-import { formerUnits, migratePath } from '../profile/migration.ts';
+import { formerUnits } from '../profile/migration.ts';
 import { BudgetRefusal, refuse } from './problem.ts';
 import { type ExpressionPiece, piecesOf } from './tokens.ts';
-import { suggestMetric } from '../profile/metric-suggestions.ts';
+import { expectedMetric, suggestMetric } from '../profile/metric-suggestions.ts';
+import { resolveKey } from '../profile/short-names.ts';
 
 /** What a symbol of the parsed tree stands for. */
 export type Operand =
   | { readonly kind: 'figure'; readonly text: string; readonly unit: Unit }
   | { readonly kind: 'quantity'; readonly text: string };
 
-/** What a name may stand for: a saved plan has figures only, a profile that is solved for has inputs too. */
-export type Names = 'figures' | 'figures and inputs';
+/** Finds the path of an input by its key. A budget has none, because a saved plan has only figures. */
+export type InputResolver = (key: string) => string;
 
 /** An expression parsed by mathjs: every operand is one of our own symbols, whatever stood in the text. */
 export interface ParsedExpression {
@@ -26,12 +27,12 @@ export interface ParsedExpression {
  * Parses the expression of a budget or a condition. Only symbols that are made here and the signs of arithmetic and comparison reach
  * the parser, and of the tree only operators, brackets and symbols are accepted: nothing can be called or assigned.
  */
-export function parseExpression(expression: string, names: Names = 'figures'): ParsedExpression {
+export function parseExpression(expression: string, resolve?: InputResolver): ParsedExpression {
   const operands = new Map<string, Operand>();
   const source = piecesOf(expression).map((piece, index, pieces) => {
     if (piece.kind === 'operator') return piece.text;
     const symbol = `operand${index}`;
-    operands.set(symbol, operandOf(piece, pieces[index + 1], names));
+    operands.set(symbol, operandOf(piece, pieces[index + 1], resolve));
     return symbol;
   });
   const tree = withoutBrackets(parsed(source.join(' ')));
@@ -95,7 +96,11 @@ function parsed(source: string): MathNode {
   }
 }
 
-function operandOf({ kind, text }: ExpressionPiece, next: ExpressionPiece | undefined, names: Names): Operand {
+function operandOf(
+  { kind, text }: ExpressionPiece,
+  next: ExpressionPiece | undefined,
+  resolve?: InputResolver,
+): Operand {
   if (kind === 'quantity') return { kind, text };
   if (/^(?:and|or|xor|not)$/i.test(text)) {
     refuse(`the operator "${text}" is not supported`, {
@@ -103,9 +108,11 @@ function operandOf({ kind, text }: ExpressionPiece, next: ExpressionPiece | unde
     });
   }
   if (next?.text === '(') refuse(`function calls are not supported ("${text}")`);
+  if (isHeadlineId(text)) return { kind: 'figure', text, unit: headlineDeclarations[text].unit };
   const declaration = listKnownFigures().get(text);
-  const input = names === 'figures and inputs' ? inputAt(migratePath(text)) : undefined;
-  if (input?.kind === 'quantity') return { kind: 'figure', text: migratePath(text), unit: input.unit };
+  const path = resolve?.(text) ?? '';
+  const input = inputAt(path);
+  if (input?.kind === 'quantity') return { kind: 'figure', text: path, unit: input.unit };
   if (declaration === undefined) return unknownFigure(text);
   if (declaration.isIntermediate === true) {
     refuse(`"${text}" is an intermediate formula, which can change in any release`, {
@@ -116,10 +123,16 @@ function operandOf({ kind, text }: ExpressionPiece, next: ExpressionPiece | unde
 }
 
 function unknownFigure(text: string): never {
+  if (/^baseline\b/.test(text)) {
+    refuse('an expression cannot refer to the baseline', {
+      expected: 'the field baseline, under budgets in a profile or in the file of --budgets',
+      example: '- { expression: size, baseline: +10% }',
+    });
+  }
   const meant = suggestMetric(text, listPublicIds());
-  const isInput = inputAt(migratePath(text)) !== undefined;
+  const isInput = inputAt(resolveKey(text)) !== undefined;
   return refuse(isInput ? `"${text}" is an input, not a metric` : `unknown metric "${text}"`, {
-    expected: 'a metric id; search with `dedup-planner explain WORD`',
+    expected: expectedMetric,
     ...(meant === undefined ? {} : { suggestion: meant }),
   });
 }

@@ -19,6 +19,8 @@ import {
   listObjections,
   type Plan,
   readHeadline,
+  summarize,
+  summarizeFindings,
   summarizeProtection,
 } from '../model/index.ts';
 import { fleetFigures, isDefault, levels, summedFigures } from '../model/inputs.ts';
@@ -76,6 +78,7 @@ export function fleetRow(
   return {
     profile,
     ...(name === undefined ? {} : { name }),
+    summary: summarize(plan),
     status: statusOf(worst),
     passes: refusals.length === 0 && !budgets.some(({ refused }) => refused),
     safe: plan.verdict.safe,
@@ -118,6 +121,7 @@ function fleetAcceptance({ finding, ...entry }: Acceptance, plan: Plan, { fill }
 export function findingsRow(profile: string, findings: readonly FleetFinding[]): FleetRow {
   return {
     profile,
+    summary: summarizeFindings(findings),
     status: statusOf(Math.max(...findings.map(({ level }) => levels.indexOf(level)), 0)),
     passes: !findings.some(({ refused }) => refused),
     figures: {},
@@ -171,6 +175,7 @@ interface SpokenFault {
 export function faultyRow(profile: string, faults: readonly SpokenFault[]): FleetRow {
   return {
     profile,
+    summary: summarizeFindings([]),
     status: 'error',
     passes: false,
     figures: {},

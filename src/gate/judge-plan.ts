@@ -5,21 +5,24 @@ import {
   findKeyPlace,
   findUnselectedTable,
   type Gate,
-  isOfSelectedDesign,
+  isHeadlineId,
   lacksRowRetention,
   type Plan,
+  readResults,
 } from '../model/index.ts';
 import { printSignificant } from '../units/index.ts';
 import type { Budget } from './budget.ts';
 import { prepareChoiceNote } from './choice-note.ts';
-import { type Baseline, type Figures, holds, judgeBudgets, noBaseline } from './judge.ts';
+import { type Baseline, holds, judgeBudgets, noBaseline } from './judge.ts';
+import { dependsOnDesign, type Figures, readFigures } from './results.ts';
+import { nameFlagOrKey } from '../profile/input-names.ts';
 
 /** Gives a frequency to about three percentage points, and is quick enough for a fleet. */
 const samples = 1000;
 
 /** Judges the budgets of a plan, with a note where the outcome alone would mislead. */
 export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Baseline): Gate {
-  const gate = judgeBudgets(budgets, plan.figures, baseline);
+  const gate = judgeBudgets(budgets, readFigures(plan), baseline);
   const ids = [...new Set(gate.budgets.flatMap(({ figures }) => figures))];
   const { seed } = plan.uncertainty ?? usualSampling;
   const sampled = sampleFigures(plan.profile, ids, { samples, seed });
@@ -28,6 +31,8 @@ export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Base
     const notes = [
       describeUnselected(plan, verdict),
       describeRange(budgets[index], verdict, sampled),
+      describeBasis(plan, verdict),
+      describeOpenCauses(plan, verdict),
       describeOwnKeys(plan, verdict),
       describeChoices(verdict),
     ].filter(Boolean);
@@ -40,17 +45,32 @@ function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | un
   for (const id of figures) {
     const table = findUnselectedTable(plan, id);
     if (table === undefined) continue;
-    const instead = plan.figures.get(id)?.unit === 'B' ? 'provision.dataBytes' : 'the provision metrics';
+    const instead = plan.figures.get(id)?.unit === 'B' ? 'size' : 'a figure of the summary, such as rows or writes,';
     return `${id} describes the ${table.label}, but the selected design is ${plan.assessment.name}; use ${instead} for that`;
   }
   return undefined;
 }
 
+function describeBasis(plan: Plan, { figures }: BudgetVerdict): string | undefined {
+  return figures.filter(isHeadlineId).flatMap((id) => {
+    const basis = readResults(plan)[id]?.basis;
+    return basis === undefined ? [] : `In this plan, ${id} is counted ${basis}`;
+  })[0];
+}
+
+function describeOpenCauses({ unknownCauses, profile }: Plan, { outcome, figures }: BudgetVerdict): string | undefined {
+  const names = new Set(unknownCauses.flatMap(({ inputs }) => inputs).map((path) => nameFlagOrKey(path, profile)));
+  return outcome === 'unknown' && figures.includes('duplicates') && names.size > 0
+    ? `To count all duplicates, set ${[...names].join(', ')}; a rate can be 0`
+    : undefined;
+}
+
 /** How to get a decision for a design that keeps its keys outside any table of ours. */
-function describeOwnKeys({ profile, assessment, figures }: Plan, verdict: BudgetVerdict): string | undefined {
+function describeOwnKeys(plan: Plan, verdict: BudgetVerdict): string | undefined {
+  const { profile, assessment } = plan;
   const design = designOf(assessment);
   if (holds(verdict.outcome) || verdict.limit === undefined || verdict.baseline !== undefined) return undefined;
-  const own = verdict.figures.filter(isOfSelectedDesign).flatMap((id) => figures.get(id) ?? []);
+  const own = verdict.figures.filter(dependsOnDesign).flatMap((id) => readFigures(plan).get(id) ?? []);
   if (lacksRowRetention(profile, design) && own.some(({ grows }) => grows))
     return 'Each key stays in your own row, so set inbox.rowRetention to how long you keep those rows';
   return verdict.outcome === 'unknown' && own.some(({ bound }) => bound) && findKeyPlace(profile, design)

@@ -1,15 +1,22 @@
-import type { BudgetOutcome, BudgetVerdict, Figure, Gate, Measured } from '../model/index.ts';
+import {
+  type BudgetOutcome,
+  type BudgetVerdict,
+  type Figure,
+  type Gate,
+  type HeadlineFigures,
+  isHeadlineId,
+  type Measured,
+} from '../model/index.ts';
 import { boundsOf } from './baseline-limit.ts';
 import type { Budget, Side } from './budget.ts';
 import type { Unit } from '../units/index.ts';
 import { fromBase, toBase } from './dimension.ts';
-
-/** What a budget looks at: the figures of a plan, by id. */
-export type Figures = ReadonlyMap<string, Pick<Figure, 'value' | 'bound' | 'without' | 'grows'>>;
+import { type Figures, requirements, withResults } from './results.ts';
+import { nameFlagOrKey } from '../profile/input-names.ts';
 
 /** The plan to compare with, or why there is none; `outcome` then says whether budgets against it let a build pass. */
 export type Baseline =
-  | { readonly kind: 'plan'; readonly figures: Figures }
+  | { readonly kind: 'plan'; readonly figures: Figures; readonly results?: HeadlineFigures }
   | { readonly kind: 'missing'; readonly outcome: 'unknown' | 'new'; readonly reason: string };
 
 /** Nobody named a baseline: a budget against it must not pass because an argument was forgotten. */
@@ -75,12 +82,15 @@ function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerd
     return verdict(isMet ? 'met' : 'broken', parts);
   }
   if (baseline.kind === 'missing') return verdict(baseline.outcome, { ...known, reason: baseline.reason });
-  // Otherwise the change that first sets cost.service could never pass.
-  const unpriced = [...budget.figures.values()].find(({ id }) => id.startsWith('cost.') && !baseline.figures.has(id));
-  if (unpriced !== undefined) {
-    return verdict('new', { ...known, reason: `the baseline has no ${unpriced.id} to compare with yet` });
+  const earlier = withResults(baseline.figures, baseline.results);
+  // Otherwise the change that first sets a price or adds a table could never pass.
+  const added = [...budget.figures.values()].find(
+    ({ id }) => (id.startsWith('cost.') || isHeadlineId(id)) && earlier.get(id) === undefined,
+  );
+  if (added !== undefined) {
+    return verdict('new', { ...known, reason: `the baseline has no ${added.id} to compare with yet` });
   }
-  const before = compute(budget, baseline.figures, measured, 'the baseline plan');
+  const before = compute(budget, earlier, measured, 'the baseline plan');
   if ('reason' in before) return verdict('unknown', { ...known, ...before });
   const { lowest, highest } = boundsOf(budget.rule.limit, before.value);
   // Rounding of one part in a million million is no change; comparisons of mathjs allow for it as well.
@@ -131,7 +141,7 @@ function otherEnds(
 const mostOpen = 12;
 
 function undecidable(open: readonly OpenFigure[]): string {
-  const causes = [...new Set(open.flatMap(({ without = [] }) => without))].join(', ');
+  const causes = [...new Set(open.flatMap(({ without = [] }) => without))].map((id) => nameFlagOrKey(id)).join(', ');
   const ends = open.map(({ id, bound }) => `${id} is only ${bound === 'at-most' ? 'an upper' : 'a lower'} bound`);
   return `cannot be decided: ${ends.join(', ')}${causes === '' ? '' : ` while ${causes} is unknown`}`;
 }
@@ -142,11 +152,9 @@ function compute(budget: Budget, figures: Figures, side: Side, plan: string): Co
   const scope = new Map(budget.quantities);
   for (const [symbol, { id, unit }] of budget.figures) {
     const figure = figures.get(id);
-    if (figure === undefined && id.startsWith('cost.')) {
-      return {
-        reason: `${id} is unknown in ${plan}: it needs cost.service, a known size, every price and an instance that is large enough`,
-      };
-    }
+    const result = id.startsWith('cost.') ? 'cost' : id;
+    if (figure === undefined && isHeadlineId(result))
+      return { reason: `${id} is unknown in ${plan}: ${requirements[result]}` };
     if (figure === undefined && /^provision\.\w+Bytes$/.test(id)) {
       return { reason: `${id} is unknown in ${plan}: run explain ${id} for the missing inputs` };
     }

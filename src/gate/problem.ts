@@ -19,7 +19,7 @@ export class BudgetRefusal extends Error {
 }
 
 const form = 'a comparison of metrics and quantities';
-const example = 'inbox.bytes <= 50 GB';
+const example = 'size <= 50 GB';
 
 /** Refuses an expression; what is expected and an example are those of any budget unless they are given. */
 export function refuse(message: string, parts: Partial<Omit<BudgetProblem, 'message'>> = {}): never {

@@ -1,5 +1,6 @@
 import type { BudgetVerdict, FilePlace, Plan } from '../model/index.ts';
 import type { Origin } from '../model/inputs.ts';
+import { listMetrics } from './results.ts';
 
 /** The line of a file, where an origin is one. */
 function placeOf(origin: Origin | undefined): FilePlace | undefined {
@@ -30,5 +31,5 @@ export function placeOfFigures({ figures, profile }: Plan, ids: readonly string[
 /** The line of a budget that stands in the profile itself; else of the input that decides what it measures. */
 export function placeOfBudget(plan: Plan, profile: string, { origin, figures }: BudgetVerdict): FilePlace | undefined {
   const own = placeOf(origin);
-  return own?.file === profile ? own : (placeOfFigures(plan, figures) ?? own);
+  return own?.file === profile ? own : (placeOfFigures(plan, listMetrics(plan, figures)) ?? own);
 }

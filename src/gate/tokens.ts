@@ -1,4 +1,6 @@
 import { refuse } from './problem.ts';
+import { headlineIds } from '../model/index.ts';
+import { listSpellings, shortNames } from '../profile/short-names.ts';
 
 /** A piece of an expression. */
 export interface ExpressionPiece {
@@ -9,12 +11,23 @@ export interface ExpressionPiece {
 const longest = 300;
 const deepest = 20;
 
+const inputNames = shortNames.flatMap(listSpellings);
+
 const number = String.raw`(?:\d|\.(?=\d))(?:\d|[.,_'’:](?=\d)| (?=\d{3}(?!\d)))*(?:[eE][+-]?\d+)?`;
 // A unit word is no word of logic, no part of a figure's id (`/ window.coverage`) and no function (`5 min(`).
 const word = String.raw`(?:[%‰×]|(?!(?:and|or|xor|not|mod)\b)\p{L}[\p{L}\p{M}]*(?![\p{L}\p{M}_]|\.\p{L}|\s*\())`;
-const quantity = new RegExp(String.raw`[$]?${number}(?:\s*(?:\/\s*)?${word}(?:\s*${number})?)*`, 'uy');
+// After a slash, a short name is a divisor, as in `50 GB / size`. Released budgets have `rows` and `partitions` as units there.
+const divisors = [...headlineIds, ...inputNames].filter((each) => each !== 'rows' && each !== 'partitions').join('|');
+const quantity = new RegExp(
+  String.raw`[$]?${number}(?:\s*(?:\/\s*(?!(?:${divisors})\b))?${word}(?:\s*${number})?)*`,
+  'uy',
+);
 const isoDuration = /P(?:T?\d)[\dA-Z.]*(?![\p{L}_])/uy;
 const name = /[\p{L}_][\p{L}\p{M}\p{N}_]*(?:\.[\p{L}\p{N}_]+)*/uy;
+const hyphenatedName = new RegExp(
+  String.raw`(?:${inputNames.filter((each) => each.includes('-')).join('|')})(?![\w.])`,
+  'y',
+);
 const operator = /<=|>=|==|!=|[-+*/()<>]/y;
 const blank = /\s+/uy;
 
@@ -53,6 +66,7 @@ function pieceAt(text: string, position: number): ExpressionPiece | undefined {
   const kinds: readonly (readonly [ExpressionPiece['kind'], RegExp])[] = [
     ['quantity', quantity],
     ['quantity', isoDuration],
+    ['name', hyphenatedName],
     ['name', name],
     ['operator', operator],
   ];

@@ -85,7 +85,9 @@ export class Typing {
 }
 
 /** Reads a quantity in the unit expected, else in one of its dimension, else in the one it most likely has. */
-function readQuantity({ text }: Operand, expected: Unit | undefined): { readonly value: number; readonly unit: Unit } {
+function readQuantity(operand: Operand, expected: Unit | undefined): { readonly value: number; readonly unit: Unit } {
+  // A limit may be written as the summary prints its figure.
+  const text = operand.text.replace(/ ?(?:iops|vcpus?)$/i, '').replace(/\bwrites\b/, 'rows');
   const wanted = dimensionOf(expected ?? '1');
   const alike = unitsByLikelihood.filter((unit) => sameDimension(dimensionOf(unit), wanted));
   // A plain number beside bytes or a time lacks its unit; it is no number of rows, whatever else would read it.

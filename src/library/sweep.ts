@@ -5,7 +5,7 @@ import type { PublicFigureId } from '../generated/ids.ts';
 import { applies, type Profile, type QuantityPath } from '../model/inputs.ts';
 import {
   mostCells,
-  selectedSheetFor,
+  headlineSheetFor,
   type SweepAxis,
   sweepProfile,
   type SweepScale,
@@ -14,13 +14,15 @@ import {
   usualScale,
 } from '../model/explore.ts';
 import { loadProfile } from '../profile/index.ts';
-import { migratePath } from '../profile/migration.ts';
 import { sweepDocument } from '../report/explore/sweep/index.ts';
 import { version } from '../version.ts';
 import { requireOneOf, requireQuantityInput } from './arguments.ts';
+import type { QuantityName } from '../profile/short-names.ts';
+import { listPathsSet } from '../profile/short-values.ts';
+import type { HeadlineId } from '../model/index.ts';
 
 export interface SweepRange {
-  readonly input: QuantityPath;
+  readonly input: QuantityName | QuantityPath;
   /** Written as in a profile, such as `1h..30d`. */
   readonly range: string;
   /** The number of values, including both ends. Default: 20 for the first input, 5 for the second. */
@@ -33,7 +35,7 @@ export interface SweepOptions {
   /** One or two inputs. */
   readonly vary: readonly SweepRange[];
   /** Default: the headline metrics that change. */
-  readonly show?: readonly PublicFigureId[];
+  readonly show?: readonly (HeadlineId | PublicFigureId)[];
 }
 
 /**
@@ -41,7 +43,7 @@ export interface SweepOptions {
  * @throws InputError for an invalid input, range, step count or metric.
  */
 export function sweep(base: Profile, { vary, show }: SweepOptions): SweepDocument {
-  const [first, second] = vary.map(({ input }) => migratePath(input));
+  const [first, second] = vary.map(({ input }) => listPathsSet(input, base)[0]);
   if (vary.length > 2 || first === undefined || first === second)
     reject('vary', 'must list one or two different inputs');
   // The loader validates the ranges and updates the defaults that depend on these inputs.
@@ -50,14 +52,14 @@ export function sweep(base: Profile, { vary, show }: SweepOptions): SweepDocumen
   const axes = vary.map((range, index) => createAxis(profile, range, index));
   const points = axes.reduce((product, axis) => product * axis.values.length, 1);
   if (points > mostCells) reject('vary', `${points} points exceed the limit of ${mostCells}. Use fewer steps`);
-  const known = selectedSheetFor(profile).figures.map(({ id }) => id);
+  const known = headlineSheetFor(profile).figures.map(({ id }) => id);
   for (const id of show ?? []) requireOneOf('show', id, known, 'a metric of this plan');
   return sweepDocument(sweepProfile(profile, axes, show), version);
 }
 
 function createAxis(profile: Profile, options: SweepRange, index: number): SweepAxis {
   const place = `vary[${index}]`;
-  const path = migratePath(options.input);
+  const [path, ...linked] = listPathsSet(options.input, profile);
   const { steps = index === 0 ? 20 : 5 } = options;
   const { label, unit, whole } = requireQuantityInput(`${place}.input`, path);
   if (!applies(profile, path)) reject(`${place}.input`, `${path} does not apply to this profile`);
@@ -68,7 +70,7 @@ function createAxis(profile: Profile, options: SweepRange, index: number): Sweep
   const scale = options.scale ?? usualScale(low, high);
   requireOneOf(`${place}.scale`, scale, sweepScales);
   if (scale === 'log' && low === 0) reject(`${place}.scale`, 'a log scale cannot start at 0. Use linear');
-  return { path, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
+  return { path, linked, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
 }
 
 function reject(place: string, message: string): never {

@@ -5,7 +5,7 @@ export { type HeadlineSweep, sweepHeadlines } from './explore/headline-sweep.ts'
 export { chooseRoundSteps, roundSteps } from './explore/round-steps.ts';
 export { drawsOf, type Sampling, usualSampling } from './explore/ranges.ts';
 export { sampleFigures } from './explore/sample.ts';
-export { selectedSheetFor } from './explore/selected-sheet.ts';
+export { headlineSheetFor, selectedSheetFor } from './explore/selected-sheet.ts';
 export {
   analyzeHeadline,
   type FigureSensitivity,
@@ -16,6 +16,7 @@ export {
 export { type SizeCurves, type SizeStep, traceSizes } from './explore/size-curves.ts';
 export { type Constraint, type Solution, solve, type SolvedPoint } from './explore/solve.ts';
 export {
+  listVaried,
   mostCells,
   type Sweep,
   type SweepAxis,

@@ -17,7 +17,7 @@ export {
   resendDelays,
 } from './delivery/delays.ts';
 export { chooseClaim, markedBy, skipsClaimedRows, publishesOnly, usesOutbox } from './delivery/relay.ts';
-export { listDesignsNamed, nameWithParts, omitOutbox } from './designs/choices.ts';
+export { listDesignsNamed, nameChoice, nameWithParts, omitOutbox } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
 export { adviseKey } from './designs/dedup-key.ts';
 export { designMetrics, listTerms } from './designs/design-figures.ts';
@@ -45,8 +45,17 @@ export { readSyntax } from './formula/syntax.ts';
 export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
+export { measureResults, readResults, summarize, summarizeFindings } from './plan/summary.ts';
 export { headlineDeclarations, keepsExpired, measureHeadline, readHeadline } from './plan/headline.ts';
-export { type Headline, type HeadlineFigure, type HeadlineId, headlineIds } from './results/headline.ts';
+export {
+  type Headline,
+  type HeadlineFigure,
+  type HeadlineFigures,
+  type HeadlineId,
+  headlineIds,
+  isHeadlineId,
+  type PlanSummary,
+} from './results/headline.ts';
 export { once } from './plan/once.ts';
 export { type Assumption, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';

@@ -1,7 +1,7 @@
 // Inputs and profiles, without loading the planner.
 export { constants } from './formula/constants.ts';
-export { flaggedInputs, nameFlagOrKey } from './inputs/flags.ts';
 export {
+  type ChoicePath,
   inputAt,
   type InputPath,
   inputPaths,
@@ -49,6 +49,7 @@ export {
   type ResolvedInput,
   type TableSection,
   withValues,
+  hasOneWindow,
   isDefault,
   isExplicit,
   isOpen,
@@ -77,6 +78,7 @@ export {
   type Trait,
 } from './inputs/system.ts';
 export { fleetFigures, fleetStatuses, summedFigures } from './results/check.ts';
+export { qualifiers } from './results/headline.ts';
 export { levels } from './results/finding.ts';
 export { isNamedLike, toSnakeCase } from './schema/column-names.ts';
 export { listRecords, parseField, parseIndexParts, resolveTable } from './schema/declared-table.ts';

@@ -3,6 +3,7 @@ import { isExplicit, type Profile, type ResolvedInput } from '../model/inputs.ts
 import { inputUnit } from '../report/template.ts';
 import { printExact } from '../units/index.ts';
 import { findExtendedPreset } from './presets.ts';
+import { assignKeys } from '../profile/written-keys.ts';
 
 /** A file for the browser to save. */
 export interface Download {
@@ -15,24 +16,46 @@ export interface Download {
  * chooses and assumes the rest as the page did.
  */
 export function listProfileFiles(profile: Profile): readonly Download[] {
-  const { name, description, priceFile } = profile;
+  const { name, priceFile } = profile;
   const stem = name?.replaceAll(/[^\w-]+/g, '-').replaceAll(/^-+|-+$/g, '') || 'service';
   const prices = priceFile && { name: `${stem}.prices.yaml`, text: priceFile.text };
+  const text = createDocument(profile, listStatedLines(profile, prices?.name)).toString({ lineWidth: 0 });
+  return [{ name: `${stem}.yaml`, text }, ...(prices ? [prices] : [])];
+}
+
+export interface ProfileLine {
+  readonly path: string;
+  readonly value: unknown;
+  readonly comment?: string | undefined;
+}
+
+/** @param prices the path of the price file, relative to the written profile */
+export function listStatedLines(
+  profile: Profile,
+  prices: string | undefined,
+  describe?: (input: ResolvedInput) => string,
+): readonly ProfileLine[] {
   // A preset's values yield to the user's in ways that a copy of them would not.
-  const extended = findExtendedPreset(profile);
-  const document = new Document({ name, description, extends: extended });
-  for (const input of profile.inputs.values()) {
-    const { path, origin } = input;
-    if (!isExplicit(profile, path) || (origin.kind === 'preset' && extended !== undefined)) continue;
-    const node = document.createNode(path === 'cost.prices' ? prices?.name : toYamlValue(input));
-    // These comments tell the planner that a value was measured.
-    if (isScalar(node) && origin.kind === 'file') {
-      const comment = origin.counted ?? origin.measured;
-      if (comment !== undefined) node.comment = ` ${comment}`;
-    }
-    document.setIn(path.split('.'), node);
+  const extendsPreset = findExtendedPreset(profile) !== undefined;
+  return [...profile.inputs.values()]
+    .filter(({ path, origin }) => isExplicit(profile, path) && !(origin.kind === 'preset' && extendsPreset))
+    .map((input) => {
+      const { path, origin } = input;
+      // These comments tell the planner that a value was measured.
+      const mark = origin.kind === 'file' ? (origin.counted ?? origin.measured) : undefined;
+      return { path, value: path === 'cost.prices' ? prices : toYamlValue(input), comment: mark ?? describe?.(input) };
+    });
+}
+
+export function createDocument(profile: Profile, lines: readonly ProfileLine[]): Document {
+  const { name, description } = profile;
+  const document = new Document({ name, description, extends: findExtendedPreset(profile) });
+  for (const { key, value, comment } of assignKeys(lines, profile)) {
+    const node = document.createNode(value);
+    if (isScalar(node) && comment !== undefined) node.comment = ` ${comment}`;
+    document.set(key, node);
   }
-  return [{ name: `${stem}.yaml`, text: document.toString({ lineWidth: 0 }) }, ...(prices ? [prices] : [])];
+  return document;
 }
 
 /** The text of a list has lost the quotes of its items, so a list is written from its value. */

@@ -1,6 +1,6 @@
 import type { InputPath } from '../model/inputs.ts';
 
-/** The inputs that most services set. They lead the input reference, and win ties between suggestions. */
+/** The inputs that most services set. `init` offers them, and they win ties between suggestions. */
 export const commonInputs: readonly InputPath[] = [
   'workload.throughput',
   'workload.peakFactor',

@@ -4,8 +4,9 @@ import { printQuantity, type Unit } from '../units/index.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { lastWord } from './keys.ts';
 import type { Layer } from './merge.ts';
-import type { Statement } from './statements.ts';
+import type { Statement } from './statement.ts';
 import { retypeFlag, whereOf } from './provenance.ts';
+import { nameKey } from './input-names.ts';
 
 /** Two numbers of which the first cannot be above the second. */
 interface Order {
@@ -58,8 +59,8 @@ export function inconsistencies(merged: ReadonlyMap<string, Statement>, layers: 
   ];
 }
 
-const suggestValue = ({ origin, path }: Statement, text: string): string =>
-  retypeFlag(origin, text) ?? `${lastWord(path)}: ${text}`;
+const suggestValue = ({ origin, path, short }: Statement, text: string): string =>
+  retypeFlag(origin, text) ?? `${short?.name ?? lastWord(path)}: ${text}`;
 
 function belowTheMean(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const peak = merged.get('workload.peakFactor');
@@ -82,7 +83,7 @@ function outOfOrder(merged: ReadonlyMap<string, Statement>, { smaller, larger, u
     {
       ...whereOf(part),
       given: part.written,
-      message: `${smaller} is above ${larger}, which is ${whole.written} (${whole.place})`,
+      message: `${nameKey(smaller)} is above ${nameKey(larger)}, which is ${whole.written} (${whole.place})`,
       expected: `at most ${printQuantity(numberOf(whole, 'high'), unit)}: ${why}`,
       example: suggestValue(part, whole.written),
     },
@@ -106,7 +107,7 @@ function lengthOfFixed(merged: ReadonlyMap<string, Statement>, layers: readonly 
     {
       ...whereOf(length),
       given: length.written,
-      message: `inbox.key.length cannot be set for a key of type ${type.written} (${type.place})`,
+      message: `key-size cannot be set for a key of type ${type.written} (${type.place})`,
       expected: 'a length for text and bytes only',
       example: retypeFlag(type.origin, 'text') ?? 'key: {type: text, length: 36}',
     },
@@ -162,7 +163,7 @@ export function nothingGiven(merged: ReadonlyMap<string, Statement>): readonly F
   if (given) return [];
   return [
     {
-      place: 'workload.throughput',
+      place: 'throughput',
       message: 'not set, and there are no other inputs to plan with',
       expected: 'a throughput and a dedup window, or a preset',
       example: "--throughput '2000 msg/s' --window 7d",

@@ -4,12 +4,13 @@ import { InputError } from '../errors/input-error.ts';
 import { type Entry, scalar, type Tree } from './tree.ts';
 import type { Provenance } from './provenance.ts';
 import { readYaml } from './yaml-tree.ts';
+import type { ShortValues } from './short-names.ts';
 
 /** One value of the command line. */
 export interface FlagValue {
   /** The flag as typed, with its dashes: `--throughput`, or `--set`, which is named together with its path. */
   readonly flag: string;
-  /** The key of the profile that it gives: `workload.throughput`. */
+  /** The key of the profile that it gives: `throughput` or `workload.throughput`. */
   readonly path: string;
   /** The value as typed. */
   readonly text: string;
@@ -20,7 +21,7 @@ export interface FlagValue {
 }
 
 /** Splits the argument of `--set`, `path=value`. Throws an InputError when there is no `=` or no path before it. */
-export const readSetting = (argument: string): FlagValue => readAssignment('--set', argument, 'inbox.window=24h');
+export const readSetting = (argument: string): FlagValue => readAssignment('--set', argument, 'window=24h');
 
 /** The same for another flag that names a path. */
 export function readAssignment(flag: string, argument: string, example: string): FlagValue {
@@ -90,6 +91,12 @@ export interface ProfileValues {
 
 export type ProfileValue =
   string | number | boolean | null | undefined | readonly ProfileValue[] | { readonly [key: string]: ProfileValue };
+
+/** Released programs can have a value of any type under these keys. */
+type OpenKey = 'source' | 'effect' | 'cost' | 'design' | 'library';
+
+/** The types of the short names. A record whose keys are not known is checked only when it is loaded. */
+export type CheckedValues<Values> = string extends keyof Values ? unknown : ProfileValues & Omit<ShortValues, OpenKey>;
 
 /** Deeper than any profile. */
 const DEEPEST = 32;

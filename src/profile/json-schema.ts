@@ -1,9 +1,10 @@
 import * as v from 'valibot';
 import { ruleCatalogue } from '../model/index.ts';
 import { type InputDeclaration, inputs, sqlTypeNames } from '../model/inputs.ts';
-import { toJsonSchema } from '@valibot/to-json-schema';
+import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import { exampleOf, expectedOf, knownWords, mayBeBare } from './value.ts';
 import { migrations } from './migration.ts';
+import { listSpellings, shortNames } from './short-names.ts';
 
 type Shape = v.GenericSchema<unknown, unknown>;
 
@@ -27,13 +28,25 @@ export function profileShape(): Shape {
     }),
   );
   for (const [path, declaration] of Object.entries<InputDeclaration>(inputs)) {
-    root.set(path.split('.'), leafShape(path, declaration));
+    const shape = leafShape(path, declaration);
+    root.set(path.split('.'), shape);
+    root.set([path], shape);
   }
   for (const { from, to, values } of migrations) {
     const shape = valueShape(to, inputs[to]);
     const withOldValues = values === undefined ? shape : v.union([shape, v.picklist([...values.keys()])]);
     const words = { title: inputs[to].label, description: `Deprecated. Use ${to}.` };
-    root.set(from.split('.'), v.pipe(described(withOldValues, words), v.metadata({ deprecated: true })));
+    const deprecated = v.pipe(described(withOldValues, words), v.metadata({ deprecated: true }));
+    root.set(from.split('.'), deprecated);
+    root.set([from], deprecated);
+  }
+  for (const short of shortNames) {
+    const input: InputDeclaration = { ...inputs[short.path], note: short.note };
+    const shape = leafShape(
+      short.path,
+      input.kind === 'choice' ? { ...input, choices: [...input.choices, ...Object.keys(input.synonyms ?? {})] } : input,
+    );
+    for (const key of listSpellings(short)) root.set([key], shape);
   }
   return root.shape();
 }
@@ -44,11 +57,12 @@ class Section {
 
   set([key, ...rest]: readonly string[], shape: Shape): void {
     if (key === undefined) return;
+    const known = this.#keys.get(key);
     if (rest.length === 0) {
-      this.#keys.set(key, shape);
+      // A short name such as `source` is also a section.
+      this.#keys.set(key, known instanceof Section ? v.union([known.shape(), shape]) : shape);
       return;
     }
-    const known = this.#keys.get(key);
     const section = known instanceof Section ? known : new Section();
     this.#keys.set(key, section);
     section.set(rest, shape);
@@ -128,7 +142,8 @@ function valueShape(path: string, declaration: InputDeclaration): Shape {
       const [subject, ...others] = declaration.fields;
       const optional = others.map((field): [string, Shape] => [field, v.optional(v.string())]);
       const required: [string, Shape][] = subject === undefined ? [] : [[subject, v.string()]];
-      return v.array(v.strictObject(Object.fromEntries([...required, ...optional])));
+      const record = v.strictObject(Object.fromEntries([...required, ...optional]));
+      return v.array(path === 'budgets' ? v.union([record, v.string()]) : record);
     }
   }
 }
@@ -158,7 +173,18 @@ export function profileJsonSchema(): Readonly<Record<string, unknown>> {
     title: 'dedup-planner profile',
     description: 'The inputs of a plan. Every key is optional; the plan lists important inputs that are missing.',
     ...withoutDialect(schema),
+    properties: Object.fromEntries(
+      Object.entries(schema.properties ?? {}).map(([key, part]) => [key, exposeSection(part)]),
+    ),
   };
+}
+
+/** A section that is also a short name keeps its `properties`, which programs read and which give editors exact errors. */
+function exposeSection(part: JsonSchema | boolean): JsonSchema | boolean {
+  const [section, value] = typeof part === 'object' ? (part.anyOf ?? []) : [];
+  if (typeof section !== 'object' || section.type !== 'object' || value === undefined) return part;
+  const { type, ...keys } = section;
+  return { ...keys, anyOf: [{ type }, value] };
 }
 
 /** The dialect stands at the top already. */

@@ -1,5 +1,5 @@
 import { inputAt, inputPaths } from '../model/inputs.ts';
-import { migratePath } from './migration.ts';
+import { resolveKey } from './short-names.ts';
 
 /** What stands beside the sections at the top of a profile. */
 export const HEADINGS = ['name', 'description', 'extends'] as const;
@@ -9,7 +9,7 @@ export const sections: ReadonlySet<string> = new Set(inputPaths.flatMap(sections
 
 /** Whether a path is an input, a section or a heading, in this release or an earlier one. */
 export const isProfileKey = (path: string): boolean =>
-  inputAt(migratePath(path)) !== undefined || sections.has(path) || HEADINGS.some((heading) => heading === path);
+  inputAt(resolveKey(path)) !== undefined || sections.has(path) || HEADINGS.some((heading) => heading === path);
 
 /** The keys that a section takes, in reading order; the top of the profile is the section ''. */
 export function keysOf(section: string): string[] {

@@ -7,7 +7,7 @@ import { FaultList } from './fault-list.ts';
 import { flagTree } from './given-tree.ts';
 import { type Layer, merge } from './merge.ts';
 import { inSystem, whereOf } from './provenance.ts';
-import type { Statement } from './statements.ts';
+import type { Statement } from './statement.ts';
 import { readValue } from './value.ts';
 
 const filterLayer = (layer: Layer, keeps: (statement: Statement) => boolean): Layer =>

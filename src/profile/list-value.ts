@@ -23,7 +23,8 @@ import {
   type ValueReading,
 } from './single-value.ts';
 import { type Entry, type Mapping, type Scalar, shapeName, type Tree, written } from './tree.ts';
-import { migratePath } from './migration.ts';
+import { resolveKey } from './short-names.ts';
+import { nameKey } from './input-names.ts';
 
 export function readQuantities({ unit }: QuantityListInput, tree: Tree): ValueReading<number[]> {
   const expected = expectedQuantity(unit);
@@ -64,6 +65,13 @@ export function readRecords(
     }
     return problems.length > 0 ? refused(...problems) : accepted(Object.fromEntries(record), written(item));
   });
+}
+
+/** A budget without options may be only its expression. */
+export function readBudgets(declaration: RecordListInput, tree: Tree): ValueReading<Records> {
+  const expand = (value: Tree): Tree =>
+    value.kind === 'scalar' ? { kind: 'mapping', entries: [{ key: 'expression', value }], ...at(value) } : value;
+  return readRecords(declaration, tree.kind === 'list' ? { ...tree, items: tree.items.map(expand) } : tree);
 }
 
 /** The list may be empty, so that a profile can drop the entries that it inherits. */
@@ -169,8 +177,8 @@ function within(part: string, problems: readonly ValueProblem[]): ValueProblem[]
 export const tiesExpected =
   'a list of groups of two or more correlated inputs; prefix a key with - for an inverse correlation';
 
-const TIE = 'a list of two or more paths, such as [workload.peakFactor, producer.retryRate]';
-const PATH = 'a numeric input such as producer.retryRate; prefix it with - for an inverse correlation';
+const TIE = 'a list of two or more inputs, such as [peak, retry-rate]';
+const PATH = 'a numeric input such as retry-rate; prefix it with - for an inverse correlation';
 
 /** Reads lists of paths; each path at most once in all of them. */
 export function readTies(tree: Tree): ValueReading<string[][]> {
@@ -188,8 +196,12 @@ function readPath(tree: Tree, seen: Set<string>): ValueReading<string> {
     const words = readText({}, given);
     if (!words.ok) return words;
     const isReversed = words.value.startsWith('-');
-    const path = migratePath(words.value.replace(/^-\s*/, ''));
-    const problem = problemWith(path, seen);
+    const key = words.value.replace(/^-\s*/, '');
+    const [path, onLog] = [resolveKey(key), resolveKey(key, 'log')];
+    const problem =
+      path === onLog
+        ? problemWith(path, seen)
+        : { message: `a tie needs the path of ${key}: ${path} on a queue, or ${onLog} on a log` };
     if (problem !== undefined) return refused({ ...at(given), given: path, expected: PATH, ...problem });
     seen.add(path);
     const text = `${isReversed ? '-' : ''}${path}`;
@@ -203,8 +215,9 @@ function problemWith(
 ): Pick<ValueProblem, 'message' | 'suggestion'> | undefined {
   const declaration = inputAt(path);
   if (declaration === undefined) {
-    const quantities = suggestPaths(path).filter((candidate) => inputAt(candidate)?.kind === 'quantity');
-    const suggestion = quantities.length === 0 ? {} : { suggestion: quantities.join(' or ') };
+    const quantities = suggestPaths(path).filter((candidate) => inputAt(resolveKey(candidate))?.kind === 'quantity');
+    const suggestion =
+      quantities.length === 0 ? {} : { suggestion: quantities.map((each) => nameKey(each)).join(' or ') };
     return { message: `"${path}" is not an input`, ...suggestion };
   }
   if (declaration.kind !== 'quantity') return { message: `${path} is not numeric, so it cannot have a range` };

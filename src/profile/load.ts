@@ -20,16 +20,20 @@ import { withoutOutdated } from './derived-horizons.ts';
 import { withMeasuredWindow } from './measured-window.ts';
 import { systemDefaults } from './system-defaults.ts';
 import { withTypedNames } from './typed-names.ts';
-import { defaultStore, designConflicts, withoutOverridden, withShortWindow } from './reconcile.ts';
+import { defaultStore, designConflicts, withoutOverridden } from './reconcile.ts';
 import { findTableFaults } from './table-faults.ts';
 import { scalar } from './tree.ts';
 import { byDefault, inFile, inFlag, inProgram } from './provenance.ts';
-import { type ProfileHeading, readStatements, type Statement, type Statements } from './statements.ts';
+import { type ProfileHeading, readStatements, type Statements } from './statements.ts';
 import { readValue } from './value.ts';
 import { readYaml } from './yaml-tree.ts';
-import { type Deprecation, migratePath } from './migration.ts';
+import type { Deprecation } from './migration.ts';
 import { resolvePricing } from './prices/resolve.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
+import { settleShortNames } from './short-values.ts';
+import { resolveKey } from './short-names.ts';
+import { sections } from './keys.ts';
+import type { Statement } from './statement.ts';
 
 /** What a setting of a configuration file says; one of a store counts only where the keys are in that store. */
 export interface SettingsValue extends ResolvedInput {
@@ -129,7 +133,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   ];
   const stated = [...above, ...below];
   const settings = request.settings && layerOfSettings(request.settings, merge([...stated, defaultStore(stated)]));
-  const layers = withShortWindow(
+  const settled = settleShortNames(
     withoutOverridden([...above.map((layer) => addUnread(layer, settings)), ...(settings ? [settings] : []), ...below]),
   );
   const faults = [
@@ -137,7 +141,9 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ...found.inOrder(),
     ...extendsElsewhere([...flags, ...(program ? [program] : [])]),
   ];
-  return { written: withoutReplaced(omitInputs(layers, request.unset ?? [])), spoken, faults };
+  const written = withoutReplaced(omitInputs(settled.layers, request.unset ?? []));
+  // A value that could not be read would seem to be missing.
+  return { written, spoken, faults: faults.length > 0 ? faults : settled.faults };
 }
 
 /** A profile that was written earlier must not hide a setting that the files have gained since. */
@@ -162,7 +168,11 @@ export function isProfile(text: ProfileText): boolean {
   const tree = readYaml(text.text, provenance, faults);
   if (tree === undefined) return false;
   const { byPath, headings } = readStatements(tree, '', provenance, faults);
-  return byPath.size > 0 || headings.has('extends');
+  const hasPath = [...byPath.values()].some(({ short }) => short === undefined || short.name === short.path);
+  if (hasPath || headings.has('extends')) return true;
+  // Other tools have keys such as `database` and `partitions` too, so those count only as the majority.
+  const keys = tree.kind === 'mapping' ? tree.entries.filter(({ key }) => !headings.has(key)) : [];
+  return byPath.has('workload.throughput') || 2 * byPath.size > keys.length;
 }
 
 /** The `name` of a profile, which need not be valid. */
@@ -173,8 +183,8 @@ export function readProfileName({ name, text }: ProfileText): string | undefined
 }
 
 function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): Statements {
-  const provenance = inFlag(flag, path, setting?.name);
-  const tree = flagTree(text, inputAt(migratePath(path)), provenance, faults);
+  const provenance = inFlag(flag, resolveKey(path), setting?.name ?? path);
+  const tree = flagTree(text, inputAt(sections.has(path) ? path : resolveKey(path)), provenance, faults);
   if (tree !== undefined) return readStatements(tree, path, provenance, faults);
   return { byPath: new Map(), headings: new Map(), deprecations: [] };
 }

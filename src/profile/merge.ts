@@ -1,7 +1,8 @@
 import type { Fault } from '../errors/input-error.ts';
 import { lastWord } from './keys.ts';
-import type { Statement } from './statements.ts';
+import type { Statement } from './statement.ts';
 import { whereOf } from './provenance.ts';
+import { nameKey } from './input-names.ts';
 
 /** What one voice says, by path: the flags, a program, a file, a preset, a system, the defaults. */
 export type Layer = ReadonlyMap<string, Statement>;
@@ -64,7 +65,7 @@ export function contradictions(layers: readonly Layer[]): Fault[] {
       return others.map((other) => ({
         ...whereOf(other),
         given: other.written,
-        message: `${other.path} cannot be combined with ${first.path} (${first.place})`,
+        message: `${nameKey(other.path)} cannot be combined with ${nameKey(first.path)} (${first.place})`,
         expected: `only one of them: ${why}`,
         example: `${lastWord(other.path)}: ${other.written}`,
       }));

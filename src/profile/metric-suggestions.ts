@@ -1,23 +1,21 @@
 import { type HeadlineId, headlineIds } from '../model/index.ts';
+import { nearest } from '../units/index.ts';
 import { suggestId } from './suggestions.ts';
 
-/** The metrics that a word of the summary stands for. There are several where no metric serves every design. */
-const headlineMetrics: Readonly<Record<HeadlineId, readonly string[]>> = {
-  duplicates: ['duplicates.total'],
-  window: ['window.effective', 'narrowCheck.window'],
-  rows: ['inbox.rows', 'narrowCheck.rows'],
-  size: ['provision.dataBytes'],
-  disk: ['provision.diskBytes'],
-  ram: ['provision.memoryBytes'],
-  writes: ['provision.writesPerSecond'],
-  vcpus: ['provision.vcpus'],
-  iops: ['provision.iops'],
-  cost: ['cost.usageMonthly', 'cost.monthly'],
+/** Other words for the figures of the summary. */
+const synonyms: Readonly<Partial<Record<HeadlineId, readonly string[]>>> = {
+  window: ['ttl', 'retention'],
+  rows: ['keys'],
+  size: ['space', 'storage', 'bytes'],
+  ram: ['memory'],
+  vcpus: ['cpu', 'cores'],
+  cost: ['price', 'bill', 'spend', 'monthly'],
 };
 
-/** Suggests metrics among `ids`. A headline word gets its own or none, never one that merely mentions it. */
+export const expectedMetric = `one of ${headlineIds.join(', ')}, or a metric id; search with \`dedup-planner explain WORD\``;
+
+/** Suggests a figure of the summary, or else one of `ids`. */
 export function suggestMetric(word: string, ids: readonly string[]): string | undefined {
-  const headline = headlineIds.find((id) => id === word.toLowerCase());
-  if (headline === undefined) return suggestId(word, ids);
-  return headlineMetrics[headline].filter((id) => ids.includes(id)).join(' or ') || undefined;
+  const meant = nearest(word.toLowerCase(), [...headlineIds, ...Object.values(synonyms).flat()]) ?? '';
+  return headlineIds.find((id) => id === meant || synonyms[id]?.includes(meant)) ?? suggestId(word, ids);
 }

@@ -4,8 +4,8 @@ import {
   headlineIds,
   listObjections,
   listUnitScale,
+  nameChoice,
   type Plan,
-  publishesOnly,
   readHeadline,
 } from '../model/index.ts';
 import { isDuration } from '../model/inputs.ts';
@@ -18,16 +18,16 @@ export interface Pin {
 }
 
 /** What the planner chose for the profile. The cleanup method follows from the design, and is left out. */
-export function listChoices({ profile, assessment, decisions, review }: Plan): readonly Pin[] {
-  const { id, choices = [] } = designOf(assessment);
+export function listChoices({ assessment, decisions, review }: Plan): readonly Pin[] {
+  const design = nameChoice(designOf(assessment));
   const chosen = decisions
     .filter(({ kind, input }) => kind === 'chosen' && input !== 'inbox.retention.kind')
     .map(({ input: path, value }): Pin => {
       return { path, value: typeof value === 'number' && isDuration(path) ? printExact(value, 's') : value };
     });
   const isNamed = review?.input === 'design' || review?.input === 'practices.reliesOn';
-  if (isNamed || publishesOnly(profile)) return chosen;
-  return [{ path: 'design', value: choices[0] ?? id }, ...chosen];
+  if (isNamed || design === undefined) return chosen;
+  return [{ path: 'design', value: design }, ...chosen];
 }
 
 /** Those choices, and the choice not to batch or shard, which another release could make differently. */

@@ -1,4 +1,6 @@
 import { stringify } from 'yaml';
+import { assignKeys } from './written-keys.ts';
+import type { Profile } from '../model/inputs.ts';
 
 /** A line of a profile that is to be written. */
 export interface WrittenInput {
@@ -14,24 +16,19 @@ export interface WrittenInput {
  * A profile in YAML with a comment beside each value; what was not given stands there as a comment, ready to be filled in.
  * @param extended the preset or file that it starts from
  */
-export function profileText(name: string, extended: string | undefined, inputs: readonly WrittenInput[]): string {
-  const sections = new Map<string, WrittenInput[]>();
-  const isTopLevel = ({ path }: WrittenInput): boolean => !path.includes('.');
-  for (const input of inputs.filter((each) => !isTopLevel(each))) {
-    const section = input.path.split('.')[0] ?? '';
-    sections.set(section, [...(sections.get(section) ?? []), input]);
-  }
-  const head = [
-    `name: ${scalar(name)}`,
-    ...(extended === undefined ? [] : [`extends: ${scalar(extended)}`]),
-    ...inputs.filter(isTopLevel).map((input) => inputLine(input.path, input)),
-  ];
-  const parts = [...sections].map(([section, lines]) => {
-    // A section of nothing but comments would be empty, which is no section.
-    const heading = lines.some(({ value }) => value !== undefined) ? `${section}:` : `# ${section}:`;
-    return [heading, ...lines.map((line) => `  ${inputLine(line.path.slice(section.length + 1), line)}`)].join('\n');
-  });
-  return `${[head.join('\n'), ...parts].join('\n\n')}\n`;
+export function profileText(
+  name: string,
+  extended: string | undefined,
+  inputs: readonly WrittenInput[],
+  profile: Profile,
+): string {
+  const keyed = assignKeys(inputs, profile);
+  const print = (isSet: boolean): readonly string[] =>
+    keyed.filter(({ value }) => (value !== undefined) === isSet).map((input) => inputLine(input.key, input));
+  const head = [`name: ${scalar(name)}`, ...(extended === undefined ? [] : [`extends: ${scalar(extended)}`])];
+  return [head, print(true), print(false)]
+    .flatMap((lines) => (lines.length === 0 ? [] : `${lines.join('\n')}\n`))
+    .join('\n');
 }
 
 function inputLine(key: string, { value, example, comment }: WrittenInput): string {

@@ -63,7 +63,7 @@ export function inFlag(flag: string, path: string, key: string = path): Provenan
     where: () => ({ place: name, path }),
     origin: () => ({ kind: 'flag', flag: name }),
     example: (examplePath, text) => {
-      if (flag === '--vary') return '--vary inbox.window=1h..30d';
+      if (flag === '--vary') return '--vary window=1h..30d';
       const argument = quoteForShell(text);
       return flag === '--set' ? `--set ${quoteForShell(examplePath)}=${argument}` : `${flag} ${argument}`;
     },

@@ -2,7 +2,7 @@ import type { Fault } from '../errors/input-error.ts';
 import { findStore, listDesignsNamed } from '../model/index.ts';
 import { findSystem } from '../systems/index.ts';
 import type { Layer } from './merge.ts';
-import type { Statement } from './statements.ts';
+import type { Statement } from './statement.ts';
 import { byDefault, whereOf } from './provenance.ts';
 
 const firstOf = (layers: readonly Layer[], path: string): Statement | undefined =>
@@ -72,16 +72,4 @@ export function designConflicts(said: Layer): readonly Fault[] {
       expected: 'the same design in both places, or only one of them',
       example: `design: ${design.written}`,
     }));
-}
-
-/**
- * With stored offsets as the design, `--window` also sets the window of their dedup table. The key `inbox.window` does
- * not, because released profiles state it next to that design for the inbox that they compare it with.
- */
-export function withShortWindow(layers: readonly Layer[]): readonly Layer[] {
-  const [flags = new Map<string, Statement>(), ...others] = layers;
-  const [window, path] = [flags.get('inbox.window'), 'inbox.shortWindow.length'];
-  if (window?.origin.kind !== 'flag' || window.origin.flag !== '--window' || flags.has(path)) return layers;
-  if (familyOf(firstOf(layers, 'design')?.value) !== 'stored-position') return layers;
-  return [new Map(flags).set(path, { ...window, path }), ...others];
 }

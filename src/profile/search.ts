@@ -2,6 +2,7 @@ import { type InputDeclaration, inputs } from '../model/inputs.ts';
 import { listKnownFigures } from '../model/index.ts';
 import { commonInputs } from './common-inputs.ts';
 import { keywords } from './keywords.ts';
+import { mayBeSameInput, shortNames } from './short-names.ts';
 
 /** An input or metric that matches a query. */
 export interface SearchMatch {
@@ -42,7 +43,10 @@ const stopWords: ReadonlySet<string> = new Set([
 
 /** Finds the inputs and metrics whose name, keywords or description contain every word of the query, best first. */
 export function searchNames(query: string, options: SearchOptions = {}): SearchMatch[] {
-  return rankEntries(query, options).map(({ match }) => match);
+  const isNamed = ({ id }: SearchMatch): number => Number(mayBeSameInput(query, id));
+  return rankEntries(query, options)
+    .map(({ match }) => match)
+    .toSorted((left, right) => isNamed(right) - isNamed(left));
 }
 
 /** Returns the ids of the best matches only, for "did you mean". */
@@ -99,7 +103,10 @@ function loadIndex(): readonly IndexEntry[] {
   const aliases: Readonly<Record<string, string | undefined>> = keywords;
   index ??= [
     ...Object.entries<InputDeclaration>(inputs).map(([id, { label, note }]) =>
-      indexEntry({ id, kind: 'input', label, note }, aliases[id]?.split(', ')),
+      indexEntry({ id, kind: 'input', label, note }, [
+        ...(aliases[id]?.split(', ') ?? []),
+        ...shortNames.flatMap(({ name, path, onLog }) => (id === path || id === onLog ? name : [])),
+      ]),
     ),
     ...[...listKnownFigures()].map(([id, { label, note }]) => indexEntry({ id, kind: 'figure', label, note })),
   ];

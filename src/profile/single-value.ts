@@ -11,6 +11,7 @@ import {
   type Unit,
 } from '../units/index.ts';
 import { type Scalar, shapeName, type SourcePosition, type Tree, written } from './tree.ts';
+import type { ShortNameId } from './short-names.ts';
 
 /** Why a value is not what its declaration asks for; `within` is the part of it, such as `[1].length`. */
 export interface ValueProblem {
@@ -21,7 +22,7 @@ export interface ValueProblem {
   readonly expected: string;
   readonly suggestion?: string;
   /** Another input that says what the value meant. */
-  readonly instead?: { readonly path: InputPath; readonly text: string };
+  readonly instead?: { readonly path: InputPath | ShortNameId; readonly text: string };
 }
 
 /** A value in base units with the text it was written as and its range if it has one, or all that is wrong with it. */

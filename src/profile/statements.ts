@@ -1,25 +1,19 @@
-import { inputAt, type InputDeclaration, type InputValue, type Origin } from '../model/inputs.ts';
-import type { QuantityRange } from '../units/index.ts';
+import { inputAt, type InputDeclaration, inputs } from '../model/inputs.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { type FaultList, MOST_KEPT } from './fault-list.ts';
-import { firstWord, HEADINGS, keysOf, sections, splitAtKnownSection } from './keys.ts';
+import { firstWord, HEADINGS, isProfileKey, keysOf, sections, splitAtKnownSection } from './keys.ts';
 import { type Entry, type Scalar, shapeName, type SourcePosition, type Tree, written } from './tree.ts';
-import { type Provenance, type Where, whereOf } from './provenance.ts';
-import { readSingle, readText, type ValueProblem } from './single-value.ts';
-import { acceptsValue, exampleOf, readValue } from './value.ts';
+import type { Provenance, Where } from './provenance.ts';
+import { accepted, readSingle, readText, type ValueProblem } from './single-value.ts';
+import { acceptsValue, exampleOf, expectedOf, readValue } from './value.ts';
 import { type Deprecation, findDeprecations, migratePath } from './migration.ts';
 import { resemblesKey, suggestPaths } from './suggestions.ts';
-import { resolveSystemAlias } from './system-names.ts';
-
-/** One value that was said, in base units, with the words it was said in and where. */
-export interface Statement extends Where {
-  readonly path: string;
-  readonly value: InputValue;
-  readonly range?: QuantityRange;
-  readonly written: string;
-  readonly origin: Origin;
-}
+import { findShortName, resolveKey, type ShortName } from './short-names.ts';
+import { describeRepeat, resolveAssignment } from './short-values.ts';
+import { nameKey, writeArguments } from './input-names.ts';
+import { readRate } from './peak-rate.ts';
+import type { Statement } from './statement.ts';
 
 /** A heading of a profile (name, description, extends) as it was written. */
 export interface ProfileHeading extends Where {
@@ -43,6 +37,8 @@ export function readStatements(tree: Tree, path: string, provenance: Provenance,
 class StatementReader {
   readonly #provenance: Provenance;
   readonly #byPath = new Map<string, Statement>();
+  /** By the path of their key, which a value such as `source: queue` does not change. */
+  readonly #byKey = new Map<string, Statement>();
   readonly #headings = new Map<string, ProfileHeading>();
   readonly #deprecations: Deprecation[] = [];
   readonly #faults: FaultList;
@@ -59,7 +55,11 @@ class StatementReader {
 
   read(tree: Tree, path: string, keyPosition: SourcePosition | undefined = tree.position): void {
     const declaration = inputAt(migratePath(path));
-    if (declaration !== undefined) this.#value(tree, path, declaration);
+    // `source`, `effect` and `cost` are also sections.
+    const short =
+      sections.has(path) && (tree.kind === 'mapping' || tree.kind === 'list') ? undefined : findShortName(path);
+    if (short !== undefined) this.#short(tree, path, short);
+    else if (declaration !== undefined) this.#value(tree, path, declaration);
     else if (HEADINGS.some((heading) => heading === path)) this.#heading(tree, path);
     else if (path.endsWith('.key') && sections.has(path) && tree.kind === 'list') this.read(tree, `${path}.columns`);
     else if (path === '' || sections.has(path)) this.#section(tree, path);
@@ -96,8 +96,8 @@ class StatementReader {
 
   #entry({ key, keyPosition, value }: Entry, section: string): void {
     const path = section === '' ? key : `${section}.${key}`;
-    // A dot inside a key would otherwise pass for a path, and one value could be said in two ways in one file.
-    if (key.includes('.')) this.#flat(path, key, keyPosition, value);
+    const isWholePath = section === '' && inputAt(migratePath(key)) !== undefined;
+    if (key.includes('.') && !isWholePath) this.#flat(path, key, keyPosition, value);
     else if (key === '') this.#unknown(path, keyPosition, value);
     else this.read(value, path, keyPosition);
   }
@@ -107,25 +107,50 @@ class StatementReader {
     this.#faults.add(keyPosition, () => ({
       ...this.#provenance.where(keyPosition, path),
       given: key,
-      message: `dotted key "${key}" is not supported in a profile`,
-      expected: 'nested keys',
+      message: `dotted key "${key}" is not the full path of an input`,
+      expected: 'nested keys, or a full path at the top level',
       example: nested(path, written(value)),
     }));
   }
 
+  /** In the configuration of another tool, a URL or a mapping under such a key can hold a password, so neither is quoted. */
+  #short(tree: Tree, key: string, short: ShortName): void {
+    const declaration = inputs[short.path];
+    const isUrl = written(tree).includes('://');
+    if (tree.kind !== 'mapping' && tree.kind !== 'list' && !isUrl) return this.#value(tree, key, declaration, short);
+    const wanted = /\.(?:system|store)$/.test(short.path) ? 'the name of a system' : expectedOf(declaration);
+    this.#faults.add(tree.position, () => ({
+      ...this.#provenance.where(tree.position, key),
+      message: `takes ${wanted} here, not ${tree.kind === 'scalar' ? 'a URL' : shapeName(tree)}`,
+      example: this.#provenance.example(key, exampleOf(declaration)),
+    }));
+  }
+
   /** Errors name the key as the user wrote it; the value is stored under its current path. */
-  #value(given: Tree, path: string, declared: InputDeclaration): void {
+  #value(given: Tree, path: string, declared: InputDeclaration, short?: ShortName): void {
     const { current, tree } = resolveNames(path, given);
     const declaration = inputAt(current) ?? declared;
-    const reading = readValue(current, declaration, tree);
+    // `settleShortNames` converts a peak rate, and moves a value that waits under its short name.
+    const isPeakRate = short?.name === 'peak' && readRate(written(tree)) !== undefined;
+    const target = short?.onLog === undefined ? current : short.name;
+    const reading = isPeakRate ? accepted(1, written(tree)) : readValue(current, declaration, tree);
     if (reading.ok) {
       const { value, range, written: text } = reading;
       const origin = this.#provenance.origin(tree.position);
       const where = this.#provenance.where(tree.position, path);
       this.#deprecations.push(
-        ...(declaration.kind === 'ties' ? findDeprecatedTies(tree) : findDeprecations(path, written(tree))),
+        ...(declaration.kind === 'ties' ? findDeprecatedTies(tree) : findDeprecations(path, written(given))),
       );
-      this.#store({ ...where, path: current, value, ...(range && { range }), written: text, origin }, tree.position);
+      const statement = {
+        ...where,
+        path: target,
+        value,
+        ...(range && { range }),
+        written: text,
+        origin,
+        ...(short && { short }),
+      };
+      this.#store(statement, short?.onLog === undefined ? (short?.path ?? path) : target, tree.position);
       return;
     }
     for (const problem of reading.problems) {
@@ -135,19 +160,15 @@ class StatementReader {
     }
   }
 
-  /** An input occurs twice in one text only under its old and its current key, or as `source.system: queue`. */
-  #store(statement: Statement, position: SourcePosition | undefined): void {
-    const { path, value, range } = statement;
-    const earlier = this.#byPath.get(path);
+  /** Released profiles may repeat a value under its old key, or as `source.system: queue`. Any other repeat is an error. */
+  #store(statement: Statement, key: string, position: SourcePosition | undefined): void {
+    const { path, value, range, short } = statement;
+    const earlier = this.#byKey.get(key) ?? this.#byPath.get(path);
+    const isEqual = JSON.stringify([earlier?.value, earlier?.range]) === JSON.stringify([value, range]);
     if (earlier === undefined) this.#byPath.set(path, statement);
-    else if (JSON.stringify([earlier.value, earlier.range]) !== JSON.stringify([value, range])) {
-      this.#faults.add(position, () => ({
-        ...whereOf(statement),
-        message: `${statement.written} conflicts with ${earlier.written} (${earlier.place}); both keys set the same input`,
-        expected: `only ${path}; remove the other key`,
-        example: nested(path, statement.written),
-      }));
-    }
+    else if (!isEqual || this.#byKey.has(key) || (short ?? earlier.short) !== undefined)
+      this.#faults.add(position, () => describeRepeat(statement, earlier));
+    this.#byKey.set(key, statement);
   }
 
   #heading(tree: Tree, path: string): void {
@@ -196,13 +217,20 @@ class StatementReader {
       const meant = near.toSorted(
         (left, right) => Number(acceptsValue(right, value)) - Number(acceptsValue(left, value)),
       );
+      // A mistake within a section of a file is corrected in that section.
+      const staysNested = section !== '' && this.#provenance.origin(undefined).kind !== 'flag';
+      const name = (each: string): string =>
+        staysNested && firstWord(each) === firstWord(section) ? each : nameKey(each);
       return {
         ...where,
         given: key,
         message: `"${key}" is not a key of ${section === '' ? 'a profile' : section}`,
-        expected: `one of ${keys.join(', ')}`,
-        example: exampleFor(meant[0], value, this.#provenance) ?? exampleIn(section, keys, this.#provenance),
-        ...(meant.length > 0 ? { suggestion: meant.join(' or ') } : this.#asConfiguration(where)),
+        expected:
+          section === ''
+            ? `the name of an input flag of plan, a dotted path, or one of ${keys.join(', ')}`
+            : `one of ${keys.join(', ')}`,
+        example: exampleFor(meant.map(name)[0], value, this.#provenance) ?? exampleIn(section, keys, this.#provenance),
+        ...(meant.length > 0 ? { suggestion: meant.map(name).join(' or ') } : this.#asConfiguration(where)),
       };
     });
   }
@@ -210,9 +238,8 @@ class StatementReader {
 
 /** The current path of a key, and its value with the id of a system in place of an alias. */
 function resolveNames(key: string, tree: Tree): { readonly current: string; readonly tree: Tree } {
-  const current = migratePath(key);
-  if (tree.kind !== 'scalar' || typeof tree.value !== 'string') return { current, tree };
-  const { path, text } = resolveSystemAlias({ path: current, text: tree.value });
+  if (tree.kind !== 'scalar' || typeof tree.value !== 'string') return { current: resolveKey(key), tree };
+  const { path, text } = resolveAssignment({ path: key, text: tree.value });
   return { current: path, tree: { ...tree, value: text } };
 }
 
@@ -230,7 +257,9 @@ function knowsNothingOf(tree: Tree): boolean {
     tree.entries.length > 0 &&
     !tree.entries.some(
       ({ key, value }, index) =>
-        known.includes(key) || (index < MOST_KEPT && resemblesKey(key, value.kind === 'mapping')),
+        known.includes(key) ||
+        (value.kind === 'scalar' && isProfileKey(key)) ||
+        (index < MOST_KEPT && resemblesKey(key, value.kind === 'mapping')),
     )
   );
 }
@@ -239,25 +268,25 @@ const notAProfile = (tree: Tree): string =>
   tree.kind === 'mapping' ? 'contains no profile keys' : `is ${shapeName(tree)}, not a profile`;
 
 function exampleFor(meant: string | undefined, value: Tree, provenance: Provenance): string | undefined {
-  const declaration = meant === undefined ? undefined : inputAt(meant);
+  const declaration = meant === undefined ? undefined : inputAt(resolveKey(meant));
   if (meant === undefined || declaration === undefined) return undefined;
-  const reading = readValue(meant, declaration, value);
+  const reading = readValue(resolveKey(meant), declaration, value);
   const text = reading.ok ? reading.written : exampleOf(declaration);
   return provenance.origin(undefined).kind === 'flag' ? provenance.example(meant, text) : nested(meant, text);
 }
 
 function exampleIn(section: string, keys: readonly string[], provenance: Provenance): string {
-  for (const key of section === '' ? ['workload.throughput'] : keys) {
-    const path = section === '' ? key : `${section}.${key}`;
+  for (const key of section === '' ? [] : keys) {
+    const path = `${section}.${key}`;
     const declaration = inputAt(path);
     if (declaration !== undefined) return writeAssignment(path, exampleOf(declaration), provenance);
   }
-  return writeAssignment('workload.throughput', '2000 msg/s', provenance);
+  return writeAssignment('throughput', '2000 msg/s', provenance);
 }
 
 /** Sets another input than the one at this place, in the syntax of the place. */
 function writeAssignment(path: string, text: string, provenance: Provenance): string {
-  return provenance.origin(undefined).kind === 'flag' ? `--set ${path}=${quoteForShell(text)}` : nested(path, text);
+  return provenance.origin(undefined).kind === 'flag' ? writeArguments(resolveKey(path), text) : nested(path, text);
 }
 
 /** A value under its sections, in one line: `workload: {throughput: 2000 msg/s}`. */

@@ -2,9 +2,11 @@ import { inputPaths } from '../model/inputs.ts';
 import { nearest } from '../units/index.ts';
 import { firstWord, HEADINGS, keysOf, lastWord, sections, splitAtKnownSection } from './keys.ts';
 import { findInputsNamed, searchNames, suggestByMeaning } from './search.ts';
+import { findShortName, listSpellings, shortNames } from './short-names.ts';
 
 const maxSuggestions = 3;
 const knownPaths: readonly string[] = [...sections, ...inputPaths];
+const spellings = shortNames.flatMap(listSpellings);
 
 /** Common names for a section. */
 const sectionAliases: ReadonlyMap<string, string> = new Map([
@@ -27,6 +29,9 @@ const findSide = (path: string): readonly string[] | undefined => sides.find((si
 /** Suggests up to three known paths for an unknown one, by spelling and by meaning. Keys of its own section come first. */
 export function suggestPaths(path: string): string[] {
   const { section, rest } = splitAtKnownSection(path);
+  if (path === 'retention') return ['inbox.window', 'source.retention'];
+  const short = section === '' ? findShortName(nearest(path, spellings) ?? '') : undefined;
+  if (short !== undefined && !sections.has(short.name)) return [short.onLog === undefined ? short.path : short.name];
   const isInSection = (id: string): boolean => id.startsWith(`${section}.`);
   const side = findSide(section);
   const isOnSide = (id: string): boolean => side === undefined || (findSide(id) ?? side) === side;

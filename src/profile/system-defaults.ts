@@ -3,7 +3,7 @@ import { findSettingNames, findSystem, type Role } from '../systems/index.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { describeMisplacedLibrary } from './library-defaults.ts';
 import type { ValueReading } from './single-value.ts';
-import type { Statement } from './statements.ts';
+import type { Statement } from './statement.ts';
 import { scalar, type Tree } from './tree.ts';
 import { inSystem } from './provenance.ts';
 import { systemRoles } from './system-names.ts';

@@ -44,7 +44,7 @@ export function listSystemsNamed(name: string): readonly string[] {
 }
 
 /** An input and the text of its value. */
-interface Assignment {
+export interface Assignment {
   readonly path: string;
   readonly text: string;
 }

@@ -1,12 +1,12 @@
-import { quoteForShell } from '../errors/shell-word.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { findStore } from '../model/index.ts';
 import type { InputPath } from '../model/inputs.ts';
 import { findSystem, type Role, systemIds } from '../systems/index.ts';
 import { nearest } from '../units/index.ts';
 import { retypeFlag } from './provenance.ts';
-import type { Statement } from './statements.ts';
+import type { Statement } from './statement.ts';
 import { listSystemsNamed, simplifyName } from './system-names.ts';
+import { nameKey, writeArguments } from './input-names.ts';
 
 /** A class of systems that the catalogue does not list. */
 interface SystemClass {
@@ -124,7 +124,7 @@ function classifySystem(name: string, role: Role): SystemClass {
 /** The error for a name that is not a listed system of this role: the nearest names, and the inputs that replace it. */
 export function describeUnlistedSystem({ written: name, place, origin }: Statement, role: Role): Fault {
   const simple = simplifyName(name);
-  const writeName = (id: string): string => retypeFlag(origin, id) ?? nest([[`${role}.system`, id]]);
+  const writeName = (id: string): string => retypeFlag(origin, id) ?? writeMapping([[`${role}.system`, id]]);
   const platform = findPlatform(name, role);
   if (platform !== undefined) {
     const { part, systems } = platform;
@@ -149,12 +149,14 @@ export function describeUnlistedSystem({ written: name, place, origin }: Stateme
     place,
     given: name,
     message:
-      system === undefined ? `unknown system "${name}"` : `"${name}" (${system.name}) cannot be used as ${role}.system`,
+      system === undefined
+        ? `unknown system "${name}"`
+        : `"${name}" (${system.name}) cannot be used as ${nameKey(`${role}.system`)}`,
     expected: `a name from \`dedup-planner systems\` (nearest: ${names.join(', ')}), ${role === 'source' ? 'webhook for any HTTP sender, queue for any other queue, ' : ''}or, in place of the name, the inputs of ${noun}`,
     example:
       origin.kind !== 'flag'
-        ? nest(described)
-        : described.map(([path, text]) => `--set ${path}=${quoteForShell(text)}`).join(' '),
+        ? writeMapping(described)
+        : described.map(([path, text]) => writeArguments(path, text)).join(' '),
     ...(suggestion !== undefined && { suggestion }),
   };
 }
@@ -167,12 +169,10 @@ function suggestSystem(name: string, role: Role): string | undefined {
 }
 
 /** The inputs as a mapping on one line, which is valid both as YAML and as an object in a program. */
-function nest(inputs: SystemClass['inputs']): string {
-  const sections = new Map<string, readonly string[]>();
-  for (const [path, text] of inputs) {
-    const [section = '', key = ''] = path.split('.');
-    const value = /^(?:true|false|\d+)$/.test(text) ? text : `'${text}'`;
-    sections.set(section, [...(sections.get(section) ?? []), `${key}: ${value}`]);
-  }
-  return `{${[...sections].map(([section, entries]) => `${section}: {${entries.join(', ')}}`).join(', ')}}`;
+function writeMapping(inputs: SystemClass['inputs']): string {
+  const quote = (text: string, bare: RegExp): string => (bare.test(text) ? text : `'${text}'`);
+  const entries = inputs.map(
+    ([path, text]) => `${quote(nameKey(path), /^\w+$/)}: ${quote(text, /^(?:true|false|\d+)$/)}`,
+  );
+  return `{${entries.join(', ')}}`;
 }

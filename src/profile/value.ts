@@ -21,13 +21,15 @@ import type { Scalar, Tree } from './tree.ts';
 import { migrateValue } from './migration.ts';
 import {
   readAcceptances,
-  readQuantities,
-  readTexts,
+  readBudgets,
   readColumns,
+  readQuantities,
   readRecords,
-  tiesExpected,
+  readTexts,
   readTies,
+  tiesExpected,
 } from './list-value.ts';
+import { resolveKey } from './short-names.ts';
 
 /** Reads what was said at a key by what the key declares. Never throws. */
 export function readValue(path: string, declaration: InputDeclaration, tree: Tree): ValueReading {
@@ -51,12 +53,14 @@ export function readValue(path: string, declaration: InputDeclaration, tree: Tre
     case 'ties':
       return readTies(tree);
     default:
+      if (path === 'budgets') return readBudgets(declaration, tree);
       return path === 'accept' ? readAcceptances(declaration, tree) : readRecords(declaration, tree);
   }
 }
 
-/** Whether `path` is an input that takes this value. */
-export function acceptsValue(path: string, tree: Tree): boolean {
+/** Whether `key` names an input that takes this value. */
+export function acceptsValue(key: string, tree: Tree): boolean {
+  const path = resolveKey(key);
   const declaration = inputAt(path);
   return declaration !== undefined && readValue(path, declaration, tree).ok;
 }
@@ -67,17 +71,29 @@ const acknowledgementTimes: readonly (readonly [words: RegExp, choice: string])[
   [/^(?:manual|explicit|client|after-effect)$/i, 'after-effect'],
 ];
 
+/** A word that belongs to another input than this one. */
+export function findMisplacedChoice(
+  path: string,
+  word: string,
+): Required<Pick<ValueProblem, 'message' | 'instead'>> | undefined {
+  if (path === 'design' && /outbox/i.test(word))
+    return {
+      message: `"${word}" is not a design for a consumer. To plan the outbox of a producer, set the effect to none`,
+      instead: { path: 'effect', text: 'none' },
+    };
+  const time = acknowledgementTimes.find(([words]) => words.test(word.trim()))?.[1];
+  if (path !== 'consumer.acknowledge' || time === undefined) return undefined;
+  return {
+    message: `"${word}" is not a valid choice. practices.progress says whether a message is acknowledged before or after processing`,
+    instead: { path: 'practices.progress', text: time },
+  };
+}
+
 function readWord(path: string, declaration: ChoiceInput, given: Scalar): ValueReading<string> {
   const word = normalizeChoice(path, String(given.value));
-  const time = acknowledgementTimes.find(([words]) => words.test(word.trim()))?.[1];
-  if (path !== 'consumer.acknowledge' || time === undefined) return readChoice(declaration, { ...given, value: word });
-  return refused({
-    ...at(given),
-    given: word,
-    message: `"${word}" is not a valid choice. practices.progress says whether a message is acknowledged before or after processing`,
-    expected: expectedOf(declaration),
-    instead: { path: 'practices.progress', text: time },
-  });
+  const misplaced = findMisplacedChoice(path, word);
+  if (misplaced === undefined) return readChoice(declaration, { ...given, value: word });
+  return refused({ ...at(given), given: word, expected: expectedOf(declaration), ...misplaced });
 }
 
 function readNumber(path: string, declaration: QuantityInput, given: Scalar): ValueReading<number> {
@@ -142,8 +158,8 @@ const DATES: ReadonlySet<string> = new Set(['inbox.measured.at']);
 
 /** Durations for which another input says that there is no limit. */
 const UNLIMITED: ReadonlyMap<string, ValueProblem['instead']> = new Map([
-  ['inbox.window', { path: 'practices.expiry', text: 'none' }],
-  ['inbox.shortWindow.length', { path: 'practices.expiry', text: 'none' }],
+  ['inbox.window', { path: 'window', text: 'forever' }],
+  ['inbox.shortWindow.length', { path: 'window', text: 'forever' }],
   ['inbox.rowRetention', { path: 'practices.expiry', text: 'none' }],
   ['outbox.rowRetention', { path: 'outbox.retention.kind', text: 'none' }],
 ]);

@@ -1,6 +1,9 @@
-import { isMap, isPair, isScalar, isSeq, type Pair, parseDocument, type YAMLMap } from 'yaml';
+import { type Document, isMap, isPair, isScalar, isSeq, type Pair, parseDocument, type YAMLMap } from 'yaml';
 import { InputError } from '../errors/input-error.ts';
 import { findFormerPath } from './migration.ts';
+import { findShortNameOf, resolveKey, type SourceKind } from './short-names.ts';
+import { firstWord, sections } from './keys.ts';
+import { resolveAssignment } from './short-values.ts';
 
 /** A value on its way into a profile. */
 export interface WrittenValue {
@@ -18,16 +21,42 @@ export interface WrittenValue {
  * where it is, and everything else stays as it was written.
  * @throws InputError when the text is no profile.
  */
-export function writeValue(file: string, text: string, written: WrittenValue): string {
-  const former = findFormerPath(written.path);
-  const has = (path: string): boolean => parseDocument(text).hasIn(path.split('.'));
-  if (former === undefined || !has(former)) return writeAtPath(file, text, written);
-  // Adding the current key next to a stale deprecated one would make the profile invalid.
-  const updated = writeAtPath(file, text, { ...written, path: former });
-  return has(written.path) ? writeAtPath(file, updated, written) : updated;
+export function writeValue(file: string, text: string, written: WrittenValue, kind?: SourceKind): string {
+  return findPlaces(parseDocument(text), written, kind).reduce(
+    (sofar, words) => writeAt(file, sofar, words, written),
+    text,
+  );
 }
 
-function writeAtPath(file: string, text: string, written: WrittenValue): string {
+/** Every key under which the profile has this input, because a second one would make it invalid, or else a new key in its style. */
+function findPlaces(
+  document: Document,
+  { path, value }: WrittenValue,
+  kind: SourceKind,
+): readonly (readonly string[])[] {
+  const pairs = isMap(document.contents) ? document.contents.items : [];
+  const flat = pairs
+    .map((pair) => ({
+      path: String(pair.key),
+      text: isScalar(pair.value) && pair.value.value !== null ? String(pair.value) : '',
+    }))
+    .filter(({ path: key, text }) => resolveKey(key).includes('.') && !(sections.has(key) && text === ''));
+  // `source: queue` and `window: forever` set other inputs than their names do.
+  const implied = flat.map(resolveAssignment).some((each) => each.path === path && each.text === value);
+  const stated = [
+    ...flat.filter((each) => resolveKey(each.path, kind) === path).map((each) => [each.path]),
+    ...[findFormerPath(path) ?? [], path]
+      .flat()
+      .map((each) => each.split('.'))
+      .filter((words) => document.hasIn(words)),
+  ];
+  if (stated.length > 0 || implied) return stated;
+  if (flat.length === 0 || isMap(document.get(firstWord(path)))) return [path.split('.')];
+  // `window` can set a second input.
+  return [[path === 'inbox.window' ? path : (findShortNameOf(path, kind)?.name ?? path)]];
+}
+
+function writeAt(file: string, text: string, words: readonly string[], written: WrittenValue): string {
   const document = parseDocument(text, { prettyErrors: false });
   const root = document.contents;
   if (document.errors.length > 0 || (root !== null && !isMap(root))) {
@@ -35,7 +64,6 @@ function writeAtPath(file: string, text: string, written: WrittenValue): string 
       { place: `--write ${file}`, message: 'not a valid profile', expected: 'a YAML or JSON mapping' },
     ]);
   }
-  const words = written.path.split('.');
   if (root === null) return appended(text, words, written);
   let map: YAMLMap = root;
   let belowHeading = 0;

@@ -19,6 +19,8 @@ import { type FaultList, MOST_KEPT } from './fault-list.ts';
 import { countedComment, type Entry, scalar, type SourcePosition, type Tree } from './tree.ts';
 import type { Provenance } from './provenance.ts';
 import { findMistake } from './yaml-mistakes.ts';
+import { findShortName } from './short-names.ts';
+import { sections } from './keys.ts';
 
 /** Deeper than any profile; each level of indentation, each bracket and each indicator on a line counts as one. */
 const DEEPEST = 32;
@@ -72,7 +74,7 @@ export type Expectation = Required<Pick<Fault, 'expected' | 'example'>>;
 
 const PROFILE: Expectation = {
   expected: 'a YAML or JSON mapping of sections',
-  example: 'workload: {throughput: 2000 msg/s}',
+  example: 'throughput: 2000 msg/s',
 };
 
 /**
@@ -156,7 +158,11 @@ class TreeMaker {
     return map.items.flatMap((pair) =>
       this.#entry(pair).filter(({ key, keyPosition }) => {
         if (!seen.has(key)) return seen.set(key, keyPosition);
-        this.#refuse(keyPosition, `duplicate key "${key}" (first on line ${seen.get(key)?.line})`);
+        const hint =
+          findShortName(key) && sections.has(key)
+            ? `; next to "${key}: NAME", write other keys of this section as ${key}.KEY`
+            : '';
+        this.#refuse(keyPosition, `duplicate key "${key}" (first on line ${seen.get(key)?.line})${hint}`);
         return false;
       }),
     );

@@ -26,6 +26,7 @@ import {
   type Text,
   withExactAmounts,
 } from './content.ts';
+import { shortenPaths } from '../profile/input-names.ts';
 
 /** The unit of a number (or a list of numbers) at a path; undefined for words. */
 export function inputUnit(path: string): Unit | undefined {
@@ -109,7 +110,7 @@ const isKnown = (id: string, plan: Plan): boolean => (amountNamed(id, plan) ?? s
 /** A template with the figure or input of the plan in place of each `{figure.or.input.id}`, or words if it has no value. */
 export function templateText(template: string, plan: Plan): Text {
   // Splitting at a pattern with a group puts the ids between the words.
-  const parts = template
+  const parts = shortenPaths(template, plan.profile)
     .replaceAll(aside, (text, id: string) => (isKnown(id, plan) || isEndless(id, plan) ? text : ''))
     .replaceAll(upperBound, (text, bare: string, id: string) =>
       isKnown(id, plan) && plan.figures.get(id)?.bound !== 'at-least' ? text : bare,

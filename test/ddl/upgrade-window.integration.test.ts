@@ -122,7 +122,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
       const session = await (await install(server, planWith(window))).session();
       await upgrade(server, session, planWith());
       expect(await findOldestKept(session, table)).toBe(oldest);
-      expect(session.connection.warnings).toEqual([expect.stringMatching(/keeps its window .* Set inbox\.window/)]);
+      expect(session.connection.warnings).toEqual([expect.stringMatching(/keeps its window .* Set window /)]);
       const other = await (await install(server, planWith(window))).session();
       await upgrade(server, other, planWith('7 d'));
       expect(await findOldestKept(other, table)).toBe(5 * day);

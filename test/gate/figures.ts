@@ -1,7 +1,9 @@
-import type { Figures } from '../../src/gate/index.ts';
+import type { Figure } from '../../src/model/index.ts';
 
 /** Figures of a plan, as the worked example has them, but for those that a test gives. */
-export function figures(given: Readonly<Record<string, number>> = {}): Figures {
+export function figures(
+  given: Readonly<Record<string, number>> = {},
+): ReadonlyMap<string, Pick<Figure, 'value' | 'bound' | 'without'>> {
   const values = {
     'traffic.perSecond': 2000,
     'duplicates.hop1': 86_400,

@@ -1,5 +1,6 @@
 import { faultyRow, fleetOf } from '../../src/gate/index.ts';
 import type { Fleet, FleetBudget, FleetRow } from '../../src/model/results/check.ts';
+import { summarizeFindings } from '../../src/model/index.ts';
 
 /** A budget made by hand that does not hold. */
 export function brokenBudget(given: Partial<FleetBudget> = {}): FleetBudget {
@@ -21,6 +22,7 @@ export function brokenBudget(given: Partial<FleetBudget> = {}): FleetBudget {
 export function row(profile: string, given: Partial<FleetRow> = {}): FleetRow {
   return {
     profile,
+    summary: summarizeFindings([]),
     status: 'ok',
     passes: true,
     figures: {

@@ -50,7 +50,7 @@ describe('the row of a profile that cannot be planned', () => {
       { file: 'base.yaml', line: 2, column: 15 },
       'extending.yaml: base.yaml:2:15 workload.throughput',
     ],
-    ['empty.yaml', { file: 'empty.yaml' }, 'empty.yaml: workload.throughput'],
+    ['empty.yaml', { file: 'empty.yaml' }, 'empty.yaml: throughput'],
   ])('of %s has the line of the fault', (name, place, at) => {
     let faults: readonly Fault[] = [];
     try {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Baseline, type Figures, holds, judgeBudgets, noBaseline } from '../../src/gate/index.ts';
+import { type Baseline, holds, judgeBudgets, noBaseline } from '../../src/gate/index.ts';
 import type { BudgetVerdict } from '../../src/model/results/check.ts';
 import { printExact } from '../../src/units/index.ts';
 import { figures } from './figures.ts';
@@ -56,7 +56,7 @@ describe('a budget held against a plan', () => {
   );
 
   describe('on a figure that lacks a cause', () => {
-    const lacking: Figures = new Map([
+    const lacking: ReturnType<typeof figures> = new Map([
       ...figures(),
       ['duplicates.total', { value: 186_400, bound: 'at-least', without: ['duplicates.upstreamResend'] }],
       ['duplicates.shareOfUnique', { value: 0.001, bound: 'at-least', without: ['duplicates.upstreamResend'] }],
@@ -88,7 +88,7 @@ describe('a budget held against a plan', () => {
       .flatMap(([id, { unit, isIntermediate }]) => (unit === 'B' && isIntermediate !== true ? [id] : []))
       .toSorted((one, other) => one.length - other.length)
       .slice(0, count);
-    const bounds: Figures = new Map(ids.map((id) => [id, { value: 1, bound: 'at-most' }]));
+    const bounds: ReturnType<typeof figures> = new Map(ids.map((id) => [id, { value: 1, bound: 'at-most' }]));
     expect(verdictOf(`${ids.join('+')} >= 1 B`, bounds).reason).toContain('cannot be decided');
   });
 

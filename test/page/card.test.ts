@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { plan, type Plan } from '../../src/model/index.ts';
-import { flaggedInputs } from '../../src/model/inputs.ts';
 import { presetSources } from '../../src/page/presets.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { answerOf } from '../../src/report/answer/index.ts';
@@ -14,6 +13,7 @@ import { renderSizeChart } from '../../src/report/html/size-chart.ts';
 import { defineTerms } from '../../src/report/html/terms.ts';
 import { renderTimeline } from '../../src/report/html/timeline.ts';
 import type { Given } from '../model/given.ts';
+import { readSourceKind, resolveKey } from '../../src/profile/short-names.ts';
 
 function planPreset(preset: string, given: Given = {}): Plan {
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
@@ -29,12 +29,10 @@ it.each(presetNames())('the cards of %s have every sentence of the answer, with 
   const answer = answerOf(planned);
   const { text } = html`${renderCard(planned, answer)}${renderDetails(planned, answer)}`;
   const card = stripTags({ text: text.replaceAll(/<a [^>]*data-field="([^"]*)".*?<\/a>/g, '$1') });
-  const paths = new Map<string, string>(Object.entries(flaggedInputs));
   expect(card).not.toContain('--');
   for (const sentence of answer.parts.flatMap((part) => (part.kind === 'table' ? [] : part.sentences))) {
-    const words = plainText(sentence).replaceAll(
-      /--([a-z-]+)(?: [a-z]+(?=\)))?/g,
-      (flag, name: string) => paths.get(name) ?? flag,
+    const words = plainText(sentence).replaceAll(/--([a-z-]+)(?: [a-z]+(?=\)))?/g, (_flag, name: string) =>
+      resolveKey(name, readSourceKind(planned.profile)),
     );
     expect(card).toContain(html`${words}`.text);
   }

@@ -59,7 +59,7 @@ it.each(presetNames().flatMap((preset) => edits.map((changes) => [preset, change
 
 it('extends the preset, and states only the changes', () => {
   const { text } = planBoth(loadPreset('payments-ledger-queue'), { 'workload.throughput': '3000/day' });
-  expect(text).toMatch(/\nextends: payments-ledger-queue\nworkload:\n {2}throughput: 3000\/day\n$/);
+  expect(text).toMatch(/\nextends: payments-ledger-queue\nthroughput: 3000\/day\n$/);
 });
 
 it('keeps ranges and their ties', () => {
@@ -89,6 +89,6 @@ cost: {service: aws-rds, prices: own.yaml}
   });
   const { shown, downloaded, text } = planBoth(profile, {});
   expect(downloaded).toEqual(shown);
-  expect(text).toContain('rowSize: 181 B # measured 2026-06-01');
+  expect(text).toContain('row-size: 181 B # measured 2026-06-01');
   expect(listProfileFiles(profile).map(({ name }) => name)).toEqual(['a-b-c.yaml', 'a-b-c.prices.yaml']);
 });

@@ -78,14 +78,14 @@ describe('faults', () => {
 describe('unknown keys', () => {
   it.each([
     ['workload: {troughput: 1/s}', 'workload.throughput'],
-    ['inbox: {partitions: 24}', 'source.partitions or inbox.retention.partition'],
+    ['inbox: {partitions: 24}', 'partitions or inbox.retention.partition'],
     ['inbox: {retention: {batchtime: 1 s}}', 'inbox.retention.batchTime'],
     ['consumer: {commit-interval: 5 s}', 'consumer.commitInterval'],
     ['consumer: {commit_interval: 5 s}', 'consumer.commitInterval'],
     ['inbx: {window: 7 d}', 'inbox'],
-    ['throughput: 5/s', 'workload.throughput'],
+    ['troughput: 5/s', 'throughput'],
     ['inbox: {kee: {type: uuid}}', 'inbox.key'],
-    ['kind: log', 'source.kind or effect.kind or inbox.retention.kind'],
+    ['kind: log', 'source.kind or effect or inbox.retention.kind'],
     ['discription: x', 'description'],
   ])('%s: did you mean %s?', (text, meant) => {
     expect(suggestionFor(text)).toBe(meant);
@@ -101,10 +101,10 @@ describe('unknown keys', () => {
   });
 
   it('are told from sections written in one word', () => {
-    const [fault] = faultsOf('workload.throughput: 2000 msg/s\nsource: {kind: queue}');
+    const [fault] = faultsOf('inbox.key: {type: uuid}\nsource: {kind: queue}');
     expect(fault).toMatchObject({
-      place: 'service.yaml:1:1 workload.throughput',
-      example: 'workload: {throughput: 2000 msg/s}',
+      place: 'service.yaml:1:1 inbox.key',
+      example: 'inbox: {key: {type: uuid}}',
     });
   });
 

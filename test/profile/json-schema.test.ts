@@ -50,7 +50,11 @@ describe('the JSON Schema of a profile', () => {
     expect(String(part?.['description'])).toContain(declaration.note);
     if ('default' in declaration)
       expect(part?.['default']).toBe(declaration.defaultVaries ? undefined : declaration.default);
-    if (declaration.kind === 'choice') expect(part?.['enum']).toEqual(declaration.choices);
+    if (declaration.kind === 'choice')
+      expect(part?.['enum']).toEqual([
+        ...declaration.choices,
+        ...(path === 'design' ? ['inbox', 'offsets', 'none'] : []),
+      ]);
     if (declaration.kind === 'quantity') expect(part?.['examples']).toEqual([declaration.example]);
   });
 });

@@ -158,7 +158,7 @@ describe('two ways to say one thing', () => {
 describe('a plan of what is known', () => {
   it('refuses nothing at all, and teaches the first two numbers', () => {
     const { message } = inputErrorOf(() => loadProfile({}, sourcesOf({})));
-    expect(message).toContain('workload.throughput: not set');
+    expect(message).toContain('throughput: not set');
     expect(message).toContain("--throughput '2000 msg/s' --window 7d");
     expect(inputErrorOf(() => load('name: orders')).message).toBe(message);
   });

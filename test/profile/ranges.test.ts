@@ -87,7 +87,7 @@ describe('ties', () => {
   });
 
   it.each([
-    ['[[workload.peakFactr, producer.retryRate]]', 'is not an input', 'workload.peakFactor'],
+    ['[[workload.peakFactr, producer.retryRate]]', 'is not an input', 'peak'],
     ['[[workload.peakFactor, source.kind]]', 'is not numeric', undefined],
     ['[[workload.peakFactor]]', 'at least two inputs', undefined],
     ['[[workload.peakFactor, inbox.window], [inbox.window, producer.retryRate]]', 'is tied twice', undefined],

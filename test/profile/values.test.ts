@@ -152,7 +152,7 @@ describe('a flag', () => {
 
   it.each(['inbox.window', '=7d', ''])('has to be a path and a value: "%s"', (argument) => {
     const { faults } = inputErrorOf(() => readSetting(argument));
-    expect(faults[0]).toMatchObject({ place: '--set', example: '--set inbox.window=24h' });
+    expect(faults[0]).toMatchObject({ place: '--set', example: '--set window=24h' });
   });
 
   it.each(['inbox.window=', 'inbox.key=[', 'inbox={', 'inbox.key=[[[', 'inbox=7', '.=1', 'inbox..window=1 d'])(

@@ -9,7 +9,7 @@ const readers = [
     argv: ['plan', 'file'],
     yaml: 'name: a\nworkload:\n  throughput: 5/s\n',
     json: '{\n  "workload": {"throughput": "5/s"},\n  "source": {"partitions": 2}\n}\n',
-    example: 'workload: {',
+    example: 'throughput: 2000 msg/s',
   },
   {
     argv: ['plan', '--throughput', '5/s', '--cost', 'aws', '--prices', 'file'],
@@ -21,7 +21,7 @@ const readers = [
     argv: ['plan', '--throughput', '5/s', '--budgets', 'file'],
     yaml: '- expression: inbox.bytes <= 50 GB\n  level: warning\n',
     json: '[\n  {"expression": "inbox.bytes <= 50 GB"},\n  {"expression": "inbox.rows >= 1"}\n]\n',
-    example: '- expression:',
+    example: '- size <= 50 GB',
   },
 ];
 

@@ -5,10 +5,11 @@ import { documentSchemas } from '../../src/cli/output/documents.ts';
 import { jsonSchemaOf } from '../../src/documents/json-schema.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import * as library from '../../src/index.ts';
-import { listPublicIds, ruleCatalogue } from '../../src/model/index.ts';
+import { headlineIds, listPublicIds, ruleCatalogue } from '../../src/model/index.ts';
 import { inputPaths, inputs } from '../../src/model/inputs/index.ts';
 import { systemIds } from '../../src/systems/index.ts';
 import { runInMemory } from '../cli/program.ts';
+import { listSpellings, shortNames } from '../../src/profile/short-names.ts';
 
 /** The paths of the properties in a JSON Schema. Lists, maps and unions add nothing to a path. */
 function listFields(schema: unknown, path: string): string[] {
@@ -35,6 +36,8 @@ async function listPublicNames() {
     system: systemIds,
     design: inputs.design.choices,
     input: inputPaths,
+    'short-name': shortNames.flatMap(listSpellings),
+    result: headlineIds,
     rule: ruleCatalogue.map(({ id }) => id),
     metric: listPublicIds(),
     field: (await Promise.all(fields)).flat(),

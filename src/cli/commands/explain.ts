@@ -3,18 +3,20 @@ import { resolve } from 'node:path';
 import { InputError } from '../../errors/input-error.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { inputAt, inputPaths, type Profile } from '../../model/inputs.ts';
-import { headlineIds, listKnownFigures, plan, ruleCatalogue } from '../../model/index.ts';
+import { headlineIds, isHeadlineId, listKnownFigures, plan, ruleCatalogue } from '../../model/index.ts';
 import { selectedSheetFor } from '../../model/explore.ts';
 import { sections } from '../../profile/keys.ts';
 import { searchNames } from '../../profile/search.ts';
 import { suggestId } from '../../profile/suggestions.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
 import { command } from '../command.ts';
-import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../flags.ts';
+import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../flags.ts';
 import { profileOf, usualProfile } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
+import { findShortName, shortNames } from '../../profile/short-names.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
-const serviceFlags = { ...workloadFlags, ...systemFlags, ...profileFlags };
+const describingFlags = { ...serviceFlags, ...profileFlags };
 
 /** `dedup-planner explain`: traces one value of a plan, or searches inputs and metrics by keyword. */
 export const explain = command({
@@ -22,12 +24,12 @@ export const explain = command({
     FIGURE: {
       type: 'string',
       describe:
-        'A headline figure (size, window, rows, cost), a metric id, a profile key, a rule id, or words to search for. Omit it to list all metrics.',
+        'A headline figure (size, window, rows, cost), a metric id, an input, a rule id, or words to search for. Omit it to list all metrics.',
     },
     ...profilePositional,
   },
   flags: {
-    ...serviceFlags,
+    ...describingFlags,
     full: {
       type: 'boolean',
       group: 'Output',
@@ -49,12 +51,14 @@ export const explain = command({
     const hasService =
       Object.entries(args).some(
         ([name, value]) =>
-          value !== undefined && (name === 'PROFILE' || (name in serviceFlags && name !== 'cost' && name !== 'prices')),
+          value !== undefined &&
+          (name === 'PROFILE' || (name in describingFlags && name !== 'cost' && name !== 'prices')),
       ) || existsSync(resolve(io.cwd, usualProfile));
-    const isHeadline = hasService && headlineIds.some((each) => each === id);
+    // Without a service, a short name is a word to search for.
+    const isShort = hasService && id !== undefined && (isHeadlineId(id) || findShortName(id) !== undefined);
     if (
       id !== undefined &&
-      !isHeadline &&
+      !isShort &&
       inputAt(id) === undefined &&
       !listKnownFigures().has(id) &&
       !costFigure.test(id)
@@ -66,7 +70,7 @@ export const explain = command({
         document: 'explain',
         read: () => profileOf(args, io),
         compute: (profile) => {
-          if (id !== undefined && !isHeadline) requireInProfile(id, profile);
+          if (id !== undefined && !isShort) requireInProfile(id, profile);
           return { plan: plan(profile), id, full: args.full };
         },
       },
@@ -93,6 +97,7 @@ function search(query: string): SearchResult {
   const suggestion = suggestId(query, [
     ...headlineIds,
     ...listKnownFigures().keys(),
+    ...shortNames.map(({ name }) => name),
     ...inputPaths,
     ...ruleCatalogue.map(({ id }) => id),
   ]);
@@ -102,7 +107,7 @@ function search(query: string): SearchResult {
       message: `no metric or input matches "${query}"`,
       expected: 'a metric id, a profile key, a rule id, or words to search for',
       example: 'dedup-planner explain backlog',
-      ...(suggestion !== undefined && { suggestion }),
+      ...(suggestion !== undefined && { suggestion: nameKey(suggestion) }),
     },
   ]);
 }
@@ -118,8 +123,8 @@ function requireInProfile(id: string, profile: Profile): void {
     {
       place: 'explain',
       message: `${id} is not computed for the store of this profile`,
-      expected: 'a profile with the matching inbox.store or outbox.store',
-      example: 'dedup-planner explain inbox.indexBytes --throughput 1000/s --set inbox.store=postgres',
+      expected: 'a profile with the matching --store or outbox.store',
+      example: 'dedup-planner explain inbox.indexBytes --throughput 1000/s --store postgres',
     },
   ]);
 }

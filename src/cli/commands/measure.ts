@@ -96,7 +96,7 @@ export const measure = command({
     write: {
       type: 'string',
       group: 'Output',
-      describe: 'Set inbox.rowSize in this profile to the planned row size, scaled by measured ÷ estimated.',
+      describe: 'Set row-size in this profile to the planned row size, scaled by measured ÷ estimated.',
       example: 'service.yaml',
     },
     ...reportFlags('measure'),
@@ -121,7 +121,9 @@ export const measure = command({
         document: 'measure',
         read: async () => {
           const store = address();
-          const stated = await profileOf(args, io, { values: smallestProfile });
+          // Here --store is the URL of a server, and no input.
+          const { store: _url, ...profileArguments } = args;
+          const stated = await profileOf(profileArguments, io, { values: smallestProfile });
           const { profile } = configure(args.write === undefined ? stated : withoutRowSize(stated)).context;
           const spec = describesOnlyInbox(stated) ? findStatedLayout(profile) : selectTable(profile);
           const table = prepareTable(profile, spec, store.kind);
@@ -169,7 +171,7 @@ function writerOf(file: string, io: Io): (calibration: Calibration) => Verdict {
   return (calibration) => {
     const { bytesPerRow, derivation, warnings } = calibration;
     target.write(writeRowSize(profile.name, profile.text, calibration));
-    const updated = `Updated inbox.rowSize in ${profile.name} to ${bytesPerRow.toFixed(1)} B: ${derivation}.`;
+    const updated = `Updated row-size in ${profile.name} to ${bytesPerRow.toFixed(1)} B: ${derivation}.`;
     return { code: exitCodes.fine, says: [updated, ...warnings] };
   };
 }

@@ -11,8 +11,7 @@ import {
   profilePositional,
   reportFlags,
   samplingFlags,
-  systemFlags,
-  workloadFlags,
+  serviceFlags,
 } from '../flags.ts';
 import { samplingOf } from '../parsing/whole-numbers.ts';
 import { profileOf } from '../profile/profile-arguments.ts';
@@ -32,14 +31,17 @@ const listOwnFlags = (args: object): readonly string[] =>
 export const plan = command({
   positionals: profilePositional,
   flags: {
-    ...workloadFlags,
-    ...systemFlags,
+    ...serviceFlags,
     ...profileFlags,
     ...planFlags,
   },
   examples: [
     ['plan --source kafka --database postgres --throughput 2000/s', 'Plan from flags alone'],
     ['plan --preset payments-ledger --window 24h', 'Override one value of a preset'],
+    [
+      'plan --effect none --database postgres --throughput 50/s --set outbox.rowRetention=3d',
+      'Size the outbox of a producer',
+    ],
     ['plan service.yaml --full', 'Add reasons, alternatives and all findings'],
     ['plan service.yaml --set consumer.movedShare=25%', 'Override a key that has no flag'],
     ['plan service.yaml --retry-rate 0.02%..0.2%', 'Give a range for an uncertain input'],
@@ -47,9 +49,10 @@ export const plan = command({
     ['plan service.yaml --output plan.md', 'Write Markdown for a pull request'],
     ['plan service.yaml --output plan.html', 'Write an interactive HTML report'],
     ['plan service.yaml --format json --fail-on failure', 'Fail a build on serious findings'],
-    ["plan service.yaml --budget 'provision.dataBytes <= 50 GB'", 'Fail a build if a budget is exceeded'],
+    ["plan service.yaml --budget 'size <= 50 GB'", 'Fail a build if a budget is exceeded'],
   ],
   epilogue:
+    'Each input option is also a key of a profile: --commit-interval 5s is `commit-interval: 5s`.\n\n' +
     'Quantities take units. Rates: 2000/s, 2k msg/s, 1.2M/day. Durations: 5s, 500ms, 1h30m, P7D. Sizes: 120B, 20.7 GB, ' +
     '2.8 GiB. Fractions: 0.05%, 1 in 2000.\n\nPrecedence, highest first: flags, profile, --from settings, preset, defaults.',
   run: (args, io) =>

@@ -4,7 +4,7 @@ import { analyzeHeadline, drawsOf, sensitivityOf } from '../../model/explore.ts'
 import { InputError } from '../../profile/index.ts';
 import { command } from '../command.ts';
 import { figureList } from '../parsing/numbers.ts';
-import { profileFlags, profilePositional, reportFlags, samplingFlags, systemFlags, workloadFlags } from '../flags.ts';
+import { profileFlags, profilePositional, reportFlags, samplingFlags, serviceFlags } from '../flags.ts';
 import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
 import { samplingOf } from '../parsing/whole-numbers.ts';
@@ -19,26 +19,25 @@ export const sensitivity = command({
     of: {
       type: 'string',
       group: 'Ranges',
-      describe: 'Comma-separated metrics to analyze (default: the figures of the summary).',
-      example: 'inbox.bytes,duplicates.total',
+      describe: 'Comma-separated figures of the summary, or metric ids (default: the whole summary).',
+      example: 'size,duplicates',
     },
     ...samplingFlags,
     samples: { ...samplingFlags.samples, defaultDescription: `${headlineSamples}, or 10000 with --of or JSON` },
-    ...workloadFlags,
-    ...systemFlags,
+    ...serviceFlags,
     ...profileFlags,
     ...reportFlags('sensitivity'),
   },
   examples: [
     [
-      'sensitivity --preset payments-ledger --set producer.retryRate=0.02%..0.2% --commit-interval 1s..5s..10s',
+      'sensitivity --preset payments-ledger --retry-rate 0.02%..0.2% --commit-interval 1s..5s..10s',
       'Find which of two estimates matters more',
     ],
-    ['sensitivity service.yaml --of inbox.bytes --samples 100000', 'Analyze one metric with more samples'],
+    ['sensitivity service.yaml --of size --samples 100000', 'Analyze one metric with more samples'],
   ],
   epilogue:
     'A range is low..high (uniform distribution) or low..likely..high (triangular distribution). Correlated inputs ' +
-    'are listed under `ties:` in the profile: [[workload.peakFactor, producer.retryRate]].',
+    'are listed under `ties:` in the profile: [[peak, retry-rate]].',
   run: (args, io) =>
     report(
       {
@@ -76,8 +75,8 @@ function withoutRanges(): InputError {
     {
       place: 'sensitivity',
       message: 'no input is a range, so there is no uncertainty to analyze',
-      expected: 'low..high or low..likely..high for at least one input, in the profile or with --set',
-      example: 'dedup-planner sensitivity --preset payments-ledger --set producer.retryRate=0.02%..0.2%',
+      expected: 'low..high or low..likely..high for at least one input, in the profile or in a flag',
+      example: 'dedup-planner sensitivity --preset payments-ledger --retry-rate 0.02%..0.2%',
     },
   ]);
 }

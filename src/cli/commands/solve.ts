@@ -1,21 +1,22 @@
 import { inputAt, inputPaths } from '../../model/inputs.ts';
-import { readConstraint } from '../../gate/index.ts';
-import { solve as solveFor } from '../../model/explore.ts';
+import { readConstraint, solveKey } from '../../gate/index.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
-import { suggestId } from '../../profile/suggestions.ts';
+import { suggestId, suggestPaths } from '../../profile/suggestions.ts';
 import { command } from '../command.ts';
-import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../flags.ts';
+import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../flags.ts';
 import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
 import { exitCodes } from '../verdict.ts';
 import { piecesOf } from '../../gate/tokens.ts';
+import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
-const example = "dedup-planner solve inbox.window --preset payments-ledger --such-that 'inbox.bytes <= 50 GB'";
+const example = "dedup-planner solve window --throughput 2000/s --design inbox --such-that 'size <= 50 GB'";
 
 /** `dedup-planner solve`: the value of one input that a condition asks for. */
 export const solve = command({
   positionals: {
-    INPUT: { type: 'string', describe: 'A numeric profile key, such as inbox.window' },
+    INPUT: { type: 'string', describe: 'A numeric input, such as window' },
     ...profilePositional,
   },
   flags: {
@@ -23,23 +24,22 @@ export const solve = command({
       type: 'string',
       group: 'Profile',
       describe: 'The condition to satisfy: a comparison (<= >= < > == !=) of metrics, inputs and quantities.',
-      example: 'inbox.bytes <= 50 GB',
+      example: 'size <= 50 GB',
     },
-    ...workloadFlags,
-    ...systemFlags,
+    ...serviceFlags,
     ...profileFlags,
     ...reportFlags('solve'),
   },
   examples: [
     [
-      "solve inbox.window --preset payments-ledger --such-that 'inbox.bytes <= 50 GB'",
+      "solve window --throughput 2000/s --design inbox --such-that 'size <= 50 GB'",
       'Find the longest window that fits in 50 GB',
     ],
     [
-      "solve workload.throughput service.yaml --such-that 'cleanup.utilisation <= 80%'",
+      "solve throughput service.yaml --such-that 'cleanup.utilisation <= 80%'",
       'Find the highest rate that cleanup can sustain',
     ],
-    ["solve inbox.window --preset payments-ledger --such-that 'inbox.bytes * 2 <= 50 GB'", 'Allow for one replica'],
+    ["solve window --throughput 2000/s --design inbox --such-that 'size * 2 <= 50 GB'", 'Allow for one replica'],
   ],
   epilogue: 'Results are rounded so that the printed values still satisfy the condition.',
   run: (args, io) =>
@@ -50,15 +50,15 @@ export const solve = command({
           const input = numericInput(args.INPUT && io.deprecations.resolvePath(args.INPUT));
           const condition = args['such-that'];
           if (condition === undefined) throw new InputError([withoutCondition]);
-          const reading = readConstraint(condition);
+          const profile = await profileOf(args, io);
+          const reading = readConstraint(condition, readSourceKind(profile));
           if (!reading.ok)
             throw new InputError([{ place: '--such-that', given: condition, ...reading.problem, example }]);
           for (const { text } of piecesOf(reading.constraint.text)) io.deprecations.resolvePath(text);
-          const profile = await profileOf(args, io);
           return { profile, input, constraint: reading.constraint };
         },
         compute: ({ profile, input, constraint }) => {
-          return { solution: solveFor(profile, input, constraint), figureUnit: constraint.unit ?? '1' };
+          return { solution: solveKey(profile, input, constraint), figureUnit: constraint.unit ?? '1', profile };
         },
         verdict: ({ solution }) => ({
           code: solution.intervals.length > 0 ? exitCodes.fine : exitCodes.limitBroken,
@@ -79,14 +79,21 @@ const withoutCondition: Fault = {
 /** Only numbers can be solved for; everything else is answered with what was probably meant. */
 function numericInput(path: string | undefined): string {
   const numbers = inputPaths.filter((candidate) => inputAt(candidate)?.kind === 'quantity');
-  if (path !== undefined && numbers.includes(path)) return path;
-  const expected = 'a numeric profile key, such as inbox.window';
+  if (path !== undefined && numbers.includes(resolveKey(path))) return path;
+  const expected = 'a numeric input, such as window';
   if (path === undefined)
     throw new InputError([{ place: 'solve', message: 'missing INPUT argument', expected, example }]);
-  const kind = inputAt(path)?.kind;
+  const kind = inputAt(resolveKey(path))?.kind;
   const message = kind === undefined ? `unknown input "${path}"` : `cannot solve for ${path} because it is not numeric`;
-  const meant = suggestId(path, numbers);
+  const meant = suggestPaths(path).find((each) => numbers.includes(resolveKey(each))) ?? suggestId(path, numbers);
   throw new InputError([
-    { place: 'solve', given: path, message, expected, example, ...(meant !== undefined && { suggestion: meant }) },
+    {
+      place: 'solve',
+      given: path,
+      message,
+      expected,
+      example,
+      ...(meant !== undefined && { suggestion: nameKey(meant) }),
+    },
   ]);
 }

@@ -1,11 +1,12 @@
 import { inputAt, inputPaths } from '../../model/inputs.ts';
-import { listKnownFigures, listPublicIds, ruleCatalogue } from '../../model/index.ts';
+import { headlineIds, listKnownFigures, listPublicIds, ruleCatalogue } from '../../model/index.ts';
 import { knownWords } from '../../profile/value.ts';
 import { systemIds } from '../../systems/index.ts';
 import type { Command, Flag, Positional } from '../command.ts';
 import { commands, type Listed } from '../commands/index.ts';
 import { expandShorthand, listShorthands } from '../parsing/shorthands.ts';
 import { presetNames } from '../../files/profile-files.ts';
+import { resolveKey, shortNames } from '../../profile/short-names.ts';
 
 /**
  * The words that can stand where the cursor is.
@@ -51,8 +52,9 @@ async function candidates(typed: readonly string[], current: string): Promise<re
   const [name = ''] = typed;
   const listed: Listed | undefined = Object.entries(commands).find(([candidate]) => candidate === name)?.[1];
   if (listed === undefined) {
+    if (name.startsWith('-')) return candidates(['plan', ...typed], current);
     if (typed.length > 0 && typed.join(' ') !== 'help') return [];
-    return current.startsWith('-') ? ['--help', '--version'] : Object.keys(commands);
+    return current.startsWith('-') ? [...(await candidates(['plan'], current)), '--version'] : Object.keys(commands);
   }
   const command = await listed.load();
   const before = typed.map((word) => expandShorthand(word, command.flags));
@@ -70,7 +72,7 @@ function flagValues(
 ): readonly string[] {
   if (name === 'preset') return presetNames();
   if (name === 'set' || name === 'vary') return inputValues(current);
-  if (name === 'such-that' || name === 'budget') return listPublicIds();
+  if (name === 'such-that' || name === 'budget') return [...headlineIds, ...listPublicIds()];
   if (words !== undefined || name === 'show' || name === 'of') {
     const before = current.slice(0, current.lastIndexOf(',') + 1);
     return (words ?? figureIds()).map((id) => `${before}${id}`);
@@ -80,22 +82,25 @@ function flagValues(
   return known.some((word) => word.startsWith(current)) ? known : Object.keys(synonyms);
 }
 
-/** Paths, and after the sign the words that the input at that path knows. */
+const names = shortNames.map(({ name }) => name);
+const inputKeys = [...new Set([...names, ...inputPaths])];
+
+/** Keys, and after the sign the words that the input at that path knows. */
 function inputValues(current: string): readonly string[] {
   const [path = '', value] = current.split('=');
   return value === undefined
-    ? inputPaths.map((known) => `${known}=`)
-    : knownWords(path).map((word) => `${path}=${word}`);
+    ? inputKeys.map((known) => `${known}=`)
+    : knownWords(resolveKey(path)).map((word) => `${path}=${word}`);
 }
 
-const figureIds = (): readonly string[] => [...listKnownFigures().keys()];
+const figureIds = (): readonly string[] => [...headlineIds, ...listKnownFigures().keys()];
 
 function positionalValues(command: string, name: string, { choices = [] }: Positional): readonly string[] {
-  if (name === 'FIGURE') return [...figureIds(), ...ruleCatalogue.map(({ id }) => id)];
+  if (name === 'FIGURE') return [...new Set([...figureIds(), ...names, ...ruleCatalogue.map(({ id }) => id)])];
   if (command === 'presets' && name === 'NAME') return presetNames();
   if (command === 'systems' && name === 'NAME') return systemIds;
   if (name === 'ID') return ruleCatalogue.map(({ id }) => id);
-  if (name === 'INPUT') return inputPaths.filter((path) => inputAt(path)?.kind === 'quantity');
+  if (name === 'INPUT') return inputKeys.filter((key) => inputAt(resolveKey(key))?.kind === 'quantity');
   return choices.map(String);
 }
 

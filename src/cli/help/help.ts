@@ -4,6 +4,7 @@ import { commandGroups, commands, type Listed } from '../commands/index.ts';
 import type { Sink } from '../io.ts';
 import { listShorthands } from '../parsing/shorthands.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
+import { findShortName } from '../../profile/short-names.ts';
 
 type Row = readonly [term: string, description: string];
 
@@ -51,7 +52,11 @@ export function renderOverview(sink: Sink): string {
     renderExamples(firstExamples, width),
     renderList('Options', [...helpFlags, ['-v, -V, --version', 'Show the version']], width),
     renderList('Environment', environment, width),
-    wrap('Run dedup-planner COMMAND --help for its options and exit codes.', width, 0),
+    wrap(
+      'Run dedup-planner COMMAND --help for its options and exit codes. Options without a command run plan.',
+      width,
+      0,
+    ),
   ]);
 }
 
@@ -72,7 +77,7 @@ export function renderCommandHelp({ line, summary, exitCodes }: Listed, command:
       const members = flags.filter(([, { group }]) => group === heading);
       return renderList(
         heading,
-        members.map(([name, flag]) => [spellFlag(name, command.flags), describeFlag(flag)]),
+        members.map(([name, flag]) => [spellFlag(name, command.flags), describeFlag(name, flag)]),
         width,
       );
     }),
@@ -106,13 +111,15 @@ function describePositional({ describe, choices = [] }: Positional): string {
   return choices.length > 1 ? `${describe}. One of: ${choices.join(', ')}.` : describe;
 }
 
-function describeFlag({ describe, choices, synonyms = {}, defaultDescription, example }: Flag): string {
+function describeFlag(name: string, { describe, choices, synonyms = {}, defaultDescription, example }: Flag): string {
+  const alias = findShortName(name)?.alias ?? name;
   const withSynonyms = choices?.map((choice) => {
     const words = Object.keys(synonyms).filter((word) => synonyms[word] === choice);
     return words.length === 0 ? choice : `${choice} (or ${words.join(', ')})`;
   });
   return [
     describe,
+    alias !== name && `Also --${alias}.`,
     withSynonyms && `One of: ${withSynonyms.join(', ')}.`,
     defaultDescription && `Default: ${defaultDescription}.`,
     !choices && example && `Example: ${quoteForShell(example)}`,

@@ -3,10 +3,14 @@ import type { Command, Flag } from '../command.ts';
 import { commandGroups, type CommandName, commands } from '../commands/index.ts';
 import { firstExamples, joinSections, measureWidth, renderExamples, renderList, spellFlag } from './help.ts';
 import type { Sink } from '../io.ts';
+import { shortNames } from '../../profile/short-names.ts';
 
 /** The flags that a first run needs. A command that is not listed shows all of its flags. */
 export const commonFlags: Readonly<Partial<Record<CommandName, readonly string[]>>> = {
-  plan: 'throughput peak source database effect impact design window cost preset from set output full'.split(' '),
+  plan: [
+    ...shortNames.filter(({ group }) => group === 'Core inputs').map(({ name }) => name),
+    ...'source database effect design cost set output full'.split(' '),
+  ],
   settings: ['table', 'write', 'format', 'fail-on'],
   observe: ['key', 'time', 'window', 'where', 'write', 'format'],
   check: ['budget', 'baseline', 'fail-on', 'from', 'format', 'output'],

@@ -1,7 +1,6 @@
-import { type Document, isMap, isScalar, type Pair, parseDocument } from 'yaml';
 import type { BudgetStatement } from '../../gate/budget.ts';
 import { listRecords, type Profile, type ResolvedInput } from '../../model/inputs.ts';
-import { listProfileFiles } from '../../page/profile-files.ts';
+import { createDocument, listStatedLines } from '../../page/profile-files.ts';
 import type { Pin } from '../../profile/pins.ts';
 import { onOneLine } from '../../report/text/wrap.ts';
 import { describeAnswer } from '../commands/init/first-profile.ts';
@@ -20,34 +19,22 @@ const heading = 'Written by dedup-planner plan. Inputs that are not set here rem
 
 /** The profile that the HTML report offers for download, with pins, budgets and comments. */
 export function printDraft({ profile, pins, budgets, prices }: Draft, notes: readonly string[] = []): string {
-  const document: Document = parseDocument(listProfileFiles(profile)[0]?.text ?? '');
-  for (const input of profile.inputs.values()) {
-    const node = document.getIn(input.path.split('.'), true);
-    // An existing comment marks a measured value.
-    if (isScalar(node)) node.comment ??= ` ${onOneLine(describeInput(input))}`;
-  }
-  for (const { path, value } of pins) {
-    const comment = ' chosen by the planner; keep it equal to what you run';
-    document.setIn(path.split('.'), Object.assign(document.createNode(value), { comment }));
-  }
-  if (prices !== undefined) document.setIn(['cost', 'prices'], prices);
-  if (budgets.length > 0) {
-    const added = budgets.map(({ expression, level, message, baseline, floor }) => ({
-      expression,
-      level,
-      message,
-      baseline,
-      floor,
-    }));
-    document.set('budgets', [...added, ...listRecords(profile.inputs.get('budgets')?.value)]);
-  }
-  // The design belongs with the name, above the sections.
-  if (isMap(document.contents)) document.contents.items.sort((one, other) => rank(one) - rank(other));
+  const limits = [...budgets, ...listRecords(profile.inputs.get('budgets')?.value)].map(
+    ({ expression, level, message, baseline, floor }) =>
+      (level ?? message ?? baseline ?? floor) === undefined
+        ? expression
+        : { expression, level, message, baseline, floor },
+  );
+  const document = createDocument(profile, [
+    ...listStatedLines(profile, prices, (input) => onOneLine(describeInput(input))).filter(
+      ({ path }) => path !== 'budgets',
+    ),
+    ...pins.map((pin) => ({ ...pin, comment: 'chosen by the planner; keep it equal to what you run' })),
+    ...(limits.length > 0 ? [{ path: 'budgets', value: limits }] : []),
+  ]);
   document.commentBefore = [heading, ...notes].map((line) => ` ${line}`).join('\n');
   return document.toString({ lineWidth: 0 });
 }
-
-const rank = ({ value }: Pair): number => (isScalar(value) ? 0 : 1);
 
 function describeInput({ path, written, origin }: ResolvedInput): string {
   if (origin.kind !== 'setting') return describeAnswer(path, written);

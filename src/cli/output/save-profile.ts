@@ -14,6 +14,7 @@ import { pronounced, type ReportArguments, type Steps } from '../skeleton.ts';
 import type { ExitCode } from '../verdict.ts';
 import { openOutput } from './output.ts';
 import { type Draft, printDraft } from './profile-draft.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 /** These describe a run, so a profile has no key for them. */
 const runFlags = ['baseline', 'fail-on', 'samples', 'seed'] as const;
@@ -45,7 +46,7 @@ export async function saveProfile<Input extends { readonly profile: Profile }>(
   const name = existsSync(path) ? realpathSync(path) : join(realpathSync(dirname(path)), basename(path));
   const { draft, notes } = pinChoices(startDraft(input.profile, name, args, io), name, io);
   output.write(printDraft(draft, notes));
-  const pinned = draft.pins.map((pin) => `${pin.path}: ${pin.value}`);
+  const pinned = draft.pins.map((pin) => `${nameKey(pin.path)}: ${pin.value}`);
   const unsaved = runFlags.filter((flag) => args[flag] !== undefined).map((flag) => `--${flag}`);
   const { code, says = [] } = await verdict(document, input);
   const lines = [
@@ -107,7 +108,7 @@ function pinChoices(start: Draft, name: string, { cwd }: Io): { draft: Draft; no
     const next = { ...draft, pins: [...draft.pins, pin] };
     const changes = compare(next).filter((change) => !unavoidable.includes(change));
     if (changes.length === 0) draft = next;
-    else notes.push(`Not pinned: ${pin.path} (${pin.value}). Setting it ${changes.join(' and ')}.`);
+    else notes.push(`Not pinned: ${nameKey(pin.path)} (${pin.value}). Setting it ${changes.join(' and ')}.`);
   }
   return { draft, notes: [...notes, ...compare(draft).map((change) => `Warning: planning this profile ${change}.`)] };
 }

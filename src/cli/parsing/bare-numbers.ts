@@ -1,19 +1,19 @@
 import { printable } from '../../errors/input-error.ts';
 import { inputAt } from '../../model/inputs.ts';
-import { migratePath } from '../../profile/migration.ts';
 import { parseQuantity, printExact, type Unit } from '../../units/index.ts';
 import type { Flags } from '../command.ts';
-import { isLikelyRate } from '../profile/peak-rate.ts';
+import { isLikelyRate } from '../../profile/peak-rate.ts';
+import { resolveKey } from '../../profile/short-names.ts';
 
 /** Says how each number without a unit was read, where the user may have meant another: 0.05 is 5%, not 0.05%. */
 export function describeBareNumbers(args: Readonly<Record<string, unknown>>, flags: Flags): string[] {
   return Object.entries(flags).flatMap(([name, flag]) =>
     [args[name]].flat().flatMap((argument) => {
       if (typeof argument !== 'string') return [];
-      const [, key, text = ''] = /^(?:([\w.]+)\s*=)?\s*(.*?)\s*$/s.exec(argument) ?? [];
-      const input = inputAt(flag.path ?? (name === 'set' || name === 'vary' ? migratePath(key ?? '') : ''));
+      const [, key, text = ''] = /^(?:([\w.-]+)\s*=)?\s*(.*?)\s*$/s.exec(argument) ?? [];
+      const input = inputAt(flag.path ?? (name === 'set' || name === 'vary' ? resolveKey(key ?? '') : ''));
       const reading =
-        name === 'peak'
+        (key ?? name) === 'peak'
           ? describePeak(text)
           : describeFraction(text, input?.kind === 'quantity' ? input.unit : flag.unit);
       return reading === undefined ? [] : [printable(`--${name} ${argument} ${reading}`)];

@@ -1,9 +1,9 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Profile } from '../../model/inputs.ts';
-import { selectedSheetFor } from '../../model/explore.ts';
+import { headlineSheetFor } from '../../model/explore.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { parseQuantity, printQuantity, type Unit } from '../../units/index.ts';
-import { suggestMetric } from '../../profile/metric-suggestions.ts';
+import { expectedMetric, suggestMetric } from '../../profile/metric-suggestions.ts';
 
 /** Bounds of a flag that takes a quantity, in its base unit. */
 interface QuantityFlag {
@@ -43,7 +43,7 @@ export function readQuantity(text: string, { name, unit, least, most }: Quantity
  */
 export function figureList(flag: string, text: string | undefined, profile: Profile): readonly string[] | undefined {
   if (text === undefined) return undefined;
-  const known = selectedSheetFor(profile).figures.map(({ id }) => id);
+  const known = headlineSheetFor(profile).figures.map(({ id }) => id);
   const named = [...new Set(text.split(/[\s,]+/).filter((word) => word !== ''))];
   const faults = named.filter((id) => !known.includes(id)).map((id) => unknownFigure(flag, id, known));
   if (named.length === 0)
@@ -64,6 +64,6 @@ function unknownFigure(flag: string, id: string, known: readonly string[]): Faul
 }
 
 const expectation = (flag: string): Pick<Fault, 'expected' | 'example'> => ({
-  expected: 'comma-separated metric ids; search with `dedup-planner explain WORD`',
-  example: `${flag} inbox.bytes,window.coverage`,
+  expected: expectedMetric,
+  example: `${flag} size,cost`,
 });

@@ -17,6 +17,12 @@ export async function namedCommand(argv: readonly string[]): Promise<CommandName
   throw new InputError([(await import('./unknown-command.ts')).describeUnknownCommand(word)]);
 }
 
+/** Options without a command are those of `plan`. */
+export function withDefaultCommand(argv: readonly string[]): readonly string[] {
+  const [first = ''] = argv;
+  return /^--?\w/.test(first) && !general.has(first) && !argv.some(isCommand) ? ['plan', ...argv] : argv;
+}
+
 const versionFlags: readonly string[] = ['--version', '-V', '-v'];
 const general = new Set(['help', '--help', '-h', ...versionFlags]);
 
@@ -74,7 +80,7 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
     const { describeRejection, reviseError } = await import('./usage-errors.ts');
     const invocation = { name, line, command, words };
     const rejected =
-      error instanceof InputError ? error : new InputError([describeRejection(error.message, error.args, invocation)]);
+      error instanceof InputError ? error : new InputError(describeRejection(error.message, error.args, invocation));
     throw reviseError(rejected, invocation);
   }
 }

@@ -7,8 +7,10 @@ import { scalar } from '../../profile/tree.ts';
 import { acceptsValue, knownWords } from '../../profile/value.ts';
 import { nearest } from '../../units/index.ts';
 import type { Command, Flag, Flags } from '../command.ts';
-import { systemFlags, workloadFlags } from '../flags.ts';
 import { listShorthands } from './shorthands.ts';
+import { nameKey } from '../../profile/input-names.ts';
+import { findShortName } from '../../profile/short-names.ts';
+import { suggestPaths } from '../../profile/suggestions.ts';
 
 /** What other tools call a flag that sets no input. The names of inputs are in `profile/keywords.ts`. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
@@ -41,7 +43,7 @@ export function describeUnknownFlag(name: string, flag: string, value: string | 
 }
 
 /** These are spelled correctly and belong to another command, so a similar flag would mislead. */
-const isServiceFlag = (name: string): boolean => Object.hasOwn({ ...workloadFlags, ...systemFlags }, name);
+const isServiceFlag = (name: string): boolean => findShortName(name) !== undefined;
 
 const printValue = (value: string | undefined): string => (value === undefined ? '…' : quoteForShell(value));
 
@@ -51,19 +53,20 @@ const spell = (name: string): string => `--${name}`;
 function suggestFlags(typed: string, value: string | undefined, flags: Flags): readonly string[] {
   const names = Object.keys(flags);
   if (typed.length === 1) return [...names, 'version'].filter((name) => name.startsWith(typed)).map(spell);
+  if (isServiceFlag(typed) && 'set' in flags) return [`--set ${typed}=${printValue(value)}`];
   const path = migratePath(typed);
   const { exact, partial } = inputAt(path) === undefined ? findInputsNamed(typed) : { exact: [path], partial: [] };
   const fitsValue = (each: string): boolean => value === undefined || acceptsValue(each, scalar(value));
   const findFlag = (paths: readonly string[]): string[] =>
     paths.flatMap((each) => names.filter((name) => flags[name]?.path === each).map(spell)).slice(0, 1);
   const writeSetting = (each: string | undefined): string[] =>
-    each !== undefined && 'set' in flags ? [`--set ${each}=${printValue(value)}`] : [];
+    each !== undefined && 'set' in flags ? [`--set ${nameKey(each)}=${printValue(value)}`] : [];
   const shorthands = listShorthands(flags).map(({ spelling }) => spelling.replace(/^-+/, ''));
   const similar = nearest(typed, [...names, ...shorthands, 'help', 'version']);
   const relatedFlag = findFlag(partial.filter(fitsValue));
   const candidates: readonly (readonly string[])[] = [
     names.filter((name) => otherNames[name]?.includes(typed)).map(spell),
-    findFlag(exact),
+    typed === 'retention' ? suggestPaths(typed).flatMap((each) => findFlag([each])) : findFlag(exact),
     exact.length > 0 ? [...relatedFlag, ...writeSetting(exact.find(fitsValue) ?? exact[0])] : [],
     similar === undefined || (isServiceFlag(typed) && !similar.startsWith(typed)) ? [] : [spell(similar)],
     // `--html` and `--kafka` are values that lack their flag.

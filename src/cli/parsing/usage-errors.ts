@@ -5,6 +5,9 @@ import { nearest, parseQuantity } from '../../units/index.ts';
 import type { Command, Flag, Flags } from '../command.ts';
 import { notOneOf, withoutValue } from './faults.ts';
 import { describeUnknownFlag } from './unknown-flag.ts';
+import { resolveKey } from '../../profile/short-names.ts';
+import { findMisplacedChoice } from '../../profile/value.ts';
+import { writeArguments } from '../../profile/input-names.ts';
 
 /** A command as it was typed. */
 export interface Invocation {
@@ -18,31 +21,43 @@ export interface Invocation {
 /** What yargs adds of its own, and the flags that every command has. */
 const builtIn: ReadonlySet<string> = new Set(['_', '--', '$0', 'help', 'h', 'version', 'V']);
 
-/** Words the reason for which yargs rejected the arguments. `args` is what it had parsed by then. */
+/** Words the reasons for which yargs rejected the arguments. `args` is what it had parsed by then. */
 export function describeRejection(
   message: string,
   args: Readonly<Record<string, unknown>>,
   invocation: Invocation,
-): Fault {
-  const { name, line, command, words } = invocation;
+): readonly Fault[] {
+  const { name, command, words } = invocation;
   const { flags, positionals } = command;
   const missing = /^Not enough arguments following: (.+)$/.exec(message)?.[1] ?? '';
-  if (flags[missing] !== undefined) return withoutValue(missing, flags[missing]);
-  const unknown = Object.keys(args).find((key) => !builtIn.has(key) && !(key in flags) && !(key in positionals));
-  if (unknown !== undefined) {
-    const value = args[unknown];
-    // A URL may contain a password.
-    const shown = typeof value === 'string' && !value.includes('://') ? value : undefined;
-    return describeUnknownFlag(name, findAsTyped(unknown, words), shown, command);
+  const unknown = Object.entries(args)
+    .filter(([key]) => !builtIn.has(key) && !(key in flags) && !(key in positionals))
+    .map(([key, value]) => {
+      // A URL may contain a password.
+      const shown = typeof value === 'string' && !value.includes('://') ? value : undefined;
+      return describeUnknownFlag(name, findAsTyped(key, words), shown, command);
+    });
+  if (flags[missing] !== undefined) {
+    // A value that begins with one dash looks like a flag too.
+    return [withoutValue(missing, flags[missing]), ...unknown.filter(({ place }) => place.startsWith('--'))];
   }
-  for (const [key, { choices = [] }] of Object.entries({ ...flags, ...positionals })) {
+  const invalid = Object.entries({ ...flags, ...positionals }).flatMap(([key, { choices = [] }]) => {
     const value = args[key];
-    if (choices.length === 0 || typeof value !== 'string' || choices.includes(value)) continue;
+    if (choices.length === 0 || typeof value !== 'string' || choices.includes(value)) return [];
     if (flags[key] !== undefined) return describeUnknownChoice(key, value, flags[key]);
     return choices.length === 1
       ? describeMissingVerb(key, value, invocation)
       : notOneOf(name, value, choices.map(String));
-  }
+  });
+  const faults = [...unknown, ...invalid];
+  return faults.length > 0 ? faults : [describeSurplus(message, args, invocation)];
+}
+
+function describeSurplus(
+  message: string,
+  args: Readonly<Record<string, unknown>>,
+  { name, line, command: { flags } }: Invocation,
+): Fault {
   const [surplus] = Array.isArray(args['_']) ? args['_'].map(String) : [];
   if (surplus === undefined) return { place: `dedup-planner ${name}`, message };
   const isAssignment = /^\w[\w.-]*=/.test(surplus) && 'set' in flags;
@@ -60,6 +75,11 @@ function findAsTyped(name: string, words: readonly string[]): string {
 }
 
 function describeUnknownChoice(name: string, value: string, { choices = [], synonyms = {}, path }: Flag): Fault {
+  const misplaced = findMisplacedChoice(path ?? '', value);
+  if (misplaced !== undefined) {
+    const { message, instead } = misplaced;
+    return { place: `--${name}`, message, suggestion: writeArguments(resolveKey(instead.path), instead.text) };
+  }
   const input = inputAt(path ?? '');
   const meanings = Object.entries((input?.kind === 'choice' ? input.meanings : undefined) ?? {});
   const suggestion = nearest(value, [...choices.map(String), ...Object.keys(synonyms)]);
@@ -85,7 +105,8 @@ function describeMissingVerb(verb: string, value: string, { name, line, command 
 /** Improves an error with what only the command line knows: how its words were split, and which inputs have a flag. */
 export function reviseError(error: InputError, { command: { flags }, words }: Invocation): InputError {
   const split = findSplitQuantities(words, flags);
-  if (split.length > 0) return new InputError(split);
+  const unknownFlags = error.faults.filter(({ place }) => /^--\S+$/.test(place) && !(place.slice(2) in flags));
+  if (split.length > 0) return new InputError([...split, ...unknownFlags]);
   return new InputError(error.faults.map((fault) => preferFlag(fault, flags)));
 }
 
@@ -102,8 +123,8 @@ function findSplitQuantities(words: readonly string[], flags: Flags): Fault[] {
 
 function preferFlag(fault: Fault, flags: Flags): Fault {
   const { suggestion = '', example = '' } = fault;
-  const [, path, value] = /^--set ([\w.]+)=(.+)/.exec(example) ?? [];
-  const name = Object.keys(flags).find((each) => path !== undefined && flags[each]?.path === path);
+  const [, path, value] = /^--set ([\w.-]+)=(.+)/.exec(example) ?? [];
+  const name = Object.keys(flags).find((each) => path !== undefined && flags[each]?.path === resolveKey(path));
   const isSuggested = suggestion.split(' or ').some((each) => each === path);
   return name !== undefined && isSuggested ? { ...fault, example: `--${name} ${value}` } : fault;
 }

@@ -9,7 +9,11 @@ import {
 import { isProfileKey } from '../../profile/keys.ts';
 import { rejectRepeats } from '../parsing/repeated-flags.ts';
 
-const isNative = ({ flag, path }: FlagValue): boolean => flag === '--set' && !isProfileKey(path);
+/** These short names are also settings of SQS, Celery and Lambda. There, `--set` keeps reading them as such, with a bare number in their unit. */
+const sharedNames = /^(?:visibility[-_]?timeout|batch[-_]?size)$/i;
+
+const isNative = ({ flag, path }: FlagValue): boolean =>
+  flag === '--set' && (!isProfileKey(path) || sharedNames.test(path));
 
 /**
  * Loads a profile whose `--set` flags may use the names of brokers and clients.

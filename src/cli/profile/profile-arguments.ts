@@ -12,13 +12,11 @@ import {
 import type { Profile } from '../../model/inputs.ts';
 import type { Flags } from '../command.ts';
 import { profileSources, readProfile, readStandardInput } from '../../files/profile-files.ts';
-import { keyFlags, systemFlags, workloadFlags } from '../flags.ts';
+import { keyFlags } from '../flags.ts';
 import type { Io } from '../io.ts';
 import { loadWithNativeSettings } from './native-settings.ts';
-import { withPeakFactor } from './peak-rate.ts';
 import { rejectRepeats } from '../parsing/repeated-flags.ts';
-import { InputError } from '../../errors/input-error.ts';
-import { migratePath } from '../../profile/migration.ts';
+import { findShortName, mayBeSameInput } from '../../profile/short-names.ts';
 
 /** What of the arguments makes a profile. */
 export interface ProfileArguments {
@@ -64,7 +62,8 @@ export async function profileOf(
   const settings = await files?.readLayer(from ?? [], io, args.table, findStatedStore(request, sources));
   const profile = await loadWithNativeSettings(
     {
-      ...withPeakFactor({ ...request, ...(settings === undefined ? {} : { settings: settings.layer }) }, sources),
+      ...request,
+      ...(settings && { settings: settings.layer }),
       onDeprecation: io.deprecations.record,
     },
     sources,
@@ -92,25 +91,17 @@ async function profileText(file: string, io: Io): Promise<ProfileText> {
   return file === '-' ? readStandardInput(io.stdin) : readProfile(file, io.cwd, io.filesRead);
 }
 
-const inputFlags: Flags = { ...workloadFlags, ...systemFlags, ...keyFlags };
+const otherFlags: Flags = keyFlags;
 
 /** The values that flags give, each path by one of them. A varied input replaces its flag. */
 function flagsOf(args: ProfileArguments, others: readonly FlagValue[]): readonly FlagValue[] {
   const inputs = Object.entries(args).flatMap(([name, value]): FlagValue[] => {
-    const path = inputFlags[name]?.path;
+    const path = findShortName(name) === undefined ? otherFlags[name]?.path : name;
     return path === undefined || typeof value !== 'string' ? [] : [{ flag: `--${name}`, path, text: value }];
   });
-  for (const input of inputs) rejectSystemUrl(input);
   const isVaried = ({ path }: FlagValue): boolean =>
-    others.some((other) => other.flag === '--vary' && other.path === migratePath(path));
+    others.some((other) => other.flag === '--vary' && mayBeSameInput(other.path, path));
   const flags = [...[...inputs, ...(args.set ?? []).map(readSetting)].filter((flag) => !isVaried(flag)), ...others];
   rejectRepeats(flags);
   return flags;
-}
-
-/** @throws InputError if `--source` or `--database` has a URL, as `drill` takes. It may contain a password, so it is not repeated. */
-function rejectSystemUrl({ flag, text }: FlagValue): void {
-  if ((flag !== '--source' && flag !== '--database') || !text.includes('://')) return;
-  const example = flag === '--source' ? '--source kafka' : '--database postgres';
-  throw new InputError([{ place: flag, message: 'takes the name of a system here, not a URL', example }]);
 }

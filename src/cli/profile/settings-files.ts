@@ -4,6 +4,7 @@ import type { SettingsVariant } from '../../tools/settings/index.ts';
 import { selectVariant } from '../../tools/settings/select-variant.ts';
 import type { Io } from '../io.ts';
 import { Progress } from '../output/progress.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 export { labelSource } from '../../tools/connections/database-url.ts';
 export { refuseConflicts } from '../../tools/settings/select-variant.ts';
@@ -47,6 +48,6 @@ export function noteUnused({ layer }: SettingsVariant, { inputs }: Profile, { st
   const others = open.length > 1 ? ` and ${open.length - 1} more` : '';
   const { path, is } = first.onlyWhen;
   stderr.write(
-    `Ignored: ${setting} (${file}:${line})${others}. Use --set ${path}=${is[0]} if this is your dedup store.\n`,
+    `Ignored: ${setting} (${file}:${line})${others}. Use --set ${nameKey(path)}=${is[0]} if this is your dedup store.\n`,
   );
 }

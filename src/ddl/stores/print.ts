@@ -52,7 +52,7 @@ function describeKeys({ profile }: Plan, keys: StoreKeys): readonly string[] {
     );
   }
   if (context.store !== storeOf(profile)) {
-    notes.push(`The plan is for another store. Set inbox.store to ${context.store.id} to size and check this one.`);
+    notes.push(`The plan is for another store. Set --store to ${context.store.id} to size and check this one.`);
   } else if (cleanupOf(profile, spec) !== 'ttl') {
     notes.push('The plan sizes batched deletes, but these keys expire by TTL. Set inbox.retention.kind to ttl.');
   }

@@ -130,7 +130,7 @@ function describeNames({ layout, keyColumns }: StoreKeys, upgrade: boolean): rea
   const owner = keyColumns.some(({ use }) => use === 'handler') ? 'handler' : 'consumer group';
   return [
     `In Redis, the dedup key is dedup:CONSUMER:${parts.join(':')}. For CONSUMER, choose a name of the ${owner} that never changes. The prefix keeps its keys apart from business data and from other consumers.${parts.length > 1 ? ' Only the last part may contain a colon.' : ''}`,
-    `The plan sizes dedup keys of ${Math.round(countCharacters(listKeyColumns(layout)))} bytes, including the prefix.${keyColumns.some(({ use }) => use === 'prefix') ? '' : ' Check that inbox.key.length counts it.'}`,
+    `The plan sizes dedup keys of ${Math.round(countCharacters(listKeyColumns(layout)))} bytes, including the prefix.${keyColumns.some(({ use }) => use === 'prefix') ? '' : ' Check that --key-size counts it.'}`,
     upgrade
       ? 'These scripts also find keys that are stored under their old names. Stop the old workers before you start the new ones. After one dedup window, print the scripts without --upgrade.'
       : 'Keys that are already stored under other names are not found. Keep passing those names, or print the scripts with --upgrade.',

@@ -12,6 +12,12 @@ export function listDesignsNamed(name: string): readonly Design[] {
   return simplestFirst.filter(({ id, choices = [] }) => id === name || choices.includes(name));
 }
 
+/** The value of `design` that selects a design. A producer alone has none. */
+export function nameChoice(design: Design, stated?: string): string | undefined {
+  const { id, choices = [] } = design;
+  return design === designs.outboxAlone ? undefined : (choices.find((each) => each === stated) ?? choices[0] ?? id);
+}
+
 /** The dedup mechanism that the team relies on, from `design` or else from `practices.reliesOn`. */
 export function reliesOn(profile: Profile): ChoiceWord<'practices.reliesOn'> | undefined {
   const design = chosen(profile, 'design');

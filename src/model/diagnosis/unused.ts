@@ -4,7 +4,7 @@ import { derivedInputs } from '../evaluation/derived.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { withDerivedInputs } from '../evaluation/input-values.ts';
 import { inputAt } from '../inputs/index.ts';
-import { applies, isOpen, isTyped, type Profile, type Values, withValues } from '../inputs/profile.ts';
+import { applies, hasOneWindow, isOpen, isTyped, type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
 import type { UnusedInput } from '../results/plan.ts';
 import { cleanupOf, placeTable } from '../tables/table.ts';
@@ -126,12 +126,7 @@ const readByAll =
 function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (readByAll.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
     return true;
-  // The loader gives the flag --window to the dedup table of stored offsets.
-  if (path === 'inbox.window')
-    return (
-      profile.inputs.get(path)?.origin === profile.inputs.get('inbox.shortWindow.length')?.origin &&
-      profile.inputs.get(path)?.origin.kind === 'flag'
-    );
+  if (path === 'inbox.window') return hasOneWindow(profile);
   // The printed code answers a sender that pushes, and has a delete job with its vacuum settings.
   if (path === 'source.pushes') return true;
   const [, section] = /^(\w+)\.retention\.(?:batch|batchesPerRun|interval|vacuum\w+)$/.exec(path) ?? [];

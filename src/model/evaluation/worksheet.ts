@@ -1,6 +1,7 @@
 import type { Unit } from '../../units/index.ts';
 import { compileSheet, type Sheet } from '../formula/compile.ts';
 import type { Figure, ScopedDeclaration } from '../formula/figure.ts';
+import { isHeadlineId } from '../results/headline.ts';
 
 /** A value that comes from a price file or a decision instead of a formula. */
 export interface FixedValue {
@@ -57,4 +58,5 @@ export function evaluateWorksheet(sheet: Sheet, lookups: FixedValues, below: Wor
 }
 
 /** Whether a metric describes whichever design is selected. */
-export const isOfSelectedDesign = (id: string): boolean => /^(?:provision|cost|price|billing)\./.test(id);
+export const isOfSelectedDesign = (id: string): boolean =>
+  /^(?:provision|cost|price|billing)\./.test(id) || isHeadlineId(id);

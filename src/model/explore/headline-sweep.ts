@@ -3,11 +3,14 @@ import { headlineDeclarations, readHeadline } from '../plan/headline.ts';
 import type { Headline, HeadlineId } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { evaluateCells, type Sweep, type SweepAxis } from './sweep.ts';
+import { readResults } from '../plan/summary.ts';
 
 /** A sweep of the selected design, whose metrics differ from one step to the next. */
 export interface HeadlineSweep extends Sweep {
   /** Those of `figures`, the most important first. */
   readonly ids: readonly HeadlineId[];
+  /** Whether the user named them. */
+  readonly isAsked: boolean;
   /** One for each cell. */
   readonly headlines: readonly Headline[];
   readonly planAt: (at: readonly number[]) => Plan;
@@ -32,12 +35,13 @@ export function sweepHeadlines(
   profile: Profile,
   axes: readonly SweepAxis[],
   planAt: HeadlineSweep['planAt'],
+  asked?: readonly HeadlineId[],
 ): HeadlineSweep {
   const headlines: Headline[] = [];
   const { cells, verdicts } = evaluateCells(axes, (at) => {
     const plan = planAt(at);
     const { design, parts, name } = plan.recommendation;
-    headlines.push(readHeadline(plan));
+    headlines.push({ ...readHeadline(plan), ...(asked && readResults(plan)) });
     return {
       answer: { design, parts, name },
       findings: plan.findings.filter(({ level }) => level !== 'info'),
@@ -47,10 +51,12 @@ export function sweepHeadlines(
   const read = (id: HeadlineId): readonly (number | undefined)[] => headlines.map((headline) => headline[id]?.value);
   const varies = (id: HeadlineId): boolean => new Set(read(id)).size > 1;
   const isVaried = read('window').every((value = Number.NaN, index) => cells[index]?.at.includes(value));
-  const ids = mostImportantFirst
-    .filter((id, rank) => !(id === 'window' && isVaried) && (varies(id) || (rank < 3 && read(id)[0] !== undefined)))
-    .slice(0, mostFigures)
-    .toSorted((one, other) => Number(varies(other)) - Number(varies(one)));
+  const ids =
+    asked ??
+    mostImportantFirst
+      .filter((id, rank) => !(id === 'window' && isVaried) && (varies(id) || (rank < 3 && read(id)[0] !== undefined)))
+      .slice(0, mostFigures)
+      .toSorted((one, other) => Number(varies(other)) - Number(varies(one)));
   return {
     profile,
     axes,
@@ -61,6 +67,7 @@ export function sweepHeadlines(
     })),
     verdicts,
     ids,
+    isAsked: asked !== undefined,
     headlines,
     planAt,
   };

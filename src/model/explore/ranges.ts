@@ -1,6 +1,6 @@
 import type { QuantityRange } from '../../units/index.ts';
 import { inputAt } from '../inputs/index.ts';
-import { applies, type Profile } from '../inputs/profile.ts';
+import { applies, hasOneWindow, type Profile } from '../inputs/profile.ts';
 
 export interface Sampling {
   /** An integer of at least 2. */
@@ -60,8 +60,10 @@ export function drawsOf(profile: Profile): readonly Draw[] {
   const ties = tiesOf(profile);
   for (const { path, range } of profile.inputs.values()) {
     if (range === undefined || !applies(profile, path)) continue;
-    const tie = ties.get(path);
-    const name = tie?.name ?? path;
+    const stated =
+      path === 'inbox.shortWindow.length' && hasOneWindow(profile) && !ties.has(path) ? 'inbox.window' : path;
+    const tie = ties.get(stated);
+    const name = tie?.name ?? stated;
     const draw = draws.get(name) ?? [];
     const declaration = inputAt(path);
     const isWhole = declaration?.kind === 'quantity' && declaration.whole === true;

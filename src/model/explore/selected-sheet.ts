@@ -4,38 +4,64 @@ import { designs } from '../designs/index.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
 import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
-import type { Evaluate, Sheet } from '../formula/compile.ts';
+import { type Evaluate, type Sheet, type SheetFigure } from '../formula/compile.ts';
 import { inputPaths } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
 import { narrowToProducer } from '../recommend/configuration.ts';
 import { type Design } from '../designs/design.ts';
+import { type HeadlineId, headlineIds, isHeadlineId } from '../results/headline.ts';
+import { headlineDeclarations } from '../plan/headline.ts';
+import { measureResults } from '../plan/summary.ts';
 
 /**
  * The sheet of a profile, followed by the metrics of the selected design. Each evaluation selects the design and the
  * instance again from `profile`, which a Variation updates in place.
  * @param kept a design that stays selected
  */
-export function selectedSheetFor(stated: Profile, kept?: Design): Sheet {
+export const selectedSheetFor = (stated: Profile, kept?: Design): Sheet => extendSheet(stated, [], kept);
+
+/** The same, followed by the figures of the summary under their short names. */
+export const headlineSheetFor = (stated: Profile, kept?: Design): Sheet => extendSheet(stated, headlineIds, kept);
+
+function declareResult(id: HeadlineId): Omit<SheetFigure, 'reads'> {
+  const { label, unit } = headlineDeclarations[id];
+  return { id, label, unit, expression: '', note: '', source: '' };
+}
+
+function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: Design | undefined): Sheet {
   // A profile that is already narrowed stays the same object.
   const profile = publishesOnly(stated) ? narrowToProducer(stated) : stated;
   const base = sheetFor(profile);
   // Any input can change the design, and with it the cost.
   const reads = [...profile.inputs.values()].filter(({ value }) => typeof value === 'number').map(({ path }) => path);
-  const added = evaluateDesign({ profile, value: () => undefined, assumed: [] }, designs.keyedInbox).listFigures();
+  const metrics = evaluateDesign({ profile, value: () => undefined, assumed: [] }, designs.keyedInbox).listFigures();
+  const added = [...metrics, ...resultIds.map(declareResult)];
   const figures = [...base.figures, ...added.map((figure) => ({ ...figure, reads }))];
+  const positions = new Map(figures.map(({ id }, index) => [id, index]));
   const withCost =
     (evaluate: Evaluate): Evaluate =>
     (inputs, results) => {
       evaluate(inputs, results);
       const context = contextOf(profile, (id) => results[base.positions.get(id) ?? -1] ?? Number.NaN);
-      const { read } = evaluateDesign(context, kept ?? chooseDesigns(context).selected);
-      for (const [index, { id }] of added.entries()) results[base.figures.length + index] = read(id);
+      const design = kept ?? chooseDesigns(context).selected;
+      const { read } = evaluateDesign(context, design);
+      for (const [index, { id }] of metrics.entries()) results[base.figures.length + index] = read(id);
+      if (resultIds.length === 0) return;
+      const get = (id: string): { value: number } | undefined => {
+        const value = results[positions.get(id) ?? -1] ?? Number.NaN;
+        return Number.isFinite(value) ? { value } : undefined;
+      };
+      const measured = measureResults({ profile, figures: { get } }, design);
+      results.set(
+        resultIds.map((id) => measured[id]?.value ?? Number.NaN),
+        figures.length - resultIds.length,
+      );
     };
   return {
     ...base,
     figures,
-    positions: new Map(figures.map(({ id }, index) => [id, index])),
+    positions,
     evaluate: withCost(base.evaluate),
     narrowed: (wanted, changing, absent) => {
       const ids = [...wanted];
@@ -49,5 +75,7 @@ export function selectedSheetFor(stated: Profile, kept?: Design): Sheet {
 const requests = ['cost.service', 'workload.growth', ...inputPaths.filter((path) => path.startsWith('provision.'))];
 
 /** The metrics of the selected design need a decision for every sample, so they are evaluated only on request. */
-export const chooseSheet = ({ inputs }: Profile, wanted: readonly string[] = []): typeof sheetFor =>
-  wanted.some(isOfSelectedDesign) || requests.some((path) => inputs.has(path)) ? selectedSheetFor : sheetFor;
+export function chooseSheet({ inputs }: Profile, wanted: readonly string[] = []): typeof sheetFor {
+  if (wanted.some(isHeadlineId)) return headlineSheetFor;
+  return wanted.some(isOfSelectedDesign) || requests.some((path) => inputs.has(path)) ? selectedSheetFor : sheetFor;
+}

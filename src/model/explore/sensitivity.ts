@@ -6,12 +6,13 @@ import type { FigureRange } from '../results/uncertainty.ts';
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import { setDraws } from './sample.ts';
-import { chooseSheet, selectedSheetFor } from './selected-sheet.ts';
+import { chooseSheet, headlineSheetFor, selectedSheetFor } from './selected-sheet.ts';
 import { withUncertainty } from './uncertainty.ts';
 import { designOf } from '../designs/index.ts';
 import { readHeadline } from '../plan/headline.ts';
-import { type HeadlineFigure, headlineIds } from '../results/headline.ts';
+import { type HeadlineFigure, headlineIds, isHeadlineId } from '../results/headline.ts';
 import { type Plan } from '../results/plan.ts';
+import { chooseDesigns } from '../recommend/choice.ts';
 
 /** How much of the variance of an output one input explains. */
 export interface SobolIndices {
@@ -108,8 +109,11 @@ interface Output extends Pick<HeadlineFigure, 'label' | 'unit' | 'metrics'> {
  * @param figureIds metrics of the sheet of this profile
  */
 export function sensitivityOf(stated: Profile, figureIds: readonly string[], sampling: Sampling): Sensitivity {
-  const { profile } = configure(stated).context;
-  const sheetOf = chooseSheet(profile, figureIds);
+  const { context } = configure(stated);
+  const { profile } = context;
+  // As in `analyzeHeadline`, a figure of the summary is that of one design in all samples.
+  const kept = figureIds.some(isHeadlineId) ? chooseDesigns(context).selected : undefined;
+  const sheetOf: SheetOf = kept ? (each) => headlineSheetFor(each, kept) : chooseSheet(profile, figureIds);
   const outputs = figureIds.map((figure): Output => {
     const declared = sheetOf(profile).figures.find(({ id }) => id === figure);
     if (declared === undefined) throw new Error(`${figure} is not a figure of this profile`);

@@ -6,7 +6,8 @@ import { inputAt } from '../inputs/index.ts';
 import type { QuantityInput } from '../inputs/input.ts';
 import { applies, type Profile } from '../inputs/profile.ts';
 import { configure } from '../recommend/configuration.ts';
-import { selectedSheetFor } from './selected-sheet.ts';
+import { headlineSheetFor, selectedSheetFor } from './selected-sheet.ts';
+import { isHeadlineId } from '../results/headline.ts';
 
 const fewestDigits = 4;
 const mostDigits = 15;
@@ -78,12 +79,21 @@ export interface Solution {
   readonly closest?: SolvedPoint;
 }
 
-/** All values of a numeric input for which a constraint holds, with the rest of the profile and its chosen batch unchanged. */
-export function solve(profile: Profile, input: string, constraint: Constraint): Solution {
-  const evaluation = evaluateProfile(configure(profile).context.profile, selectedSheetFor);
+/**
+ * All values of a numeric input for which a constraint holds, with the rest of the profile and its chosen batch unchanged.
+ * @param linked inputs that take the same value
+ */
+export function solve(
+  profile: Profile,
+  input: string,
+  constraint: Constraint,
+  linked: readonly string[] = [],
+): Solution {
+  const sheetOf = constraint.reads.some(isHeadlineId) ? headlineSheetFor : selectedSheetFor;
+  const evaluation = evaluateProfile(configure(profile).context.profile, sheetOf);
   const declaration = inputAt(input);
   const figureNow = constraint.measure(evaluation.read);
-  const valueNow = evaluation.read(input);
+  const valueNow = evaluation.read(linked[0] ?? input);
   const holds = constraint.holds(evaluation.read);
   const now = {
     ...(Number.isNaN(valueNow) ? {} : { value: valueNow }),
@@ -95,7 +105,9 @@ export function solve(profile: Profile, input: string, constraint: Constraint): 
   if (declaration?.kind !== 'quantity' || !applies(profile, input)) {
     return { ...answer, intervals: [], reason: notCounting(profile, input) };
   }
-  const at = evaluation.vary([input], constraint.reads);
+  const paths = [input, ...linked];
+  const vary = evaluation.vary(paths, constraint.reads);
+  const at = (value: number): FigureReader => vary(...paths.map(() => value));
   const satisfied = (value: number): boolean => constraint.holds(at(value)) === true;
   const point = (value: number): SolvedPoint => ({ value, figure: constraint.measure(at(value)) });
   const domain = domainOf(declaration);
@@ -131,7 +143,7 @@ function notCounting(profile: Profile, input: string): string {
 }
 
 function whyAlways(evaluation: Evaluation, input: string, constraint: Constraint): string {
-  return listInputsBehind(evaluation.figures, constraint.reads).includes(input)
+  return constraint.reads.some(isHeadlineId) || listInputsBehind(evaluation.figures, constraint.reads).includes(input)
     ? `Every value of ${input} satisfies it.`
     : `${constraint.figure} does not depend on ${input}, and satisfies it as it is.`;
 }
@@ -153,7 +165,10 @@ function whyNever(
       reason: `${figure} does not apply here${absent.length === 0 ? '' : `: it reads ${absent.join(', ')}, which the profile does not give`}.`,
     };
   }
-  if (!needed.includes(input)) return { reason: `${figure} does not depend on ${input}.` };
+  const isConstant = constraint.reads.some(isHeadlineId)
+    ? known.every((each) => each.figure === known[0]?.figure)
+    : !needed.includes(input);
+  if (isConstant) return { reason: `${figure} does not depend on ${input}.` };
   if (wantsLess === undefined) return { reason: `No value of ${input} brings ${figure} to it.` };
   const [first] = known;
   const closest = known.reduce(

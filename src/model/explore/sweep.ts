@@ -33,11 +33,15 @@ export function sweepSteps(
 
 export interface SweepAxis {
   readonly path: string;
+  /** Inputs that take the same value. */
+  readonly linked?: readonly string[];
   readonly label: string;
   readonly unit: Unit;
   readonly scale: SweepScale;
   readonly values: readonly number[];
 }
+
+export const listVaried = ({ path, linked = [] }: SweepAxis): readonly string[] => [path, ...linked];
 
 export interface SweepFigure {
   readonly id: string;
@@ -84,7 +88,7 @@ const mostUsual = { 1: 4, 2: 2 } as const;
 
 /** Plans a profile at every value of one or two inputs. By default it reports the usual metrics that vary. */
 export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figureIds?: readonly string[]): Sweep {
-  const [paths, sheetOf] = [axes.map(({ path }) => path), chooseSheet(profile, figureIds)];
+  const [paths, sheetOf] = [axes.flatMap(listVaried), chooseSheet(profile, figureIds)];
   const [scenario, planAt] = [new Scenario(profile, paths, sheetOf), prepareScenarios(profile, paths, sheetOf)];
   const candidates = figureIds ?? usualFigures(profile, axes);
   const figures = candidates.flatMap((id): readonly SweepFigure[] => {
@@ -92,7 +96,7 @@ export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figur
     return declared === undefined ? [] : [{ id, label: declared.label, unit: declared.unit }];
   });
   const { cells, verdicts } = evaluateCells(axes, (at) => {
-    const point = planAt(...at);
+    const point = planAt(...axes.flatMap((axis, index) => listVaried(axis).map(() => at[index] ?? Number.NaN)));
     const numbers = figures.map(({ id }) => point.numbers[point.position(id) ?? -1] ?? Number.NaN);
     return { answer: point.answer(), findings: point.findings(), numbers };
   });
@@ -161,7 +165,7 @@ class Verdicts {
 /** The usual metrics that depend on the inputs, starting with those that depend on all of them. */
 function usualFigures(profile: Profile, axes: readonly SweepAxis[]): readonly string[] {
   const reached = axes.map(
-    ({ path }) => new Set(new Scenario(profile, [path], chooseSheet(profile)).reached().map(([id]) => id)),
+    (axis) => new Set(new Scenario(profile, listVaried(axis), chooseSheet(profile)).reached().map(([id]) => id)),
   );
   const reachedBy = (count: number): readonly string[] =>
     listUsualMetrics(reopen(profile)).filter((id) => reached.filter((ids) => ids.has(id)).length === count);

@@ -41,8 +41,8 @@ export const inputs = {
     kind: 'records',
     fields: ['expression', 'level', 'message', 'baseline', 'floor'],
     label: 'budgets',
-    note: 'Limits on metrics, such as provision.dataBytes <= 50 GB.',
-    example: '[{expression: "provision.dataBytes <= 50 GB"}]',
+    note: 'Limits on metrics, such as size <= 50 GB.',
+    example: '[{expression: "size <= 50 GB"}]',
   },
   accept: {
     kind: 'records',
@@ -55,7 +55,7 @@ export const inputs = {
     kind: 'ties',
     label: 'correlated inputs',
     note: 'Groups of range inputs that vary together, such as the retry rate and peak factor. Prefix an input with - to make it vary inversely.',
-    example: '[[workload.peakFactor, producer.retryRate]]',
+    example: '[[peak, retry-rate]]',
   },
 } as const satisfies Record<string, InputDeclaration>;
 

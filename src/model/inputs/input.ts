@@ -34,7 +34,7 @@ export interface ChoiceInput<Word extends string = string> extends Described {
   readonly choices: readonly Word[];
   /** Each choice in plain words, for lists to choose from, the most common first. */
   readonly meanings?: Readonly<Record<Word, string>>;
-  /** Everyday words for a choice. A flag accepts them; in a profile they lead to a suggestion. */
+  /** Everyday words for a choice. A short name accepts them; under a path they lead to a suggestion. */
   readonly synonyms?: Readonly<Record<string, Word>>;
   readonly default?: Word;
 }

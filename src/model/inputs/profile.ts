@@ -188,6 +188,12 @@ export const isExplicit = <Path extends string>(profile: Profile, path: Checked<
 export const isTyped = (input: ResolvedInput | undefined): boolean =>
   input !== undefined && ['flag', 'file', 'program'].includes(input.origin.kind) && input.isMeasured !== true;
 
+/** Whether one statement of the user sets the windows of both the inbox and the dedup table of stored offsets. */
+export function hasOneWindow({ inputs: given }: Profile): boolean {
+  const window = given.get('inbox.window');
+  return isTyped(window) && window?.origin === given.get('inbox.shortWindow.length')?.origin;
+}
+
 /** Whether an input must agree with others, because each is stated with at least the same precedence. */
 export function mustAgreeWith(profile: Profile, path: InputPath, others: readonly InputPath[]): boolean {
   const least = Math.max(precedenceOf(profile, path), precedences.preset);

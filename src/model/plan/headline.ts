@@ -16,7 +16,7 @@ import { shortTable } from '../tables/short-window.ts';
 import type { TableSpec } from '../tables/table.ts';
 
 /** A plan, what was saved of one, or only the values of its metrics. */
-interface Source extends Pick<PlanSnapshot, 'profile'> {
+export interface Source extends Pick<PlanSnapshot, 'profile'> {
   readonly figures: Pick<ReadonlyMap<string, Pick<HeadlineFigure, 'value' | 'bound' | 'grows'>>, 'get'>;
 }
 

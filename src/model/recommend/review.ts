@@ -2,7 +2,6 @@ import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
 import { isQueue } from '../delivery/deliveries.ts';
 import { nameDesign } from '../designs/choices.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
-import { nameFlagOrKey } from '../inputs/flags.ts';
 import type { Profile } from '../inputs/profile.ts';
 import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
 import type { Requirement } from '../results/verdict.ts';
@@ -35,7 +34,7 @@ export function describeKeyCondition(profile: Profile, design: Design): string |
 export function describeCleanupCondition(profile: Profile, design: Design): string | undefined {
   if (findKeyTable(design) === undefined || !isCleanupUnknown(profile)) return undefined;
   const window = hasTable(design, 'short-window') ? 'narrowCheck.window' : 'window.effective';
-  return `only if its cleanup, which was not read, keeps rows for {${window}} (${nameFlagOrKey(findWindowInput(profile))})`;
+  return `only if its cleanup, which was not read, keeps rows for {${window}} (${findWindowInput(profile)})`;
 }
 
 /** A template with both conditions. */

@@ -4,7 +4,7 @@ import type { DesignId } from '../inputs/system.ts';
 import type { ProfileChange, SnapshotAcceptance } from './diff.ts';
 import type { Level } from './finding.ts';
 import type { ProtectionSummary } from './protection.ts';
-import { type Headline } from './headline.ts';
+import { type Headline, type PlanSummary } from './headline.ts';
 
 export type BudgetLevel = Exclude<Level, 'info'>;
 
@@ -122,6 +122,7 @@ export interface FleetRow {
   /** The file, or `preset:NAME`. */
   readonly profile: string;
   readonly name?: string;
+  readonly summary: PlanSummary;
   readonly status: FleetStatus;
   /** Nothing in it makes the run fail. */
   readonly passes: boolean;

@@ -3,7 +3,7 @@ import type { Figure } from '../formula/figure.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
 import type { Acceptance } from './finding.ts';
 import type { Protection, ProtectionSummary } from './protection.ts';
-import { type Headline } from './headline.ts';
+import { type Headline, type HeadlineFigures } from './headline.ts';
 
 /** A metric on one side of a diff; the unit is absent where this version does not know it. */
 export interface SnapshotFigure extends Pick<Figure, 'bound' | 'grows'> {
@@ -40,6 +40,8 @@ export interface PlanSnapshot {
   readonly selected?: string;
   /** Absent for a saved plan with a design that this version does not know. */
   readonly headline?: Headline;
+  /** What the short names in a budget stand for. */
+  readonly results?: HeadlineFigures;
   readonly findings: readonly SnapshotFinding[];
   readonly accepted?: readonly SnapshotAcceptance[];
   /** Absent for a saved plan whose inputs this version cannot plan. */

@@ -1,4 +1,5 @@
 import type { Figure } from '../formula/figure.ts';
+import type { Level } from './finding.ts';
 
 /** In reading order. */
 export const headlineIds = [
@@ -16,6 +17,8 @@ export const headlineIds = [
 
 export type HeadlineId = (typeof headlineIds)[number];
 
+export const isHeadlineId = (id: string): id is HeadlineId => headlineIds.some((each) => each === id);
+
 export interface HeadlineFigure extends Pick<Figure, 'label' | 'unit' | 'value' | 'bound' | 'grows'> {
   /** The metrics or inputs whose sum it is. */
   readonly metrics: readonly string[];
@@ -23,5 +26,25 @@ export interface HeadlineFigure extends Pick<Figure, 'label' | 'unit' | 'value' 
   readonly basis?: 'per partition' | 'per 30 d';
 }
 
+export type HeadlineFigures = Readonly<Partial<Record<HeadlineId, HeadlineFigure>>>;
+
 /** The figures that every command reports of a design. One that is unknown or does not apply is absent. */
-export type Headline = { readonly design: string } & Readonly<Partial<Record<HeadlineId, HeadlineFigure>>>;
+export type Headline = { readonly design: string } & HeadlineFigures;
+
+/** What limits the meaning of a number in a summary. */
+export const qualifiers = ['at least', 'at most', 'per partition', 'per 30 d', 'after one year', 'unlimited'] as const;
+
+export type Qualifier = (typeof qualifiers)[number];
+
+/**
+ * The result of a plan for scripts. The figures are in messages per day, seconds, rows, bytes, rows per second and USD
+ * per month. Null is unknown, or does not apply.
+ */
+export interface PlanSummary extends Readonly<Record<HeadlineId, number | null>> {
+  /** The stated design, or else the recommended one, as a value of `design`. Null for a producer alone. */
+  readonly design: string | null;
+  readonly recommended: string | null;
+  readonly safe: boolean | null;
+  readonly findings: Readonly<Record<Level, number>>;
+  readonly qualifiers: Readonly<Partial<Record<HeadlineId, Qualifier>>>;
+}

@@ -205,6 +205,6 @@ export const relianceRules: readonly Rule[] = [
       'Values are set without a version, so a late duplicate or a redrive can overwrite a newer value ({duplicates.total}).',
     figures: ['duplicates.total'],
     fix: { 'effect.kind': 'versioned' },
-    advice: 'Carry a version in the event, and write only if it is newer (effect.kind: versioned).',
+    advice: 'Carry a version in the event, and write only if it is newer (set effect.kind to versioned).',
   },
 ];

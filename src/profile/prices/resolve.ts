@@ -5,7 +5,7 @@ import { nearest } from '../../units/index.ts';
 import type { ProfileSources, ProfileText } from '../layers.ts';
 import type { Layer } from '../merge.ts';
 import { byDefault, whereOf } from '../provenance.ts';
-import type { Statement } from '../statements.ts';
+import type { Statement } from '../statement.ts';
 import { buildCatalog } from './catalog.ts';
 import { readPriceFile } from './read.ts';
 
@@ -122,7 +122,7 @@ function wrongStore(named: Statement, merged: Layer, store: Statement, catalog: 
     ...whereOf(named),
     given: named.written,
     message: `${named.written} does not run the dedup store ${store.written} in the price list (${place})`,
-    expected: `a service that runs ${store.written}, another inbox.store, or your own service defined with --prices`,
+    expected: `a service that runs ${store.written}, another --store, or your own service defined with --prices`,
     ...(fitting && { suggestion: `"${fitting.id}"` }),
   };
 }

@@ -1,7 +1,7 @@
 import { type Assumption, type Design, type Plan, weighAssumptions, weighProblem } from '../../model/index.ts';
-import { nameFlagOrKey } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { templateText } from '../template.ts';
+import { nameFlagOrKey } from '../../profile/input-names.ts';
 
 /** An assumption in words, with the flag or key that states it. */
 export interface ListedAssumption {
@@ -16,7 +16,7 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
     .toSorted((one, other) => rate(other) - rate(one))
     .map(({ input, text }) => ({
       inputs: [input],
-      text: [templateText(text, plan), ' (', { code: nameFlagOrKey(input) }, ').'].flat(),
+      text: [templateText(text, plan), ' (', { code: nameFlagOrKey(input, plan.profile) }, ').'].flat(),
     }));
 }
 

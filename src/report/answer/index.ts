@@ -27,6 +27,7 @@ import { summarizeLimits } from './safe-if.ts';
 import { summarizeSizes } from './sizes.ts';
 import { summarizeWatch } from './watch.ts';
 import { describeWorkload } from './workload.ts';
+import { stateLoneOutbox } from './lone-outbox.ts';
 
 const mostAssumed = 3;
 
@@ -96,6 +97,7 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
   const isWatched = problem === undefined && !isNegligible(plan) && subject?.key === plan.selected.key;
   const parts = present([
     ...listProblems(stated, plan),
+    stateLoneOutbox(stated),
     ...listRecommendations(stated, plan, assumedInputs),
     summarizeKey(plan, subject),
     countsAll(stated, problem) ? undefined : summarizeDuplicates(stated, isBrief),

@@ -1,7 +1,8 @@
 import { evaluateProfile, type Plan } from '../../model/index.ts';
-import { isOpen, nameFlagOrKey, withValues } from '../../model/inputs.ts';
+import { isOpen, withValues } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { Inline } from '../content.ts';
+import { nameFlagOrKey } from '../../profile/input-names.ts';
 
 /** The duplicates of one rebalance or crash, which need no rate. */
 export interface Interruption {

@@ -7,21 +7,14 @@ import {
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
-import {
-  findOwner,
-  inputAt,
-  isStated,
-  lacksCleanup,
-  type Library,
-  nameFlagOrKey,
-  type Origin,
-} from '../../model/inputs.ts';
+import { findOwner, inputAt, isStated, lacksCleanup, type Origin, type Profile } from '../../model/inputs.ts';
 import { printExact } from '../../units/index.ts';
 import type { Inline } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
+import { writeArguments } from '../../profile/input-names.ts';
 
 const nameOrigin = (origin: Origin): string | undefined => {
   if (origin.kind === 'preset') return `--preset ${origin.preset}`;
@@ -40,11 +33,8 @@ function findArgument({ profile }: Plan): string | undefined {
   return new Set(origins).size === 1 ? origins[0] : undefined;
 }
 
-/**
- * @param typed the flag with which the user set this input
- * @param library its name for the input is preferred
- */
-function writeFlag({ input, value }: Correction, typed: string | undefined, library: Library | undefined): string {
+/** The name that a library has for the input is preferred, unless the user typed `--window`. */
+function writeFlag({ input, value }: Correction, typed: string | undefined, profile: Profile): string {
   const declaration = inputAt(input);
   const text =
     typeof value === 'number' && declaration?.kind === 'quantity'
@@ -53,15 +43,14 @@ function writeFlag({ input, value }: Correction, typed: string | undefined, libr
           '',
         )
       : String(value);
-  const setting = typed === '--window' ? undefined : library?.settings?.[input];
+  const setting = typed === '--window' ? undefined : profile.library?.settings?.[input];
   if (setting !== undefined && setting.means === undefined) return `--set ${setting.name}=${quoteForShell(text)}`;
-  // With stored offsets, --window also sets the window of their dedup table.
-  const name = typed === '--window' ? typed : nameFlagOrKey(input);
-  return name === input ? `--set ${input}=${quoteForShell(text)}` : `${name} ${quoteForShell(text)}`;
+  return writeArguments(input, text, profile);
 }
 
 /** The flags that tell the planner of a fix, or how to accept a problem that no input removes. */
-function describeReplanning({ profile: { inputs, library } }: Plan, { rule, fix }: Finding): readonly Inline[] {
+function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly Inline[] {
+  const { inputs } = profile;
   // A larger database comes with its new utilization, which is 0 unless one is stated.
   const option = fix?.options[0]?.filter(({ input, value }) => value !== 0 || inputs.has(input));
   if (option === undefined)
@@ -74,7 +63,7 @@ function describeReplanning({ profile: { inputs, library } }: Plan, { rule, fix 
     const origin = inputs.get(input)?.origin;
     return origin?.kind === 'flag' ? origin.flag : undefined;
   });
-  const code = option.map((correction, at) => writeFlag(correction, typed[at], library)).join(' ');
+  const code = option.map((correction, at) => writeFlag(correction, typed[at], profile)).join(' ');
   const replaced = present(typed);
   // A setting under the broker's own name would not be recognized as the same input.
   const old = replaced.every((flag) => code.includes(flag)) ? 'your value' : replaced.join(' and ');
@@ -88,7 +77,7 @@ function askForStore({ profile }: Plan): string | undefined {
   if (inputs.has('inbox.store') || (typeof effect === 'string' && findStore(effect) !== undefined)) return undefined;
   if (publishesOnly(profile)) return '--set outbox.store=postgres';
   const isElsewhere = effect !== undefined || inputs.get('effect.transactional')?.value === false;
-  return isElsewhere ? '--set inbox.store=postgres' : '--database postgres';
+  return isElsewhere ? '--store postgres' : '--database postgres';
 }
 
 /**

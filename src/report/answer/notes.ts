@@ -5,13 +5,11 @@ import {
   headlineDeclarations,
   isOfRule,
   keepsKeysForever,
-  needsConsumer,
   type Plan,
   rowSizeBasis,
   type Uncertainty,
   usesOutbox,
 } from '../../model/index.ts';
-import { isStated } from '../../model/inputs.ts';
 import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
 import { joinedByCommas, type Text } from '../content.ts';
@@ -22,6 +20,7 @@ import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
 import { describeIdleWindow } from './retention.ts';
 import { listSpreads } from '../sections/ranges.ts';
+import { nameFlagOrKey, shortenPaths } from '../../profile/input-names.ts';
 
 /** Notes that answer what a user asks about their own table: its message key, widths, window and cleanup. */
 const tableNotes: readonly RuleId[] = [
@@ -95,19 +94,6 @@ function describeUnsized({ profile, figures }: Plan): readonly Text[] {
     : [["The producer's outbox (", { code: 'outbox.rowRetention' }, ').']];
 }
 
-const ofBothSides = /^(?:workload\.|cost\.|provision\.|effect\.system$|practices\.expiry$)/;
-
-/** The plan assumes a consumer, which a user who describes only an outbox did not ask about. */
-function suggestProducer({ profile }: Plan): readonly Text[] {
-  const stated = [...profile.inputs.keys()].filter((path) => isStated(profile, path) && !ofBothSides.test(path));
-  const hasConsumer = stated.some(
-    (path) => needsConsumer(path) || ['effect.kind', 'inbox.store', 'library'].includes(path),
-  );
-  return hasConsumer || !stated.some((path) => path.startsWith('outbox.'))
-    ? []
-    : [['If this service only publishes, use ', { code: '--effect none' }, '.']];
-}
-
 /** For a library that is named as the database, or whose table was read with a known window. */
 function suggestLibrary(plan: Plan): readonly Text[] {
   const { profile } = plan;
@@ -126,8 +112,10 @@ function describeIgnored(stated: Plan, fixed: Plan): readonly Text[] {
   const shown = unused.slice(0, mostIgnored);
   const more = unused.length > mostIgnored ? ` and ${unused.length - mostIgnored} more` : '';
   const groups = [...new Set(shown.map(({ reason }) => reason))].map((reason): Text => {
-    const inputs = shown.filter((each) => each.reason === reason).map(({ input }) => ({ code: input }));
-    return [...joinedByCommas(inputs), ` (${reason})`];
+    const inputs = shown
+      .filter((each) => each.reason === reason)
+      .map(({ input }) => ({ code: nameFlagOrKey(input, stated.profile) }));
+    return [...joinedByCommas(inputs), ` (${shortenPaths(reason, stated.profile)})`];
   });
   return groups.length === 0 ? [] : [[...joinedByCommas(groups), `${more}.`]];
 }
@@ -154,7 +142,6 @@ export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined): read
   return present([
     labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(plan)]),
     labelLine('request', 'Library', suggestLibrary(plan)),
-    labelLine('ignored', 'Producer', suggestProducer(plan)),
     labelLine('ignored', 'Ignored', describeIgnored(plan, fixed)),
     labelLine('request', 'Observed', quoteNotes(plan, ['observed.unexplained'])),
     labelLine('request', 'Broker', detectsDuplicates ? quoteNotes(plan, ['broker.dedup-not-switched-on']) : []),

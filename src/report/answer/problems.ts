@@ -3,6 +3,7 @@ import { levelMarks } from '../sections/findings.ts';
 import { describeProblem, findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
 import type { Statement } from './parts.ts';
+import { shortenPaths } from '../../profile/input-names.ts';
 
 const keepFirstSentence = (template: string): string => template.split(/(?<=[^.]\.) (?=[A-Z{])/)[0] ?? '';
 
@@ -33,8 +34,8 @@ function listFurtherChanges({ findings, corrected }: Plan): readonly Correction[
   return corrected?.changes.filter((change) => !isProposed(change)) ?? [];
 }
 
-function stateChanges(changes: readonly Correction[]): readonly Statement[] {
-  const texts = [...new Set(changes.map(({ text }) => text))].join(', and ');
+function stateChanges({ profile }: Plan, changes: readonly Correction[]): readonly Statement[] {
+  const texts = [...new Set(changes.map(({ text }) => shortenPaths(text, profile)))].join(', and ');
   return texts === '' ? [] : [{ kind: 'statement', topic: 'problem', sentences: [`After that, also ${texts}.`] }];
 }
 
@@ -74,5 +75,5 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
       );
       return { kind, topic, sentences };
     });
-  return [...before, ...stateChanges(further), ...exposed];
+  return [...before, ...stateChanges(stated, further), ...exposed];
 }

@@ -8,7 +8,7 @@ import {
   type Plan,
   storeName,
 } from '../../model/index.ts';
-import { findOwner, isOpen, quantity } from '../../model/inputs.ts';
+import { findOwner, hasOneWindow, isOpen, quantity } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
@@ -93,8 +93,7 @@ export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlyS
   const isSelected = plan.selected.key === recommendation.key;
   const scale = isSelected ? decided : [];
   // A fix can lengthen the window that --window has set, which does not make that flag idle.
-  const origin = stated.profile.inputs.get('inbox.shortWindow.length')?.origin;
-  const idle = origin?.kind === 'flag' && origin.flag === '--window' ? undefined : describeIdleWindow(plan);
+  const idle = hasOneWindow(stated.profile) ? undefined : describeIdleWindow(plan);
   const details = [
     review?.verdict === 'acceptable' ? undefined : idle,
     countHandlers(plan),

@@ -1,8 +1,8 @@
 import { inputDelays, nameBriefly, type Plan, type Requirement } from '../../model/index.ts';
-import { nameFlagOrKey } from '../../model/inputs.ts';
 import { printCount } from '../../units/index.ts';
 import { type Inline, joinedByCommas, type Text } from '../content.ts';
 import { templateText } from '../template.ts';
+import { nameFlagOrKey } from '../../profile/input-names.ts';
 
 /** The requirements of the selected or the recommended design. */
 export const findRequirements = ({ verdict, recommendation }: Plan, key: string): readonly Requirement[] =>
@@ -20,8 +20,8 @@ function groupLimits(requirements: readonly Requirement[]): readonly Group[] {
 
 const listInputs = (group: Group): readonly string[] => [...new Set(group.flatMap(({ inputs }) => inputs))];
 
-function nameInputs(inputs: readonly string[]): readonly Inline[] {
-  const names = inputs.map((input) => ({ code: nameFlagOrKey(input) }));
+function nameInputs({ profile }: Plan, inputs: readonly string[]): readonly Inline[] {
+  const names = inputs.map((input) => ({ code: nameFlagOrKey(input, profile) }));
   return names.length === 0 ? [] : [' (', ...joinedByCommas(names), ')'];
 }
 
@@ -29,7 +29,7 @@ function nameInputs(inputs: readonly string[]): readonly Inline[] {
 const isForReview = (group: Group): boolean => group.length > 1 && group.every(({ kind }) => kind === 'condition');
 
 /** The other delays with the same limit, each with its inputs if those are wanted. */
-function nameCauses(group: Group, inputsOf: (group: Group) => readonly string[]): readonly Inline[] {
+function nameCauses(plan: Plan, group: Group, inputsOf: (group: Group) => readonly string[]): readonly Inline[] {
   const pluralOf = ({ inputs }: Requirement): string =>
     inputDelays
       .filter(({ input }) => input === inputs[0])
@@ -37,7 +37,7 @@ function nameCauses(group: Group, inputsOf: (group: Group) => readonly string[])
       .join();
   return [...new Set(group.map(pluralOf))].flatMap((plural, at, all) => [
     `${at === 0 ? '' : at === all.length - 1 ? ' and ' : ', '}${plural}`,
-    ...nameInputs(inputsOf(group.filter((each) => pluralOf(each) === plural))),
+    ...nameInputs(plan, inputsOf(group.filter((each) => pluralOf(each) === plural))),
   ]);
 }
 
@@ -45,8 +45,8 @@ function writeLimit(plan: Plan, group: Group, withInputs = true, inputsOfOthers 
   const limit = group[0]?.limit ?? '';
   const others = group.filter((each) => each.limit !== limit);
   const own = withInputs ? listInputs(group.filter((each) => !others.includes(each))) : [];
-  const rest = others.length === 0 ? [] : [' The same goes for ', ...nameCauses(others, inputsOfOthers), '.'];
-  return [templateText(limit, plan), nameInputs(own), '.', rest].flat();
+  const rest = others.length === 0 ? [] : [' The same goes for ', ...nameCauses(plan, others, inputsOfOthers), '.'];
+  return [templateText(limit, plan), nameInputs(plan, own), '.', rest].flat();
 }
 
 const mostLimits = 3;
@@ -88,7 +88,7 @@ export function summarizeLimits(plan: Plan, key: string, namesOthers: boolean): 
   const [shown, rest] = [groups.slice(0, mostLimits), groups.slice(mostLimits)];
   const more = [
     `The full report has ${printCount(rest.length, 'more condition')}`,
-    ...nameInputs(listInputs(rest.flat())),
+    ...nameInputs(plan, listInputs(rest.flat())),
     '.',
   ];
   const inputsOfOthers = (group: Group): readonly string[] =>

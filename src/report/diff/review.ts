@@ -23,6 +23,7 @@ import { printMoney } from '../../units/money.ts';
 import { printCost } from '../sections/cost.ts';
 import { compareVersions } from '../../gate/profile-change.ts';
 import { compareDesigns, reviewChange } from '../fleet/changes.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 /** Whether the answer changed, and because of what, in sentences. */
 export function recommendationText(diff: PlanDiff): string[] {
@@ -148,7 +149,7 @@ function inputsSection(title: string, inputs: readonly InputChange[]): Section |
   if (inputs.length === 0) return undefined;
   const columns: TableColumn[] = ['input', 'base', 'head', 'origin'].map((head) => ({ head, align: 'left' }));
   const rows = inputs.map(({ path, base, head }): Cell[] => [
-    { code: path },
+    { code: nameKey(path) },
     describeInput(base),
     describeInput(head),
     head === undefined ? '' : originText(head.origin),

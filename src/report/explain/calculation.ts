@@ -5,6 +5,7 @@ import { inputText, labelColumns, originText, present, tableOf } from '../templa
 import { printOperand, printTerm } from './arithmetic.ts';
 import { constantNamed, derivedNamed } from './origins.ts';
 import { findDecision, isPlain, type Trace } from './trace.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 /** One line of arithmetic, and the steps that its numbers come from. */
 export interface Step {
@@ -81,7 +82,7 @@ function describeInput(plan: Plan, operand: Operand): readonly Cell[] | undefine
   const [used, stated] = [printOperand(operand).stated, inputText({ path, value: operand.value })];
   return [
     { stated: used, path },
-    { code: path },
+    { code: nameKey(path, plan.profile) },
     stated.endsWith('/day') && !used.endsWith('/day') ? `${source} (${stated})` : source,
   ];
 }

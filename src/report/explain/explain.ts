@@ -1,19 +1,20 @@
 import type { ExplainDocument } from '../../documents/explain.ts';
 import { inputAt } from '../../model/inputs.ts';
-import { type Plan, readHeadline } from '../../model/index.ts';
+import { isHeadlineId, type Plan, readHeadline } from '../../model/index.ts';
 import { searchNames } from '../../profile/search.ts';
 import { amountOf, type Cell, piecesOf, type TableColumn, type Text, withExactAmounts } from '../content.ts';
 import type { Step } from './calculation.ts';
 import { explainInput, readersOf } from './input.ts';
 import { behind, constantNamed, declaredFigure, type Origins } from './origins.ts';
 import { renderTree } from './tree.ts';
-import { drawWhiteboard, findHeadlineId, mostSteps, type Whiteboard } from './whiteboard.ts';
+import { drawWhiteboard, mostSteps, type Whiteboard } from './whiteboard.ts';
 import { figureDocuments, inputDocument } from '../plan/json.ts';
 import { renderBlocks } from '../text/blocks.ts';
 import { renderTable } from '../text/table.ts';
 import { type Layout, type ReportLayout, wordsOf, wrap, wrapHanging } from '../text/wrap.ts';
-import { migratePath } from '../../profile/migration.ts';
 import { printJson } from '../json.ts';
+import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 const columns: readonly TableColumn[] = [
   { head: '', align: 'left' },
@@ -50,11 +51,15 @@ function renderFigureList(plan: Plan, layout: Layout): string {
   return joinParts([...tables, hint]);
 }
 
+/** `window` and `cost` are inputs too, but mean the figure of the summary. */
+const resolveName = ({ profile }: Plan, name: string): string =>
+  isHeadlineId(name) ? name : resolveKey(name, readSourceKind(profile));
+
 const mostLines = { metric: 40, input: 30 };
 
 /** Where a metric or a headline figure comes from, or what an input means. Undefined for any other id. */
 export function renderExplanation(plan: Plan, name: string, layout: Layout, full = false): string | undefined {
-  const id = migratePath(name);
+  const id = resolveName(plan, name);
   const figure = declaredFigure(plan, id);
   if (full && figure !== undefined) return joinParts([renderTree(plan, figure, layout)]);
   const board = drawWhiteboard(plan, id);
@@ -67,15 +72,19 @@ export function renderExplanation(plan: Plan, name: string, layout: Layout, full
 }
 
 function listSummed(plan: Plan, id: string): readonly string[] {
-  const headline = findHeadlineId(id);
-  return (headline && readHeadline(plan)[headline]?.metrics) ?? [];
+  return isHeadlineId(id) ? (readHeadline(plan)[id]?.metrics ?? []) : [];
 }
 
 function renderInput(plan: Plan, path: string, layout: Layout, full: boolean): string | undefined {
   const board = explainInput(plan, path);
   if (board === undefined) return undefined;
   const [meaning, ...notes] = board.notes;
-  const head = renderHead(`${path} = ${board.value}`, [`${board.label}. ${meaning}`, ...notes], layout);
+  const key = nameKey(path, plan.profile);
+  const head = renderHead(
+    `${key} = ${board.value}${key === path ? '' : ` (${path})`}`,
+    [`${board.label}. ${meaning}`, ...notes],
+    layout,
+  );
   return full ? fit(head, board, layout, Infinity, Infinity) : fit(head, board, layout, mostLines.input, mostSteps);
 }
 
@@ -117,14 +126,16 @@ function explainDocument(plan: Plan, id: string | undefined, version: string): E
   const figure = declaredFigure(plan, id);
   if (figure !== undefined) return { ...head, asked: id, meaning: figure.note, ...partsOf(plan, behind(plan, [id])) };
   // Scripts may rely on the search results for these words.
-  if (findHeadlineId(id) !== undefined)
+  if (isHeadlineId(id))
     return { ...head, asked: id, ...partsOf(plan, behind(plan, listSummed(plan, id))), matches: [...searchNames(id)] };
+  const path = resolveName(plan, id);
   return {
     ...head,
     asked: id,
-    meaning: inputAt(id)?.note ?? '',
-    ...partsOf(plan, { figures: [], inputs: [id], constants: [] }),
-    readBy: readersOf(plan, id).map((reader) => reader.id),
+    meaning: inputAt(path)?.note ?? '',
+    ...partsOf(plan, { figures: [], inputs: [path], constants: [] }),
+    readBy: readersOf(plan, path).map((reader) => reader.id),
+    ...(path !== id && { matches: [...searchNames(id)] }),
   };
 }
 

@@ -1,4 +1,3 @@
-import { quoteForShell } from '../../errors/shell-word.ts';
 import {
   type Constant,
   derivedInputs,
@@ -22,6 +21,8 @@ import {
   type Table,
 } from '../content.ts';
 import { inputText, inputUnit, listOf, originText } from '../template.ts';
+import { nameKey } from '../../profile/input-names.ts';
+import { quoteForShell } from '../../errors/shell-word.ts';
 
 /** A figure of the plan, or as the sheet declares it when it does not apply to this profile; undefined for any other name. */
 export function declaredFigure(plan: Plan, id: string): SheetFigure | undefined {
@@ -133,11 +134,11 @@ export function absenceBlocks(plan: Plan, figure: SheetFigure, most: number = In
 }
 
 function absentItem(plan: Plan, path: string): ListItem {
-  const reason = whyAbsent(plan, path);
+  const [key, reason] = [nameKey(path, plan.profile), whyAbsent(plan, path)];
   const declaration = inputAt(path);
   const example = declaration !== undefined && 'example' in declaration ? declaration.example : undefined;
-  const hint = example === undefined || reason !== 'not set' ? '' : ` (example: ${path}=${quoteForShell(example)})`;
-  return { mark: '•', text: [{ code: path }, `: ${reason}${hint}`] };
+  const hint = example === undefined || reason !== 'not set' ? '' : ` (example: ${key}=${quoteForShell(example)})`;
+  return { mark: '•', text: [{ code: key }, `: ${reason}${hint}`] };
 }
 
 /**

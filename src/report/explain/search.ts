@@ -4,6 +4,7 @@ import type { SearchMatch } from '../../profile/search.ts';
 import { findSystem } from '../../systems/index.ts';
 import { type Layout, onOneLine, type ReportLayout, wrap } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 export interface SearchResult {
   readonly query: string;
@@ -23,7 +24,7 @@ export function renderSearchText({ query, matches }: SearchResult, { width, colo
       ...found
         .slice(0, maxShownPerKind)
         .flatMap(({ id, label, note }) => [
-          `  ${color.bold(id)}`,
+          `  ${color.bold(nameKey(id))}${nameKey(id) === id ? '' : ` (${id})`}`,
           ...wrap(`${sentenceCase(label)}. ${note}`, width, 6),
         ]),
       ...(hidden > 0 ? wrap(`${hidden} more. Add a word to narrow the search, or use --format json.`, width, 2) : []),

@@ -1,9 +1,9 @@
 import {
   findUnselectedTable,
+  headlineDeclarations,
   type HeadlineFigure,
   type HeadlineId,
-  headlineDeclarations,
-  headlineIds,
+  isHeadlineId,
   type Plan,
   planCorrected,
   readHeadline,
@@ -31,9 +31,6 @@ export interface Whiteboard {
 }
 
 export const mostSteps = 10;
-
-export const findHeadlineId = (word: string | undefined): HeadlineId | undefined =>
-  headlineIds.find((id) => id === word);
 
 const capitalize = (label: string): string => (label.startsWith('vCPU') ? label : sentenceCase(label));
 
@@ -120,7 +117,7 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
 
 /** Undefined for an id that is neither a metric nor a headline figure. */
 export function drawWhiteboard(plan: Plan, id: string): Whiteboard | undefined {
-  const headline = findHeadlineId(id);
+  const headline = isHeadlineId(id) ? id : undefined;
   if (headline !== undefined) return explainHeadline(plan, headline);
   const figure = declaredFigure(plan, id);
   return figure && explainMetric(plan, figure);

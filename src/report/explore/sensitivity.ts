@@ -19,9 +19,10 @@ import { renderSections } from '../text/blocks.ts';
 import type { ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 import { listOf, paragraph, toItem } from '../template.ts';
-import { headlineIds, type Plan, readHeadline } from '../../model/index.ts';
+import { headlineIds, isHeadlineId, type Plan, readHeadline } from '../../model/index.ts';
 import { printBesideLabel, printPercentile } from '../headline.ts';
 import { levelMarks } from '../sections/findings.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 /** A sensitivity as plain values. */
 function sensitivityDocument({ profile, samples, seed, figures }: Sensitivity, version: string): SensitivityDocument {
@@ -148,7 +149,7 @@ const columns: readonly TableColumn[] = [
 ];
 
 function figureSection({ figure, label, unit, range, influences, because }: FigureSensitivity): Section {
-  const title = `${figure} (${label})`;
+  const title = isHeadlineId(figure) ? label : `${figure} (${label})`;
   if (because !== undefined) return { title, blocks: [paragraph(reasons[because])] };
   const number = (value: number): Cell => (Number.isNaN(value) ? '–' : { value, unit, digits: fewDigits });
   const rows = influences.map((influence): Cell[] => [
@@ -178,7 +179,8 @@ const reasons = {
   unbounded: 'This metric is unbounded or undefined in some samples, so its variance cannot be attributed to inputs.',
 } as const;
 
-const inputsText = ({ inputs }: Influence): string => inputs.join(' with ');
+const inputsText = ({ inputs }: Influence): string =>
+  inputs.map((input) => input.replace(/[\w.]+/, (path) => nameKey(path))).join(' with ');
 
 function methodSection({ samples, seed, figures }: Sensitivity): Section {
   const draws = Math.max(0, ...figures.map(({ influences }) => influences.length));

@@ -1,33 +1,43 @@
 import type { SolveDocument } from '../../documents/solve.ts';
-import { inputAt } from '../../model/inputs.ts';
+import { inputAt, type Profile } from '../../model/inputs.ts';
 import type { Solution, SolvedPoint } from '../../model/explore.ts';
 import { printEstimate, printQuantity, type Unit } from '../../units/index.ts';
 import { inputText, inputUnit } from '../template.ts';
 import { type Layout, type ReportLayout, wrap } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 /** A solution, and the unit of the figure that it limits. */
 export interface Solved {
   readonly solution: Solution;
   readonly figureUnit: Unit;
+  readonly profile?: Profile;
 }
 
 /** A solution in words: what the input may be, what the figure comes to there, and what both are now. */
-export function renderSolution({ solution, figureUnit }: Solved, { width, color }: Layout): string {
+export function renderSolution({ solution, figureUnit, profile }: Solved, { width, color }: Layout): string {
   const { input, constraint, now, intervals, reason, closest } = solution;
+  const name = nameKey(input, profile);
+  const measured = constraint.figure.replaceAll(/[\w.]+/g, (id) =>
+    constraint.text.includes(id) ? id : nameKey(id, profile),
+  );
   const unit = inputUnit(input) ?? '1';
   const value = (amount: number): string => printQuantity(amount, unit);
   const figure = (amount: number): string => printEstimate(amount, figureUnit);
-  const answers = intervals.map((interval) => `${input} ${rangeWords(interval, value)}`);
+  const answers = intervals.map((interval) => `${name} ${rangeWords(interval, value)}`);
   const ends = intervals.flatMap(({ from, to }) => [from, to]).filter((end) => end !== undefined);
   const at = ({ value: amount, figure: result }: SolvedPoint): string =>
-    `at ${value(amount)}: ${constraint.figure} = ${figure(result)}`;
+    `at ${value(amount)}: ${measured} = ${figure(result)}`;
   const lines = [
-    color.bold(answers.length === 0 ? `No value of ${input} satisfies ${constraint.text}` : answers.join(', or ')),
+    color.bold(
+      answers.length === 0
+        ? `No value of ${name} satisfies ${constraint.text}`
+        : answers.join(answers.length > 2 ? ',\nor ' : ', or '),
+    ),
     ...(reason === undefined ? [] : wrap(reason, Math.min(width, 100), 2)),
     ...new Set(ends.map((end) => `  ${at(end)}`)),
     ...(closest === undefined ? [] : [`  closest ${at(closest)}`]),
-    `  currently ${nowWords(now, (amount) => inputText({ path: input, value: amount }), figure, constraint.figure)}`,
+    `  currently ${nowWords(now, (amount) => inputText({ path: input, value: amount }), figure, measured)}`,
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -22,6 +22,7 @@ import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';
 import { markVerdict } from './verdict.ts';
 import { printBesideLabel } from '../headline.ts';
 import { negligible } from '../answer/load.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 /** The new findings that a reviewer must read: failures, and any others that fail the run. */
 export function listNewFailures({ findings }: ProfileChange, row: FleetRow | undefined): readonly SnapshotFinding[] {
@@ -131,7 +132,7 @@ const isByAuthor = ({ base, head }: InputChange): boolean =>
   [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
 
 const compareInput = ({ path, base, head }: InputChange): Cell[] => [
-  { code: path },
+  { code: nameKey(path) },
   ...[base, head].map(
     (input) => shorten(describeInput(input)) + (input?.origin.kind === 'default' ? ' (default)' : ''),
   ),

@@ -1,12 +1,9 @@
 import type { Plan } from '../../model/index.ts';
-import { flaggedInputs, inputAt } from '../../model/inputs.ts';
+import { inputAt } from '../../model/inputs.ts';
 import { type Piece, piecesOf, type Text } from '../content.ts';
 import { labelInput, listOptions } from './input-words.ts';
 import { type Html, html, piecesHtml } from './markup.ts';
-
-const flags: ReadonlyMap<string, string> = new Map(
-  Object.entries({ ...flaggedInputs, library: 'library', cost: 'cost.service' }),
-);
+import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
 
 /** A flag or a profile key. */
 const name = /(--[a-z][a-z-]*(?: [a-z-]+(?=\)|$))?|\b[a-z]+(?:\.[a-zA-Z]\w*)+)/;
@@ -15,9 +12,9 @@ const name = /(--[a-z][a-z-]*(?: [a-z-]+(?=\)|$))?|\b[a-z]+(?:\.[a-zA-Z]\w*)+)/;
 export const linkField = (path: string, words = labelInput(path)): Html =>
   html`<a href="#input-${path}" data-field="${path}" title="${path}">${words}</a>`;
 
-function linkName(text: string): Html | undefined {
+function linkName(text: string, { profile }: Plan): Html | undefined {
   const [word = '', value] = text.split(' ');
-  const path = word.startsWith('--') ? (flags.get(word.slice(2)) ?? '') : text;
+  const path = word.startsWith('--') ? resolveKey(word.slice(2), readSourceKind(profile)) : text;
   const input = inputAt(path);
   if (input === undefined) return undefined;
   if (value === undefined) return linkField(path);
@@ -25,14 +22,18 @@ function linkName(text: string): Html | undefined {
   return linkField(path, `${labelInput(path)}: ${listOptions(path)?.get(choice) ?? value}`);
 }
 
-function linkPiece(piece: Piece): readonly (Piece | Html)[] {
-  if (piece.kind === 'code') return [linkName(piece.text) ?? piece];
+function linkPiece(piece: Piece, plan: Plan): readonly (Piece | Html)[] {
+  if (piece.kind === 'code') return [linkName(piece.text, plan) ?? piece];
   if (piece.kind !== 'words') return [piece];
   // Splitting at a pattern with a group puts the names between the words.
   return piece.text
     .split(name)
-    .map((text, index) => (index % 2 === 1 ? linkName(text) : undefined) ?? { ...piece, text });
+    .map((text, index) => (index % 2 === 1 ? linkName(text, plan) : undefined) ?? { ...piece, text });
 }
 
 /** A text for a reader who has a form instead of a command line: its flags and profile keys become links to fields. */
-export const linkFields = (plan: Plan, text: Text): Html => piecesHtml(plan, piecesOf(text).flatMap(linkPiece));
+export const linkFields = (plan: Plan, text: Text): Html =>
+  piecesHtml(
+    plan,
+    piecesOf(text).flatMap((piece) => linkPiece(piece, plan)),
+  );

@@ -22,6 +22,7 @@ import {
   type Rejection,
   type Requirement,
   type SnapshotAcceptance,
+  summarize,
   type Uncertainty,
   withUsedDefaults,
 } from '../../model/index.ts';
@@ -44,6 +45,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
   return {
     schema: 'dedup-planner/plan/v1',
     version,
+    summary: summarize(plan),
     profile: {
       ...(name !== undefined && { name }),
       ...(description !== undefined && { description }),

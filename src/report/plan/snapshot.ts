@@ -5,6 +5,7 @@ import {
   type Plan,
   type PlanSnapshot,
   readHeadline,
+  readResults,
   type SnapshotFinding,
 } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
@@ -26,6 +27,7 @@ export function snapshotPlan(name: string, plan: Plan, protection = assessProtec
     recommendation,
     selected: assessment.name,
     headline: readHeadline(plan),
+    results: readResults(plan),
     findings: plan.findings.map(fill),
     ...(accepted && {
       accepted: accepted.map(({ finding, ...entry }) => ({ ...entry, ...(finding && { finding: fill(finding) }) })),

@@ -11,6 +11,7 @@ import { sentenceCase } from '../../model/inputs.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
 import type { Cell, Section, Table, TableColumn } from '../content.ts';
 import { listOf, paragraph, present, toItem } from '../template.ts';
+import { nameKey, shortenPaths } from '../../profile/input-names.ts';
 
 export function printCost(monthly: number | null, isLowerBound = false): string {
   if (monthly === null || (isLowerBound && monthly < 0.01)) return 'unknown';
@@ -40,7 +41,7 @@ export function describeBill(plan: Plan, isCompared = false): string | undefined
   if (unpriced !== undefined && headlinePrice(plan, cost) === null) {
     const { reason, fix } = unpriced;
     const opening = reason.startsWith(cost.service) ? reason : sentenceCase(reason);
-    return chooseFitting([present([opening, fix]).join(' '), opening]);
+    return chooseFitting([shortenPaths(present([opening, fix]).join(' ')), opening]);
   }
   if (cost.lines.length === 0) return `This design stores nothing in ${cost.serviceName}.`;
   const dated = sources.map(({ owner, dates }) => present([`${owner} prices`, dates]).join(', ')).join(' and ');
@@ -113,7 +114,7 @@ export function costSection(plan: Plan): Section | undefined {
     instance && `Instance: ${instance.name}. ${instance.reason}`,
     instance?.nearStep && `Near another size: ${instance.nearStep}`,
     saving &&
-      `Largest saving: ${printCost(headlinePrice(plan, saving))} per month. ${saving.text} (${saving.input}: ${saving.value}).`,
+      `Largest saving: ${printCost(headlinePrice(plan, saving))} per month. ${saving.text} (${nameKey(saving.input)}: ${saving.value}).`,
     [...cost.notes, `Not sized: ${cost.notSized.join(', ')}.`].join(' '),
   ]);
   return {

@@ -1,5 +1,5 @@
 import { type Plan, withUsedDefaults } from '../../model/index.ts';
-import type { ResolvedInput } from '../../model/inputs.ts';
+import { hasOneWindow, type ResolvedInput } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { type Cell, joinedByCommas, plainText, type Section, type Table, type Text } from '../content.ts';
 import {
@@ -14,6 +14,8 @@ import {
   writtenText,
 } from '../template.ts';
 import { type FullAnswer } from '../answer/index.ts';
+import { nameKey } from '../../profile/input-names.ts';
+import { shortWindow } from '../../profile/short-values.ts';
 
 /** The stated inputs, the defaults of the named systems, and the assumptions that the summary has no room for. */
 export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): Section | undefined {
@@ -22,11 +24,13 @@ export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): S
   const others = assumptions
     .filter(({ inputs, text }) => !shown.includes(plainText(text)) && !given.some(({ path }) => inputs.includes(path)))
     .map(({ text }) => text);
-  const own = given.filter((input) => nameGroup(input) === undefined);
+  const own = given.filter(
+    (input) => nameGroup(input) === undefined && !(input.path === shortWindow && hasOneWindow(plan.profile)),
+  );
   const groups = [...new Set(present(given.map(nameGroup)))].map((group) => {
     const inputs = given.filter((input) => nameGroup(input) === group);
     const values = inputs.map((input): Text => [
-      { code: input.path },
+      { code: nameKey(input.path, plan.profile) },
       ' ',
       { stated: input.range ? input.written : inputText(input), path: input.path },
     ]);
@@ -35,7 +39,7 @@ export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): S
   const { description } = plan.profile;
   return sectionOf('Inputs', [
     description === undefined ? undefined : paragraph(description),
-    own.length === 0 ? undefined : givenTable(own),
+    own.length === 0 ? undefined : givenTable(plan, own),
     ...listOf(undefined, [
       ...groups,
       ...(others.length === 0 ? [] : [toItem(['Also assumed:', ...others.flatMap((text) => [' ', text].flat())])]),
@@ -49,11 +53,11 @@ function nameGroup({ origin }: ResolvedInput): string | undefined {
   return origin.kind === 'system' ? `Defaults of ${origin.system}` : undefined;
 }
 
-function givenTable(inputs: readonly ResolvedInput[]): Table {
+function givenTable(plan: Plan, inputs: readonly ResolvedInput[]): Table {
   const written = inputs.map(writtenText);
   const withWritten = written.some((text) => text !== undefined);
   const row = (input: ResolvedInput, index: number): Cell[] => [
-    { code: input.path },
+    { code: nameKey(input.path, plan.profile) },
     // The next column has the exact value.
     written[index] === undefined ? inputText(input) : inputText(input, printEstimate),
     ...(withWritten ? [written[index] ?? ''] : []),

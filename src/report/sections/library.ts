@@ -28,7 +28,7 @@ function describeBody({ profile }: Plan, { section, table }: Library): string | 
   const size = printEstimate(body.length, 'B');
   return profile.inputs.has('source.messageSize')
     ? `Each row keeps its message of ${size}.`
-    : `Each row keeps its message, taken as ${size} (source.messageSize).`;
+    : `Each row keeps its message, taken as ${size} (--message-size).`;
 }
 
 /** What a reader must know about the library of a plan, the most important first. */

@@ -6,6 +6,7 @@ import { findRequirements, listOtherLimits, listUnmet } from '../answer/safe-if.
 import type { ListItem, Section, Text } from '../content.ts';
 import { measureDesign, printHeadline } from '../headline.ts';
 import { inputText, listOf, sectionOf, templateText, toItem } from '../template.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 const describeOnQueue = ({ name, bytes }: QueueAlternative): Text => [
   `On a queue, the recommendation would be: ${name}`,
@@ -84,7 +85,7 @@ export function thresholdsSection(plan: Plan): Section | undefined {
   const items = plan.recommendation.flipPoints.map(({ input, value, side, text }) =>
     toItem(
       [
-        { code: input },
+        { code: nameKey(input, plan.profile) },
         ` ${side} ${inputText({ path: input, value }, printEstimate)}: `,
         templateText(text, plan),
       ].flat(),

@@ -3,6 +3,7 @@ import { amountOf, type Cell, type TableColumn, type Section } from '../content.
 import { fillRounded, paragraph, sectionOf, tableOf } from '../template.ts';
 import { describeDelayCheck } from './short-window.ts';
 import { describeWindow, usesInboxWindow } from './window-verdict.ts';
+import { nameFlagOrKey } from '../../profile/input-names.ts';
 
 const columns: readonly TableColumn[] = [
   { head: 'cause', align: 'left' },
@@ -31,7 +32,7 @@ export function delaysSection(plan: Plan): Section | undefined {
           ...unknownDelays.map(({ label, input }): Cell[] => [
             label,
             'unknown',
-            ['not checked (', { code: input }, ')'],
+            ['not checked (', { code: nameFlagOrKey(input) }, ')'],
           ]),
         ];
   // The window of a table that is not built decides nothing.

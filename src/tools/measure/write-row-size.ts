@@ -57,6 +57,6 @@ function listWarnings({ profile, store }: MeasuredTable, bytesPerRow: number): r
       named !== store &&
       `This size is for ${store.name}, but the profile uses ${named.name}. Measure that store with --store.`,
     before !== after &&
-      `inbox.rowSize applies to every design, so the plan now selects the ${after.label}. Set design to keep the ${before.label}.`,
+      `row-size applies to every design, so the plan now selects the ${after.label}. Set design to keep the ${before.label}.`,
   ].filter((warning) => warning !== false);
 }

@@ -2,6 +2,7 @@ import { type Fault, InputError } from '../../errors/input-error.ts';
 import { findStore } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import type { SettingsReading, SettingsVariant, ShownQuestion } from './index.ts';
+import { nameKey } from '../../profile/input-names.ts';
 
 /**
  * Returns the settings for a single plan.
@@ -39,5 +40,5 @@ const contradiction = ({ input, places }: SettingsVariant['conflicts'][number]):
   place: input,
   message: `has conflicting values at ${places.map(({ file, line }) => `${file}:${line}`).join(' and ')}`,
   expected: 'an explicit value, or only one of the files',
-  example: `--set ${input}=…`,
+  example: `--set ${nameKey(input)}=…`,
 });

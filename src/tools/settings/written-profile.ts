@@ -5,11 +5,11 @@ import { writeValue } from '../../profile/written-value.ts';
 import type { SettingsReading } from './index.ts';
 import type { SettingsLayer } from './profile-layer.ts';
 import type { Place } from './tree.ts';
+import { findSourceKind } from '../../profile/short-values.ts';
 
 const opening = ` A dedup-planner profile generated from configuration files. Comments give the source of each value.
  Configuration files do not contain the message rate. Add it before planning:
- workload:
-   throughput: 2000 msg/s`;
+ throughput: 2000 msg/s`;
 
 /**
  * What settings files say as a profile in YAML, with the place of every setting beside its value, and everything that
@@ -40,6 +40,7 @@ export function writtenProfile({ layer, questions, conflicts }: SettingsReading)
 
 /** A profile with the values that settings files have; whatever else it says stays as it was written. */
 export function updatedProfile({ name, text }: ProfileText, { layer }: SettingsReading): string {
+  const sourceKind = findSourceKind((path) => layer.get(path));
   // A new key goes to the top of its section, so the last is written first.
   return knownIn(layer)
     .filter(({ path }) => counts(layer, path))
@@ -51,7 +52,7 @@ export function updatedProfile({ name, text }: ProfileText, { layer }: SettingsR
           ? JSON.stringify(input.value)
           : stringify(plain(input), { collectionStyle: 'flow', lineWidth: 0 }).trimEnd();
       const kind = origin.kind === 'setting' ? onOneLine(origin.setting) : written;
-      return writeValue(name, sofar, { path, value, comment: sourceOf(input) ?? written, kind });
+      return writeValue(name, sofar, { path, value, comment: sourceOf(input) ?? written, kind }, sourceKind);
     }, text);
 }
 

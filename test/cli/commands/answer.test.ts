@@ -144,11 +144,11 @@ describe('a stated value', () => {
   });
 
   test.each([
-    ['source.retentionBytes=1MB', 'needs source.messageSize'],
+    ['source.retentionBytes=1MB', 'needs --message-size'],
     ['producer.connectionCuts=4/day', 'needs producer.inFlight'],
     ['inbox.measured.bytes=523GB', 'needs inbox.measured.rows'],
     ['inbox.table.storage=unlogged', 'needs inbox.table.columns'],
-    ['cost.existing.instance=db.t4g.micro', 'needs cost.service'],
+    ['cost.existing.instance=db.t4g.micro', 'needs --cost'],
     ['horizons.retryBase=1d', 'needs horizons.retryAttempts'],
     ['consumer.prefetch=10', 'used only with source.kind: queue'],
   ])('%s is reported as ignored', async (setting, reason) => {
@@ -339,7 +339,7 @@ describe('below the worst problem', () => {
 
   test('the recommendation follows the fix of a warning too', async () => {
     const { text } = await run(`plan ${worst} --throughput 8/s --set inbox.store=redis`);
-    expect(text).toContain('remove inbox.store');
+    expect(text).toContain('remove --store');
     expect(text).not.toContain('maxmemory-policy');
   });
 

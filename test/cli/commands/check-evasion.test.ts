@@ -102,7 +102,7 @@ describe('a deleted delay', () => {
   it('counts until it is stated again or accepted', async () => {
     const { code, text, rules } = await edit(refunds, withWindow('5 d', deleted));
     expect([code, rules]).toEqual([1, ['baseline.delay-not-covered']]);
-    expect(text).toContain("The baseline's horizons.deadLetter counts until you set it again.");
+    expect(text).toContain("The baseline's --redrive counts until you set it again.");
     expect((await edit(refunds, withWindow('5 d').replace('10 d', '4 d'))).code).toBe(0);
     expect((await edit(refunds, withWindow('5 d', deleted) + accept('baseline.delay-not-covered'))).code).toBe(0);
   });
@@ -192,7 +192,7 @@ describe('a deleted timeout', () => {
     const { code, text, rules } = await edit(slow, short);
     expect([code, rules]).toEqual([1, ['baseline.delay-not-covered']]);
     expect(text).toContain('a redelivery can come after 20 h');
-    expect(text).toContain("The baseline's source.lease counts until you set it again.");
+    expect(text).toContain("The baseline's --ack-timeout counts until you set it again.");
     expect((await edit(slow, withSource('lease: 30 s', short))).code).toBe(0);
     expect((await edit(slow, bare)).code).toBe(0);
   });

@@ -210,12 +210,12 @@ describe('the comment', () => {
 
   it('lists what was edited and what followed, without defaults or unchanged rows', async () => {
     const comment = await readComment(createChange(hook, `${hook}inbox: { store: redis }\n`));
-    expect(listRows(comment)).toEqual(['inbox.store', 'design', 'guarantee', 'at risk', 'size']);
+    expect(listRows(comment)).toEqual(['store', 'design', 'guarantee', 'at risk', 'size']);
   });
 
   it('leaves out a size that barely moves', async () => {
     const comment = await readComment(createChange(rabbit, `${rabbit}workload: { throughput: 400.002/s }\n`));
-    expect(listRows(comment)).toEqual(['workload.throughput']);
+    expect(listRows(comment)).toEqual(['throughput']);
   });
 
   it('says when it judges a recommendation', async () => {

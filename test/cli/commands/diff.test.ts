@@ -21,7 +21,7 @@ describe('diff', () => {
   ])('of %s and %s tells what changed', async (base, head) => {
     const { code, stdout, stderr } = await diff(await withSaved(), base, head);
     expect([code, stderr]).toEqual([0, '']);
-    expect(stdout).toMatch(/inbox\.window +7 d +14 d/);
+    expect(stdout).toMatch(/window +7 d +14 d/);
     expect(stdout).toMatch(/The design \(offsets \+ dedup table\) and its figures stay the same/);
   });
 
@@ -34,7 +34,7 @@ describe('diff', () => {
   it.each(['json', 'markdown', 'text'])('has the form %s, also in a file', async (format) => {
     const cwd = await withSaved();
     const { stdout } = await diff(cwd, 'main.json', 'service.yaml', '--format', format);
-    expect(stdout).toContain('inbox.window');
+    expect(stdout).toContain('window');
     const { code } = await diff(cwd, 'main.json', 'service.yaml', '--format', format, '--output', 'out');
     expect(code).toBe(0);
   });

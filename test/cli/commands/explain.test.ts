@@ -26,7 +26,7 @@ test('a shared section does not make unrelated keys look alike', () => {
 
 test.each([
   ['outbox.cleanup.batch', /"cleanup" is not a key of outbox.*did you mean outbox.retention.batch\?/s],
-  ['inbx.key.length', /"inbx" is not a key of a profile.*did you mean inbox.key.length\?/s],
+  ['inbx.key.length', /"inbx" is not a key of a profile.*did you mean key-size\?/s],
   ['inbox.window.days', /inbox.window takes a value/],
 ])('the error for %s names the part that is wrong', async (path, message) => {
   expect(await runInMemory(['plan', `--set=${path}=5000`])).toMatchObject({
@@ -87,7 +87,7 @@ test.each([
   [`disk ${kafka}`, /20% +provision\.headroom +default/],
   [`cost ${kafka}`, /Add --cost/],
   [`ram ${kafka}`, /no such figure/],
-  [`duplicates ${kafka}`, /consumer\.rebalanceRate: not set/],
+  [`duplicates ${kafka}`, /rebalance-rate: not set/],
   [`inbox.bytes ${kafka}`, /This table is not built/],
   [`inbox.window ${kafka}`, /The default is 7 d\.\nThis design uses another window: 6 h/],
   ['cost --cost aws', /^Inputs matching "cost"/],

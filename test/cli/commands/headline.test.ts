@@ -64,7 +64,7 @@ test('CSV keeps its 20 points and its metrics', async () => {
 
 test('sensitivity gives the range of the design that is built', async () => {
   const text = await run(`sensitivity ${ledger} --throughput 1000/s..3000/s --retry-rate 0.02%..0.2%`);
-  const [, low, high] = /size: 190 MB \((\d+) MB to (\d+) MB\), due to workload\.throughput\./.exec(text) ?? [];
+  const [, low, high] = /size: 190 MB \((\d+) MB to (\d+) MB\), due to throughput\./.exec(text) ?? [];
   // The 5th and 95th percentiles are 1,100 and 2,900 msg/s, and each takes 12 min × 1.1 × 120 B.
   expect(Number(low) / (1100 * 0.09504)).toBeCloseTo(1, 1);
   expect(Number(high) / (2900 * 0.09504)).toBeCloseTo(1, 1);

@@ -19,7 +19,7 @@ test.each([
   ['webhook', 'crashRate', 'restart'],
 ])('deploys on %s set consumer.%s, and give a daily count', async (source, key, event) => {
   const { stdout, stderr } = await runInit({ 'source.system': source, [`consumer.${key}`]: down.repeat(2) });
-  expect(parse(stdout)).toHaveProperty('consumer', { [key]: '5/day' });
+  expect(parse(stdout)).toHaveProperty(key.replace('Rate', '-rate'), '5/day');
   expect(stdout).toContain(`# deployed about 5 times a day, with one ${event} per deploy`);
   expect(stderr).toMatch(/^Duplicates .*\d per day/m);
 });
@@ -37,7 +37,7 @@ test.each([
 ])('%s leaves the rate as a comment', async (_name, keys) => {
   const { code, stdout } = await runInit({ 'consumer.rebalanceRate': keys });
   expect(code).toBe(0);
-  expect(stdout).toContain('# rebalanceRate:');
+  expect(stdout).toContain('# rebalance-rate:');
 });
 
 test('Ctrl-C cancels at the last question too', async () => {

@@ -39,9 +39,12 @@ test('eight questions give a profile and end with its plan', async () => {
   expect(written).toEqual({
     name: 'service',
     design: 'inbox-table',
-    source: { system: 'sqs-standard' },
-    effect: { kind: 'relative', system: 'dynamodb', harm: 'financial' },
-    workload: { throughput: '20000/s', peakFactor: 2.5 },
+    source: 'sqs-standard',
+    effect: 'relative',
+    database: 'dynamodb',
+    impact: 'financial',
+    throughput: '20000/s',
+    peak: 2.5,
   });
   expect(await runInMemory(['plan', 'dedup-planner.yaml'], { cwd })).toMatchObject({ code: 0, stdout });
   expect(await runInMemory(['plan'], { cwd })).toMatchObject({
@@ -63,13 +66,13 @@ test('an invalid answer is asked again', async () => {
     'workload.peakFactor': `50/s\r${eraseLine}3`,
   });
   expect(said).toContain('"50/s" is below the mean rate of 100/s');
-  expect(written).toHaveProperty('workload.peakFactor', '3x');
+  expect(written).toHaveProperty('peak', '3x');
 });
 
 test('a source that is not on the list is asked for its kind, and a queue for no partitions', async () => {
   const { asked, written } = await runInit({ 'source.system': 'sidekiq' });
   expect(asked).not.toContain('source.partitions');
-  expect(written).toHaveProperty('source', { kind: 'queue' });
+  expect(written).toHaveProperty('source', 'queue');
 });
 
 test('a library is written in place of a design', async () => {
@@ -80,13 +83,13 @@ test('a library is written in place of a design', async () => {
 
 test('keys in Redis are an inbox in another store', async () => {
   const { written } = await runInit({ 'workload.throughput': '5/s', design: down.repeat(3) });
-  expect(written).toMatchObject({ design: 'inbox-table', effect: { system: 'postgres' }, inbox: { store: 'redis' } });
+  expect(written).toMatchObject({ design: 'inbox-table', database: 'postgres', store: 'redis' });
 });
 
 test.each([
-  ['', { kind: 'external-call', harm: 'financial' }],
-  ['stripe', { kind: 'external-call', harm: 'financial', system: 'stripe' }],
-  ['http', { kind: 'external-call', harm: 'financial', system: 'idempotency-key-api', idempotencyKeyWindow: '2 h' }],
+  ['', {}],
+  ['stripe', { database: 'stripe' }],
+  ['http', { database: 'idempotency-key-api', 'effect.idempotencyKeyWindow': '2 h' }],
 ])(
   'a call to the provider "%s" is asked for a store, and for a key retention that is not known',
   async (provider, effect) => {
@@ -97,8 +100,14 @@ test.each([
       'effect.idempotencyKeyWindow': '2 h',
       'inbox.store': 'pg',
     });
-    expect(written).toHaveProperty('effect', effect);
-    expect(written).toHaveProperty('inbox.store', 'postgres');
+    expect(written).toEqual({
+      name: 'service',
+      source: 'webhook',
+      effect: 'external-call',
+      impact: 'financial',
+      store: 'postgres',
+      ...effect,
+    });
   },
 );
 
@@ -110,7 +119,7 @@ test('a key that is sent to an unnamed provider is asked for its retention', asy
     design: down,
     'effect.idempotencyKeyWindow': '30 d',
   });
-  expect(written).toMatchObject({ design: 'provider-key', effect: { idempotencyKeyWindow: '30 d' } });
+  expect(written).toMatchObject({ design: 'provider-key', 'effect.idempotencyKeyWindow': '30 d' });
   expect(stdout).not.toContain('✗');
 });
 
@@ -123,7 +132,7 @@ test.each(sampleCases(presetNames(), 7))('pressing Enter throughout keeps the pr
 test('with - the profile alone goes to standard output', async () => {
   const { stdout, stderr, written } = await runInit({ 'workload.throughput': '5/s' }, ['-']);
   expect(written).toBeUndefined();
-  expect(parse(stdout)).toHaveProperty('workload.throughput', '5/s');
+  expect(parse(stdout)).toHaveProperty('throughput', '5/s');
   expect(stderr).toBe(`\n${(await runInMemory(['plan', '-'], { stdin: stdout })).stdout}`);
 });
 

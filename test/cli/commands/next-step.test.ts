@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { nameFlagOrKey } from '../../../src/model/inputs.ts';
+import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
 import { byEffort } from '../../effort.ts';
 import { Dice, drawService } from '../../model/soundness/services.ts';
 import { folderWith } from '../folder.ts';

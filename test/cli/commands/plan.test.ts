@@ -29,10 +29,7 @@ test.each([
   [['explain', 'inbox.bytes', 'payment-ledger'], 'did you mean --preset payments-ledger?'],
   [['diff', 'payments-ledger', 'preset:telemetry'], 'did you mean preset:payments-ledger?'],
   [['explain', 'inbx.bytes', '--preset', 'payments-ledger'], 'did you mean inbox.bytes?'],
-  [
-    ['solve', 'window', '--preset', 'payments-ledger', '--such-that', 'inbox.bytes < 1 GB'],
-    'did you mean inbox.window?',
-  ],
+  [['solve', 'windw', '--preset', 'payments-ledger', '--such-that', 'inbox.bytes < 1 GB'], 'did you mean window?'],
 ])('%j is told how the name is written there', async (argv, words) => {
   const { code, stderr } = await runInMemory(argv);
   expect(code).toBe(2);

@@ -45,7 +45,7 @@ describe('sensitivity', () => {
       '100',
     ]);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(stdout).toMatch(/producer\.retryRate +8\d\.\d%[^\n]*\n +consumer\.commitInterval +1\d\.\d%/);
+    expect(stdout).toMatch(/retry-rate +8\d\.\d%[^\n]*\n +commit-interval +1\d\.\d%/);
   });
 
   test('shows the headline figures that the ranges move when nobody says which', async () => {
@@ -67,10 +67,7 @@ describe('what is wrong exits with 2', () => {
     [['sensitivity', ...preset, ...spread, '--seed', '-1'], '--seed'],
     [['plan', ...preset, '--samples', 'many'], '--samples: "many" is not a whole number'],
     [['plan', ...preset, '--retry-rate', '0.2%..0.02%'], 'did you mean "0.02%..0.2%"?'],
-    [
-      ['plan', ...preset, '--set', 'ties=[[workload.peakFactr, producer.retryRate]]'],
-      'did you mean workload.peakFactor?',
-    ],
+    [['plan', ...preset, '--set', 'ties=[[workload.peakFactr, producer.retryRate]]'], 'did you mean peak?'],
   ])('%j', async (args, message) => {
     const { code, stdout, stderr } = await runInMemory(args);
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });

@@ -15,7 +15,7 @@ describe('solve', () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toBe(
       [
-        'inbox.window at most 2.411 d',
+        'window at most 2.411 d',
         '  at 2.411 d: inbox.bytes = 50 GB',
         '  currently 7 d: inbox.bytes = 145 GB (condition not met)',
         '',
@@ -59,14 +59,14 @@ describe('solve', () => {
       'duplicates.total <= 1000 msg/day',
     ]);
     expect({ code, stderr }).toEqual({ code: 1, stderr: '' });
-    expect(stdout).toContain('No value of consumer.commitInterval satisfies duplicates.total <= 1000 msg/day');
+    expect(stdout).toContain('No value of commit-interval satisfies duplicates.total <= 1000 msg/day');
     // 86,400 of the publish hop, and 20 rebalances a day that each replay half of 1 ms at 2,000 msg/s.
     expect(stdout).toContain('closest at 1 ms: duplicates.total = 86,420 msg/day');
   });
 
   test.each<[string, string[], string]>([
     ['no input', [], 'missing INPUT argument'],
-    ['an input that is mistyped', ['inbox.windw', '--such-that', 'inbox.bytes <= 1 GB'], 'did you mean inbox.window?'],
+    ['an input that is mistyped', ['inbox.windw', '--such-that', 'inbox.bytes <= 1 GB'], 'did you mean window?'],
     [
       'an input that is no number',
       ['effect.kind', '--such-that', 'inbox.bytes <= 1 GB'],

@@ -17,7 +17,7 @@ test('the command of the documentation prints 20 steps of two figures and where 
     'inbox.bytes,window.coverage',
   );
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-  expect(stdout).toMatch(/^ +inbox\.window +inbox\.bytes +window\.coverage +changes$/m);
+  expect(stdout).toMatch(/^ +window +inbox\.bytes +window\.coverage +changes$/m);
   expect(stdout).toMatch(/^ +1 h +864 MB +0\.00595$/m);
   expect(stdout).toMatch(/7\.509 d +156 GB +1\.07 +− window\.not-covered/);
   expect(stdout).toMatch(/^ +30 d +622 GB +4\.29$/m);
@@ -62,7 +62,7 @@ test('a way of saying a thing that varies beats the other way that the preset us
 describe('what is wrong exits with 2 and names the flag', () => {
   test.each([
     [[], 'sweep: --vary is required'],
-    [['--vary', 'inbox.windw=1h..30d'], 'did you mean inbox.window?'],
+    [['--vary', 'inbox.windw=1h..30d'], 'did you mean window?'],
     [['--vary', 'inbox.window'], '--vary: "inbox.window" has no equals sign'],
     [['--vary', 'inbox.window=30d..1h'], 'did you mean "1h..30d"?'],
     [['--vary', 'inbox.window=1h-30d'], 'did you mean "1h..30d"?'],

@@ -5,6 +5,7 @@ import { complete } from '../../../src/cli/help/completion.ts';
 import { documentSchemas } from '../../../src/cli/output/documents.ts';
 import { presetNames } from '../../../src/files/profile-files.ts';
 import { runInMemory } from '../program.ts';
+import { shortNames } from '../../../src/profile/short-names.ts';
 
 test('offers the commands', async () => {
   expect(await complete([''])).toEqual(Object.keys(commands));
@@ -25,7 +26,9 @@ test('offers the values of a flag', async () => {
   expect(await complete(['plan', '--fail-on', ''])).toEqual(['warning', 'failure', 'budget', 'never']);
   expect(await complete(['settings', '--fail-on', ''])).toEqual(['warning', 'failure', 'never']);
   expect(await complete(['plan', '--set', 'inbox.w'])).toContain('inbox.window=');
-  expect(await complete(['plan', '--set', ''])).toHaveLength(inputPaths.length);
+  expect(await complete(['plan', '--set', ''])).toHaveLength(
+    new Set([...inputPaths, ...shortNames.map(({ name }) => name)]).size,
+  );
 });
 
 test('understands an equals sign, which bash makes a word of its own', async () => {

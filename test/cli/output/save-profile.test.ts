@@ -103,12 +103,13 @@ test('only the flags, the design and the chosen values are written', async () =>
   expect({ code, stdout }).toEqual({ code: 0, stdout: '' });
   expect(written).toEqual({
     design: 'stored-offsets',
-    workload: { throughput: '2000/s' },
-    producer: { retryRate: '0.02%..0.2%' },
-    source: { system: 'kafka' },
-    effect: { system: 'postgres' },
-    inbox: { shortWindow: { length: '6 h' }, messagesPerTransaction: 1 },
-    provision: { shards: 1 },
+    throughput: '2000/s',
+    'retry-rate': '0.02%..0.2%',
+    source: 'kafka',
+    database: 'postgres',
+    'inbox.shortWindow.length': '6 h',
+    'inbox.messagesPerTransaction': 1,
+    'provision.shards': 1,
   });
 });
 
@@ -129,9 +130,9 @@ test('texts, budgets, measurements and prices move to another directory', async 
       'b.json': JSON.stringify([listed]),
     },
   );
-  const cost = { service: 'aws', prices: '../team/base/p.yaml' };
-  expect(written).toMatchObject({ ...own, cost, budgets: [flag, listed, inherited] });
-  expect(text).toContain(measured);
+  const cost = { cost: 'aws', prices: '../team/base/p.yaml' };
+  expect(written).toMatchObject({ ...own, ...cost, budgets: [flag.expression, listed, inherited.expression] });
+  expect(text).toContain(measured.replace('rowSize', 'row-size'));
   expect(stderr).toMatch(/Not saved.*--seed/);
   expect(stderr).not.toContain('Warning:');
   expect(code).toBe(1);

@@ -15,18 +15,18 @@ async function explain(path: string, line: string, cwd = process.cwd()): Promise
 
 test.each([
   ['max.poll.interval.ms=300000 --source=kafka', 'max.poll.interval.ms=300000 read as consumer.pollInterval = 5 min'],
-  ['VisibilityTimeout=30', 'VisibilityTimeout=30 read as source.lease = 30 s; implies source.system = sqs-standard'],
-  ['VisibilityTimeout=5min --source=sqs', 'VisibilityTimeout=5min read as source.lease = 5 min'],
-  ['VisibilityTimeout=30..120 --source=sqs', 'VisibilityTimeout=30..120 read as source.lease = 30 s..2 min'],
+  ['VisibilityTimeout=30', 'VisibilityTimeout=30 read as ack-timeout = 30 s; implies source = sqs-standard'],
+  ['VisibilityTimeout=5min --source=sqs', 'VisibilityTimeout=5min read as ack-timeout = 5 min'],
+  ['VisibilityTimeout=30..120 --source=sqs', 'VisibilityTimeout=30..120 read as ack-timeout = 30 s..2 min'],
   ['linger.ms=1..2s --source=kafka', 'linger.ms=1..2s read as producer.linger = 1 s..2 s'],
-  ['ack_wait=30 --source=nats', 'ack_wait=30 read as source.lease = 30 s'],
-  ['ack_wait=30000000000 --source=nats', 'ack_wait=30000000000 read as source.lease = 30 s'],
+  ['ack_wait=30 --source=nats', 'ack_wait=30 read as ack-timeout = 30 s'],
+  ['ack_wait=30000000000 --source=nats', 'ack_wait=30000000000 read as ack-timeout = 30 s'],
   ['BatchSize=10 --source=sqs', 'BatchSize=10 read as consumer.batch = 10 msg'],
   ['BatchSize=10 --source=kinesis', 'BatchSize=10 read as consumer.fetch = 10 msg'],
   ['maxmemory=2gb --database=redis', 'maxmemory=2gb read as inbox.memory = 2.15 GB'],
   ['concurrency=4', 'concurrency=4 read as consumer.concurrency = 4'],
-  ['retention.ms=-1 --source=kafka', 'retention.ms=-1 read as no value for source.retention'],
-  ['FifoQueue=true --source=sqs', 'FifoQueue=true implies source.system = sqs-fifo'],
+  ['retention.ms=-1 --source=kafka', 'retention.ms=-1 read as no value for source-retention'],
+  ['FifoQueue=true --source=sqs', 'FifoQueue=true implies source = sqs-fifo'],
   ['FifoQueue=true --source=sqs-fifo-high-throughput', 'FifoQueue=true sets no input'],
 ])('%s is read as one line', async (line, note) => {
   expect(await runPlan(line)).toMatchObject({ code: 0, stderr: `${note}\n` });
@@ -67,13 +67,13 @@ test('a setting overrides the same one in a configuration file', async () => {
 });
 
 test.each([
-  ['VisibilityTimeout=30 --source=kafka', /SQS queue.*source.system is kafka.*--set source.lease='30 s'/s],
+  ['VisibilityTimeout=30 --source=kafka', /SQS queue.*source is kafka.*--set ack-timeout='30 s'/s],
   ['VisibilityTimeout=30 --source=log', /source.kind is log/],
   ['VisibilityTimeout=30 max.poll.records=5', /belongs to another system/],
   ['acks=all --source=sqs', /Kafka producer.*producer.system=kafka/s],
-  ['maxmemory=1gb --database=postgres', /inbox.store=redis/],
-  ['replicas=3', /ambiguous.*source.system=kafka.*source.system=jetstream/s],
-  ['ttl=7d --source=kafka', /did you mean inbox.window\?/],
+  ['maxmemory=1gb --database=postgres', /--set store=redis/],
+  ['replicas=3', /ambiguous.*source=kafka.*source=jetstream/s],
+  ['ttl=7d --source=kafka', /did you mean window\?/],
   ['batch.size=16384 --source=kafka', /does not affect a plan/],
   ['VisibiltyTimeout=30', /did you mean VisibilityTimeout\?/],
   ['max.poll.record=5', /did you mean max.poll.records\?/],
@@ -99,7 +99,7 @@ test.each([
 ])('%s takes a native name', async (...args) => {
   expect(await runInMemory([...args, '--set=auto.commit.interval.ms=1000'])).toMatchObject({
     code: 0,
-    stderr: 'auto.commit.interval.ms=1000 read as consumer.commitInterval = 1 s\n',
+    stderr: 'auto.commit.interval.ms=1000 read as commit-interval = 1 s\n',
   });
 });
 

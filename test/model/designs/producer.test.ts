@@ -41,7 +41,7 @@ describe('a producer alone', () => {
   test('is suggested for an outbox without a consumer, whose plan keeps its metrics', () => {
     const planned = planOf(withOutbox);
     expect(planned.figures.has('inbox.bytes')).toBe(true);
-    expect(summarize(planned)).toContain('If this service only publishes, use --effect none');
+    expect(summarize(planned)).toContain('To plan it alone, add --effect none');
   });
 
   test('publishes half a batch again after each crash, and has no other duplicates', () => {

@@ -40,9 +40,9 @@ const outside: Given = {
 
 /** What breaks one condition alone, and the value that the reason has to name. */
 const breaks: Readonly<Record<string, readonly [change: Given, names: string]>> = {
-  'duplicates-are-bearable': [{ 'effect.harm': 'financial' }, 'effect.harm is financial'],
-  'loss-is-acceptable': [{ 'effect.harm': 'financial' }, 'effect.harm is financial'],
-  'effect-is-idempotent': [{ 'effect.kind': 'append' }, 'effect.kind is append'],
+  'duplicates-are-bearable': [{ 'effect.harm': 'financial' }, '--impact is financial'],
+  'loss-is-acceptable': [{ 'effect.harm': 'financial' }, '--impact is financial'],
+  'effect-is-idempotent': [{ 'effect.kind': 'append' }, '--effect is append'],
   'effect-is-transactional': [{ 'effect.transactional': 'no' }, 'effect.transactional is no'],
   'source-is-a-log': [{ 'source.kind': 'queue' }, 'source.kind is queue'],
   'store-has-partitions': [{ 'inbox.store': 'mongodb' }, 'MongoDB'],
@@ -78,10 +78,10 @@ const breaks: Readonly<Record<string, readonly [change: Given, names: string]>> 
   'broker-window-covers-the-retries': [{ 'producer.brokerWindow': '1 min' }, 'window (1 min)'],
   'publish-then-mark': [{ 'practices.relayOrder': 'mark-then-publish' }, 'is mark-then-publish'],
   'claim-comes-free': [{ 'outbox.claim': 'permanent-mark' }, 'outbox.claim is permanent-mark'],
-  'effect-is-in-the-broker': [{ 'effect.kind': 'relative' }, 'effect.kind is relative'],
+  'effect-is-in-the-broker': [{ 'effect.kind': 'relative' }, '--effect is relative'],
   'readers-read-committed': [{ 'practices.readers': 'read-uncommitted' }, 'is read-uncommitted'],
   'one-transactional-id-an-instance': [{ 'practices.transactionalId': 'shared' }, 'is shared'],
-  'effect-is-an-external-call': [{ 'effect.kind': 'append' }, 'effect.kind is append'],
+  'effect-is-an-external-call': [{ 'effect.kind': 'append' }, '--effect is append'],
   'provider-has-keys': [{ 'effect.idempotencyKeyWindow': '' }, 'effect.idempotencyKeyWindow is not set'],
   'result-is-stored': [{ 'practices.callResults': 'dropped' }, 'practices.callResults is dropped'],
   'key-window-covers-the-horizons': [{ 'effect.idempotencyKeyWindow': '1 min' }, 'retention (1 min)'],

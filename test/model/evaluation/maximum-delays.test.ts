@@ -120,7 +120,7 @@ describe('an assumption', () => {
   test('never ticks a window: the verdict names it', () => {
     expect(kafka.horizons.map(({ assumed }) => assumed?.length)).not.toContain(undefined);
     expect(renderMarkdown(kafka, undefined, { full: true })).toMatch(
-      /a manual replay \| 7 d \| covered if source\.retention is 7 d/,
+      /a manual replay \| 7 d \| covered if --source-retention is 7 d/,
     );
     expect(renderMarkdown(kafka, undefined, { full: true })).not.toContain('✓ covered');
     const condition = kafka.designs
@@ -144,7 +144,7 @@ test('a horizon that does not happen has no row and no length', () => {
   const stated = planned({ 'workload.throughput': '1/s', 'horizons.outage': 'none', 'horizons.replay': '1 d' });
   expect(stated.horizons.map(({ id }) => id)).toEqual(['replay']);
   expect(stated.figures.has('horizon.outage')).toBe(false);
-  expect(renderMarkdown(stated, undefined, { full: true })).toMatch(/`horizons.outage` \| none/);
+  expect(renderMarkdown(stated, undefined, { full: true })).toMatch(/`outage` \| none/);
 });
 
 test.each([

@@ -34,7 +34,7 @@ describe('the short dedup window', () => {
     expect(plan.figures.get('narrowCheck.safeWindow')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^6 h covers [^.]*, as assumed/);
     expect(summarize(plan)).toContain(
-      'resends and relay outages delay a duplicate by at most 6 h (producer.upstreamHorizon, outbox.outage)',
+      'resends and relay outages delay a duplicate by at most 6 h (--resend-delay, outbox.outage)',
     );
     expect(levelOf(plan, 'window.resend-delay-unknown')).toBe('warning');
     expect(renderDdl(plan, 'postgres')).toContain('This window is an assumption');
@@ -145,7 +145,7 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^1 h 24 min covers [^.]*, as assumed/);
     // The window of 1 h 24 min, less 10 min of resends
-    expect(summarize(plan)).toContain('No outage lasts longer than 1 h 14 min (horizons.outage).');
+    expect(summarize(plan)).toContain('No outage lasts longer than 1 h 14 min (--outage).');
     expect(renderDdl(plan, system)).toContain('assumption');
     const stated = planOf({ ...unstated, inbox: { shortWindow: { length: '12 min' } } });
     expect(levelOf(stated, 'window.resend-not-covered')).toBe('warning');

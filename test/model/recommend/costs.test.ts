@@ -92,7 +92,7 @@ describe('the share of the traffic from which a keyed inbox is the cheaper one',
 describe('the narrow key check', () => {
   test.each([
     [{ 'producer.upstreamShare': '0%' }, 'producer.upstreamShare is 0%'],
-    [{ 'producer.upstreamHorizon': 'none' }, 'producer.upstreamHorizon is none'],
+    [{ 'producer.upstreamHorizon': 'none' }, '--resend-delay is none'],
   ])('is left out where upstream sends nothing again, with that as its reason: %o', (given, reason) => {
     const planned = planOf({ ...example, ...given });
     expect(planned.recommendation.parts).toEqual(['idempotent-producer']);

@@ -324,7 +324,7 @@ const consumers: readonly RuleCase[] = [
     rule: 'lease.below-time-limit',
     speaks: { 'source.lease': '30 min', 'consumer.timeLimit': '1 h' },
     silent: { 'source.lease': '61 min', 'consumer.timeLimit': '1 h' },
-    says: 'may run for 1 h (consumer.timeLimit), but source.lease is 30 min',
+    says: 'may run for 1 h (consumer.timeLimit), but --ack-timeout is 30 min',
   },
   {
     rule: 'lease.never-settles',
@@ -714,9 +714,9 @@ const reliance: readonly RuleCase[] = [
     rule: 'inputs.unknown',
     speaks: { 'practices.unknown': '[source.deliveries]' },
     silent: { 'practices.unknown': '[source.partitions]', 'source.partitions': '12' },
-    says: 'source.deliveries',
+    says: '--max-deliveries',
   },
-  { rule: 'inputs.not-used', speaks: { 'source.partitions': '12' }, silent: log, says: 'source.partitions' },
+  { rule: 'inputs.not-used', speaks: { 'source.partitions': '12' }, silent: log, says: '--partitions' },
   {
     rule: 'inputs.state-window',
     speaks: { 'producer.system': 'service-bus' },
@@ -727,7 +727,7 @@ const reliance: readonly RuleCase[] = [
     rule: 'inputs.assumed',
     speaks: { 'source.system': 'sqs-standard' },
     silent: { 'effect.system': 'check', 'effect.transactional': 'false', 'effect.kind': 'external-call' },
-    says: 'source.deliveries 10 (sqs-standard, derived)',
+    says: '--max-deliveries 10 (sqs-standard, derived)',
   },
 ];
 

@@ -13,6 +13,7 @@ import { harmless, hazards, unrelated } from './hazards.ts';
 import { nest } from './outputs.ts';
 import { Dice, drawService } from './services.ts';
 import { firstSeed, printFlags as print } from './suite.ts';
+import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
 
 const quick = { details: false, unused: false };
 
@@ -131,7 +132,7 @@ it.each(Object.entries(hazards).flatMap(([name, { statedBy }]) => (statedBy === 
       const limits = hazards[name]?.isMinor
         ? [readSafeIf(planned), ...listOtherLimits(planned, planned.verdict.key).map(plainText)].join(' ')
         : readSafeIf(planned);
-      return hasTick(planned) && !limits.includes(path) ? print(silent) : [];
+      return hasTick(planned) && !limits.includes(nameFlagOrKey(path, planned.profile)) ? print(silent) : [];
     });
     expect(faults).toEqual([]);
   },

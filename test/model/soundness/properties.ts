@@ -17,6 +17,7 @@ import { printExact } from '../../../src/units/index.ts';
 import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
 import { type Dice, listServices, type Service } from './services.ts';
+import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
 
 const sources = profileSources('.');
 
@@ -345,8 +346,9 @@ export const properties: Readonly<Record<string, Property>> = {
     if (added.unused.some(({ input }) => input === path))
       return [
         summarize(added) !== summarize(planned) && `${path} is called unused`,
-        !new RegExp(` Ignored .*${path}(?:,| \\()${sentence}`).test(flatten(renderText(added))) &&
-          `${path} is not shown`,
+        !new RegExp(` Ignored .*${nameFlagOrKey(path, added.profile)}(?:,| \\()${sentence}`).test(
+          flatten(renderText(added)),
+        ) && `${path} is not shown`,
       ];
     // A value that is rejected has been checked too.
     const isUsed =

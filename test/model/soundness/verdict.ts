@@ -4,6 +4,7 @@ import { answerOf } from '../../../src/report/answer/index.ts';
 import { listOtherLimits, summarizeLimits } from '../../../src/report/answer/safe-if.ts';
 import { plainText } from '../../../src/report/content.ts';
 import { planFully, type Property } from './properties.ts';
+import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
 
 const agrees: Property = ({ planned }) => {
   const { verdict, findings, review, recommendation } = planned;
@@ -49,7 +50,7 @@ const deletionIsNamed: Property = ({ planned, given }) => {
       const after = planFully(rest);
       const { key } = after.verdict;
       const isNamed = [...summarizeLimits(after, key, true).sentences, ...listOtherLimits(after, key)].some((text) =>
-        plainText(text).includes(path),
+        plainText(text).includes(nameFlagOrKey(path, after.profile)),
       );
       // Another design may not depend on that input at all.
       return after.verdict.safe && after.verdict.key === planned.verdict.key && !isNamed && `a tick without ${path}`;

@@ -49,20 +49,20 @@ it("takes a sender's limit for a manual resend as an assumption, and counts noth
   const line = '--source github --database postgres --throughput 1/s --design inbox --window 2min';
   const assumed = await run(line);
   expect(assumed).toContain('! The window of 2 min is too short');
-  expect(assumed).toMatch(/This assumes .* or limit replays \(horizons.replay\) to 2 min\./);
+  expect(assumed).toMatch(/This assumes .* or limit replays \(--replay\) to 2 min\./);
   expect(assumed).not.toContain('applied twice');
   expect(await run(`${line} --set horizons.replay=3d`)).toMatch(/✗ The window .* would be applied twice/);
 });
 
 it('gives the limit of an unknown delay, until the delay is stated', async () => {
   const line = '--source rabbitmq --database stripe --throughput 1/s --set source.deliveries=5';
-  expect(await run(line)).toMatch(/✓ .* Safe if Nobody redrives a dead letter older than 1 d \(horizons\.deadLetter/);
+  expect(await run(line)).toMatch(/✓ .* Safe if Nobody redrives a dead letter older than 1 d \(--redrive/);
   expect(await run(`${line} --set horizons.deadLetter=none`)).not.toContain('horizons.deadLetter');
 });
 
 it('names a default that decides the count of the worst problem', async () => {
   const text = await run('--source sqs --throughput 1/s --set source.lease=30s --set consumer.workTime=45s');
-  expect(text).toContain('Assumed maxReceiveCount is 10 (source.deliveries).');
+  expect(text).toContain('Assumed maxReceiveCount is 10 (--max-deliveries).');
 });
 
 describe('stated partitions', () => {
@@ -74,7 +74,7 @@ describe('stated partitions', () => {
   });
 
   it('give the rate that a partition needs if the processing time is unknown', async () => {
-    expect(await run(line)).toContain('You can process 33.3 msg/s per partition (consumer.workTime).');
+    expect(await run(line)).toContain('You can process 33.3 msg/s per partition (--processing-time).');
   });
 });
 
@@ -161,7 +161,7 @@ it('leaves room for the drain in the limit of an outage', async () => {
 
 describe('an input of a design that is not built', () => {
   it.each([
-    [`${kafka} --throughput 10/s --effect absolute --row-size 200B`, 'inbox.rowSize'],
+    [`${kafka} --throughput 10/s --effect absolute --row-size 200B`, '--row-size'],
     [
       '--source sqs --database postgres --throughput 1/s --set inbox.retention.partition=1h',
       'inbox.retention.partition',

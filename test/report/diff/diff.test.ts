@@ -23,7 +23,7 @@ describe('the text of a diff', () => {
   it('gives both sides, the change and its share', () => {
     const printed = text({ 'inbox.window': '14 d' });
     expect(printed).toContain('main.yaml → service.yaml');
-    expect(printed).toMatch(/inbox\.window +7 d +14 d +--set inbox\.window/);
+    expect(printed).toMatch(/window +7 d +14 d +--set inbox\.window/);
     expect(printed).toMatch(/inbox size +145 GB +290 GB +\+145 GB +\+100%/);
     expect(printed).toMatch(/The design \(stored offsets.*figures stay the same/s);
   });

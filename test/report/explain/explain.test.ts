@@ -67,7 +67,7 @@ describe('the explanation of a figure that does not apply', () => {
     const { profile } = planFixture();
     const queue = new Map([...profile.inputs, ['source.kind', input('source.kind', 'queue', 'queue')] as const]);
     const text = explain('position.rows', planFixture({ figures: new Map(), profile: { inputs: queue } }));
-    expect(text).toContain('• source.partitions: applies only when source.kind is log');
+    expect(text).toContain('• partitions: applies only when source.kind is log');
   });
 
   it('says that a value has no bound when nothing is missing', () => {
@@ -87,7 +87,7 @@ describe('the explanation of a figure that does not apply', () => {
 describe('the explanation of an input', () => {
   it('gives value, meaning, origin and readers', () => {
     const text = explain('inbox.window');
-    expect(text).toContain('inbox.window = 7 d\nDedup window. How long the dedup store retains a key.');
+    expect(text).toContain('window = 7 d (inbox.window)\nDedup window. How long the dedup store retains a key.');
     expect(text).toContain('\nSet to 168h by service.yaml:7.\n');
     expect(text).toMatch(/Used by\n(?:.*\n)* {2}window\.configured +stated or chosen window\n/);
   });

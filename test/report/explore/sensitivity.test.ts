@@ -11,13 +11,13 @@ const sensitivity = sensitivityOf(profile, ['duplicates.total', 'inbox.rows'], {
 describe('the report of a sensitivity', () => {
   it('ranks the inputs of each figure, and says how to read it', () => {
     const text = sensitivityFormats.text(sensitivity, options);
-    expect(text.indexOf('producer.retryRate')).toBeLessThan(text.indexOf('consumer.commitInterval'));
+    expect(text.indexOf('retry-rate')).toBeLessThan(text.indexOf('commit-interval'));
     expect(text).toContain('10,000 samples (seed 1, 40,000 evaluations)');
     expect(text).toMatch(/inbox\.rows \(inbox rows\)\n +This metric does not depend on the input ranges\./);
   });
 
   it('is a table a figure in Markdown', () => {
-    expect(sensitivityFormats.markdown(sensitivity)).toMatch(/\| producer\.retryRate \| [\d.]+% \| [\d.]+% \|/);
+    expect(sensitivityFormats.markdown(sensitivity)).toMatch(/\| retry-rate \| [\d.]+% \| [\d.]+% \|/);
   });
 
   it('has plain numbers in JSON', () => {

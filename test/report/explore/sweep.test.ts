@@ -37,20 +37,20 @@ describe('the table of a sweep', () => {
     expect(text).toMatchInlineSnapshot(`
       "ranged by window
 
-      inbox.window, 12 steps (logarithmic)
-        inbox.window  inbox.bytes  window.coverage  changes
-                 1 h       864 MB          0.00595
-             1.819 h      1.57 GB           0.0108
-             3.308 h      2.86 GB           0.0197
-             6.016 h       5.2 GB           0.0358
-             10.94 h      9.45 GB           0.0651
-         19 h 54 min      17.2 GB            0.118
-             1.508 d      31.3 GB            0.215
-             2.742 d      56.9 GB            0.392
-             4.987 d       103 GB            0.712
-              9.07 d       188 GB              1.3  − window.not-covered
-              16.5 d       342 GB             2.36
-                30 d       622 GB             4.29
+      window, 12 steps (logarithmic)
+             window  inbox.bytes  window.coverage  changes
+                1 h       864 MB          0.00595
+            1.819 h      1.57 GB           0.0108
+            3.308 h      2.86 GB           0.0197
+            6.016 h       5.2 GB           0.0358
+            10.94 h      9.45 GB           0.0651
+        19 h 54 min      17.2 GB            0.118
+            1.508 d      31.3 GB            0.215
+            2.742 d      56.9 GB            0.392
+            4.987 d       103 GB            0.712
+             9.07 d       188 GB              1.3  − window.not-covered
+             16.5 d       342 GB             2.36
+               30 d       622 GB             4.29
 
         At the first step: stored offsets + idempotent producer + dedup table; failure window.not-covered.
 
@@ -64,19 +64,19 @@ describe('the table of a sweep', () => {
       "ranged by window and throughput
 
       inbox.bytes (inbox size)
-        inbox.window ↓ workload.throughput →  1,000 msg/s     2,000 msg/s     3,000 msg/s
-                                         1 h       432 MB  a       864 MB  a       1.3 GB  a
-                                     1.819 h       786 MB  a      1.57 GB  a      2.36 GB  a
-                                     3.308 h      1.43 GB  a      2.86 GB  a      4.29 GB  a
-                                     6.016 h       2.6 GB  a       5.2 GB  a       7.8 GB  a
-                                     10.94 h      4.73 GB  a      9.45 GB  a      14.2 GB  a
-                                 19 h 54 min       8.6 GB  a      17.2 GB  a      25.8 GB  a
-                                     1.508 d      15.6 GB  a      31.3 GB  a      46.9 GB  a
-                                     2.742 d      28.4 GB  a      56.9 GB  a      85.3 GB  a
-                                     4.987 d      51.7 GB  a       103 GB  a       155 GB  a
-                                      9.07 d        94 GB  b       188 GB  b       282 GB  b
-                                      16.5 d       171 GB  b       342 GB  b       513 GB  b
-                                        30 d       311 GB  b       622 GB  b       933 GB  b
+        window ↓ throughput →  1,000 msg/s     2,000 msg/s     3,000 msg/s
+                          1 h       432 MB  a       864 MB  a       1.3 GB  a
+                      1.819 h       786 MB  a      1.57 GB  a      2.36 GB  a
+                      3.308 h      1.43 GB  a      2.86 GB  a      4.29 GB  a
+                      6.016 h       2.6 GB  a       5.2 GB  a       7.8 GB  a
+                      10.94 h      4.73 GB  a      9.45 GB  a      14.2 GB  a
+                  19 h 54 min       8.6 GB  a      17.2 GB  a      25.8 GB  a
+                      1.508 d      15.6 GB  a      31.3 GB  a      46.9 GB  a
+                      2.742 d      28.4 GB  a      56.9 GB  a      85.3 GB  a
+                      4.987 d      51.7 GB  a       103 GB  a       155 GB  a
+                       9.07 d        94 GB  b       188 GB  b       282 GB  b
+                       16.5 d       171 GB  b       342 GB  b       513 GB  b
+                         30 d       311 GB  b       622 GB  b       933 GB  b
 
       Recommendation and findings
         The letter after each value identifies the result for those inputs.
@@ -177,7 +177,7 @@ describe('the chart of a sweep', () => {
 
   it('draws one chart for each value of the second input, and a level line for what does not change', () => {
     const charts = sweepFormats.chart(two, options);
-    expect(charts.match(/^inbox\.bytes .* at workload\.throughput/gm)).toHaveLength(3);
+    expect(charts.match(/^inbox\.bytes .* at throughput/gm)).toHaveLength(3);
     const level = sweepFormats.chart(sweepProfile(ranged({}), [rates], ['position.rows']), options);
     expect(level).toMatch(/24 rows ┼─+/);
   });

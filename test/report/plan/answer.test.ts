@@ -132,7 +132,7 @@ describe('the summary', () => {
       '→ stored offsets 1 per partition 120 B per partition 2,000 → dedup table 43,200,000 5.7 GB',
     );
     expect(text).toContain('total 186,400 286,400 plus upstream resends');
-    expect(text).toContain('Callers stop resending within 6 h (producer.upstreamHorizon)');
+    expect(text).toContain('Callers stop resending within 6 h (--resend-delay)');
   });
 
   it.each(['20/s', '2000/s'])('compares the inbox with stored offsets for six inputs at %s', (rate) => {
@@ -253,7 +253,7 @@ describe('the summary of a profile with a problem', () => {
 
   it('does not recommend what the fix removes', () => {
     const text = prose(`${queue}inbox: {store: redis}`);
-    expect(text).toMatch(/remove inbox\.store\. → Insert a dedup key into an inbox table in the same transaction/);
+    expect(text).toMatch(/remove --store\. → Insert a dedup key into an inbox table in the same transaction/);
     expect(prose(priced(`${queue}inbox: {store: redis}`))).not.toContain('ElastiCache');
   });
 
@@ -285,7 +285,7 @@ describe('the assumptions of the summary', () => {
 
   it('have the row size only where it is not modelled, and the key length only where it is', () => {
     expect(lineOf(bare, 'Assumed')).toContain('--row-size');
-    expect(lineOf(webhook, 'Assumed')).toBe('Keys are 30 B long (inbox.key.length).');
+    expect(lineOf(webhook, 'Assumed')).toBe('Keys are 30 B long (--key-size).');
     expect(lineOf(`${webhook}\ninbox: {key: {length: 28 B}}`, 'Assumed')).toBeUndefined();
   });
 
@@ -348,7 +348,7 @@ describe('the full report', () => {
     expect(text.split('\n').filter((line) => titles.includes(line))).toEqual(titles);
     const [threshold] = ofYaml(priced(kafka)).recommendation.flipPoints;
     expect(unwrap(text)).toContain(fillRounded(threshold?.text ?? 'a threshold', planFixture()));
-    expect(unwrap(text)).toMatch(/Set producer\.retryRate/);
+    expect(unwrap(text)).toMatch(/Set --retry-rate/);
   });
 });
 

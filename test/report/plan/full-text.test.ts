@@ -59,9 +59,9 @@ describe('the text report', () => {
 describe('inputs', () => {
   it('names flag, file and line, preset and system', () => {
     const report = text();
-    expect(report).toMatch(/workload\.throughput +2,000 msg\/s +--throughput\n/);
-    expect(report).toMatch(/From the preset payments-ledger: source\.partitions 24 partitions/);
-    expect(report).toMatch(/inbox\.window +7 d +168h +service\.yaml:7\n/);
+    expect(report).toMatch(/throughput +2,000 msg\/s +--throughput\n/);
+    expect(report).toMatch(/From the preset payments-ledger: partitions 24 partitions/);
+    expect(report).toMatch(/window +7 d +168h +service\.yaml:7\n/);
     expect(report).toMatch(/Defaults of kafka: horizons\.redelivery 5 min/);
   });
 

@@ -4,6 +4,7 @@ import { libraries, recognizeTable } from '../../../src/systems/libraries.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { cases, locateTable } from './cases.ts';
 import { planWith, run, say } from './run.ts';
+import { nameKey } from '../../../src/profile/input-names.ts';
 
 const sqs = '--source sqs --throughput 200/s';
 const all = libraries.flatMap((library) =>
@@ -85,7 +86,7 @@ test.each(
 )('--set reads $name', async ({ id, path, name }) => {
   const value = /mark|key/.test(path) ? 'delete' : /batch/.test(path) ? '50' : '3d';
   const { stderr, code } = await run(`plan ${sqs} --library ${id} --set ${name}=${value}`);
-  expect(stderr).toContain(`read as ${path} = `);
+  expect(stderr).toContain(`read as ${nameKey(path)} = `);
   expect(code).toBe(0);
 });
 
@@ -134,7 +135,7 @@ test.each([
   [`plan ${sqs} --library nservicebus --effect publish`, /✓/],
   [`plan ${sqs} --library nservicebus --database redis`, /! Keys in PostgreSQL cannot commit/],
   [`plan ${sqs} --library pg-transactional-outbox --set horizons.replay=70d`, /and messageCleanupAllInSec to/],
-  [`plan ${sqs} --library masstransit --design time-partitioned-inbox`, /Ignored library/],
+  [`plan ${sqs} --library masstransit --design time-partitioned-inbox`, /Ignored --library/],
   [`plan ${sqs} --library cap --window 30d`, /✗ CAP removes no duplicates/],
   [`plan ${sqs} --database masstransit`, /window of 30 min.*--library masstransit/],
   [`ddl ${sqs} --library masstransit`, /Set DuplicateDetectionWindow to 5 d/],

@@ -57,7 +57,7 @@ inbox:
   const { code, stderr } = await runInMemory([...flags, '--write', 'service.yaml'], { cwd: folder });
   expect(code).toBe(0);
   expect(stderr).toMatch(
-    /^Updated inbox\.rowSize in service\.yaml to [\d.]+ B: planned [\d.]+ B × [\d.]+ \(measured ÷ estimated\)\.\n$/,
+    /^Updated row-size in service\.yaml to [\d.]+ B: planned [\d.]+ B × [\d.]+ \(measured ÷ estimated\)\.\n$/,
   );
   const after = readFileSync(join(folder, 'service.yaml'), 'utf8');
   const changed = after.split('\n').filter((line) => !before.split('\n').includes(line));

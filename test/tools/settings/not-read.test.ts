@@ -61,7 +61,7 @@ test('a plan warns about an unknown broker, and gives no Kafka settings', async 
 
 test('a plan from a table alone lists its source as assumed', async () => {
   const table = { 'a.sql': 'CREATE TABLE inbox (message_id uuid PRIMARY KEY);' };
-  expect((await plan(table)).text).toContain('The source is a partitioned log (source.system)');
+  expect((await plan(table)).text).toContain('The source is a partitioned log (--source)');
   expect((await plan(table, '--source', 'kafka')).text).not.toContain('The source is a');
 });
 

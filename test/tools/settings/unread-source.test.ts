@@ -46,7 +46,7 @@ test.each([
 test('a long outage fails only once the retention is known', async () => {
   const { code, stdout } = await check(consumer, 'horizons.outage=8d');
   expect(code).toBe(0);
-  expect(stdout).toContain('assumes the default of source.retention,');
+  expect(stdout).toContain('assumes the default of --source-retention,');
   expect(await check(consumer, 'horizons.outage=8d', 'source.retention=7d')).toMatchObject({ code: 1 });
 });
 

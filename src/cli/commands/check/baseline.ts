@@ -10,6 +10,7 @@ import type { SettingsLayer } from '../../../tools/settings/index.ts';
 import type { DirectoryPair } from './baseline-directory.ts';
 import type { Io } from '../../io.ts';
 import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
+import { resolveKey } from '../../../profile/short-names.ts';
 
 export interface BaselineSource {
   /** Present if `--baseline` names a directory. */
@@ -42,7 +43,7 @@ export async function openBaseline(
   sources: ProfileSources,
 ): Promise<BaselineSource> {
   if (operand === undefined) return { find: () => noBaseline };
-  const prices = flags.filter(({ path }) => path === 'cost.service' || path === 'cost.prices');
+  const prices = flags.filter(({ path }) => resolveKey(path) === 'cost.service' || resolveKey(path) === 'cost.prices');
   const options: OperandOptions = { io, sources, prices, ...(planning && { planning }) };
   const path = resolve(io.cwd, operand);
   const isPath = operand !== '-' && !operand.includes(':');
@@ -118,7 +119,8 @@ function planBaseline(text: OperandText, options: OperandOptions): Counterpart {
   try {
     return { kind: 'plan', ...parseOperand(text, options) };
   } catch (error) {
-    if (!(error instanceof InputError) || !options.prices.some(({ path }) => path === 'cost.service')) throw error;
+    if (!(error instanceof InputError) || !options.prices.some(({ path }) => resolveKey(path) === 'cost.service'))
+      throw error;
     return planBaseline(text, { ...options, prices: options.prices.filter(({ path }) => path !== 'cost.service') });
   }
 }

@@ -21,6 +21,7 @@ import type { Io } from '../../io.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
 import { refuseConflicts } from '../../profile/settings-files.ts';
 import type { Subject } from './subjects.ts';
+import { resolveKey } from '../../../profile/short-names.ts';
 
 /** What all subjects of one run share. */
 export interface Checker {
@@ -46,7 +47,7 @@ export interface SubjectResult {
 export async function checkSubject(subject: Subject, checker: Checker): Promise<SubjectResult> {
   const { name, member, variant, faults = [] } = subject;
   if (faults.length > 0) return { row: faultyRow(name, faults) };
-  if (member === undefined && !checker.flags.some(({ path }) => path === 'workload.throughput')) {
+  if (member === undefined && !checker.flags.some(({ path }) => resolveKey(path) === 'workload.throughput')) {
     const findings = (variant?.findings ?? []).map((finding) => judgeFinding(finding, checker.row));
     const before = checker.earlier.get(name)?.variant;
     return { row: findingsRow(name, findings), change: compareVersions(name, before, { findings }) };

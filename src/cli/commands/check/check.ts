@@ -18,6 +18,7 @@ import { report } from '../../skeleton.ts';
 import { findSubjects, type Subject } from './subjects.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 import { describeSkipped } from '../../gate/skipped-paths.ts';
+import { resolveKey } from '../../../profile/short-names.ts';
 
 /** `dedup-planner check`: many profiles in, a table of the fleet and a verdict out. A bad one does not hide the others. */
 export const check = command({
@@ -31,7 +32,7 @@ export const check = command({
   flags: { ...setFlag, ...fromFlag, ...costFlags, ...budgetFlags, ...reportsFlags('check'), ...gateFlag },
   examples: [
     ['check services/', 'Check every profile in a directory'],
-    ["check services/ --budget 'provision.dataBytes <= 50 GB'", 'Fail if any service needs more than 50 GB'],
+    ["check services/ --budget 'size <= 50 GB'", 'Fail if any service needs more than 50 GB'],
     [
       'check services/ --budgets budgets.yaml --baseline ../main --fail-on failure',
       'Show what changed since the main branch, and fail on unsafe plans',
@@ -47,7 +48,7 @@ export const check = command({
     'than --baseline also exits with 1, except with --fail-on budget. Other findings affect the exit code only ' +
     'with --fail-on. An invalid profile always exits with 2.\n\nWith --from, a file or directory that has no profile is read as ' +
     'service configuration, and --fail-on defaults to failure. To plan each queue as well, add ' +
-    '--set workload.throughput=RATE.',
+    '--set throughput=RATE.',
   run: (args, io) =>
     report(
       {
@@ -58,7 +59,7 @@ export const check = command({
           const others = present([
             ...(args.output ?? []).map((target) => target.slice(target.indexOf('=') + 1)),
             args.budgets,
-            flags.findLast(({ path }) => path === 'cost.prices')?.text,
+            flags.findLast(({ path }) => resolveKey(path) === 'cost.prices')?.text,
           ]);
           const { subjects, faults } = await findSubjects(args.PROFILE ?? [], args, others, io);
           const book = new BudgetBook();

@@ -5,7 +5,7 @@ import { ddlTargets, explainSteps, requireStore } from '../../../ddl/targets.ts'
 import { listDesignProblems } from '../../../report/plan/design-problems.ts';
 import { fillRounded } from '../../../report/template.ts';
 import { command } from '../../command.ts';
-import { outputFlags, profileFlags, profilePositional, systemFlags, workloadFlags } from '../../flags.ts';
+import { outputFlags, profileFlags, profilePositional, serviceFlags } from '../../flags.ts';
 import { profileOf } from '../../profile/profile-arguments.ts';
 import { pronounced, report } from '../../skeleton.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
@@ -45,8 +45,7 @@ export const ddl = command({
       group: 'Output',
       describe: 'Print an inbox, claims or a unique key for one consumer in at most 40 lines of SQL and comments.',
     },
-    ...workloadFlags,
-    ...systemFlags,
+    ...serviceFlags,
     ...profileFlags,
     ...outputFlags,
     force: {

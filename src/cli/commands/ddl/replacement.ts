@@ -1,8 +1,9 @@
 import { hasSameCode, type PrintedDesign, readPrintedDesign } from '../../../ddl/printed-design.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { hasShortWindow, listDesignsNamed, plan, type Plan } from '../../../model/index.ts';
-import { chosen, isExplicit, nameFlagOrKey, type Profile, withValues } from '../../../model/inputs.ts';
+import { chosen, isExplicit, type Profile, withValues } from '../../../model/inputs.ts';
 import { printExact } from '../../../units/index.ts';
+import { writeArguments } from '../../../profile/input-names.ts';
 
 /** Prints the consumer's scripts for a plan, with the options of this run. */
 type Render = (plan: Plan) => readonly string[];
@@ -63,8 +64,7 @@ const printArguments = (inputs: Inputs): string =>
   Object.entries(inputs)
     .map(([path, value]) => {
       const text = typeof value === 'number' ? printExact(value, 's').replaceAll(/[ ,]/g, '') : value;
-      const name = nameFlagOrKey(path);
-      return name === path ? `--set ${path}=${text}` : `${name} ${text}`;
+      return writeArguments(path, text);
     })
     .join(' ');
 

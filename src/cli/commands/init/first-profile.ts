@@ -27,7 +27,7 @@ export function writeFirstProfile(
     )
     .map(({ input, readOff }) => describeInput(input, readOff));
   const open = [...derived, ...missing].filter(({ path }) => profile.inputs.get(path)?.origin.kind !== 'preset');
-  return profileText(name, preset, [...answered, ...open]);
+  return profileText(name, preset, [...answered, ...open], profile);
 }
 
 /** What a choice or a system stands for, or else what the input means. */

@@ -3,7 +3,8 @@ import { applies, choice, type InputPath, inputs, type Profile, quantity, type R
 import { findSystem, systems } from '../../../systems/index.ts';
 import { findLibrary, libraries } from '../../../systems/libraries.ts';
 import { parseQuantity } from '../../../units/index.ts';
-import { convertPeak, isLikelyRate } from '../../profile/peak-rate.ts';
+import { convertPeak, isLikelyRate } from '../../../profile/peak-rate.ts';
+import { InputError } from '../../../profile/index.ts';
 
 /** Values to choose from, each with what it means. */
 export type Choices = Readonly<Record<string, string>>;
@@ -216,7 +217,10 @@ export const questions: readonly Question[] = [
     addUnit: (text) => (isLikelyRate(text) ? `${text}/s` : text.replace(/^[\d.]+$/, '$&x')),
     toInputs: (text, profile) => {
       const mean = profile?.inputs.get('workload.throughput');
-      return { 'workload.peakFactor': convertPeak(text, mean) };
+      const path = 'workload.peakFactor';
+      const factor = convertPeak({ path, written: text, place: 'peak', origin: { kind: 'program' } }, mean) ?? text;
+      if (typeof factor === 'object') throw new InputError([factor]);
+      return { [path]: String(factor) };
     },
     when: (profile) => profile !== undefined && quantity(profile, 'workload.throughput') !== undefined,
   },

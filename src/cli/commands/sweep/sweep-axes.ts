@@ -12,9 +12,11 @@ import { type Fault, type FlagValue, InputError, readAssignment } from '../../..
 import { isRangeText } from '../../../units/index.ts';
 import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 import type { DeprecationLog } from '../../profile/deprecations.ts';
+import { mayBeSameInput, resolveKey } from '../../../profile/short-names.ts';
+import { listPathsSet } from '../../../profile/short-values.ts';
 
 const flag = '--vary';
-const example = 'inbox.window=1h..30d';
+const example = 'window=1h..30d';
 const expected = 'an input and a range, KEY=LOW..HIGH';
 
 /** What of the arguments says how an axis is cut. */
@@ -36,7 +38,7 @@ export function variedInputs(given: readonly string[], deprecations: Deprecation
     .map((input) => ({ ...input, path: deprecations.resolvePath(input.path) }));
   const faults = inputs.flatMap((input) => cannotVary(input) ?? []);
   const [first, second] = inputs;
-  if (first !== undefined && first.path === second?.path) {
+  if (first && second && mayBeSameInput(first.path, second.path)) {
     faults.push({ place: `${flag} ${first.path}`, message: 'the same input is varied twice' });
   }
   if (faults.length > 0)
@@ -46,7 +48,7 @@ export function variedInputs(given: readonly string[], deprecations: Deprecation
 
 /** What the loader cannot know: that the value is about to vary. Unknown paths and bad values are the loader's. */
 function cannotVary({ path, text }: FlagValue): Fault | undefined {
-  const declaration = inputAt(path);
+  const declaration = inputAt(resolveKey(path));
   const place = `${flag} ${path}`;
   if (declaration === undefined) return undefined;
   if (declaration.kind !== 'quantity') {
@@ -111,10 +113,11 @@ function stepsOf(text: string | undefined, count: number): readonly number[] | u
   ]);
 }
 
-function axisOf(profile: Profile, path: string, text: string, steps: number, asked: SweepScale | undefined): SweepAxis {
+function axisOf(profile: Profile, key: string, text: string, steps: number, asked: SweepScale | undefined): SweepAxis {
+  const [path, ...linked] = listPathsSet(key, profile);
   const declaration = inputAt(path);
   const range = profile.inputs.get(path)?.range;
-  const place = `${flag} ${path}`;
+  const place = `${flag} ${key}`;
   if (declaration?.kind !== 'quantity') throw new Error(`${path} was loaded and is no quantity`);
   if (range === undefined) throw refuse({ place, given: text, message: 'the lower and upper bounds are equal' });
   if (!applies(profile, path)) {
@@ -126,12 +129,12 @@ function axisOf(profile: Profile, path: string, text: string, steps: number, ask
   if (asked === 'log' && low === 0) {
     throw refuse({
       place: '--scale log',
-      message: `${path} starts at zero, but a logarithmic scale needs a positive lower bound`,
+      message: `${key} starts at zero, but a logarithmic scale needs a positive lower bound`,
     });
   }
   const { label, unit, whole } = declaration;
   const scale = asked ?? usualScale(low, high);
-  return { path, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
+  return { path, linked, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
 }
 
 const refuse = (fault: Fault): InputError => new InputError([{ expected, example: `${flag} ${example}`, ...fault }]);

@@ -1,12 +1,12 @@
-import { type SweepAxis, sweepHeadlines, sweepProfile, sweepScales } from '../../../model/explore.ts';
+import { listVaried, type SweepAxis, sweepHeadlines, sweepProfile, sweepScales } from '../../../model/explore.ts';
 import { InputError, loadProfile } from '../../../profile/index.ts';
 import { command } from '../../command.ts';
-import { profileFlags, profilePositional, reportFlags, systemFlags, workloadFlags } from '../../flags.ts';
+import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../../flags.ts';
 import { figureList } from '../../parsing/numbers.ts';
 import { profileOf } from '../../profile/profile-arguments.ts';
 import { report } from '../../skeleton.ts';
 import { axesOf, roundAxes, variedInputs } from './sweep-axes.ts';
-import { plan, type Plan } from '../../../model/index.ts';
+import { isHeadlineId, plan, type Plan } from '../../../model/index.ts';
 import { type Profile } from '../../../model/inputs.ts';
 import { remembering } from '../../../files/profile-files.ts';
 import { type Io } from '../../io.ts';
@@ -27,20 +27,21 @@ export const sweep = command({
       array: true,
       group: 'Sweep',
       describe: 'The input to vary, as KEY=LOW..HIGH. Repeat it to vary a second input.',
-      example: 'inbox.window=1h..30d',
+      example: 'window=1h..30d',
     },
     steps: {
       type: 'string',
       group: 'Sweep',
       describe: 'The number of values per input, or two comma-separated numbers for two inputs.',
       example: '20,5',
-      defaultDescription: 'round values, or 20 with --show, JSON or CSV',
+      defaultDescription: 'round values, or 20 with metric ids, JSON or CSV',
     },
     show: {
       type: 'string',
       group: 'Sweep',
-      describe: 'Comma-separated metrics to show (default: the design with its window, size and cost).',
-      example: 'inbox.bytes,window.coverage',
+      describe:
+        'Comma-separated figures of the summary, or metric ids (default: the design with its window, size and cost).',
+      example: 'size,iops',
     },
     scale: {
       type: 'string',
@@ -49,25 +50,24 @@ export const sweep = command({
       example: 'linear',
       choices: sweepScales,
     },
-    ...workloadFlags,
-    ...systemFlags,
+    ...serviceFlags,
     ...profileFlags,
     ...reportFlags('sweep'),
   },
   examples: [
     [
-      'sweep --source kafka --database postgres --vary workload.throughput=10/s..10k/s',
+      'sweep --source kafka --database postgres --vary throughput=10/s..10k/s',
       'Find the rate at which the design changes',
     ],
     [
-      'sweep --preset payments-ledger --vary inbox.window=1h..30d --show inbox.bytes,window.coverage',
+      'sweep --preset payments-ledger --vary window=1h..30d --show inbox.bytes,window.coverage',
       'Show storage and coverage as the window grows',
     ],
     [
-      'sweep service.yaml --vary consumer.commitInterval=1s..30s --vary consumer.rebalanceRate=1/day..100/day --steps 8,4',
+      'sweep service.yaml --vary commit-interval=1s..30s --vary rebalance-rate=1/day..100/day --steps 8,4',
       'Vary two inputs',
     ],
-    ['sweep service.yaml --vary workload.throughput=100/s..10k/s --format chart', 'Draw a chart in the terminal'],
+    ['sweep service.yaml --vary throughput=100/s..10k/s --format chart', 'Draw a chart in the terminal'],
   ],
   run: (args, io) =>
     report(
@@ -82,12 +82,12 @@ export const sweep = command({
           if (isChart && charts > mostCharts) throw tooManyCharts(charts);
           const shown = figureList('--show', args.show, profile);
           // Programs rely on the default metrics and steps of JSON and CSV.
-          const isHeadline = shown === undefined && !forms.includes('json') && !forms.includes('csv');
+          const isHeadline = (shown ?? []).every(isHeadlineId) && !forms.includes('json') && !forms.includes('csv');
           return { profile, axes: isHeadline && !isChart ? roundAxes(axes, args) : axes, shown, isHeadline };
         },
         compute: ({ profile, axes, shown, isHeadline }) =>
           isHeadline
-            ? sweepHeadlines(profile, axes, preparePlans(profile, axes, io))
+            ? sweepHeadlines(profile, axes, preparePlans(profile, axes, io), shown?.filter(isHeadlineId))
             : sweepProfile(profile, axes, shown),
       },
       args,
@@ -99,11 +99,9 @@ export const sweep = command({
 function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (at: readonly number[]) => Plan {
   const sources = remembering(io.cwd, io.filesRead);
   return (at) => {
-    const flags = axes.map(({ path, unit }, index) => ({
-      flag: '--vary',
-      path,
-      text: printExact(at[index] ?? 0, unit),
-    }));
+    const flags = axes.flatMap((axis, index) =>
+      listVaried(axis).map((path) => ({ flag: '--vary', path, text: printExact(at[index] ?? 0, axis.unit) })),
+    );
     return plan(loadProfile({ base, flags }, sources), { comparison: false, unused: false });
   };
 }

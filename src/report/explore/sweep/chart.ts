@@ -3,6 +3,7 @@ import type { Sweep, SweepAxis, SweepCell, SweepFigure } from '../../../model/ex
 import { printRounded } from '../../content.ts';
 import { displayWidth, type Layout, wrap, wrapBeside } from '../../text/wrap.ts';
 import { changesLegend, changeText, sweepTitle, verdictText } from './review.ts';
+import { nameKey } from '../../../profile/input-names.ts';
 
 const height = 10;
 const indent = 2;
@@ -18,7 +19,10 @@ export function renderSweepChart(sweep: Sweep, layout: Layout): string {
   if (first === undefined) return '';
   const length = first.values.length;
   const curves = (second?.values ?? [undefined]).map((value, index) => ({
-    title: value === undefined || second === undefined ? '' : ` at ${second.path} ${printRounded(value, second.unit)}`,
+    title:
+      value === undefined || second === undefined
+        ? ''
+        : ` at ${nameKey(second.path)} ${printRounded(value, second.unit)}`,
     cells: cells.slice(index * length, (index + 1) * length),
   }));
   const parts = figures.flatMap((figure, index) => {
@@ -85,7 +89,7 @@ function chart(
     `${gap}${marks(cells, curve.length)}`.trimEnd(),
     `${gap}${line}`,
     ...wrap(
-      `across: ${across.path}, ${scaleWords[across.scale]}; upwards: ${axis.isLogarithmic ? 'logarithmic' : 'linear'}`,
+      `across: ${nameKey(across.path)}, ${scaleWords[across.scale]}; upwards: ${axis.isLogarithmic ? 'logarithmic' : 'linear'}`,
       layout.width,
       gap.length,
     ),

@@ -42,10 +42,7 @@ const usualWidth = 80;
 /** The last figures are left out if a row would otherwise take two lines. */
 function tabulate(sweep: HeadlineSweep, ids: readonly HeadlineId[]): Table {
   const { axes, cells, verdicts, headlines } = sweep;
-  const figures = listHeadlineColumns(
-    headlineIds.filter((id) => ids.includes(id)),
-    headlines,
-  );
+  const figures = listHeadlineColumns(sweep.isAsked ? ids : headlineIds.filter((id) => ids.includes(id)), headlines);
   const columns: readonly TableColumn[] = [
     ...axes.map(({ label }): TableColumn => ({ head: label, align: 'right' })),
     { head: 'design', align: 'left' },
@@ -63,7 +60,7 @@ function tabulate(sweep: HeadlineSweep, ids: readonly HeadlineId[]): Table {
     (sum, { head }, at) => sum + 2 + Math.max(head.length, ...printed.map((row) => row[at] ?? 0)),
     0,
   );
-  return width <= usualWidth || ids.length <= 2 ? table : tabulate(sweep, ids.slice(0, -1));
+  return width <= usualWidth || ids.length <= 2 || sweep.isAsked ? table : tabulate(sweep, ids.slice(0, -1));
 }
 
 /** One row for each step, then where the recommendation changes and what the marks are for. */
@@ -78,9 +75,7 @@ export function reviewHeadlines(sweep: HeadlineSweep): readonly Block[] {
   const isConstant = headlines.every((headline) => JSON.stringify(headline) === JSON.stringify(headlines[0]));
   const isIdle =
     axes.some(({ path }) => path === 'inbox.window') && !headlines[0]?.window?.metrics.includes('window.effective');
-  const hint = isIdle
-    ? 'inbox.window is the window of an inbox table (--design inbox).'
-    : 'Use --show for other metrics.';
+  const hint = isIdle ? 'This is the window of an inbox table (--design inbox).' : 'Use --show for other metrics.';
   const notes = [
     ...(problems.length > 0 ? ['The table shows each step as stated, without a fix.'] : []),
     ...(isConstant ? [`No figure of this design changes in this range. ${hint}`] : []),

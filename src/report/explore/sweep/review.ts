@@ -16,6 +16,7 @@ import {
 } from '../../content.ts';
 import { listOf, paragraph } from '../../template.ts';
 import { reviewHeadlines } from './headlines.ts';
+import { nameKey } from '../../../profile/input-names.ts';
 
 /** A change in few words: `→ inbox table`, `+ window.not-covered`, `− window.not-covered`. */
 export function changeText(change: SweepChange): string {
@@ -66,7 +67,7 @@ function alongOne({ axes, figures, cells, verdicts }: Sweep, axis: SweepAxis): S
   const changes = cells.map((cell) => cell.changes.map(changeText).join(', '));
   const changing = changes.some((text) => text !== '');
   const columns: TableColumn[] = [
-    { head: axis.path, align: 'right' },
+    { head: nameKey(axis.path), align: 'right' },
     ...figures.map(({ id }): TableColumn => ({ head: id, align: 'right', oneUnit: true })),
     ...(changing ? [{ head: 'changes', align: 'left' } as const] : []),
   ];
@@ -122,7 +123,7 @@ function figureTable(
     }),
   ]);
   const columns: TableColumn[] = [
-    { head: `${first.path} ↓ ${second.path} →`, align: 'right' },
+    { head: `${nameKey(first.path)} ↓ ${nameKey(second.path)} →`, align: 'right' },
     ...heads.flatMap((head): TableColumn[] => [
       { head, align: 'right' },
       ...(verdicts.length === 1 ? [] : [{ head: '', align: 'right' } as const]),
@@ -132,6 +133,6 @@ function figureTable(
 }
 
 const sectionTitle = (axes: readonly SweepAxis[]): string =>
-  axes.map(({ path, values, scale }) => `${path}, ${values.length} steps (${scaleWords[scale]})`).join('; ');
+  axes.map(({ path, values, scale }) => `${nameKey(path)}, ${values.length} steps (${scaleWords[scale]})`).join('; ');
 
 const scaleWords = { log: 'logarithmic', linear: 'linear' } as const;

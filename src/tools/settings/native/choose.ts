@@ -1,5 +1,5 @@
 import type { Fault, FlagValue } from '../../../profile/index.ts';
-import { lastWord } from '../../../profile/keys.ts';
+import { isProfileKey, lastWord } from '../../../profile/keys.ts';
 import { suggestPaths } from '../../../profile/suggestions.ts';
 import { findFamily } from '../links.ts';
 import { type Candidate, findCandidates } from './candidates.ts';
@@ -12,7 +12,7 @@ import { findOption } from './options.ts';
 export interface Choices {
   /** The most distinctive names first. */
   readonly chosen: readonly Candidate[];
-  /** Names that resemble no setting. The profile loader reports them. */
+  /** Names that resemble no setting, and short names that are none of this system. The profile loader takes them. */
   readonly unknown: readonly FlagValue[];
   readonly faults: readonly Fault[];
 }
@@ -31,7 +31,7 @@ export function chooseMeanings(settings: readonly FlagValue[], stated: SystemInp
     const choice =
       describeUnused(typed, candidates) ??
       (candidates.length === 0 ? describeUnknown(typed) : choose(typed, candidates, inputs, chosen));
-    if (choice === undefined) unknown.push(typed);
+    if (choice === undefined || ('message' in choice && isProfileKey(typed.path))) unknown.push(typed);
     else if ('message' in choice) faults.push(choice);
     else {
       chosen.push(choice);

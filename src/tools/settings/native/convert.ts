@@ -11,6 +11,7 @@ import { evaluateCandidate, findImpliedInputs } from './evaluate.ts';
 import { describeInvalid } from './faults.ts';
 import { listNamedSystems, type SystemInputs } from './fit.ts';
 import { deriveFlag, readInputs } from './values.ts';
+import { nameKey } from '../../../profile/input-names.ts';
 
 /** Settings under their native names, as inputs of a profile. */
 export interface ConvertedSettings {
@@ -132,16 +133,18 @@ const roundLongNumbers = (text: string): string =>
 function writeNote({ candidate, evaluation, values, systems }: Reading, isSet: (path: string) => boolean): string {
   const typed = `${candidate.typed.path}=${candidate.typed.text}`;
   const read = [
-    ...values.map(({ path, text }) => `${path} = ${roundLongNumbers(text)}`),
-    ...evaluation.unlimited.filter(({ input }) => !isSet(input)).map(({ input }) => `no value for ${input}`),
+    ...values.map(({ path, text }) => `${nameKey(path)} = ${roundLongNumbers(text)}`),
+    ...evaluation.unlimited.filter(({ input }) => !isSet(input)).map(({ input }) => `no value for ${nameKey(input)}`),
   ];
   const [dead] = evaluation.dead;
   const question = evaluation.questions.find(({ input }) => !isSet(input));
   const clauses = [
     ...(read.length > 0 ? [`read as ${read.join(', ')}`] : []),
     ...(dead === undefined ? [] : [`has no effect because of ${dead.because}`]),
-    ...(question === undefined ? [] : [`leaves ${question.input} unknown (${question.why})`]),
-    ...(systems.length > 0 ? [`implies ${systems.map(({ path, text }) => `${path} = ${text}`).join(', ')}`] : []),
+    ...(question === undefined ? [] : [`leaves ${nameKey(question.input)} unknown (${question.why})`]),
+    ...(systems.length > 0
+      ? [`implies ${systems.map(({ path, text }) => `${nameKey(path)} = ${text}`).join(', ')}`]
+      : []),
   ];
   return `${typed} ${clauses.length > 0 ? clauses.join('; ') : 'sets no input'}`;
 }

@@ -15,10 +15,11 @@ import { findImpliedInputs } from './evaluate.ts';
 import { findStorePath, judgeFit, type SystemInputs } from './fit.ts';
 import { findLibraryWith } from './options.ts';
 import { readInputs } from './values.ts';
+import { nameKey } from '../../../profile/input-names.ts';
 
 const locate = ({ path }: FlagValue): string => `--set ${path}`;
 
-const printAssignment = (path: string, text: string): string => inFlag('--set', path).example(path, text);
+const printAssignment = (path: string, text: string): string => inFlag('--set', path).example(nameKey(path), text);
 
 /** The same value under its profile key, which works with any system. */
 function printAsProfileKey(candidate: Candidate | undefined): Pick<Fault, 'example'> {
@@ -30,12 +31,12 @@ function printAsProfileKey(candidate: Candidate | undefined): Pick<Fault, 'examp
 function printSystem(candidate: Candidate): string {
   const { part, system } = candidate.kind;
   const store = part === 'store' ? findStore(system) : undefined;
-  if (store !== undefined) return `${findStorePath(candidate)}=${store.id}`;
+  if (store !== undefined) return `${nameKey(findStorePath(candidate))}=${store.id}`;
   const { inputs } = findImpliedInputs(candidate);
   const source = inputs['source.system'] ?? inputs['source.kind'];
-  if (source !== undefined) return `source.system=${source}`;
+  if (source !== undefined) return `source=${source}`;
   const role = part !== 'producer' && findSystem(system)?.roles.includes('source') === true ? 'source' : 'producer';
-  return `${role}.system=${inputs['producer.system'] ?? system}`;
+  return `${nameKey(`${role}.system`)}=${inputs['producer.system'] ?? system}`;
 }
 
 /** A name that a client knows and no plan reads. Kafka's `batch.size` must not pass for Lambda's `BatchSize`. */
@@ -77,7 +78,9 @@ export function describeAmbiguous(typed: FlagValue, candidates: readonly Candida
     place: locate(typed),
     message: `"${typed.path}" is ambiguous without its system`,
     expected: `a profile key, or --set ${meanings.join(' or ')}`,
-    ...(keys.length > 0 ? { suggestion: keys.join(' or ') } : printAsProfileKey(candidates[0])),
+    ...(keys.length > 0
+      ? { suggestion: keys.map((key) => nameKey(key)).join(' or ') }
+      : printAsProfileKey(candidates[0])),
   };
 }
 
@@ -87,7 +90,7 @@ export function describeForeign(typed: FlagValue, candidates: readonly Candidate
   const owners = [...new Set(candidates.map(({ kind }) => kind.name))].join(' or ');
   return {
     place: locate(typed),
-    message: `belongs to another system (${owners}), but ${path} is ${inputs.get(path)}`,
+    message: `belongs to another system (${owners}), but ${nameKey(path)} is ${inputs.get(path)}`,
     expected: `a profile key, or --set ${candidates.map(printSystem).join(' or ')}`,
     ...printAsProfileKey(candidates[0]),
   };

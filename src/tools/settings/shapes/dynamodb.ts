@@ -23,6 +23,6 @@ export const reportDedupTables = ({ node }: TextDocument): readonly Fault[] =>
       .map(({ key, place }) => ({
         place: `${place.file}:${place.line}`,
         position: place,
-        message: `the DynamoDB table ${nameOnly(key)} looks like a dedup store. If it is, set inbox.store to dynamodb and inbox.window to the TTL that your code writes`,
+        message: `the DynamoDB table ${nameOnly(key)} looks like a dedup store. If it is, set --store to dynamodb and --window to the TTL that your code writes`,
       })),
   );

@@ -4,8 +4,8 @@ import { type MalformedRun, workload } from './malformed-run.ts';
 export const malformedFlags: readonly MalformedRun[] = [
   { what: 'an unknown command', argv: ['paln'], says: ['"paln" is not a command', 'did you mean plan?'] },
   { what: 'a file where a command belongs', argv: ['service.yaml'], says: ['"service.yaml"', 'plan service.yaml'] },
-  { what: 'a flag where a command belongs', argv: ['--throughput', '5/s'], says: ['--throughput', 'plan'] },
-  { what: 'nothing to plan', argv: ['plan'], says: ['workload.throughput', "--throughput '2000 msg/s'"] },
+  { what: 'a flag where a command belongs', argv: ['--throughput', '5/s', 'plan'], says: ['--throughput', 'plan'] },
+  { what: 'nothing to plan', argv: ['plan'], says: ['throughput: not set', "--throughput '2000 msg/s'"] },
   {
     what: 'a mistyped flag',
     argv: ['plan', '--troughput', '5/s'],
@@ -20,7 +20,7 @@ export const malformedFlags: readonly MalformedRun[] = [
   {
     what: 'a key as a flag',
     argv: ['plan', '--source.lease', '7d'],
-    says: ['--source.lease', '--set source.lease=7d'],
+    says: ['--source.lease', '--ack-timeout'],
   },
   { what: 'an unknown short flag', argv: ['plan', '-x'], says: ['-x: unknown option for plan'] },
   { what: 'a flag without a value at the end', argv: ['plan', '--window'], says: ['--window', '--window 7d'] },
@@ -127,13 +127,13 @@ export const malformedFlags: readonly MalformedRun[] = [
   {
     what: '--set without an equals sign',
     argv: ['plan', ...workload, '--set', 'inbox.window'],
-    says: ['--set', '--set inbox.window=24h'],
+    says: ['--set', '--set window=24h'],
   },
   { what: '--set without a key', argv: ['plan', ...workload, '--set==7d'], says: ['--set', '=7d'] },
   {
     what: '--set of an unknown key',
     argv: ['plan', ...workload, '--set', 'inbox.windw=7d'],
-    says: ['--set inbox.windw', 'inbox.window'],
+    says: ['--set inbox.windw', 'did you mean window?'],
   },
   { what: '--set of a section', argv: ['plan', ...workload, '--set', 'inbox=7d'], says: ['--set inbox'] },
   {

@@ -1,0 +1,64 @@
+import { type Constraint, type Solution, solve, type SolvedPoint } from '../model/explore.ts';
+import { designOf, isHeadlineId, plan, type Plan, readResults, summarize, usesWindow } from '../model/index.ts';
+import { type Profile, withValues } from '../model/inputs.ts';
+import { shortenPaths } from '../profile/input-names.ts';
+import { listPathsSet } from '../profile/short-values.ts';
+import { readFigures, requirements } from './results.ts';
+
+/** Solves for an input by any of its names, and says what the figures of the summary in the condition refer to. */
+export function solveKey(profile: Profile, key: string, constraint: Constraint): Solution {
+  const paths = listPathsSet(key, profile);
+  const [path, ...linked] = paths;
+  const solution = solve(profile, path, constraint, linked);
+  const reason = constraint.reads.some(isHeadlineId)
+    ? explainResults(solution, constraint, profile, paths)
+    : solution.reason;
+  return reason === undefined ? solution : { ...solution, reason: shortenPaths(reason, profile) };
+}
+
+/** The plans at the ends of the solution, or else the plan as stated. */
+function planEnds(points: readonly SolvedPoint[], profile: Profile, paths: readonly string[]): readonly Plan[] {
+  const ends = points.map(({ value }) => withValues(profile, Object.fromEntries(paths.map((path) => [path, value]))));
+  return (ends.length === 0 ? [profile] : ends).map((each) => plan(each, { comparison: false, unused: false }));
+}
+
+function explainResults(
+  solution: Solution,
+  constraint: Constraint,
+  profile: Profile,
+  paths: readonly string[],
+): string {
+  const ids = [...new Set(constraint.reads.filter(isHeadlineId))];
+  const ends = solution.intervals.flatMap(({ from, to }) => [from ?? [], to ?? []].flat());
+  const plans = planEnds(ends, profile, paths);
+  const unknown = ids.find((id) => plans.every((each) => readResults(each)[id] === undefined));
+  if (unknown !== undefined) return `${unknown} is unknown in this plan: ${requirements[unknown]}.`;
+  const names = [...new Set(plans.map(({ assessment }) => assessment.name))];
+  const isIdle = paths.join() === 'inbox.window' && !plans.some(({ assessment }) => usesWindow(designOf(assessment)));
+  const isChosen = plans.some(({ review, decisions }) => !review || decisions.some(({ kind }) => kind === 'chosen'));
+  const limits = plans
+    .map(summarize)
+    .flatMap(({ qualifiers }) =>
+      ids.flatMap((id) => (qualifiers[id] === undefined ? [] : `Read each value of ${id} as "${qualifiers[id]}".`)),
+    );
+  return [
+    solution.reason ?? [],
+    `Design: ${names.join(', then ')}.`,
+    isIdle ? 'It has no inbox table; add --design inbox to size one.' : [],
+    isChosen && solution.intervals.length > 1
+      ? 'The planner chooses again for each value; set --design and --window to keep them.'
+      : [],
+    ...new Set(limits),
+    plans.some((each, index) => differs(each, ends[index], constraint))
+      ? 'This keeps the batch, shards and partitions of the current plan. At the limit, plan would choose others.'
+      : [],
+  ]
+    .flat()
+    .join(' ');
+}
+
+/** Choosing the batch again for each value of the search would take minutes, so only its ends are compared with a plan. */
+function differs(planned: Plan, end: SolvedPoint | undefined, { measure }: Constraint): boolean {
+  const figure = measure((id) => readFigures(planned).get(id)?.value ?? Number.NaN);
+  return end !== undefined && Math.abs(figure - end.figure) > 0.01 * Math.abs(end.figure);
+}

@@ -1,0 +1,96 @@
+import { isNegligible } from '../../units/index.ts';
+import { nameChoice } from '../designs/choices.ts';
+import type { Design } from '../designs/design.ts';
+import { designOf } from '../designs/index.ts';
+import { findKeyPlace } from '../designs/key-place.ts';
+import { chosen } from '../inputs/profile.ts';
+import type { Finding, Level } from '../results/finding.ts';
+import {
+  type HeadlineFigure,
+  type HeadlineFigures,
+  type HeadlineId,
+  headlineIds,
+  type PlanSummary,
+  type Qualifier,
+} from '../results/headline.ts';
+import type { Plan } from '../results/plan.ts';
+import { headlineDeclarations, measureHeadline, type Source } from './headline.ts';
+
+const ofState: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'writes', 'vcpus', 'iops'];
+
+/** The headline, and as numbers what a report says in words: that a design stores nothing, and the price of a unique key. */
+export function measureResults(source: Source, design: Design): HeadlineFigures {
+  const { design: _name, ...results } = measureHeadline(source, design);
+  const add = (id: HeadlineId, figure: Omit<HeadlineFigure, 'label' | 'unit'>): void => {
+    const { label, unit } = headlineDeclarations[id];
+    results[id] = { label, unit, ...figure };
+  };
+  if (design.tables.length === 0 && findKeyPlace(source.profile, design) === undefined)
+    for (const id of ofState) add(id, { value: 0, metrics: [] });
+  const value = design.hasUniqueRow && source.figures.get('cost.storage')?.value;
+  // The price of the writes is missing, unless the store charges nothing more for them.
+  const { bound } = source.figures.get('cost.monthly') ?? {};
+  const { grows } = source.figures.get('provision.dataBytes') ?? {};
+  if (typeof value === 'number')
+    add('cost', {
+      value,
+      metrics: ['cost.storage'],
+      ...((bound ?? grows) && { bound: 'at-least' }),
+      ...(grows && { grows }),
+    });
+  return results;
+}
+
+/** What `size`, `cost` and the other short names stand for in a plan. */
+export const readResults = (plan: Plan): HeadlineFigures => measureResults(plan, designOf(plan.assessment));
+
+/** A lower bound of about 0 says nothing, and an unlimited window has no number. */
+function toNumber(figure: HeadlineFigure | undefined): number | null {
+  if (figure === undefined || qualify(figure) === 'unlimited') return null;
+  if (figure.bound === 'at-least' && isNegligible(figure)) return null;
+  // A shell compares only whole numbers.
+  return figure.unit === 'B' || figure.unit === 'row' ? Math.round(figure.value) : figure.value;
+}
+
+function qualify({ unit, bound, grows, basis }: HeadlineFigure): Qualifier | undefined {
+  if (grows) return unit === 's' ? 'unlimited' : 'after one year';
+  return basis ?? (bound && (bound === 'at-least' ? 'at least' : 'at most'));
+}
+
+/** A summary without a design, which is all that a profile has if it cannot be planned. */
+export function summarizeFindings(
+  findings: readonly Pick<Finding, 'level'>[],
+  results: HeadlineFigures = {},
+): PlanSummary {
+  const count = (wanted: Level): number => findings.filter(({ level }) => level === wanted).length;
+  const qualifiers: Partial<Record<HeadlineId, Qualifier>> = {};
+  for (const id of headlineIds) {
+    const qualifier = results[id] && qualify(results[id]);
+    if (qualifier === 'unlimited' || (qualifier && toNumber(results[id]) !== null)) qualifiers[id] = qualifier;
+  }
+  return {
+    design: null,
+    recommended: null,
+    safe: null,
+    findings: { failure: count('failure'), warning: count('warning'), info: count('info') },
+    duplicates: toNumber(results.duplicates),
+    window: toNumber(results.window),
+    rows: toNumber(results.rows),
+    size: toNumber(results.size),
+    disk: toNumber(results.disk),
+    ram: toNumber(results.ram),
+    writes: toNumber(results.writes),
+    vcpus: toNumber(results.vcpus),
+    iops: toNumber(results.iops),
+    cost: toNumber(results.cost),
+    qualifiers,
+  };
+}
+
+/** The `summary` of a plan in JSON. It describes the service as stated, before any fix. */
+export const summarize = (plan: Plan): PlanSummary => ({
+  ...summarizeFindings(plan.findings, readResults(plan)),
+  design: nameChoice(designOf(plan.assessment), chosen(plan.profile, 'design')) ?? null,
+  recommended: nameChoice(designOf(plan.recommendation)) ?? null,
+  safe: plan.verdict.safe,
+});

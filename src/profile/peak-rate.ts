@@ -1,0 +1,38 @@
+import type { Fault } from '../errors/input-error.ts';
+import type { ResolvedInput } from '../model/inputs.ts';
+import { parseQuantity } from '../units/index.ts';
+import { retypeFlag, whereOf } from './provenance.ts';
+import type { Statement } from './statement.ts';
+
+/** The factor for a peak that is written as a rate, or why there is none. Undefined if it is not a rate. */
+export function convertPeak(
+  peak: Omit<Statement, 'value'>,
+  mean: Pick<ResolvedInput, 'value' | 'range' | 'written'> | undefined,
+): number | Fault | undefined {
+  const rate = readRate(peak.written);
+  if (rate === undefined) return undefined;
+  const reject = (problem: string, expected: string): Fault => ({
+    ...whereOf(peak),
+    message: `"${peak.written}" ${problem}`,
+    expected,
+    example: retypeFlag(peak.origin, '3x') ?? 'peak: 3x',
+  });
+  if (typeof mean?.value !== 'number')
+    return reject('is a rate, but the mean rate is not set', '--throughput as well, or a factor');
+  if (mean.range !== undefined) return reject('is a rate, but the mean rate is a range', 'a factor');
+  if (mean.value === 0) return reject('is a rate, but the mean rate is zero', 'a factor');
+  if (rate < mean.value) return reject(`is below the mean rate of ${mean.written}`, 'a higher rate, or a factor');
+  return Number((rate / mean.value).toPrecision(6));
+}
+
+/** Zero has no unit, so it is left to the rules for a factor. */
+export function readRate(text: string): number | undefined {
+  const rate = parseQuantity(text, 'msg/s');
+  return rate.ok && rate.value > 0 ? rate.value : undefined;
+}
+
+/** Whether a peak has no unit and is too large to be a usual factor. */
+export function isLikelyRate(text: string): boolean {
+  const factor = parseQuantity(text, '1');
+  return factor.ok && factor.value >= 100 && parseQuantity(`${text}/s`, 'msg/s').ok;
+}

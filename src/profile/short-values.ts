@@ -1,0 +1,97 @@
+import type { Fault } from '../errors/input-error.ts';
+import { findStore, listDesignsNamed } from '../model/index.ts';
+import { inputAt, type Profile, type ResolvedInput } from '../model/inputs.ts';
+import type { Layer } from './merge.ts';
+import { migrateValue } from './migration.ts';
+import { convertPeak } from './peak-rate.ts';
+import { whereOf } from './provenance.ts';
+import { findShortName, readSourceKind, resolveKey, type SourceKind } from './short-names.ts';
+import type { Statement } from './statement.ts';
+import { systemDefaults } from './system-defaults.ts';
+import { type Assignment, listSystemsNamed, resolveSystemAlias } from './system-names.ts';
+
+/** What `window: forever` sets. */
+export const keptForever: Assignment = { path: 'practices.expiry', text: 'none' };
+
+export const shortWindow = 'inbox.shortWindow.length';
+
+/** The input and the value that a key and its text stand for, as far as no other input decides that. */
+export function resolveAssignment({ path: key, text }: Assignment): Assignment {
+  const [short, path] = [findShortName(key), resolveKey(key)];
+  if (short?.name === 'window' && text.trim().toLowerCase() === 'forever') return keptForever;
+  // `store: pg` means what `database: pg` does.
+  const store =
+    short?.name === 'store' && !findStore(text) ? listSystemsNamed(text).find((id) => findStore(id)) : undefined;
+  if (store !== undefined) return { path, text: store };
+  const input = short && inputAt(path);
+  const synonyms = new Map(Object.entries((input?.kind === 'choice' && input.synonyms) || {}));
+  return resolveSystemAlias({ path, text: synonyms.get(text.trim()) ?? migrateValue(path, text) });
+}
+
+/**
+ * With stored offsets as the design, `window` also sets the window of their dedup table. The path `inbox.window` does
+ * not, because released profiles state it next to that design for the inbox that they compare it with.
+ */
+export const sharesWindow = (design: unknown): boolean => listDesignsNamed(String(design))[0]?.id === 'stored-position';
+
+/** The inputs that a key would set in this profile. */
+export function listPathsSet(key: string, profile: Profile): readonly [string, ...string[]] {
+  const path = resolveKey(key, readSourceKind(profile));
+  return key === 'window' && sharesWindow(profile.inputs.get('design')?.value) ? [path, shortWindow] : [path];
+}
+
+/** The kind of source that is stated, or else that of the named system. */
+export function findSourceKind(find: (path: string) => ResolvedInput | undefined): SourceKind {
+  const { layers } = systemDefaults((path) => {
+    const input = find(path);
+    return input && { ...input, place: path };
+  });
+  const [kind] = [find('source.kind'), ...layers.map((layer) => layer.get('source.kind'))].filter(Boolean);
+  return kind?.value === 'queue' ? 'queue' : 'log';
+}
+
+export const describeRepeat = (later: Statement, earlier: Statement): Fault => ({
+  ...whereOf(later),
+  message: `${later.written} ${later.written === earlier.written ? 'repeats' : 'conflicts with'} ${earlier.written} (${earlier.place}); both keys set the same input`,
+  expected: 'only one of them',
+});
+
+/**
+ * Settles the short names whose meaning depends on another input: `batch-size` on the source, `peak` as a rate on the
+ * throughput, and `window` on the design.
+ * @param layers the most specific first
+ */
+export function settleShortNames(layers: readonly Layer[]): { layers: readonly Layer[]; faults: readonly Fault[] } {
+  const faults: Fault[] = [];
+  const find = (path: string): Statement | undefined => layers.find((layer) => layer.has(path))?.get(path);
+  const settled = layers.map((layer, depth) => {
+    const result = new Map(layer);
+    const isOverridden = (path: string): boolean => layers.slice(0, depth).some((above) => above.has(path));
+    for (const statement of layer.values()) {
+      const { path, short } = statement;
+      if (short?.onLog !== undefined) {
+        const target = resolveKey(short.name, findSourceKind(find));
+        const other = layer.get(target);
+        if (other !== undefined && (other.origin.kind !== 'flag' || other.value !== statement.value))
+          faults.push(describeRepeat(statement, other));
+        result.delete(path);
+        result.set(target, { ...statement, path: target });
+      } else if (short?.name === 'peak' && !isOverridden(path)) {
+        // A file that has both rates describes a factor, which stays the same when a flag changes the mean.
+        const factor = convertPeak(statement, layer.get('workload.throughput') ?? find('workload.throughput'));
+        if (typeof factor === 'number') result.set(path, { ...statement, value: factor, written: String(factor) });
+        else if (factor !== undefined) faults.push(factor);
+      } else if (short?.name === 'window' && path === keptForever.path) {
+        if (isOverridden(short.path)) result.delete(path);
+      } else if (short?.name === 'window' && sharesWindow(find('design')?.value)) {
+        const other = layer.get(shortWindow);
+        if (other === undefined) result.set(shortWindow, { ...statement, path: shortWindow });
+        // Released commands have both as flags, and a file can have both for another design.
+        else if (other.origin.kind !== 'flag' && sharesWindow(layer.get('design')?.value))
+          faults.push(describeRepeat(statement, other));
+      }
+    }
+    return result;
+  });
+  return { layers: settled, faults };
+}

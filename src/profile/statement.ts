@@ -1,0 +1,15 @@
+import type { InputValue, Origin } from '../model/inputs.ts';
+import type { QuantityRange } from '../units/index.ts';
+import type { Where } from './provenance.ts';
+import type { ShortName } from './short-names.ts';
+
+/** One value that was said, in base units, with the words it was said in and where. */
+export interface Statement extends Where {
+  readonly path: string;
+  readonly value: InputValue;
+  readonly range?: QuantityRange;
+  readonly written: string;
+  readonly origin: Origin;
+  /** The short name that it was stated under. */
+  readonly short?: ShortName;
+}

@@ -1,0 +1,37 @@
+import type { Profile } from '../model/inputs.ts';
+import { nameKey } from './input-names.ts';
+import { shortNames } from './short-names.ts';
+import { keptForever, sharesWindow, shortWindow } from './short-values.ts';
+
+/** An input that is to be written to a profile. Without a value, it is only a comment. */
+interface Line {
+  readonly path: string;
+  readonly value?: unknown;
+}
+
+/** The systems say most about a service, so they come first. */
+const order = ['source', 'database', ...shortNames.map(({ name }) => name)];
+
+const rank = (key: string): number => (order.includes(key) ? order.indexOf(key) : order.length);
+
+/** Gives each line its key: the short name if that means the same, or else the dotted path. Short names come first. */
+export function assignKeys<Each extends Line>(
+  lines: readonly Each[],
+  profile: Profile,
+): readonly (Each & { readonly key: string })[] {
+  const valueAt = (path: string): unknown => lines.find((line) => line.path === path)?.value;
+  const [window, short] = [valueAt('inbox.window'), valueAt(shortWindow)];
+  const isShared = window !== undefined && sharesWindow(valueAt('design') ?? profile.inputs.get('design')?.value);
+  return lines
+    .filter(({ path }) => !(path === shortWindow && isShared && short === window))
+    .map((line) => {
+      const { path, value } = line;
+      if (path === keptForever.path && value === keptForever.text && window === undefined)
+        return { ...line, key: 'window', value: 'forever', comment: 'rows are never deleted' };
+      if (path === 'source.kind' && !profile.inputs.has('source.system')) return { ...line, key: 'source' };
+      // With stored offsets, `window` would set both windows.
+      const keepsPath = path === shortWindow || (path === 'inbox.window' && isShared && short !== window);
+      return { ...line, key: keepsPath ? path : nameKey(path, profile) };
+    })
+    .toSorted((one, other) => rank(one.key) - rank(other.key));
+}
