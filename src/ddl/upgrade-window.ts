@@ -65,13 +65,13 @@ function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: Ro
     read,
     failIf(
       'installed IS NULL',
-      `'Cannot read the window of ${table}. ${advise(`Set ${input} to the installed window and print the script again.`)}'`,
+      `'Cannot read the window of ${table}. ${advise(`Set ${nameKey(input)} to the installed window and print the script again.`)}'`,
     ),
     ...(needsStatedWindow
       ? [
           failIf(
             isOutdated(sql, keys),
-            `'${nameCleanup(keys)} must be replaced. ${advise(`To keep its window, set ${input}=', installed, 's and print the script again.`)}'`,
+            `'${nameCleanup(keys)} must be replaced. ${advise(`To keep its window, set ${nameKey(input)}=', installed, 's and print the script again.`)}'`,
           ),
         ]
       : []),
@@ -98,7 +98,7 @@ export function buildWindowCheck(sql: Dialect, tables: readonly KeyTable[]): rea
   });
   const note =
     first.keepsWindow === true
-      ? `${input} is not set, so the installed window stays as it is. The script warns if the plan has another.`
-      : `${input} is set, so it replaces the installed window. The script warns if that is a change.`;
+      ? `${nameFlagOrKey(input)} is not set, so the installed window stays as it is. The script warns if the plan has another.`
+      : `${nameFlagOrKey(input)} is set, so it replaces the installed window. The script warns if that is a change.`;
   return [{ title: 'Check of the installed window', notes: [note], setup: [], upgrade, application: [] }];
 }

@@ -52,10 +52,7 @@ test.each([
   ['--preset small-webhooks --short --upgrade', /cannot be combined with --upgrade/],
   ['--preset sqs-fifo-to-dynamodb --schema billing', /--schema: applies only to PostgreSQL and MySQL/],
   ['--preset service-bus-to-sql --upgrade', /--upgrade: applies only to PostgreSQL, MySQL and Redis/],
-  [
-    '--source sqs --database redis --throughput 10/s --upgrade',
-    /installed dedup window is unknown.*Set inbox\.window/s,
-  ],
+  ['--source sqs --database redis --throughput 10/s --upgrade', /installed dedup window is unknown.*Set --window/s],
   ['--preset payments-ledger --for oracle', /--for/],
   ['--preset payments-ledger --directory a --output b.sql', /cannot be combined with --output/],
 ])('ddl %s is an input error', async (flags, message) => {

@@ -176,7 +176,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
   test('stops for a table of --short, whose window is in the job of its user', async () => {
     const inbox = planService('rabbitmq', { design: 'inbox-table' });
     const { session } = await installScript(server, '../released/26f382f/sql/short-inbox.DIALECT.sql', inbox);
-    await expect(upgrade(server, session, inbox)).rejects.toThrow('Set inbox.window to the installed window');
+    await expect(upgrade(server, session, inbox)).rejects.toThrow('Set window to the installed window');
     await upgrade(server, session, planService('rabbitmq', { design: 'inbox-table', inbox: { window: '3 d' } }));
     expect(await findOldestKept(session)).toBe(30 * hour);
   });
