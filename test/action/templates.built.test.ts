@@ -19,7 +19,7 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     pipeline.push(safe);
     expect(await pipeline[platform]()).toMatchObject({ code: 0 });
     expect(pipeline.comment).toContain('## Deduplication check: 3 passed\n');
-    expect(pipeline.comment).toContain('`workload.throughput` | 400 msg/s | 420 msg/s');
+    expect(pipeline.comment).toContain('`throughput` | 400 msg/s | 420 msg/s');
   });
 
   it('finds its comment on the third page, and leaves copies and other workflows alone', async () => {

@@ -40,7 +40,7 @@ describe('a link to the page', () => {
 
   it('with a fault in it shows the plan of the file and the fault', async () => {
     const opened = await openForm(browser, preset, { fragment: '#set=inbox.windw%3D1+d&set=nonsense' });
-    expect(await opened.page.locator('.fault.general').innerText()).toContain('inbox.window');
+    expect(await opened.page.locator('.fault.general').innerText()).toMatch(/did you mean window/i);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(await commandLinePlan(preset)));
     await opened.close();
   });

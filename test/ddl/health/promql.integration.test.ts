@@ -45,11 +45,11 @@ const response = v.object({
 });
 
 test.each([
-  ['workload.throughput', 100 + 200 / 24],
+  ['throughput', 100 + 200 / 24],
   ['--peak', 300],
-  ['producer.retryRate', 0.0005],
-  ['consumer.rebalanceRate', 1440 / 113],
-  ['horizons.outage', 7200],
+  ['retry-rate', 0.0005],
+  ['rebalance-rate', 1440 / 113],
+  ['outage', 7200],
 ])("the manual's query gives %s within a twentieth", async (input, truth) => {
   const queries = readManualBlocks('promql').flatMap((block) => block.split('\n\n'));
   const query = queries.find((text) => text.startsWith(`# ${input}`)) ?? '';
