@@ -48,12 +48,14 @@ async function follow(args: readonly string[], cwd: string, stepsLeft = 12): Pro
   }
   const [, flags = '', replaces] = / (--.+?)( in place of .+)?$/.exec(next) ?? [];
   const added = splitAsShell(flags, cwd);
+  // The old flag is named if it is spelled differently.
+  const named = [...added, ...(replaces?.split(' ') ?? [])];
   const kept =
     replaces === undefined
       ? args
       : omit(
           args,
-          added.map((_, at) => nameAt(added, at)),
+          named.map((_, at) => nameAt(named, at)),
         );
   return follow([...kept, ...added], cwd, stepsLeft - 1);
 }

@@ -220,7 +220,8 @@ test.each(Array.from({ length: byEffort(25, 300) }, (_, seed) => seed))(
     const expected = await compare(files['nested.yaml'], files['nested.yaml']);
     expect(await compare(files['nested.yaml'], files['short.yaml'])).toEqual(expected);
     expect(await compare(files['short.yaml'], files['nested.yaml'])).toEqual(expected);
-    const { stdout } = await runInMemory(['plan', 'nested.yaml', '--full'], { cwd: folderWith(files) });
+    // A report can quote a key as it was written.
+    const { stdout } = await runInMemory(['plan', 'short.yaml', '--full'], { cwd: folderWith(files) });
     const words: string[] = stdout.match(/\w+(?:\.\w+)+/g) ?? [];
     expect(cases.filter(({ path }) => words.includes(path) && !kept.includes(path))).toEqual([]);
   },
