@@ -18,7 +18,8 @@ const patterns: Readonly<Record<string, RegExp>> = {
   'a huge percentage': new RegExp(String.raw`${start}[\d,]*\d{2},\d{3}%`),
   'a fraction of a byte': new RegExp(String.raw`${start}0\.\d+ B\b`),
   'a range of one value': new RegExp(String.raw`${start}(\$?${number}(?:%| \w+)?)(?:–| to )\1(?![\w.,]\w|\w)`),
-  'a plural of one': new RegExp(String.raw`${start}1 (?:${countable})\b`),
+  // Lines are joined, so the line number of an origin can precede the input `instances`.
+  'a plural of one': new RegExp(String.raw`${start}(?<!\.yaml:)1 (?:${countable})\b`),
   'a bound that says nothing':
     /(?:at least|≥) \$?0(?![.,]?\d)|(?:at most|up to|at least|about) [<≥≤]|(at least|at most) \1/,
   'a negative zero': /[-−]\$?0(?![.,]?\d)(?= |%|$)/,
