@@ -5,7 +5,7 @@ import type { Layer } from './merge.ts';
 import type { Statement } from './statement.ts';
 import { byDefault, whereOf } from './provenance.ts';
 
-const firstOf = (layers: readonly Layer[], path: string): Statement | undefined =>
+export const firstOf = (layers: readonly Layer[], path: string): Statement | undefined =>
   layers.find((layer) => layer.has(path))?.get(path);
 
 /** The dedup store defaults to the effect's store. */
@@ -17,7 +17,7 @@ export function defaultStore(layers: readonly Layer[]): Layer {
   return new Map([[path, { path, value: id, written: id, origin, ...byDefault.where(undefined, path) }]]);
 }
 
-const familyOf = (name: unknown): string | undefined => listDesignsNamed(String(name))[0]?.id;
+export const familyOf = (name: unknown): string | undefined => listDesignsNamed(String(name))[0]?.id;
 
 /** The inputs that also say which design is used, each with a test for disagreement with `design`. */
 const disagreements: Readonly<Record<string, (design: unknown, other: unknown) => boolean>> = {

@@ -1,5 +1,5 @@
 import type { Fault } from '../errors/input-error.ts';
-import { findStore, listDesignsNamed } from '../model/index.ts';
+import { findStore } from '../model/index.ts';
 import { inputAt, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import type { Layer } from './merge.ts';
 import { migrateValue } from './migration.ts';
@@ -9,6 +9,7 @@ import { findShortName, readSourceKind, resolveKey, type SourceKind } from './sh
 import type { Statement } from './statement.ts';
 import { systemDefaults } from './system-defaults.ts';
 import { type Assignment, listSystemsNamed, resolveSystemAlias } from './system-names.ts';
+import { familyOf, firstOf } from './reconcile.ts';
 
 /** What `window: forever` sets. */
 export const keptForever: Assignment = { path: 'practices.expiry', text: 'none' };
@@ -32,7 +33,7 @@ export function resolveAssignment({ path: key, text }: Assignment): Assignment {
  * With stored offsets as the design, `window` also sets the window of their dedup table. The path `inbox.window` does
  * not, because released profiles state it next to that design for the inbox that they compare it with.
  */
-export const sharesWindow = (design: unknown): boolean => listDesignsNamed(String(design))[0]?.id === 'stored-position';
+export const sharesWindow = (design: unknown): boolean => familyOf(design) === 'stored-position';
 
 /** The inputs that a key would set in this profile. */
 export function listPathsSet(key: string, profile: Profile): readonly [string, ...string[]] {
@@ -63,7 +64,7 @@ export const describeRepeat = (later: Statement, earlier: Statement): Fault => (
  */
 export function settleShortNames(layers: readonly Layer[]): { layers: readonly Layer[]; faults: readonly Fault[] } {
   const faults: Fault[] = [];
-  const find = (path: string): Statement | undefined => layers.find((layer) => layer.has(path))?.get(path);
+  const find = (path: string): Statement | undefined => firstOf(layers, path);
   const settled = layers.map((layer, depth) => {
     const result = new Map(layer);
     const isOverridden = (path: string): boolean => layers.slice(0, depth).some((above) => above.has(path));
