@@ -125,6 +125,13 @@ export const commitInputs = {
     from: movePaths,
     value: (profile) => movedShare(profile, (instances, partitions) => Math.ceil(partitions / instances) / partitions),
   },
+  'rebalance.statesGracefulShare': {
+    label: 'the fraction of graceful rebalances is stated',
+    unit: '1',
+    note: '1 if consumer.gracefulShare is stated, otherwise 0.',
+    from: ['consumer.gracefulShare'],
+    value: (profile) => Number(isStated(profile, 'consumer.gracefulShare')),
+  },
   'rebalance.gracefulReplay': {
     label: 'fraction replayed after a graceful stop',
     unit: 'share',

@@ -5,11 +5,17 @@ import { sections } from '../formula/sections.ts';
 const countPerDay = (rate: string, each: string): string =>
   `atMost(${rate} * ${each}, shortest(traffic.perDay, duplicates.ceiling))`;
 
-const replayingRebalances =
+const withoutCrashRate =
   'consumer.rebalanceRate * (1 - consumer.gracefulShare + consumer.gracefulShare * rebalance.gracefulReplay)';
 
-const countCrashRepeats = (each: string): string =>
-  `source.deliveries < 2 ? noneLost : either(${countPerDay('consumer.crashRate', each)}, consumer.noCrashes)`;
+/** @param abrupt the rate of the rebalances that are no crashes, and still lack a final commit */
+const countReplaying = (abrupt: string): string =>
+  `either(${abrupt} + (rebalance.otherRate - ${abrupt}) * rebalance.gracefulReplay, ${withoutCrashRate})`;
+
+function countCrashRepeats(onLog: string, onQueue: string): string {
+  const perDay = countPerDay('consumer.crashRate', `either(${onLog}, ${onQueue})`);
+  return `source.deliveries < 2 ? noneLost : either(${perDay}, consumer.noCrashes)`;
+}
 
 /** What a log's consumers replay when partitions change owner. */
 export const rebalances = cite(sections.rebalances, {
@@ -44,12 +50,20 @@ export const rebalances = cite(sections.rebalances, {
     expression: '(commit.fetch - oneMessage) / 2',
     note: 'Half of a full fetch on average, when the client commits after each fetch.',
   },
+  'commit.ofUsualFetch': {
+    label: 'uncommitted messages while the group keeps up',
+    unit: 'msg',
+    expression:
+      'atMost(commit.ofBacklog, longest(oneMessage, workload.throughput / either(consumer.instances, 1) * either(consumer.acknowledgeTime, assumedCommitTime) / either(positive(1 - consumer.utilisation), 1)))',
+    note: 'An estimate for an unknown load: the messages that reach an instance between two polls, and at least one.',
+    isIntermediate: true,
+  },
   'commit.ofFetch': {
     label: 'uncommitted messages per instance',
     unit: 'msg',
     expression:
-      'either((1 - floor(capped(consumer.utilisation))) * (consumer.instanceRate * consumer.acknowledgeTime + consumer.utilisation * (commit.fetched - oneMessage) / 2) + floor(capped(consumer.utilisation)) * commit.ofBacklog, commit.ofBacklog)',
-    note: 'The mean when the client commits after each fetch. During a backlog, or if the load is unknown, it is half of a full fetch.',
+      'either((1 - floor(capped(consumer.utilisation))) * (consumer.instanceRate * consumer.acknowledgeTime + consumer.utilisation * (commit.fetched - oneMessage) / 2) + floor(capped(consumer.utilisation)) * commit.ofBacklog, commit.ofUsualFetch)',
+    note: 'The mean when the client commits after each fetch. If the consumers cannot keep up, it is half of a full fetch.',
   },
   'rebalance.replayMean': {
     label: 'replayed by one rebalance, mean',
@@ -77,21 +91,38 @@ export const rebalances = cite(sections.rebalances, {
     expression: 'rebalance.movedShareWorst * commit.interval * shortest(drain.rate, commit.counted / commit.interval)',
     note: 'The rebalance comes just before a commit, at the drain rate.',
   },
+  'rebalance.otherRate': {
+    label: 'rebalances other than crashes',
+    unit: '1/day',
+    expression: 'positive(consumer.rebalanceRate - consumer.crashRate)',
+    note: 'Each crash causes a rebalance, which is counted only as the crash.',
+    isIntermediate: true,
+  },
+  'rebalance.abruptRate': {
+    label: 'other rebalances without a final commit',
+    unit: '1/day',
+    expression: 'positive(consumer.rebalanceRate * (1 - consumer.gracefulShare) - consumer.crashRate)',
+    note: 'Unless consumer.gracefulShare is stated, these count only in the worst case, in which no consumer stops in time.',
+    isIntermediate: true,
+  },
   'duplicates.rebalance': {
     label: 'rebalance',
     unit: 'msg/day',
-    expression: countPerDay(replayingRebalances, 'rebalance.replayMean'),
+    expression: countPerDay(
+      countReplaying('rebalance.statesGracefulShare * rebalance.abruptRate'),
+      'rebalance.replayMean',
+    ),
     note: 'Messages processed but not committed when a partition is reassigned. A member that stops gracefully commits its own offsets.',
   },
   'duplicates.rebalanceWorst': {
     label: 'rebalance, worst',
     unit: 'msg/day',
-    expression: countPerDay(replayingRebalances, 'rebalance.replayWorst'),
+    expression: countPerDay(countReplaying('rebalance.abruptRate'), 'rebalance.replayWorst'),
     note: 'Every rebalance comes just before a commit, at the peak rate.',
   },
 });
 
-/** What a crash of a queue's consumer brings again, and how much of that was applied. */
+/** What a crash of a consumer brings again, and how much of that was applied. */
 export const crashes = cite(sections.crashes, {
   'crash.redeliveredAfter': {
     label: 'redelivery delay after a crash',
@@ -144,13 +175,13 @@ export const crashes = cite(sections.crashes, {
   'duplicates.consumerCrash': {
     label: 'consumer crash',
     unit: 'msg/day',
-    expression: countCrashRepeats('crash.duplicates'),
-    note: 'Queue messages in flight when a consumer crashes or is killed. With a single delivery there are none.',
+    expression: countCrashRepeats('rebalance.replayMean', 'crash.duplicates'),
+    note: 'Messages that are not yet acknowledged or committed when a consumer crashes or is killed. With a single delivery there are none.',
   },
   'duplicates.consumerCrashWorst': {
     label: 'consumer crash, worst',
     unit: 'msg/day',
-    expression: countCrashRepeats('crash.duplicatesWorst'),
-    note: 'Every crash comes just before an acknowledgement.',
+    expression: countCrashRepeats('rebalance.replayWorst', 'crash.duplicatesWorst'),
+    note: 'Every crash comes just before an acknowledgement or commit.',
   },
 });

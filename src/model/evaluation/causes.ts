@@ -2,7 +2,7 @@ import { lacksFetch } from '../delivery/commits.ts';
 import { bareIntervals, isQueue } from '../delivery/deliveries.ts';
 import { lacksRetryLimit, repeatsOnError, retriesBatch } from '../delivery/handler-errors.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
-import { lacksIdempotentProducer } from '../delivery/resends.ts';
+import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
 import { removesRetries } from '../delivery/retries.ts';
 import { findBatchInput, findTightestRun, isLate } from '../delivery/runs.ts';
 import { findDependents } from '../formula/dependencies.ts';
@@ -27,6 +27,8 @@ export interface Cause {
 
 const hasLease = (profile: Profile): boolean => bareIntervals(profile).length > 0;
 
+const needsFetch = (profile: Profile): Cause['needs'] => (lacksFetch(profile) ? { 'consumer.fetch': 500 } : {});
+
 /** Every cause, in the order of a message's path. */
 const causes: readonly Cause[] = [
   {
@@ -41,7 +43,7 @@ const causes: readonly Cause[] = [
     hop: 'hop1',
     words: 'upstream resends',
     needs: { 'producer.upstreamRetryRate': 1 },
-    occurs: (profile) => quantity(profile, 'producer.upstreamShare') !== 0,
+    occurs: (profile) => resendsNothing(profile) === undefined,
   },
   {
     id: 'outboxRelay',
@@ -54,8 +56,12 @@ const causes: readonly Cause[] = [
     id: 'rebalance',
     hop: 'hop2',
     words: 'rebalances',
-    needs: { 'consumer.rebalanceRate': 1 },
-    needsToo: (profile) => (lacksFetch(profile) ? { 'consumer.fetch': 500 } : {}),
+    needs: {},
+    needsToo: (profile) => ({
+      // The trial needs rebalances that are no crashes, even if most are graceful.
+      'consumer.rebalanceRate': 1 + 100 * (quantity(profile, 'consumer.crashRate') ?? 0),
+      ...needsFetch(profile),
+    }),
     occurs: (profile) => choice(profile, 'source.kind') === 'log',
   },
   {
@@ -63,7 +69,9 @@ const causes: readonly Cause[] = [
     hop: 'hop2',
     words: 'consumer crashes',
     needs: { 'consumer.crashRate': 1 },
-    occurs: isQueue,
+    needsToo: needsFetch,
+    // On a log, the rebalances include them until they have a rate of their own.
+    occurs: (profile) => isQueue(profile) || isGiven(profile, 'consumer.crashRate'),
   },
   {
     id: 'leaseExpiry',

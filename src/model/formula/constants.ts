@@ -11,6 +11,7 @@ export const constants = {
   usualWindow: { value: 604_800, unit: 's', note: 'the shortest dedup window that the planner chooses' },
   assumedResendDelay: { value: 600, unit: 's', note: 'how long callers are assumed to resend a message' },
   assumedRetryDelay: { value: 120, unit: 's', note: 'how long a producer is assumed to retry a send' },
+  assumedCommitTime: { value: 0.005, unit: 's', note: 'how long a commit and the next poll are assumed to take' },
   noTime: { value: 0, unit: 's', note: 'no delay' },
   noneLost: { value: 0, unit: 'msg/day', note: 'no messages are lost' },
   oneMessage: { value: 1, unit: 'msg', note: 'one message' },

@@ -192,6 +192,19 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
   ];
 }
 
+/** A graceful stop repeats nothing, so the count depends on which rebalances are crashes. */
+function listStops({ profile, figures }: Plan): readonly Assumption[] {
+  const isCounted = (figures.get('duplicates.rebalanceWorst')?.value ?? 0) > 0;
+  if (!isCounted || (quantity(profile, 'consumer.gracefulShare') ?? 0) > 0) return [];
+  const hasCrashRate = profile.inputs.has('consumer.crashRate');
+  const isShareOpen = isOpen(profile, 'consumer.gracefulShare');
+  const text =
+    hasCrashRate && isShareOpen
+      ? 'Except in a crash, consumers commit before they stop'
+      : 'No commit comes before a rebalance, as in a crash';
+  return [{ input: isShareOpen && !hasCrashRate ? 'consumer.crashRate' : 'consumer.gracefulShare', text, weight: 2 }];
+}
+
 /** Smaller changes are within the accuracy of the model. */
 const leastWeight = 0.1;
 
@@ -200,7 +213,7 @@ const leastWeight = 0.1;
  * twice its value.
  */
 export function weighAssumptions(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
-  return [...listChoices(plan, design), ...listQuantities(plan, design, withDetails)].filter(
+  return [...listChoices(plan, design), ...listStops(plan), ...listQuantities(plan, design, withDetails)].filter(
     ({ weight }) => weight >= leastWeight,
   );
 }

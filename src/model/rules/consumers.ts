@@ -84,14 +84,14 @@ export const consumerRules: readonly Rule[] = [
     level: 'info',
     needsConsumer: true,
     when: 'The client commits after each fetch, and the commit time is not set.',
-    why: 'Fetches are small while the group keeps up, so the estimate for full fetches can be much too high.',
+    why: 'Fetches are small while the group keeps up, and full during a backlog.',
     applies: ({ value }) =>
       value('commit.ofBacklog') !== undefined &&
       value('commit.fetched') === undefined &&
-      (value('duplicates.rebalance') ?? 0) > 0,
+      (value('duplicates.rebalance') ?? 0) + (value('duplicates.consumerCrash') ?? 0) > 0,
     message:
-      'The plan assumes that each rebalance redelivers half of a full fetch ({commit.ofBacklog}), as it would during a backlog. While the group keeps up, {duplicates.rebalance} is an upper bound.',
-    figures: ['commit.ofBacklog', 'duplicates.rebalance'],
+      'The size of a fetch is estimated, and gives {rebalance.replayMean} per crash. During a backlog, a crash repeats half of a full fetch on average ({commit.ofBacklog}).',
+    figures: ['commit.ofBacklog', 'rebalance.replayMean'],
     advice: 'Set consumer.acknowledgeTime (one commit plus the next poll), consumer.workTime and consumer.instances.',
   },
   {

@@ -2,7 +2,7 @@ import type { Plan } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import type { Amount, Cell, Inline, Section, Table, Text } from '../content.ts';
 import { listCauses } from '../sections/duplicates.ts';
-import { assumesBacklog, describeInterruption, type Interruption } from './interruption.ts';
+import { describeInterruption, type Interruption } from './interruption.ts';
 import { type Answer, labelRanked, type Part } from './parts.ts';
 
 /** The mean and the worst case per day: Infinity if unbounded, undefined if unknown. */
@@ -30,7 +30,7 @@ function listCounted(plan: Plan): readonly Cause[] {
     plan.unbounded.includes(id) ? Infinity : plan.figures.get(id)?.value;
   return listCauses(plan)
     .map(({ words, ids }) => ({
-      label: ids[0] === 'duplicates.rebalance' && assumesBacklog(plan) ? `${words} during a backlog` : words,
+      label: words,
       ids,
       counts: ids.map(read),
     }))
@@ -89,12 +89,12 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string):
   ];
 }
 
-/** Without a rate, the duplicates of one rebalance or crash. */
-function describeEach({ count, per, flag }: Interruption, isAlone: boolean): Text {
-  return isAlone
-    ? [sentenceCase(`${count} ${per}`), '. Add ', flag, ' for a daily count.']
-    : [`In addition, ${count} ${per} (`, flag, ').'];
-}
+/** Without a rate, the duplicates of one crash. */
+const describeEach = ({ count, per, flag }: Interruption, isAlone: boolean): Text => [
+  `${isAlone ? sentenceCase(count) : `In addition, ${count}`} ${per} (`,
+  flag,
+  ').',
+];
 
 function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefined): string {
   const names = unknownCauses.filter(({ figure }) => figure !== except?.figure).map(({ words }) => words);

@@ -3,7 +3,7 @@ import type { Plan } from '../../model/index.ts';
 /** The causes of each hop, as their figures are called. */
 const hops = [
   { total: 'hop1', causes: ['producerRetry', 'upstreamResend', 'outboxRelay'] },
-  { total: 'hop2', causes: ['rebalance', 'consumerCrash', 'leaseExpiry', 'fullBuffer', 'lateRun', 'handlerError'] },
+  { total: 'hop2', causes: ['consumerCrash', 'rebalance', 'leaseExpiry', 'fullBuffer', 'lateRun', 'handlerError'] },
 ] as const;
 
 /** Mean and worst. */
@@ -15,6 +15,12 @@ function nameRelays({ figures }: Plan, cause: string): string | undefined {
   if (cause !== 'outboxRelay' || !has('outbox.copiedPerDay')) return undefined;
   return has('duplicates.outboxRelay') ? 'competing relays and relay crashes' : 'competing relays';
 }
+
+/** A crash causes a rebalance too. */
+const nameRebalances = ({ figures }: Plan, cause: string): string | undefined =>
+  cause === 'rebalance' && (figures.get('duplicates.consumerCrashWorst')?.value ?? 0) > 0
+    ? 'other rebalances'
+    : undefined;
 
 /** The causes as a summary names them. */
 const plurals: Readonly<Record<(typeof hops)[number]['causes'][number], string>> = {
@@ -32,5 +38,8 @@ const plurals: Readonly<Record<(typeof hops)[number]['causes'][number], string>>
 /** Every cause, with the ids of its mean and its worst case. */
 export const listCauses = (plan: Plan): readonly { readonly words: string; readonly ids: readonly string[] }[] =>
   hops.flatMap(({ causes }) =>
-    causes.map((cause) => ({ words: nameRelays(plan, cause) ?? plurals[cause], ids: idsOf(cause) })),
+    causes.map((cause) => ({
+      words: nameRelays(plan, cause) ?? nameRebalances(plan, cause) ?? plurals[cause],
+      ids: idsOf(cause),
+    })),
   );

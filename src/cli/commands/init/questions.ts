@@ -128,6 +128,9 @@ const deployRates: Choices = {
 const countInstances = (profile: Profile | undefined): number =>
   (profile && quantity(profile, 'consumer.instances')) ?? 1;
 
+const findDeployInput = (profile: Profile): string =>
+  applies(profile, 'consumer.rebalanceRate') ? 'consumer.rebalanceRate' : 'consumer.crashRate';
+
 /** Few people know their rebalance or crash rate, but a rolling deploy causes one for each instance. */
 const askDeploys = (path: 'consumer.rebalanceRate' | 'consumer.crashRate', event: string): Question => ({
   path,
@@ -143,7 +146,7 @@ const askDeploys = (path: 'consumer.rebalanceRate' | 'consumer.crashRate', event
   isOptional: true,
   // The rate of a preset includes more than deploys.
   when: (profile) =>
-    profile !== undefined && applies(profile, path) && !publishesOnly(profile) && !profile.inputs.has(path),
+    profile !== undefined && path === findDeployInput(profile) && !publishesOnly(profile) && !profile.inputs.has(path),
 });
 
 /** In the order in which one answer leads to the next. The plan derives the window and the row size. */
