@@ -86,7 +86,13 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['lease.backoffs', [60, 3600]],
   ['deadLetter.before', [0, 86_400]],
 ]);
-const yesOrNo = ['producer.removesRetries', 'outbox.unclaimed', 'inbox.separateStore', 'narrowCheck.checksRetries'];
+const yesOrNo = [
+  'rebalance.statesGracefulShare',
+  'producer.removesRetries',
+  'outbox.unclaimed',
+  'inbox.separateStore',
+  'narrowCheck.checksRetries',
+];
 
 /** Inputs that each table has for itself. */
 const ofTables: readonly (readonly [RegExp, fc.Arbitrary<number>])[] = [

@@ -317,7 +317,7 @@ const neither = words(`
   consumer.{capacity,utilisation,peakUtilisation,handlersNeeded,backlogPerHour,peakBacklogPerHour} drain.rate
   lease.{firstLateShare,lateShare,leasesOfBuffer,bufferCopies,bufferCopiesLeast,bufferRepeats}
   duplicates.{bufferExpiry,ceiling} outage.bufferRepeats crash.{running,redelivered,redeliveredWorst,unsettled,duplicates,duplicatesWorst}
-  commit.{every,counted,countFrom,fetched,ofBacklog,ofFetch}
+  commit.{every,counted,countFrom,fetched,ofBacklog,ofUsualFetch,ofFetch} rebalance.{otherRate,abruptRate}
 `);
 
 /** What brings in numbers that do not follow the throughput: counted commits, crashes, limits by count or bytes, capacities. */

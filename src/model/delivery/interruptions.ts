@@ -54,7 +54,7 @@ export const rebalances = cite(sections.rebalances, {
     label: 'uncommitted messages while the group keeps up',
     unit: 'msg',
     expression:
-      'atMost(commit.ofBacklog, longest(oneMessage, workload.throughput / either(consumer.instances, 1) * either(consumer.acknowledgeTime, assumedCommitTime) / either(positive(1 - consumer.utilisation), 1)))',
+      'given(commit.fetch) * shortest(commit.ofBacklog, longest(oneMessage, workload.throughput / either(consumer.instances, 1) * either(consumer.acknowledgeTime, assumedCommitTime) / either(positive(1 - consumer.utilisation), 1)))',
     note: 'An estimate for an unknown load: the messages that reach an instance between two polls, and at least one.',
     isIntermediate: true,
   },

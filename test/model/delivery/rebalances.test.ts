@@ -27,9 +27,9 @@ describe('a rebalance replays what was applied and not committed', () => {
       { 'duplicates.rebalance': 0, 'duplicates.rebalanceWorst': 0 },
     ],
     [
-      'half of a full fetch where nobody says how long a commit takes',
+      'the arrivals of 5 ms where nobody says how long a commit takes',
       { ...group, 'consumer.commitBy': 'fetch', 'consumer.fetch': '500 msg', 'consumer.instances': '1' },
-      { 'commit.fetched': undefined, 'rebalance.replayMean': 249.5 },
+      { 'commit.fetched': undefined, 'rebalance.replayMean': 400 * 0.005 },
     ],
     [
       'everywhere in an eager group that does not commit when it gives up its partitions',
@@ -104,7 +104,11 @@ describe('commits after each fetch', () => {
       loop('1000/s'),
       { 'rebalance.replayMean': 249.5, 'rebalance.replayWorst': 500 },
     ],
-    ['replay at most half a fetch where the load is not known', fetch, { 'rebalance.replayMean': 249.5 }],
+    [
+      'replay a full fetch only at worst where the load is not known',
+      fetch,
+      { 'rebalance.replayMean': 400 * 0.005, 'rebalance.replayWorst': 500 },
+    ],
     [
       'are what kafkajs does beside its timer',
       {

@@ -203,6 +203,7 @@ export function crashesOf(inputs: Inputs, busy: Busy, runnable: number) {
   const none = read(inputs, 'consumer.noCrashes');
   const inDay = (each: number): number =>
     read(inputs, 'source.deliveries') === 1 ? 0 : firstGiven(replayable(inputs, crashes * each, runnable), none);
+  const onLog = commitsOf(inputs, busy, runnable);
   const dead = read(inputs, 'lease.ofTheDead');
   return {
     'crash.redeliveredAfter': dead + firstGiven(read(inputs, 'source.leaseCheck'), 0),
@@ -212,8 +213,8 @@ export function crashesOf(inputs: Inputs, busy: Busy, runnable: number) {
     'crash.running': running,
     'crash.duplicates': repeated,
     'crash.duplicatesWorst': mostRepeated,
-    'duplicates.consumerCrash': inDay(repeated),
-    'duplicates.consumerCrashWorst': inDay(mostRepeated),
+    'duplicates.consumerCrash': inDay(firstGiven(onLog['rebalance.replayMean'], repeated)),
+    'duplicates.consumerCrashWorst': inDay(firstGiven(onLog['rebalance.replayWorst'], mostRepeated)),
   };
 }
 
@@ -237,7 +238,11 @@ export function commitsOf(inputs: Inputs, busy: Busy, runnable: number) {
   const arrived = longestOf(1, meanwhile / atLeastZero(1 - load));
   const fetched = [fetch, meanwhile, load].some(Number.isNaN) ? Number.NaN : Math.min(fetch, arrived);
   const steady = meanwhile + (load * (fetched - 1)) / 2;
-  const ofFetch = load < 1 ? firstGiven(steady, (fetch - 1) / 2) : (fetch - 1) / 2;
+  // A commit takes 5 ms unless it is stated, and a busy instance polls less often.
+  const pollEvery = firstGiven(read(inputs, 'consumer.acknowledgeTime'), 0.005) / firstGiven(atLeastZero(1 - load), 1);
+  const polled = longestOf(1, (pollEvery * rate) / firstGiven(read(inputs, 'consumer.instances'), 1));
+  const usual = Math.min((fetch - 1) / 2, polled);
+  const ofFetch = Number.isNaN(steady) ? usual : load < 1 ? steady : (fetch - 1) / 2;
 
   const moved = read(inputs, 'rebalance.movedShare');
   const movedWorst = read(inputs, 'rebalance.movedShareWorst');
@@ -245,19 +250,27 @@ export function commitsOf(inputs: Inputs, busy: Busy, runnable: number) {
   const worst = firstGiven(fetch, movedWorst * uncommitted(peak));
   const draining = Number.isNaN(interval) ? Number.NaN : uncommitted(busy['drain.rate']);
   const graceful = read(inputs, 'consumer.gracefulShare');
-  const hit = read(inputs, 'consumer.rebalanceRate') * (1 - graceful * (1 - read(inputs, 'rebalance.gracefulReplay')));
+  const [rebalances, crashes] = [read(inputs, 'consumer.rebalanceRate'), read(inputs, 'consumer.crashRate')];
+  const saved = 1 - read(inputs, 'rebalance.gracefulReplay');
+  const others = rebalances - Math.min(rebalances, crashes);
+  const abrupt = others - Math.min(others, rebalances * graceful);
+  const hit = (weight: number): number =>
+    firstGiven(others - (others - weight * abrupt) * saved, rebalances * (1 - graceful * saved));
   return {
     'commit.every': every,
     'commit.counted': counted,
     'commit.countFrom': (partitions * every) / interval,
     'commit.fetched': fetched,
     'commit.ofBacklog': (fetch - 1) / 2,
+    'commit.ofUsualFetch': usual,
+    'rebalance.otherRate': others,
+    'rebalance.abruptRate': abrupt,
     'commit.ofFetch': ofFetch,
     'rebalance.replayMean': mean,
     'rebalance.replayWorst': worst,
     'rebalance.replayWhileCatchingUpMean': (moved * draining) / 2,
     'rebalance.replayWhileCatchingUp': movedWorst * draining,
-    'duplicates.rebalance': replayable(inputs, hit * mean, runnable),
-    'duplicates.rebalanceWorst': replayable(inputs, hit * worst, runnable),
+    'duplicates.rebalance': replayable(inputs, hit(read(inputs, 'rebalance.statesGracefulShare')) * mean, runnable),
+    'duplicates.rebalanceWorst': replayable(inputs, hit(1) * worst, runnable),
   };
 }

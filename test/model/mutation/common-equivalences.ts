@@ -229,8 +229,8 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'the worst replay is a whole fetch where each fetch is committed',
   },
   {
-    figures: /^commit\.fetched$/,
-    change: /^given\(commit\.fetch\) → given\(commit\.ofBacklog\)$/,
+    figures: /^commit\.(?:fetched|ofUsualFetch)$/,
+    change: /^given\(commit\.fetch\) → given\(commit\.of(?:Backlog|UsualFetch)\)$/,
     because: 'half of a fetch is given where the fetch is',
   },
   {
@@ -282,9 +282,14 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'with a single delivery the mean and the worst case are both zero',
   },
   {
-    figures: /^duplicates\.consumerCrash$/,
-    change: /→ either\(atMost\(.+\), duplicates\.consumerCrashWorst\)$/,
-    because: 'the mean and the worst case are unknown together, and then both are consumer.noCrashes',
+    figures: /^duplicates\.rebalance(?:Worst)?$/,
+    change: /^either\((?<rates>.+)\) → shortest\(\k<rates>\)$/,
+    because: 'taking the crashes out never leaves more rebalances',
+  },
+  {
+    figures: /^commit\.ofUsualFetch$/,
+    change: /→ (?:longest\(consumer\.instances|shortest\(positive\(1 - consumer\.utilisation\)), 1\)$/,
+    because: 'there is at least one instance, and it is idle at most all of the time',
   },
   {
     figures: /^run\.started$/,

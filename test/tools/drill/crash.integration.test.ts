@@ -65,7 +65,13 @@ describe('a killed consumer', { timeout: 300_000 }, () => {
   test.concurrent('on Kafka replays half a poll of a backlog', async () => {
     const handler = { before: 0.4, ack: { by: 'fetch', messages: 10 } } as const;
     const outcome = await runTestScenario({ ...topic, handler, messagesPerLane: 30 });
-    const given = { ...backlog, 'source.kind': 'log', 'consumer.commitBy': 'fetch', 'consumer.fetch': '10' };
+    const given = {
+      ...backlog,
+      'source.kind': 'log',
+      'consumer.commitBy': 'fetch',
+      'consumer.fetch': '10',
+      'consumer.workTime': '400 ms',
+    };
     expectAgreement(listDuplicates(outcome), predict('rebalance.replayMean', given));
     expect(outcome.missing).toBe(0);
   });
