@@ -1,14 +1,23 @@
-import { type Constraint, type Solution, solve, type SolvedPoint } from '../model/explore.ts';
+import { type Constraint, selectWindowSubject, type Solution, solve, type SolvedPoint } from '../model/explore.ts';
 import { designOf, isHeadlineId, plan, type Plan, readResults, summarize, usesWindow } from '../model/index.ts';
 import { type Profile, withValues } from '../model/inputs.ts';
 import { shortenPaths } from '../profile/input-names.ts';
 import { listPathsSet } from '../profile/short-values.ts';
+import { SECONDS } from '../units/index.ts';
 import { readFigures, requirements } from './results.ts';
 
+const extremeWindows = [60, 365 * SECONDS.day];
+
 /** Solves for an input by any of its names, and says what the figures of the summary in the condition refer to. */
-export function solveKey(profile: Profile, key: string, constraint: Constraint): Solution {
-  const paths = listPathsSet(key, profile);
+export function solveKey(stated: Profile, key: string, constraint: Constraint): Solution {
+  const paths = listPathsSet(key, stated);
   const [path, ...linked] = paths;
+  const profile = constraint.reads.some(isHeadlineId)
+    ? selectWindowSubject(
+        stated,
+        extremeWindows.map((window) => ({ [path]: window })),
+      )
+    : stated;
   const solution = solve(profile, path, constraint, linked);
   const reason = constraint.reads.some(isHeadlineId)
     ? explainResults(solution, constraint, profile, paths)
@@ -44,7 +53,7 @@ function explainResults(
   return [
     solution.reason ?? [],
     `Design: ${names.join(', then ')}.`,
-    isIdle ? 'It has no inbox table; add --design inbox to size one.' : [],
+    isIdle ? 'It has no inbox table, which is what the window sizes.' : [],
     isChosen && solution.intervals.length > 1
       ? 'The planner chooses again for each value; set --design and --window to keep them.'
       : [],

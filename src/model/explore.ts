@@ -31,3 +31,4 @@ export {
   usualScale,
 } from './explore/sweep.ts';
 export { withUncertainty } from './explore/uncertainty.ts';
+export { selectWindowSubject } from './explore/window-subject.ts';

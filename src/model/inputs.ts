@@ -48,6 +48,7 @@ export {
   quantity,
   type ResolvedInput,
   type TableSection,
+  type Values,
   withValues,
   hasOneWindow,
   isDefault,

@@ -1,4 +1,11 @@
-import { listVaried, type SweepAxis, sweepHeadlines, sweepProfile, sweepScales } from '../../../model/explore.ts';
+import {
+  listVaried,
+  selectWindowSubject,
+  type SweepAxis,
+  sweepHeadlines,
+  sweepProfile,
+  sweepScales,
+} from '../../../model/explore.ts';
 import { InputError, loadProfile } from '../../../profile/index.ts';
 import { command } from '../../command.ts';
 import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../../flags.ts';
@@ -7,7 +14,7 @@ import { profileOf } from '../../profile/profile-arguments.ts';
 import { report } from '../../skeleton.ts';
 import { axesOf, roundAxes, variedInputs } from './sweep-axes.ts';
 import { isHeadlineId, plan, type Plan } from '../../../model/index.ts';
-import { type Profile } from '../../../model/inputs.ts';
+import type { Profile, Values } from '../../../model/inputs.ts';
 import { remembering } from '../../../files/profile-files.ts';
 import { type Io } from '../../io.ts';
 import { printExact } from '../../../units/index.ts';
@@ -83,7 +90,13 @@ export const sweep = command({
           const shown = figureList('--show', args.show, profile);
           // Programs rely on the default metrics and steps of JSON and CSV.
           const isHeadline = (shown ?? []).every(isHeadlineId) && !forms.includes('json') && !forms.includes('csv');
-          return { profile, axes: isHeadline && !isChart ? roundAxes(axes, args) : axes, shown, isHeadline };
+          const isOfDesign = isHeadline || shown?.some(isHeadlineId) === true;
+          return {
+            profile: isOfDesign ? selectWindowSubject(profile, listCorners(axes)) : profile,
+            axes: isHeadline && !isChart ? roundAxes(axes, args) : axes,
+            shown,
+            isHeadline,
+          };
         },
         compute: ({ profile, axes, shown, isHeadline }) =>
           isHeadline
@@ -94,6 +107,14 @@ export const sweep = command({
       io,
     ),
 });
+
+/** Every combination of the first and the last values. */
+const listCorners = (axes: readonly SweepAxis[]): readonly Values[] =>
+  axes.reduce<readonly Values[]>(
+    (corners, { path, values }) =>
+      corners.flatMap((corner) => [values[0], values.at(-1)].map((value) => ({ ...corner, [path]: value }))),
+    [{}],
+  );
 
 /** The profile is loaded again for each step, because defaults can depend on the varied inputs. */
 function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (at: readonly number[]) => Plan {

@@ -1,5 +1,5 @@
 import { findFirstChange, type HeadlineSweep, type SweepAxis, type SweepCell } from '../../../model/explore.ts';
-import { type HeadlineId, headlineIds, nameWithParts } from '../../../model/index.ts';
+import { designOf, type HeadlineId, headlineIds, nameWithParts, usesWindow } from '../../../model/index.ts';
 import { inputAt } from '../../../model/inputs.ts';
 import { printEstimate } from '../../../units/index.ts';
 import { type Block, type ListItem, printTable, type Table, type TableColumn } from '../../content.ts';
@@ -63,6 +63,17 @@ function tabulate(sweep: HeadlineSweep, ids: readonly HeadlineId[]): Table {
   return width <= usualWidth || ids.length <= 2 || sweep.isAsked ? table : tabulate(sweep, ids.slice(0, -1));
 }
 
+/** The rows of a sweep over the window are for an inbox, which need not be what to build. */
+function describeRecommended({ cells, planAt }: HeadlineSweep): readonly string[] {
+  const plans = [cells[0], cells.at(-1)].map((cell) => planAt(cell?.at ?? []));
+  const { recommendation } = plans.find((plan) => !usesWindow(designOf(plan.recommendation))) ?? {};
+  return recommendation === undefined
+    ? []
+    : [
+        `The rows show the inbox that this window sizes. It does not size the recommended design: ${nameWithParts(recommendation)}.`,
+      ];
+}
+
 /** One row for each step, then where the recommendation changes and what the marks are for. */
 export function reviewHeadlines(sweep: HeadlineSweep): readonly Block[] {
   const { axes, cells, headlines, ids } = sweep;
@@ -73,10 +84,11 @@ export function reviewHeadlines(sweep: HeadlineSweep): readonly Block[] {
   );
   const problems = listProblems(sweep);
   const isConstant = headlines.every((headline) => JSON.stringify(headline) === JSON.stringify(headlines[0]));
-  const isIdle =
-    axes.some(({ path }) => path === 'inbox.window') && !headlines[0]?.window?.metrics.includes('window.effective');
+  const isWindow = axes.some(({ path }) => path === 'inbox.window');
+  const isIdle = isWindow && !headlines[0]?.window?.metrics.includes('window.effective');
   const hint = isIdle ? 'This is the window of an inbox table (--design inbox).' : 'Use --show for other metrics.';
   const notes = [
+    ...(isWindow && !isIdle && thresholds.length === 0 ? describeRecommended(sweep) : []),
     ...(problems.length > 0 ? ['The table shows each step as stated, without a fix.'] : []),
     ...(isConstant ? [`No figure of this design changes in this range. ${hint}`] : []),
   ];
