@@ -39,7 +39,7 @@ export const slow: readonly string[] = [
   'report/diagram/diagram',
   'report/explain/whiteboard',
   'report/fleet/{machine-forms,read-forms}',
-  'report/plan/{answer,design-review,names,ranges,sayable}',
+  'report/plan/{answer,comparison,design-review,names,ranges,sayable}',
   'systems/libraries/libraries',
   'systems/{reach-the-plan,redelivery}',
   'tools/measure/{errors,measure-command,row-source,tables}',

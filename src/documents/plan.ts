@@ -33,7 +33,7 @@ import {
   unit,
 } from './document.ts';
 import { cost, provisioning } from './cost.ts';
-import { summary } from './summary.ts';
+import { planSummary } from './summary.ts';
 
 export const input = v.object({
   value: inputValue,
@@ -316,7 +316,7 @@ export const planSchema = documentSchema(
       'Numbers are in the unit given with them. Outside the summary, a number that does not apply is absent, never 0 or null.',
   },
   {
-    summary: v.exactOptional(summary),
+    summary: v.exactOptional(planSummary),
     profile: v.object({
       name: v.exactOptional(text),
       description: v.exactOptional(text),

@@ -45,7 +45,7 @@ export { readSyntax } from './formula/syntax.ts';
 export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
-export { measureResults, readResults, summarize, summarizeFindings } from './plan/summary.ts';
+export { measureResults, readResults, summarize, summarizeComparison, summarizeFindings } from './plan/summary.ts';
 export { headlineDeclarations, keepsExpired, measureHeadline, readHeadline } from './plan/headline.ts';
 export {
   type Headline,
@@ -54,8 +54,12 @@ export {
   type HeadlineId,
   headlineIds,
   isHeadlineId,
+  type Miss,
   type PlanSummary,
 } from './results/headline.ts';
+export { type ComparedDesign, compareDesigns } from './plan/comparison.ts';
+export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
+export { allowsSimplerInbox, hasSimplerInbox, isOwnPreferred } from './plan/simpler-inbox.ts';
 export { once } from './plan/once.ts';
 export { type Assumption, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
@@ -67,7 +71,7 @@ export { listObjections, withFindings } from './verdict/verdict.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';
 export { listUnitScale } from './recommend/scale.ts';
 export { describeBatch, describeShards } from './recommend/parameters.ts';
-export { findAlternative, haveSameTables, listOwnTables } from './recommend/alternative.ts';
+export { findPlainInbox, haveSameTables, listOwnTables } from './recommend/alternative.ts';
 export { configure } from './recommend/configuration.ts';
 export { guarantees } from './recommend/guarantee.ts';
 export { describeTableConditions, isKept } from './recommend/review.ts';

@@ -1,7 +1,6 @@
-import { designOf, findKeyTable, publishesOnly } from '../model/index.ts';
+import { designOf, findKeyTable, measureDesign, publishesOnly } from '../model/index.ts';
 import { applies, inputAt, type InputPath } from '../model/inputs.ts';
 import type { FullAnswer } from '../report/answer/index.ts';
-import { measureDesign } from '../report/headline.ts';
 
 /** The input that sets each kind of window. */
 const windowInputs: Readonly<Record<string, InputPath>> = {

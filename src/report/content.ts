@@ -145,6 +145,10 @@ export function piecesOf(text: Text, printed: PrintedAmounts = printAmounts(amou
 export const joinedByCommas = (clauses: readonly Text[]): readonly Inline[] =>
   clauses.flatMap((clause, index) => [...(index === 0 ? [] : [', ']), ...partsOf(clause)]);
 
+/** Sentences as one paragraph. */
+export const joinSentences = (sentences: readonly Text[]): readonly Inline[] =>
+  sentences.flatMap((sentence, index) => [...(index === 0 ? [] : [' ']), ...partsOf(sentence)]);
+
 /** A text for a place that knows no markup: a JSON document, a log. */
 export const plainText = (text: Text): string =>
   piecesOf(text)
@@ -188,6 +192,8 @@ export interface TableColumn {
   readonly oneUnit?: true;
   /** Prose that wraps in the width left by the other columns. */
   readonly prose?: true;
+  /** Its prose is only a few words, which wrap before any other column gives way. */
+  readonly terse?: true;
 }
 
 export interface Table {

@@ -1,50 +1,7 @@
-import {
-  type Design,
-  designOf,
-  type DesignResources,
-  haveSameTables,
-  type Headline,
-  headlineDeclarations,
-  type HeadlineFigure,
-  type HeadlineId,
-  measureHeadline,
-  type Plan,
-} from '../model/index.ts';
+import { type Headline, headlineDeclarations, type HeadlineFigure, type HeadlineId } from '../model/index.ts';
 import { toDaily } from '../units/index.ts';
 import { type Amount, type Cell, fewDigits, isVacuous, type TableColumn } from './content.ts';
-import { headlinePrice, printCost } from './sections/cost.ts';
-
-/** A plan sizes only one of several designs with the same tables. */
-export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
-  provisioning.designs.find((each) => haveSameTables(designOf(each), design));
-
-/** A headline figure with a value that was computed elsewhere. */
-export function toFigure(id: HeadlineId, value: number, metrics: readonly string[] = []): HeadlineFigure {
-  const { label, unit } = headlineDeclarations[id];
-  return { label, unit, value, metrics };
-}
-
-/** The headline of any design. The metrics of a plan are for the assessed one, and another has its own batch and shards. */
-export function measureDesign(plan: Plan, design: Design): Headline {
-  const { design: name, ...figures } = measureHeadline(plan, design);
-  const own = findResources(plan, design);
-  if (design.key === plan.assessment.key || own?.selected === true) return { design: name, ...figures };
-  const isPriced = plan.cost !== undefined && design.hasUniqueRow !== true;
-  const values: readonly (readonly [HeadlineId, number | undefined])[] = [
-    ['size', figures.size?.basis === undefined ? (own?.bytes ?? figures.size?.value) : figures.size.value],
-    ['writes', own?.writesPerSecond ?? figures.writes?.value],
-    ['disk', own?.diskBytes],
-    ['ram', own?.diskBytes === undefined ? own?.memoryBytes : undefined],
-    ['vcpus', own?.vcpus],
-    ['iops', own?.iops],
-    ['cost', isPriced ? (own === undefined ? 0 : (headlinePrice(plan, own) ?? undefined)) : undefined],
-  ];
-  for (const [id, value] of values) {
-    if (value === undefined) delete figures[id];
-    else if (value !== figures[id]?.value) figures[id] = toFigure(id, value);
-  }
-  return { design: name, ...figures };
-}
+import { printCost } from './sections/cost.ts';
 
 function toAmount({ value, unit, bound, metrics: [figure, ...others] }: HeadlineFigure): Amount {
   // The load is a rough estimate.

@@ -71,7 +71,7 @@ describe('a saved plan', () => {
   });
 
   it('that is damaged is refused with the place', () => {
-    expect(refusalOf(saved().replace('145152000000', '"many"'))).toContain(
+    expect(refusalOf(saved().replace(/(?<="value": ?)145152000000/, '"many"'))).toContain(
       'invalid saved plan: figures.inbox.bytes.value',
     );
     expect(refusalOf('{"schema": "dedup-planner/plan/v1"}')).toContain('invalid saved plan');

@@ -6,7 +6,6 @@ import { loadProfile } from '../../src/profile/index.ts';
 import { answerOf } from '../../src/report/answer/index.ts';
 import { plainText } from '../../src/report/content.ts';
 import { renderCard, renderDetails } from '../../src/report/html/card.ts';
-import { renderComparison } from '../../src/report/html/comparison.ts';
 import { type Html, html } from '../../src/report/html/markup.ts';
 import { linkFields } from '../../src/report/html/field-links.ts';
 import { renderSizeChart } from '../../src/report/html/size-chart.ts';
@@ -31,10 +30,12 @@ it.each(presetNames())('the cards of %s have every sentence of the answer, with 
   const card = stripTags({ text: text.replaceAll(/<a [^>]*data-field="([^"]*)".*?<\/a>/g, '$1') });
   expect(card).not.toContain('--');
   for (const sentence of answer.parts.flatMap((part) => (part.kind === 'table' ? [] : part.sentences))) {
-    const words = plainText(sentence).replaceAll(/--([a-z-]+)(?: [a-z]+(?=\)))?/g, (_flag, name: string) =>
+    const words = plainText(sentence).replaceAll(/--([a-z-]+)(?: [a-z]+(?=[).]))?/g, (_flag, name: string) =>
       resolveKey(name, readSourceKind(planned.profile)),
     );
-    expect(card).toContain(html`${words}`.text);
+    // The heading of the card has the name of the design.
+    const [, name] = /^Recommended: .(.*)/.exec(words) ?? [];
+    expect(card).toContain(html`${name ?? words}`.text);
   }
 });
 
@@ -50,27 +51,30 @@ it('a number that the fix changes does not lead to the formula of the stated pla
   expect(text).toMatch(/window of <button[^>]*>1 d</);
 });
 
+const drawComparison = (planned: Plan): string =>
+  /Design rows .*? Key /.exec(
+    stripTags({ text: renderDetails(planned, answerOf(planned)).text.replaceAll(/<\/t[dh]>/g, ' ') }),
+  )?.[0] ?? '';
+
 it('a design without state has no comparison and no window', () => {
   const planned = planPreset('analytics-read-model');
-  expect([
-    renderComparison(planned).text,
-    drawTimeline(planned),
-    renderSizeChart(planned, answerOf(planned)).text,
-  ]).toEqual(['', '', '']);
+  expect([drawComparison(planned), drawTimeline(planned), renderSizeChart(planned, answerOf(planned)).text]).toEqual([
+    '',
+    '',
+    '',
+  ]);
 });
 
 it("the comparison counts the producer's outbox for no design", () => {
   const planned = planPreset('outbox-to-broker');
-  const words = stripTags(renderComparison(planned));
+  const words = drawComparison(planned);
   // 250 offset updates, and an insert and a delete of a key for each of 250 msg/s.
-  expect(words).toMatch(/dedup table Recommended Size 2\.\d+ GB Writes 750 rows\/s/);
+  expect(words).toMatch(/→ offsets \+ dedup table, .* 2\.\d+ GB 750 nothing/);
   expect(words.match(/outbox/g)).toHaveLength(1);
 });
 
 it('keys that commit separately do not look safer than a claim', () => {
-  expect(stripTags(renderComparison(planPreset('redis-dedup-set')))).toMatch(
-    /Your design.*?0 msg\/day without a crash/,
-  );
+  expect(drawComparison(planPreset('redis-dedup-set'))).toMatch(/yours: .* losses in a crash .* repeats in a crash/);
 });
 
 it("stored results claim no margin beyond the provider's key", () => {

@@ -37,14 +37,6 @@ it('unfolds the section that a link names', async () => {
   await close();
 });
 
-it('draws storage bars in proportion', async () => {
-  const { page, close } = await openPlan(browser, preset);
-  const bar = (name: string) => measure(page.locator('.design', { hasText: name }).locator('.storage rect'));
-  // Daily partitions keep eight days for a seven-day window.
-  expect((await bar('inbox table')).width / (await bar('time-partitioned inbox')).width).toBeCloseTo(7 / 8, 2);
-  await close();
-});
-
 it('draws the delays that offsets remove apart from the window', async () => {
   const { page, close } = await openPlan(browser, preset);
   expect(await page.locator('.windowless .span', { hasText: 'replay' }).innerText()).toContain('removed by offsets');
@@ -102,7 +94,7 @@ it("shows the monthly cost, and replans with the user's price file", async () =>
   expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...args, '--window=3d'])));
   await page.getByText('Capacity and cost').click();
   expect(await page.locator('#cost-with-the-fix table').isVisible()).toBe(true);
-  const price = await page.locator('#side-by-side .design', { hasText: 'Your design' }).locator('.cost').innerText();
+  const price = await page.locator('#answer-details tr', { hasText: 'fixed:' }).innerText();
   expect(await page.locator('#answer').innerText()).toContain(/\$[\d,.]+/.exec(price)?.[0] ?? 'a price');
   await close();
 });
@@ -112,10 +104,9 @@ it('draws the recommendation with its fix, and explains it with that fix', async
     browser,
     '--source sqs --database postgres --throughput 500/s --design inbox --window 1h --cost aws'.split(' '),
   );
-  const size = page.locator('#side-by-side .chosen .storage button');
+  const size = page.locator('.legend li', { hasText: 'Time-partitioned' }).locator('[data-explain]');
   const text = await size.innerText();
-  expect(await page.locator('#answer-details tr', { hasText: 'recommended' }).innerText()).toContain(text);
-  expect(await page.locator('.legend').innerText()).toContain(text);
+  expect(await page.locator('#answer-details tr', { hasText: 'time-partitioned' }).innerText()).toContain(text);
   await size.click();
   expect(await page.locator('#explanation-title').innerText()).toContain('with the fix');
   expect(await page.locator('#explanation .value').innerText()).toBe(text);

@@ -7,10 +7,10 @@ import { removesRetries } from './retries.ts';
 
 /** The causes of duplicates that a design can treat differently, with their names and daily counts. */
 export const duplicateCauses = {
-  redelivery: { words: 'redeliveries', count: 'duplicates.hop2' },
-  producerRetry: { words: 'producer retries', count: 'duplicates.producerRetry' },
-  upstreamResend: { words: 'upstream resends', count: 'duplicates.upstreamResend' },
-  outboxRelay: { words: 'outbox relay resends', count: 'duplicates.outboxRelay' },
+  redelivery: { words: 'redeliveries', brief: 'redeliveries', count: 'duplicates.hop2' },
+  producerRetry: { words: 'producer retries', brief: 'retries', count: 'duplicates.producerRetry' },
+  upstreamResend: { words: 'upstream resends', brief: 'resends', count: 'duplicates.upstreamResend' },
+  outboxRelay: { words: 'outbox relay resends', brief: 'resends', count: 'duplicates.outboxRelay' },
 } as const;
 
 export type DuplicateCause = keyof typeof duplicateCauses;

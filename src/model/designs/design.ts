@@ -71,6 +71,8 @@ export interface Mechanism extends Described {
 export interface Design extends Described {
   /** Unique. Its metrics are `design.<key>.*`. */
   readonly key: string;
+  /** For the comparison, if it has no table to be named after and its name is long. */
+  readonly briefName?: string;
   /** Its family and its parts, as JSON documents give them. */
   readonly id: DesignId;
   readonly parts: readonly string[];

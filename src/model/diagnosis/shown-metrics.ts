@@ -1,9 +1,7 @@
-import { isCandidate } from '../designs/choices.ts';
 import { type Design, type DesignContext, listTables, usesWindow } from '../designs/design.ts';
-import { allDesigns, allTables, hasShortWindow } from '../designs/index.ts';
-import { findAlternative, haveSameTables, listOwnTables } from '../recommend/alternative.ts';
+import { allTables, hasShortWindow } from '../designs/index.ts';
+import { listBaselines } from '../recommend/alternative.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
-import { judgeDesigns } from '../recommend/verdicts.ts';
 import { stores } from '../stores/index.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { isMetricOf } from '../tables/metric-ids.ts';
@@ -34,17 +32,9 @@ function describesAny({ profile }: DesignContext, designs: readonly Design[], id
   return table === undefined || designs.some((design) => listTables(profile, design).includes(table));
 }
 
-function listCompared(context: DesignContext, { selected, recommended }: DesignChoice): readonly Design[] {
-  if (!haveSameTables(selected, recommended) || listOwnTables(recommended).length === 0) return [];
-  const candidates = allDesigns.filter((design) => isCandidate(context, design));
-  const alternative = findAlternative({ designs: judgeDesigns(context, candidates, recommended) }, recommended);
-  return alternative === undefined ? [] : [alternative];
-}
-
-/** Returns whether any of some metrics concerns the answer: the workload, its designs, or the one that it compares. */
+/** Returns whether any of some metrics concerns the answer: the workload, its designs, or those that it compares. */
 export function createMetricTest(context: DesignContext, choice: DesignChoice): (ids: readonly string[]) => boolean {
-  let compared: readonly Design[] | undefined;
-  return (ids) =>
-    ids.some((id) => describesAny(context, [choice.selected, choice.recommended], id)) ||
-    ids.some((id) => describesAny(context, (compared ??= listCompared(context, choice)), id));
+  const own = [choice.selected, choice.recommended];
+  const shown = [...own, ...listBaselines(context, own)];
+  return (ids) => ids.some((id) => describesAny(context, shown, id));
 }

@@ -11,7 +11,7 @@ import { chooseDesigns } from '../recommend/choice.ts';
 import { narrowToProducer } from '../recommend/configuration.ts';
 import { type Design } from '../designs/design.ts';
 import { type HeadlineId, headlineIds, isHeadlineId } from '../results/headline.ts';
-import { headlineDeclarations } from '../plan/headline.ts';
+import { headlineDeclarations, toSource } from '../plan/headline.ts';
 import { measureResults } from '../plan/summary.ts';
 
 /**
@@ -48,11 +48,10 @@ function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: De
       const { read } = evaluateDesign(context, design);
       for (const [index, { id }] of metrics.entries()) results[base.figures.length + index] = read(id);
       if (resultIds.length === 0) return;
-      const get = (id: string): { value: number } | undefined => {
-        const value = results[positions.get(id) ?? -1] ?? Number.NaN;
-        return Number.isFinite(value) ? { value } : undefined;
-      };
-      const measured = measureResults({ profile, figures: { get } }, design);
+      const measured = measureResults(
+        toSource(profile, (id) => results[positions.get(id) ?? -1]),
+        design,
+      );
       results.set(
         resultIds.map((id) => measured[id]?.value ?? Number.NaN),
         figures.length - resultIds.length,

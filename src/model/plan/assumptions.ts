@@ -14,6 +14,7 @@ import { sentenceCase } from '../inputs/template.ts';
 import { partitionInput } from '../recommend/partitions.ts';
 import { batchInput, isBusy, shardInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
+import { isOfRule } from '../rules/catalogue.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
 import { rowSizeBasis } from '../tables/row-size-basis.ts';
 import { withUsedDefaults } from './used-inputs.ts';
@@ -26,7 +27,7 @@ export interface Assumption {
   readonly text: string;
   /** How much another value changes the answer: 1 if it doubles a result. */
   readonly weight: number;
-  /** A default of a store or a client that few services change. The summary leaves it out. */
+  /** A default that few services change, or that changes little. The summary leaves it out. */
   readonly isDetail?: boolean;
 }
 
@@ -118,7 +119,7 @@ const vary = (input: QuantityPath, value: number): number =>
   inputs[input].unit === 'share' && value > 0.5 ? value / 2 : 2 * value;
 
 const isDetail = ({ profile }: Plan, input: QuantityPath): boolean =>
-  !phrases.has(input) && !isFromSystem(profile, input);
+  input === 'inbox.key.length' || (!phrases.has(input) && !isFromSystem(profile, input));
 
 /** The assumed values that decide the numbers of the worst finding. They outweigh all others, because it leads the answer. */
 export function weighProblem(plan: Plan): readonly Assumption[] {
@@ -164,7 +165,7 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
   const partitions = decisions.find(({ input }) => input === 'source.partitions');
   const retries = decisions.find(({ input }) => input === 'consumer.retryScope');
   const effect: Assumption = isKindOpen
-    ? { input: 'effect.kind', text: 'Each message changes a value such as a balance', weight: 3 }
+    ? { input: 'effect.kind', text: 'The handler updates your database and calls no service', weight: 3 }
     : { input: 'effect.harm', text: 'A duplicate costs money', weight: 0.25 };
   const hasState = design.tables.length > 0;
   // One partition decides only where it limits the consumers.
@@ -200,10 +201,23 @@ function listStops({ profile, figures }: Plan): readonly Assumption[] {
   const isShareOpen = isOpen(profile, 'consumer.gracefulShare');
   const text =
     hasCrashRate && isShareOpen
-      ? 'Except in a crash, consumers commit before they stop'
-      : 'No commit comes before a rebalance, as in a crash';
+      ? 'The other rebalances are graceful, except in the worst case'
+      : 'Consumers do not commit before a rebalance';
   return [{ input: isShareOpen && !hasCrashRate ? 'consumer.crashRate' : 'consumer.gracefulShare', text, weight: 2 }];
 }
+
+/** The mean and the worst case of such a client can differ a hundredfold, which needs a reason. */
+const listPolls = ({ findings, figures }: Plan): readonly Assumption[] =>
+  findings.some((finding) => isOfRule(finding, 'commit.taken-as-backlog')) &&
+  figures.get('commit.ofFetch')?.value !== figures.get('commit.ofBacklog')?.value
+    ? [
+        {
+          input: 'consumer.acknowledgeTime',
+          text: 'Consumers keep up, so a crash repeats a small poll. The worst case is a full one of {consumer.fetch}',
+          weight: 2,
+        },
+      ]
+    : [];
 
 /** Smaller changes are within the accuracy of the model. */
 const leastWeight = 0.1;
@@ -213,7 +227,10 @@ const leastWeight = 0.1;
  * twice its value.
  */
 export function weighAssumptions(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
-  return [...listChoices(plan, design), ...listStops(plan), ...listQuantities(plan, design, withDetails)].filter(
-    ({ weight }) => weight >= leastWeight,
-  );
+  return [
+    ...listChoices(plan, design),
+    ...listStops(plan),
+    ...listPolls(plan),
+    ...listQuantities(plan, design, withDetails),
+  ].filter(({ weight }) => weight >= leastWeight);
 }

@@ -20,6 +20,17 @@ export interface Source extends Pick<PlanSnapshot, 'profile'> {
   readonly figures: Pick<ReadonlyMap<string, Pick<HeadlineFigure, 'value' | 'bound' | 'grows'>>, 'get'>;
 }
 
+/** A source from the bare values of the metrics. */
+export const toSource = (profile: Source['profile'], read: (id: string) => number | undefined): Source => ({
+  profile,
+  figures: {
+    get: (id) => {
+      const value = read(id) ?? Number.NaN;
+      return Number.isFinite(value) ? { value } : undefined;
+    },
+  },
+});
+
 /** Some or all of the tables of a design. */
 interface Subject extends Source {
   readonly design: Design;

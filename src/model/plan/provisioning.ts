@@ -9,7 +9,7 @@ import { canRaise } from '../capacity/remedies.ts';
 import { namePlacement } from '../cost/instance-choice.ts';
 import { type Quote, quoteDesign } from '../cost/quote.ts';
 import { publishesOnly } from '../delivery/relay.ts';
-import { designFigure, listTerms } from '../designs/design-figures.ts';
+import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
@@ -24,6 +24,7 @@ import { type DesignResources, knownOrNull, type Provisioning } from '../results
 import type { DesignVerdict } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
+import { measureHeadline, toSource } from './headline.ts';
 import { compareOn, describeMachine, findSpareCapacity } from './utilization.ts';
 import type { Growth, Resources } from '../results/resources.ts';
 
@@ -85,9 +86,11 @@ function describeScale(
   design: Design,
 ): Pick<DesignResources, 'batch' | 'shards' | 'bytes' | 'writesPerSecond'> {
   const [batch, shards] = [quantity(profile, batchInput) ?? 1, countShards(profile)];
-  const add = (part: 'bytes' | 'writesPerSecond'): number =>
-    listOwnTables(design).reduce((sum, table) => sum + (value(listTerms(table)[part] ?? '') ?? Number.NaN), 0);
-  const [bytes, writesPerSecond] = [add('bytes'), add('writesPerSecond')];
+  const { size, writes } = measureHeadline(toSource(profile, value), design, listOwnTables(design));
+  const [bytes, writesPerSecond] = [
+    (size?.basis === 'per partition' ? value('position.bytes') : size?.value) ?? 0,
+    writes?.value ?? 0,
+  ];
   return {
     ...(batch > 1 && { batch }),
     ...(shards > 1 && { shards }),

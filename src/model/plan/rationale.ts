@@ -1,3 +1,4 @@
+import { publishesOnly } from '../delivery/relay.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import {
   type Comparison,
@@ -9,7 +10,9 @@ import {
   when,
 } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
 import { choice, type Profile } from '../inputs/profile.ts';
+import { canRun } from '../recommend/alternative.ts';
 import { residualOf } from '../recommend/criteria.ts';
 import { compareWith } from '../recommend/review.ts';
 import { explainInbox, explainOffsets } from './table-rationale.ts';
@@ -24,7 +27,16 @@ const comparisons: Readonly<Record<Comparison, (context: DesignContext, design: 
 /** Explains a design that the pipeline has selected. Nothing is decided here. */
 export function explainDesign(context: DesignContext, design: Design): Rationale {
   const { explain } = design;
-  return (typeof explain === 'string' ? comparisons[explain] : explain)(context, design);
+  const rationale = (typeof explain === 'string' ? comparisons[explain] : explain)(context, design);
+  return { ...rationale, reason: rationale.reason ?? ruleOutInbox(context) };
+}
+
+/** An inbox is the best-known design, so a reviewer asks for it even where it cannot work. */
+function ruleOutInbox(context: DesignContext): string | undefined {
+  const { profile } = context;
+  if (publishesOnly(profile) || toleratesDuplicates(profile) || canRun(context, designs.keyedInbox)) return undefined;
+  const effect = choice(profile, 'effect.kind') === 'external-call' ? 'a call' : 'this write';
+  return `An inbox table is not enough, because it cannot commit together with ${effect}.`;
 }
 
 const keyRetention =
@@ -59,7 +71,7 @@ function whyReconcile(profile: Profile): string {
       ? 'this broker cannot commit offsets and output together. Deduplicate downstream, or reconcile.'
       : 'a queue has no offset to commit with the output. Deduplicate downstream, or reconcile.';
   }
-  return `${profile.systems?.effect?.name ?? 'the provider'} accepts idempotency keys, but their retention is unknown. Set effect.idempotencyKeyWindow, and reconcile until then.`;
+  return `${profile.systems?.effect?.name ?? 'the provider'} accepts idempotency keys, but their retention is unknown. Reconcile until you know it.`;
 }
 
 function explainReconciliation(context: DesignContext, design: Design): Rationale {
@@ -73,6 +85,10 @@ function explainReconciliation(context: DesignContext, design: Design): Rational
         : `${sendKey(hasKey)} Exactly-once cannot be guaranteed after the key has expired, so look an older call up at the provider before you repeat it.`,
     reasons: [
       keyRetention,
+      ...when(
+        choice(context.profile, 'effect.kind') === 'external-call' && context.value('keys.window') === undefined,
+        'Set effect.idempotencyKeyWindow to the time for which the provider retains a key.',
+      ),
       `Expect {${producerSide}} from the producer side and {${consumerSide}} from the consumer side to be applied twice.`,
       ...when(
         residualOf(context, design) < residualOf(context, designs.atLeastOnce),

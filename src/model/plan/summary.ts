@@ -6,6 +6,7 @@ import { findKeyPlace } from '../designs/key-place.ts';
 import { chosen } from '../inputs/profile.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import {
+  type ComparisonRow,
   type HeadlineFigure,
   type HeadlineFigures,
   type HeadlineId,
@@ -14,6 +15,7 @@ import {
   type Qualifier,
 } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
+import { compareDesigns } from './comparison.ts';
 import { headlineDeclarations, measureHeadline, type Source } from './headline.ts';
 
 const ofState: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'writes', 'vcpus', 'iops'];
@@ -57,17 +59,21 @@ function qualify({ unit, bound, grows, basis }: HeadlineFigure): Qualifier | und
   return basis ?? (bound && (bound === 'at-least' ? 'at least' : 'at most'));
 }
 
+function listQualifiers(results: HeadlineFigures, ids: readonly HeadlineId[]): PlanSummary['qualifiers'] {
+  const qualifiers: Partial<Record<HeadlineId, Qualifier>> = {};
+  for (const id of ids) {
+    const qualifier = results[id] && qualify(results[id]);
+    if (qualifier === 'unlimited' || (qualifier && toNumber(results[id]) !== null)) qualifiers[id] = qualifier;
+  }
+  return qualifiers;
+}
+
 /** A summary without a design, which is all that a profile has if it cannot be planned. */
 export function summarizeFindings(
   findings: readonly Pick<Finding, 'level'>[],
   results: HeadlineFigures = {},
 ): PlanSummary {
   const count = (wanted: Level): number => findings.filter(({ level }) => level === wanted).length;
-  const qualifiers: Partial<Record<HeadlineId, Qualifier>> = {};
-  for (const id of headlineIds) {
-    const qualifier = results[id] && qualify(results[id]);
-    if (qualifier === 'unlimited' || (qualifier && toNumber(results[id]) !== null)) qualifiers[id] = qualifier;
-  }
   return {
     design: null,
     recommended: null,
@@ -83,7 +89,7 @@ export function summarizeFindings(
     vcpus: toNumber(results.vcpus),
     iops: toNumber(results.iops),
     cost: toNumber(results.cost),
-    qualifiers,
+    qualifiers: listQualifiers(results, headlineIds),
   };
 }
 
@@ -94,3 +100,23 @@ export const summarize = (plan: Plan): PlanSummary => ({
   recommended: nameChoice(designOf(plan.recommendation)) ?? null,
   safe: plan.verdict.safe,
 });
+
+/** The comparison in the JSON summary of a plan. */
+export const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
+  compareDesigns(stated).map(({ design, plan, name, figures, misses, isOwn, isRecommended }) => {
+    const results = design.tables.length === 0 && design.key === plan.assessment.key ? readResults(plan) : figures;
+    return {
+      key: design.key,
+      name,
+      stated: isOwn,
+      recommended: isRecommended,
+      fixed: plan !== stated,
+      window: toNumber(results.window),
+      rows: toNumber(results.rows),
+      size: toNumber(results.size),
+      writes: toNumber(results.writes),
+      cost: toNumber(results.cost),
+      qualifiers: listQualifiers(results, ['window', 'rows', 'size', 'writes', 'cost']),
+      misses,
+    };
+  });

@@ -17,6 +17,7 @@ import { idempotentProducer } from '../designs/producing-side.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { choice, flag } from '../inputs/profile.ts';
+import { canRun } from '../recommend/alternative.ts';
 import { decide } from '../recommend/decide.ts';
 import { compareDeployed } from '../recommend/deployment.ts';
 import type { CleanupMethod } from '../schema/layout.ts';
@@ -33,11 +34,19 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
   const { profile } = context;
   const hasKeys = hasShortWindow(design);
   const isIdempotent = design.components?.includes(idempotentProducer) === true;
+  const retries =
+    flag(profile, 'producer.idempotent') === true
+      ? 'The idempotent producer removes send retries.'
+      : 'Enable the idempotent producer to remove send retries.';
   const keys = hasKeys
-    ? `Add a dedup table to catch ${isIdempotent ? '' : 'producer retries and '}resends.`
+    ? `A dedup table then only has to catch ${isIdempotent ? '' : 'producer retries and '}messages that callers resend.`
     : 'No dedup table is needed, unless you use retry topics.';
   return {
-    headline: `Store the consumer offset in the same transaction as your writes${isIdempotent && flag(profile, 'producer.idempotent') !== true ? ', and enable the idempotent producer' : ''}. ${keys}`,
+    headline: [
+      'Store the consumer offset in the same transaction as your writes, which removes redeliveries and replays.',
+      ...when(isIdempotent, retries),
+      keys,
+    ].join(' '),
     reason:
       weighUniqueKey(context, design) ?? (hasTable(design, 'offsets') ? weighOffsets(context, design) : undefined),
     reasons: [
@@ -74,7 +83,7 @@ function weighUniqueKey(context: DesignContext, design: Design): string | undefi
 }
 
 function weighOffsets({ value }: DesignContext, design: Design): string {
-  const isSmaller = (value(designFigure(design, 'bytes')) ?? 0) < (value('inbox.coveringBytes') ?? 0) / 2;
+  const isSmaller = (value(designFigure(design, 'bytes')) ?? 0) < (value('inbox.plainBytes') ?? 0) / 2;
   return `Offsets need more code than an inbox table, but ${isSmaller ? 'far less space' : 'cover a replay of any length'}.`;
 }
 
@@ -149,21 +158,24 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
   };
 }
 
-/** On a queue, a plain inbox has no rival. */
+const noOffsets = 'Messages are acknowledged one by one, so there are no offsets to store instead.';
+
 function weighInbox(context: DesignContext, design: Design, method: CleanupMethod): string | undefined {
   if (context.value('traffic.perSecond') === undefined) return undefined;
   if (choice(context.profile, 'source.kind') === 'queue')
     return method === 'drop-partitions'
       ? 'At this load, dropping partitions costs less than deleting rows.'
-      : undefined;
+      : noOffsets;
   if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined)
-    return 'At this size, an inbox is simpler than stored offsets.';
+    return canRun(context, designs.storedPosition)
+      ? 'Stored offsets would need more code and still a table for resends, so an inbox is simpler at this size.'
+      : 'Stored offsets cannot be used for this service.';
   const offsets = findOffsets(context);
   const figure = compareDeployed(context, offsets, design)?.figure;
   if (figure === designFigure(offsets, 'writesPerSecond'))
-    return 'Stored offsets would need more writes and more code.';
+    return 'Stored offsets would still need a table for resends, and the two would take more writes and more code.';
   return figure === 'cost.usageMonthly'
-    ? 'Stored offsets would cost more here.'
+    ? 'Stored offsets would still need a table for resends, and the two would cost more.'
     : explainInboxChoice(context, design, method)[0];
 }
 
@@ -174,7 +186,6 @@ const findOffsets = ({ profile }: DesignContext): Design =>
 function explainInboxChoice(context: DesignContext, design: Design, method: CleanupMethod): readonly string[] {
   const { profile } = context;
   const isQueue = choice(profile, 'source.kind') === 'queue';
-  const noOffsets = 'A queue has no offsets to store, so each message needs its own key.';
   if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined) {
     return [
       `The workload is small, so ${storeOf(profile).medium === 'memory' ? 'a key per message' : 'one table'} is enough: {${listTerms(findKeyTable(design) ?? plainTable).bytes}}, with {inbox.insertsPerSecond} inserted.`,

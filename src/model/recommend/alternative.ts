@@ -1,8 +1,12 @@
-import type { Design } from '../designs/design.ts';
-import { designOf } from '../designs/index.ts';
-import type { DesignVerdict, Plan } from '../results/plan.ts';
-import { expiringTable, partitionedTable } from '../tables/inbox.ts';
+import { publishesOnly } from '../delivery/relay.ts';
+import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
+import { designs } from '../designs/index.ts';
+import { smallInboxLimits } from '../designs/thresholds.ts';
+import { findOwner, isOpen, isTyped, type Profile } from '../inputs/profile.ts';
+import { storeOf } from '../stores/index.ts';
+import { partitionedTable } from '../tables/inbox.ts';
 import type { TableSpec } from '../tables/table.ts';
+import { failsAt, suitsLibrary } from './criteria.ts';
 
 /** The outbox is the producer's, whatever the consumer does, so it always has a row of its own. */
 export const listOwnTables = ({ tables }: Design): readonly TableSpec[] =>
@@ -13,21 +17,41 @@ export const haveSameTables = (one: Design, other: Design): boolean =>
     .map((design) => listOwnTables(design).map(({ key }) => key))
     .every((keys, _index, [first]) => keys.join() === first?.join());
 
+/** Nobody writes a cleanup job for a store that expires keys itself. */
+export const findPlainInbox = (profile: Profile): Design =>
+  storeOf(profile).ttl === undefined ? designs.keyedInbox : designs.keyedInboxExpiring;
+
+export const canRun = (context: DesignContext, design: Design): boolean =>
+  suitsLibrary(context.profile, design) && !design.conditions(context).some(failsAt('possible'));
+
 /**
- * The best design that is as safe and has other tables. Another layout of the same inbox is an alternative only to time
- * partitions, which need a reason.
+ * What a summary compares these designs with: the plain inbox, and on a log stored offsets alone. A design that has
+ * neither is compared only if the user gave a window or a row size that would otherwise size nothing.
  */
-export function findAlternative({ designs }: Pick<Plan, 'designs'>, recommended: Design): Design | undefined {
-  const isSafe = ({ rejection }: DesignVerdict): boolean =>
-    rejection?.step === 'cost' || rejection?.step === 'capacity';
-  const others = designs
-    .filter(isSafe)
-    .map(designOf)
-    .filter((design) => listOwnTables(design).length > 0 && !haveSameTables(design, recommended));
-  const isPartitioned = recommended.tables.includes(partitionedTable);
-  const rivals = others.filter(({ id }) => id !== recommended.id);
-  // Nobody writes a cleanup job for a store that expires keys itself.
+export function listBaselines(context: DesignContext, own: readonly Design[]): readonly Design[] {
+  const { profile } = context;
+  if (publishesOnly(profile) || findOwner(profile) !== undefined) return [];
+  const inbox = findPlainInbox(profile);
+  const hasRival = own.some((design) => hasTable(design, 'keys') || hasTable(design, 'offsets'));
+  const isAsked =
+    !own.some(usesWindow) &&
+    (isTyped(profile.inputs.get('inbox.window')) || isTyped(profile.inputs.get('inbox.rowSize')));
+  if (!hasRival && !isAsked) return [];
+  return [inbox, designs.storedPosition].filter((design) => (isAsked && design === inbox) || canRun(context, design));
+}
+
+/**
+ * Up to these limits, the space that another design saves is worth a few dollars a month, and less than its code. They
+ * are above those of a small inbox, which decide the recommendation.
+ */
+const manageable = { bytes: 50e9, insertsPerSecond: 500 };
+
+/** Whether a plain inbox is a reasonable choice, although the recommended design is smaller. */
+export function isInboxEnough({ profile, value }: DesignContext, recommended: Design): boolean {
   return (
-    rivals.find(({ tables }) => tables.includes(expiringTable)) ?? rivals[0] ?? (isPartitioned ? others[0] : undefined)
+    (hasTable(recommended, 'offsets') || recommended.tables.includes(partitionedTable)) &&
+    smallInboxLimits.every(({ limit }) => isOpen(profile, limit)) &&
+    (value('inbox.coveringBytes') ?? Infinity) <= manageable.bytes &&
+    (value('inbox.insertsPerSecond') ?? Infinity) <= manageable.insertsPerSecond
   );
 }

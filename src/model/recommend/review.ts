@@ -9,6 +9,7 @@ import { findDeclaredTable, findUnconfirmedKey } from '../schema/declared-table.
 import { findPosition } from '../schema/message-key.ts';
 import { storeName } from '../stores/index.ts';
 import { findWindowInput, isCleanupUnknown } from '../tables/measured-window.ts';
+import { findPlainInbox, isInboxEnough } from './alternative.ts';
 import type { StatedDesign } from './choice.ts';
 import { candidateOf, rankDesign, rejectionOf } from './decide.ts';
 import { compareDeployed } from './deployment.ts';
@@ -57,10 +58,11 @@ export function reviewDesign(
   // On a log, the window under review must cover the assumed delays too.
   const isLog = !isQueue(context.profile);
   const broken = requirements.filter(({ state, problem }) => state === 'broken' || (isLog && problem !== undefined));
+  const isSimpler = design === findPlainInbox(context.profile) && isInboxEnough(context, recommended);
   return {
     ...nameDesign(context.profile, design),
     input,
-    ...verdictOf(context, design, rejection, feasibility, broken),
+    ...verdictOf(context, design, rejection, feasibility, broken, isSimpler),
     conditions: design.conditions(context),
     ...feasibility,
     ...(rejection && { rejection }),
@@ -87,6 +89,7 @@ function verdictOf(
   rejection: Rejection | undefined,
   feasibility: Feasibility,
   broken: readonly Requirement[],
+  isSimpler: boolean,
 ): Judgement {
   if (rejection?.step === 'possible')
     return raiseObjection('impossible', `cannot run on these systems. ${rejection.reason}`);
@@ -103,6 +106,13 @@ function verdictOf(
   if (rejection === undefined) {
     const caveat = condition === undefined ? '' : ` It is correct ${condition}.`;
     return { verdict: 'recommended', headline: `This is the recommended design.${caveat}` };
+  }
+  if (isSimpler) {
+    const correct = condition === undefined ? 'correct' : `correct ${condition}`;
+    return {
+      verdict: 'acceptable',
+      headline: `This design is ${correct}. At this size there is no need to replace it.`,
+    };
   }
   const claim = condition === undefined ? 'correct, but is' : `correct ${condition}. It is`;
   return { verdict: 'acceptable', headline: `This design is ${claim} not the first choice. ${rejection.reason}` };

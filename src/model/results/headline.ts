@@ -48,3 +48,27 @@ export interface PlanSummary extends Readonly<Record<HeadlineId, number | null>>
   readonly findings: Readonly<Record<Level, number>>;
   readonly qualifiers: Readonly<Partial<Record<HeadlineId, Qualifier>>>;
 }
+
+/** Duplicates that a design lets through, or the reason why it cannot be relied on. */
+export interface Miss {
+  /** A cause that it does not remove, a delay beyond its window, or another weakness. */
+  readonly kind: 'ignored' | 'late' | 'flaw';
+  readonly id: string;
+  /** A few words, such as `older replays`. */
+  readonly text: string;
+  /** In msg/day, if the design misses all duplicates of a cause whose rate is known. */
+  readonly perDay?: number;
+}
+
+/** One design of the comparison, in the units of the summary. */
+export interface ComparisonRow extends Pick<
+  PlanSummary,
+  'window' | 'rows' | 'size' | 'writes' | 'cost' | 'qualifiers'
+> {
+  readonly key: string;
+  readonly name: string;
+  readonly stated: boolean;
+  readonly recommended: boolean;
+  readonly fixed: boolean;
+  readonly misses: readonly Miss[];
+}

@@ -102,8 +102,9 @@ function requireOneEffect({ profile }: DesignContext, design: Design): readonly 
     return [leaveOpen(heading, 'The handler makes no other call and changes no counter')];
   if (design.id === 'broker-transactions') return [leaveOpen(heading, 'The handler writes only to this cluster')];
   const isTransactional = hasTable(design, 'keys') || hasTable(design, 'offsets');
+  // The summary gives this with the assumed kind of effect.
   return isTransactional && isOpen(profile, 'effect.kind')
-    ? [leaveOpen(heading, 'The handler calls no other service')]
+    ? [leaveOpen(heading, 'The handler calls no other service', true)]
     : [];
 }
 

@@ -7,15 +7,23 @@ import {
   shortTable,
   type TableSpec,
 } from '../../model/index.ts';
+import { isTyped } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { present } from '../template.ts';
 
 const read = ({ figures }: Plan, table: TableSpec, name: string): number =>
   figures.get(metricOf(table, name))?.value ?? Number.NaN;
 
+/** Expired rows that add no more than this are a detail. */
+const slightPercent = 10;
+
 /** What expired rows add to the sizes of these tables, as a time at the mean rate. */
-function describeExpired(plan: Plan, tables: readonly TableSpec[]): string | undefined {
-  const grown = tables.filter((table) => keepsExpired(plan, table));
+function describeExpired(plan: Plan, tables: readonly TableSpec[], isFull: boolean): string | undefined {
+  const isNotable = (table: TableSpec): boolean =>
+    Math.round((100 * read(plan, table, 'peakRows')) / read(plan, table, 'rows')) > 100 + slightPercent;
+  // Whoever gave the row size multiplies it by the rows, and takes any difference for an error.
+  const isChecked = isTyped(plan.profile.inputs.get('inbox.rowSize'));
+  const grown = tables.filter((table) => keepsExpired(plan, table) && (isFull || isChecked || isNotable(table)));
   if (grown.length === 0) return undefined;
   const times = grown.map((table) =>
     printEstimate(
@@ -33,12 +41,12 @@ function describeExpired(plan: Plan, tables: readonly TableSpec[]): string | und
 }
 
 /** Every table has rate × window rows. These sentences name what its rows leave out, and what its size adds. */
-export function explainRows(plan: Plan, tables: readonly TableSpec[]): readonly string[] {
+export function explainRows(plan: Plan, tables: readonly TableSpec[], isFull: boolean): readonly string[] {
   const share = inputNumber(plan.profile, 'producer.upstreamShare');
   return present([
     tables.includes(shortTable) && share > 0 && share < 1
-      ? `Only the ${printEstimate(share, 'share')} of messages that can be resent keep a key that long.`
+      ? `Only the ${printEstimate(share, 'share')} of messages that can be resent stay in the dedup table that long.`
       : undefined,
-    describeExpired(plan, [...new Set(tables)]),
+    describeExpired(plan, [...new Set(tables)], isFull),
   ]);
 }

@@ -1,4 +1,13 @@
-import { designOf, type DesignVerdict, findAlternative, omitOutbox, type Plan } from '../../model/index.ts';
+import {
+  allowsSimplerInbox,
+  type ComparedDesign,
+  designOf,
+  type DesignVerdict,
+  findPlainInbox,
+  isOwnPreferred,
+  omitOutbox,
+  type Plan,
+} from '../../model/index.ts';
 import type { ListItem } from '../content.ts';
 import { templateText } from '../template.ts';
 
@@ -12,23 +21,19 @@ export const listDistinct = (plan: Plan, designs: readonly DesignVerdict[]): rea
 export const nameAlternative = ({ recommendation }: Plan, { name }: DesignVerdict): string =>
   name !== recommendation.name && recommendation.name.split(' + ').includes(name) ? `${name} alone` : name;
 
-/**
- * The designs that a reviewer would ask about, each with the reason against it: the nearest one that is as safe, and the
- * recommended design without its additions.
- */
-export function listAlternatives(plan: Plan): readonly ListItem[] {
-  const { designs, recommendation, review } = plan;
-  const recommended = designOf(recommendation);
-  const nearest = recommended.tables.length === 0 ? undefined : findAlternative(plan, recommended);
-  const isPlainer = ({ id, parts, possible }: DesignVerdict): boolean =>
-    possible && id === recommendation.design && parts.length === 0 && recommendation.parts.length > 0;
+/** The reason against each other design of the comparison. */
+export function listAlternatives(plan: Plan, compared: readonly ComparedDesign[]): readonly ListItem[] {
+  // The summary has nothing against this design.
+  const approved = isOwnPreferred(plan)
+    ? designOf(plan.assessment)
+    : allowsSimplerInbox(plan) && findPlainInbox(plan.profile);
   // Without a deciding metric, the reason against a design with tables is its size, which the comparison shows.
   const saysMore = (verdict: DesignVerdict): boolean =>
     verdict.rejection?.step !== 'cost' ||
     verdict.rejection.figure !== undefined ||
     designOf(verdict).tables.length === 0;
-  return designs
-    .filter((verdict) => verdict.key === nearest?.key || verdict.key === review?.key || isPlainer(verdict))
+  return plan.designs
+    .filter(({ key }) => compared.some((row) => row.plan === plan && row.design.key === key && row.design !== approved))
     .flatMap((verdict) =>
       verdict.rejected !== undefined && saysMore(verdict)
         ? { mark: '•', about: nameAlternative(plan, verdict), text: templateText(verdict.rejected, plan) }

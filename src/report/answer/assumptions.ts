@@ -1,12 +1,15 @@
 import { type Assumption, type Design, type Plan, weighAssumptions, weighProblem } from '../../model/index.ts';
 import type { Text } from '../content.ts';
-import { templateText } from '../template.ts';
-import { nameFlagOrKey } from '../../profile/input-names.ts';
+import { endSentence, withFlags, withInputs } from './input-hints.ts';
 
 /** An assumption in words, with the flag or key that states it. */
 export interface ListedAssumption {
   readonly inputs: readonly string[];
   readonly text: Text;
+  /** Without the key of an input that has no flag. */
+  readonly brief: Text;
+  /** Another value could change the design or the worst problem, or remove a cause of duplicates. */
+  readonly isDecisive: boolean;
 }
 
 const rate = ({ weight, isDetail }: Assumption): number => (isDetail === true ? 0 : Math.round(20 * weight));
@@ -14,9 +17,11 @@ const rate = ({ weight, isDetail }: Assumption): number => (isDetail === true ? 
 function describe(plan: Plan, assumptions: readonly Assumption[]): readonly ListedAssumption[] {
   return assumptions
     .toSorted((one, other) => rate(other) - rate(one))
-    .map(({ input, text }) => ({
+    .map(({ input, text, weight }) => ({
       inputs: [input],
-      text: [templateText(text, plan), ' (', { code: nameFlagOrKey(input, plan.profile) }, ').'].flat(),
+      text: endSentence(withInputs(plan, text, [input])),
+      brief: endSentence(withFlags(plan, text, [input])),
+      isDecisive: weight >= 2,
     }));
 }
 

@@ -1,9 +1,10 @@
 import type { Plan } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
+import { printEstimate } from '../../units/index.ts';
 import type { Amount, Cell, Inline, Section, Table, Text } from '../content.ts';
 import { listCauses } from '../sections/duplicates.ts';
 import { describeInterruption, type Interruption } from './interruption.ts';
-import { type Answer, labelRanked, type Part } from './parts.ts';
+import { type Answer, labelLine, type Part } from './parts.ts';
 
 /** The mean and the worst case per day: Infinity if unbounded, undefined if unknown. */
 type Counts = readonly (number | undefined)[];
@@ -37,12 +38,13 @@ function listCounted(plan: Plan): readonly Cause[] {
     .filter(({ counts }) => counts.some((count = 0) => count > 0));
 }
 
-/** Rounds all counts to the same place, so that each column adds up. One that would vanish stays above zero. */
+/** Rounds the counts of a column to the same place, so that it adds up. One that would vanish stays above zero. */
 function roundAlike(causes: readonly Cause[]): readonly Cause[] {
-  const [mean = 0] = sumCounts(causes);
-  const scale = mean >= 100 ? 1 : mean >= 10 ? 10 : 100;
-  const round = (count: number | undefined): number | undefined =>
-    count === undefined || count === 0 ? count : Math.round(count * scale) / scale || Number.MIN_VALUE;
+  const scales = sumCounts(causes).map((sum = 0) => (sum >= 100 ? 1 : sum >= 10 ? 10 : 100));
+  const round = (count: number | undefined, column: number): number | undefined => {
+    const scale = scales[column] ?? 1;
+    return count === undefined || count === 0 ? count : Math.round(count * scale) / scale || Number.MIN_VALUE;
+  };
   return causes.map((cause) => ({ ...cause, counts: cause.counts.map(round) }));
 }
 
@@ -106,13 +108,13 @@ export function summarizeDuplicates(plan: Plan, isBrief: boolean): Part | undefi
   const counted = listCounted(plan);
   const each = describeInterruption(plan);
   if (counted.length === 0 && each === undefined && plan.figures.get('sender.retryTime')?.value === 0)
-    return labelRanked('duplicates', 'Duplicates', ['None from crashes, because the sender never retries by itself.']);
-  const line = labelRanked('duplicates', 'Duplicates', [
+    return labelLine('duplicates', 'Duplicates', ['None from crashes, because the sender never retries by itself.']);
+  const line = labelLine('duplicates', 'Duplicates', [
     ...(counted.length === 0 ? [] : [describeInProse(plan, counted, describeUnknown(plan, each))]),
     ...(each === undefined ? [] : [describeEach(each, counted.length === 0)]),
   ]);
   if (isBrief || counted.length < 2 || each !== undefined) return line;
-  return { kind: 'table', topic: 'duplicates', shorter: line, table: tabulateCauses(plan, title, mostCauses) };
+  return { kind: 'table', topic: 'duplicates', table: tabulateCauses(plan, title, mostCauses) };
 }
 
 /** Every cause, unless the summary already has them all. */
@@ -120,6 +122,13 @@ export function duplicatesSection(plan: Plan, { parts }: Answer): Section | unde
   const form = parts.find(({ topic }) => topic === 'duplicates')?.kind;
   const shown = form === 'table' ? mostCauses : Number(form !== undefined);
   return listCounted(plan).length > shown ? { title, blocks: [tabulateCauses(plan, 'cause', Infinity)] } : undefined;
+}
+
+function labelTotal({ figures }: Plan): string {
+  const share = figures.get('duplicates.shareOfUnique')?.value ?? 0;
+  return share > 0 && share < 1
+    ? `total (${printEstimate(Number(share.toPrecision(2)), 'share')} of messages)`
+    : 'total';
 }
 
 function tabulateCauses(plan: Plan, head: string, most: number): Table {
@@ -131,7 +140,7 @@ function tabulateCauses(plan: Plan, head: string, most: number): Table {
   const rows: readonly Cause[] = [
     ...causes.filter((cause) => !others.includes(cause)),
     ...(others.length === 0 ? [] : [{ label: 'other causes', ids: [], counts: sumCounts(others) }]),
-    { label: isLimited ? 'total, at capacity' : 'total', ids: totalIds, counts: total },
+    { label: isLimited ? 'total, at capacity' : labelTotal(plan), ids: totalIds, counts: total },
   ];
   const toCells = ({ label, ids, counts }: Cause): Cell[] => [
     label,

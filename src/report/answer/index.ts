@@ -1,30 +1,34 @@
 import {
+  type ComparedDesign,
+  compareDesigns,
   designOf,
   type DesignVerdict,
   type Finding,
   type Gate,
-  hasTable,
   isKept,
+  isOwnPreferred,
   once,
   type Plan,
   planCorrected,
   publishesOnly,
 } from '../../model/index.ts';
-import { describeLibrary } from '../sections/library.ts';
+import { joinSentences } from '../content.ts';
+import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { markFixed } from './after-fix.ts';
 import { type ListedAssumption, listAssumptions } from './assumptions.ts';
+import { tabulateDesigns } from './comparison.ts';
 import { summarizeDuplicates } from './duplicates.ts';
 import { summarizeKey } from './key.ts';
 import { listSettings } from './limits.ts';
 import { isHeavy, isNegligible, summarizeCost, summarizeGrowth, summarizeLoad, summarizeOutbox } from './load.ts';
 import { listNotes } from './notes.ts';
-import { type Answer, labelLine, labelRanked, type Part } from './parts.ts';
+import { type Answer, type LabelledLine, labelLine } from './parts.ts';
 import { listProblems } from './problems.ts';
 import { listRecommendations } from './recommendation.ts';
 import { summarizeLimits } from './safe-if.ts';
-import { summarizeSizes } from './sizes.ts';
+import { describeSizes } from './sizes.ts';
 import { summarizeWatch } from './watch.ts';
 import { describeWorkload } from './workload.ts';
 import { stateLoneOutbox } from './lone-outbox.ts';
@@ -37,7 +41,10 @@ export interface FullAnswer extends Answer {
   readonly plan: Plan;
   /** The design that the labelled lines describe. */
   readonly key: string;
-  /** All of them, weighed when they are first read. The line "Assumed" has the first three that are no details. */
+  readonly compared: readonly ComparedDesign[];
+  /** Those that are neither details nor under "Safe if". The line "Assumed" has the first few. */
+  readonly mainAssumptions: readonly ListedAssumption[];
+  /** All of them, weighed when they are first read. */
   readonly assumptions: readonly ListedAssumption[];
 }
 
@@ -48,8 +55,8 @@ function findSubject({ designs, review, recommendation }: Plan): DesignVerdict |
 }
 
 /** Load and price are those of the user's design, which the label says where the summary has two. */
-const attribute = ({ review }: Plan, label: string): string =>
-  review?.rejection === undefined ? label : `Your ${label.toLowerCase()}`;
+const attribute = (plan: Plan, label: string): string =>
+  plan.review?.rejection === undefined || isOwnPreferred(plan) ? label : `Your ${label.toLowerCase()}`;
 
 /** Whether the result of a fix already gives the duplicates of the plan. */
 function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
@@ -57,71 +64,62 @@ function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
   return fixed !== undefined && (figures.get('duplicates.total')?.value ?? 0) <= 1.01 * (fixed.before ?? Infinity);
 }
 
-function addRemark(size: Part | undefined, remark: string): Part | undefined {
-  return size?.kind === 'line'
-    ? { ...size, sentences: [[...size.sentences.flatMap((sentence) => [sentence, ' ']), remark].flat()] }
-    : size;
+/** The size in a line. A load that needs no planning is a remark on it. */
+function summarizeSize(plan: Plan, isSmall: boolean, isFull: boolean): LabelledLine | undefined {
+  const sizes = describeSizes(plan, isFull);
+  return labelLine('size', 'Size', isSmall ? [joinSentences([...sizes, 'The added load is negligible.'])] : sizes);
 }
 
 /**
  * The summary of a plan. Problems and duplicates are those of the profile as stated. Everything else describes the
  * profile after its fixes, because the numbers of a configuration that must change would contradict the advice.
+ * @param isFull whether to add what is much the same for every service
  */
-export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
+export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer {
   const plan = planCorrected(stated) ?? stated;
   const problem = findProblem(stated);
   const subject = findSubject(plan);
   const design = designOf(subject ?? plan.recommendation);
-  const assumptions = listAssumptions(stated, plan, design);
-  const limits = summarizeLimits(plan, (subject ?? plan.recommendation).key, stated.verdict.safe);
+  const limits = summarizeLimits(plan, design.key);
   const isLimit = ({ inputs }: ListedAssumption): boolean => inputs.some((input) => limits.delays.includes(input));
-  const assumed = assumptions.filter((each) => !isLimit(each)).slice(0, mostAssumed);
-  // A summary that is short of room has only the first of them.
-  const assumedInputs = new Set([
-    ...[...assumed.slice(0, 1), ...assumptions.filter(isLimit)].flatMap(({ inputs }) => inputs),
-    ...(plan.shortWindow?.missing.filter((input) => limits.delays.includes(input)) ?? []),
-  ]);
-  // Without a named broker, the comparison of causes and designs is the question.
-  const isBrief = problem !== undefined && stated.systems.length > 0;
-  const withAlternative = !isBrief || hasTable(designOf(plan.recommendation), 'offsets');
-  const size = summarizeSizes(stated, plan, withAlternative);
-  const isSmall = size?.kind === 'line' && plan.assessment.tables.length === 1 && isNegligible(plan);
-  const afterFix = (describe: (each: Plan) => Part | undefined, part = describe(plan)): Part | undefined =>
-    stated === plan ? part : markFixed(part, describe(stated));
-  const markedSize = size && afterFix((each) => summarizeSizes(each, each, withAlternative), size);
+  const assumed = listAssumptions(stated, plan, design).filter((each) => !isLimit(each));
+  // Without its library, a table has no known design to compare with others.
+  const compared = awaitsLibrary(stated) ? [] : compareDesigns(stated);
+  const table = tabulateDesigns(stated, plan, compared, isFull);
+  const isSmall = table === undefined && plan.assessment.tables.length === 1 && isNegligible(plan);
+  const afterFix = (describe: (each: Plan) => LabelledLine | undefined): LabelledLine | undefined =>
+    stated === plan ? describe(plan) : markFixed(describe(plan), describe(stated));
+  const isAsked = publishesOnly(plan.profile) || plan.provisioning.spare !== undefined;
   const hasLoad =
-    !isSmall &&
-    (problem === undefined || isHeavy(plan) || publishesOnly(plan.profile)) &&
-    subject?.key === plan.assessment.key;
+    !isSmall && (problem === undefined || isHeavy(plan) || isAsked) && subject?.key === plan.assessment.key;
   // Thresholds matter once the problems are fixed, and not for a load that needs no planning.
-  const isWatched = problem === undefined && !isNegligible(plan) && subject?.key === plan.selected.key;
+  const isWatched = isFull && problem === undefined && !isNegligible(plan) && subject?.key === plan.selected.key;
   const parts = present([
     ...listProblems(stated, plan),
     stateLoneOutbox(stated),
-    ...listRecommendations(stated, plan, assumedInputs),
+    ...listRecommendations(stated, plan),
+    // Without a named broker, the comparison of causes is the question.
+    countsAll(stated, problem)
+      ? undefined
+      : summarizeDuplicates(stated, problem !== undefined && stated.systems.length > 0),
+    table ?? afterFix((each) => summarizeSize(each, isSmall, isFull)),
     summarizeKey(plan, subject),
-    countsAll(stated, problem) ? undefined : summarizeDuplicates(stated, isBrief),
-    isSmall ? addRemark(markedSize, 'The added load is negligible.') : markedSize,
-    afterFix((each) =>
-      labelRanked(
-        isHeavy(each) || each.provisioning.spare ? 'heavy-load' : 'load',
-        attribute(each, 'Load'),
-        hasLoad ? summarizeLoad(each, assumedInputs) : [],
-      ),
-    ),
-    afterFix((each) => labelLine('outbox', 'Outbox', summarizeOutbox(each, size?.kind !== 'table'))),
-    afterFix((each) => labelLine('request', attribute(each, 'Growth'), summarizeGrowth(each))),
-    afterFix((each) => labelLine('cost', attribute(each, 'Cost'), summarizeCost(each, size?.kind !== 'table'))),
-    labelRanked('configure', 'Library', describeLibrary(plan)),
-    labelLine('configure', 'Configure', subject ? listSettings(subject) : []),
+    afterFix((each) => labelLine('note', attribute(each, 'Load'), hasLoad ? summarizeLoad(each) : [])),
+    afterFix((each) => labelLine('note', 'Outbox', summarizeOutbox(each, table === undefined))),
+    afterFix((each) => labelLine('note', attribute(each, 'Growth'), summarizeGrowth(each))),
+    afterFix((each) => labelLine('note', attribute(each, 'Cost'), summarizeCost(each, table === undefined))),
+    labelLine('note', 'Library', describeLibrary(plan)),
+    labelLine('note', 'Configure', subject ? listSettings(subject) : []),
     labelLine('safe-if', 'Safe if', limits.sentences),
-    labelRanked(
+    labelLine(
       'assumed',
       'Assumed',
-      assumed.map(({ text }) => text),
+      assumed
+        .filter(({ isDecisive }, at) => isDecisive || at < mostAssumed)
+        .map(({ text, brief }) => (isFull ? text : brief)),
     ),
     ...listNotes(stated, plan, gate),
-    labelLine('watch', 'Watch', isWatched ? summarizeWatch(plan) : []),
+    labelLine('note', 'Watch', isWatched ? summarizeWatch(plan) : []),
   ]);
   const listAll = once(() => listAssumptions(stated, plan, design, true));
   return {
@@ -130,6 +128,8 @@ export function answerOf(stated: Plan, gate?: Gate): FullAnswer {
     parts,
     plan,
     key: design.key,
+    compared,
+    mainAssumptions: assumed,
     get assumptions() {
       return listAll();
     },

@@ -8,5 +8,5 @@ const needsKey = ({ conditions }: DesignVerdict): boolean =>
 /** Which id to deduplicate by, if the design has keys. */
 export function summarizeKey({ profile }: Plan, design: DesignVerdict | undefined): LabelledLine | undefined {
   const { use, avoid } = adviseKey(profile);
-  return labelLine('key', 'Key', design !== undefined && needsKey(design) ? present([use, avoid]) : []);
+  return labelLine('note', 'Key', design !== undefined && needsKey(design) ? present([use, avoid]) : []);
 }

@@ -61,7 +61,7 @@ const hasUsualWindow = ({ decisions, figures }: Plan): boolean =>
   );
 
 /** The size of the table at its largest and the reasons, if that is above its usual size. */
-function describeGrowth(plan: Plan, isOnDisk: boolean, assumed: ReadonlySet<string>): readonly Text[] {
+function describeGrowth(plan: Plan, isOnDisk: boolean): readonly Text[] {
   const table = designOf(plan.assessment).tables.find(({ role }) => role !== 'offsets');
   if (table === undefined) return [];
   const read = (name: string): number => plan.figures.get(metricOf(table, name))?.value ?? 0;
@@ -73,7 +73,9 @@ function describeGrowth(plan: Plan, isOnDisk: boolean, assumed: ReadonlySet<stri
   const busy = isBusy ? (read('heldDays') < 1 ? ' at peak' : ' on busy days') : '';
   if (!adds(backlog)) return [toBytes(most), busy];
   const outage =
-    assumed.has('horizons.outage') || table.role === 'outbox' ? ' in an outage' : ' after {horizons.outage} of outage';
+    !plan.profile.inputs.has('horizons.outage') || table.role === 'outbox'
+      ? ' in an outage'
+      : ' after {horizons.outage} of outage';
   return [toBytes(most), templateText(outage, plan), busy];
 }
 
@@ -89,16 +91,12 @@ function describeMargin({ profile }: Plan, { medium, model }: ReturnType<typeof 
 }
 
 /** What to provision and why. */
-function describeSpace(
-  plan: Plan,
-  { diskBytes, memoryBytes }: DesignResources,
-  assumed: ReadonlySet<string>,
-): readonly Inline[] {
+function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources): readonly Inline[] {
   const space = diskBytes ?? memoryBytes;
   const usual = hasShortWindow(designOf(plan.assessment)) ? amountOf(plan, 'narrowCheck.bytes') : undefined;
   const store = storeOf(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
   const isSharded = countShards(plan.profile) > 1;
-  const peak = describeGrowth(plan, store.medium === 'disk', assumed);
+  const peak = describeGrowth(plan, store.medium === 'disk');
   const margin = describeMargin(plan, store);
   const basis =
     peak.length > 0
@@ -118,10 +116,10 @@ function describeSpace(
 }
 
 /** What the selected design needs of its store. */
-export function summarizeLoad(plan: Plan, assumed: ReadonlySet<string>): readonly Text[] {
+export function summarizeLoad(plan: Plan): readonly Text[] {
   const selected = findSelected(plan);
   if (selected === undefined) return [];
-  const space = describeSpace(plan, selected, assumed);
+  const space = describeSpace(plan, selected);
   const { profile } = plan;
   const { peakWriteUnits } = selected;
   const units: readonly Inline[] =
@@ -129,7 +127,7 @@ export function summarizeLoad(plan: Plan, assumed: ReadonlySet<string>): readonl
   const work = describeLoad(plan);
   const needs = [space.length === 0 ? undefined : space, work && [`${introduceLoad(plan)}: `, units, work].flat()];
   return present([
-    // A short summary keeps the first sentence, which must answer a user who described their database.
+    // A user who described their database first wants to know whether it is enough.
     ...(plan.provisioning.spare ? needs.toReversed() : needs),
     work === undefined &&
     !isNegligible(plan) &&

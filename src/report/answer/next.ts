@@ -95,7 +95,7 @@ export function describeNextStep(plan: Plan, ownFlags: readonly string[]): reado
   const { tables, hasUniqueRow } = designOf(plan.selected);
   if ((tables.length === 0 && hasUniqueRow !== true) || (plan.review && !isKept(plan.review))) return [];
   const store = askForStore(plan);
-  if (store !== undefined) return ['Next: for load and SQL, name your database, as in ', { code: store }, '. '];
+  if (store !== undefined) return ['Next: add ', { code: store }, ' for CPU, IOPS and SQL. '];
   const argument = findArgument(plan);
   if (argument !== undefined) return ['Next: ', { code: `dedup-planner ddl ${argument}` }, '. '];
   const except = ownFlags.length === 0 ? '' : `, without ${ownFlags.join(', ')}`;

@@ -18,7 +18,6 @@ import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
-import { describeIdleWindow } from './retention.ts';
 import { listSpreads } from '../sections/ranges.ts';
 import { nameFlagOrKey, shortenPaths } from '../../profile/input-names.ts';
 
@@ -102,22 +101,15 @@ function suggestLibrary(plan: Plan): readonly Text[] {
   return [[`For the table of ${library.name}, use `, { code: `--library ${library.id}` }, '.']];
 }
 
-/** More would not fit in a summary. */
-const mostIgnored = 10;
-
 /** Inputs with the same reason share it. */
-function describeIgnored(stated: Plan, fixed: Plan): readonly Text[] {
-  const isExplained = describeIdleWindow(fixed) !== undefined;
-  const unused = stated.unused.filter(({ input }) => !(isExplained && input === 'inbox.window'));
-  const shown = unused.slice(0, mostIgnored);
-  const more = unused.length > mostIgnored ? ` and ${unused.length - mostIgnored} more` : '';
-  const groups = [...new Set(shown.map(({ reason }) => reason))].map((reason): Text => {
-    const inputs = shown
+function describeIgnored({ unused, profile }: Plan): readonly Text[] {
+  const groups = [...new Set(unused.map(({ reason }) => reason))].map((reason): Text => {
+    const inputs = unused
       .filter((each) => each.reason === reason)
-      .map(({ input }) => ({ code: nameFlagOrKey(input, stated.profile) }));
-    return [...joinedByCommas(inputs), ` (${shortenPaths(reason, stated.profile)})`];
+      .map(({ input }) => ({ code: nameFlagOrKey(input, profile) }));
+    return [...joinedByCommas(inputs), ` (${shortenPaths(reason, profile)})`];
   });
-  return groups.length === 0 ? [] : [[...joinedByCommas(groups), `${more}.`]];
+  return groups.length === 0 ? [] : [[...joinedByCommas(groups), '.']];
 }
 
 /** In msg/s. From this peak, a user's own inserts need planning. */
@@ -138,18 +130,17 @@ const describeAccepted = (plan: Plan): readonly Text[] =>
 export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined): readonly LabelledLine[] {
   const hasTables = fixed.provisioning.designs.some(({ selected }) => selected);
   const detectsDuplicates = plan.profile.inputs.get('source.duplicateDetection')?.value === true;
-  const hasFailed = gate?.budgets.some(isBroken) === true;
   return present([
     labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(plan)]),
-    labelLine('request', 'Library', suggestLibrary(plan)),
-    labelLine('ignored', 'Ignored', describeIgnored(plan, fixed)),
-    labelLine('request', 'Observed', quoteNotes(plan, ['observed.unexplained'])),
-    labelLine('request', 'Broker', detectsDuplicates ? quoteNotes(plan, ['broker.dedup-not-switched-on']) : []),
-    labelLine('request', 'Your table', quoteNotes(plan, tableNotes)),
+    labelLine('note', 'Library', suggestLibrary(plan)),
+    labelLine('ignored', 'Ignored', describeIgnored(plan)),
+    labelLine('note', 'Observed', quoteNotes(plan, ['observed.unexplained'])),
+    labelLine('note', 'Broker', detectsDuplicates ? quoteNotes(plan, ['broker.dedup-not-switched-on']) : []),
+    labelLine('note', 'Your table', quoteNotes(plan, tableNotes)),
     labelLine('note', 'Row size', hasTables ? quoteNotes(plan, ['store.size-calculated']) : []),
-    labelLine('request', 'Measured', describeMeasured(plan, fixed)),
-    labelLine('request', 'Ranges', plan.uncertainty ? [describeRanges(plan, plan.uncertainty)] : []),
-    labelLine('request', 'Accepted', describeAccepted(plan)),
-    labelLine(hasFailed ? 'failure' : 'request', 'Budgets', gate ? describeBudgets(gate) : []),
+    labelLine('note', 'Measured', describeMeasured(plan, fixed)),
+    labelLine('note', 'Ranges', plan.uncertainty ? [describeRanges(plan, plan.uncertainty)] : []),
+    labelLine('note', 'Accepted', describeAccepted(plan)),
+    labelLine('note', 'Budgets', gate ? describeBudgets(gate) : []),
   ]);
 }

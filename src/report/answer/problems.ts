@@ -20,8 +20,7 @@ function stateOther(plan: Plan, { level, message, assumptions = [] }: Finding, a
       .join(' '),
     plan,
   );
-  const topic = level === 'failure' ? level : 'warning';
-  return { kind: 'statement', topic, mark: levelMarks[level], tone: level, sentences: [text] };
+  return { kind: 'statement', topic: 'problem', mark: levelMarks[level], tone: level, sentences: [text] };
 }
 
 const listRanked = ({ findings }: Plan): readonly Finding[] => findings.filter(({ level }) => level !== 'info');

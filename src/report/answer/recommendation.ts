@@ -1,34 +1,34 @@
 import {
   describeBatch,
-  describeTableConditions,
   describeShards,
+  describeTableConditions,
+  type Design,
   designOf,
   type DesignReview,
   findKeyTable,
+  findResources,
+  isOwnPreferred,
   type Plan,
   storeName,
 } from '../../model/index.ts';
-import { findOwner, hasOneWindow, isOpen, quantity } from '../../model/inputs.ts';
-import type { Text } from '../content.ts';
+import { findOwner, isOpen, quantity } from '../../model/inputs.ts';
+import { joinSentences, plainText, type Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
 import { describeResidual } from './limits.ts';
-import type { Statement, Topic } from './parts.ts';
-import { describeIdleWindow, describeRetention } from './retention.ts';
-import { findResources } from '../headline.ts';
+import type { Statement } from './parts.ts';
+import { describeCovered, describeIdleWindow, describeRetention } from './retention.ts';
+import { summarizeLimits } from './safe-if.ts';
+import { endorseOwn, offerInbox } from './simpler-inbox.ts';
 
 /** The other chosen values are in the headline or in the sentence on the window. */
 const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);
 
-/** A table for a plain insert always needs its reason. */
-const rejectsUniqueKey = ({ recommendation }: Plan): boolean =>
-  recommendation.rejected.some((design) => designOf(design).hasUniqueRow === true && design.step === 'cost');
-
 /** Explains why there are more rows than messages. */
-function countHandlers({ profile, recommendation }: Plan): string | undefined {
+function countHandlers({ profile }: Plan, design: Design): string | undefined {
   const handlers = quantity(profile, 'workload.handlers') ?? 1;
-  const hasKeys = findKeyTable(designOf(recommendation)) !== undefined;
+  const hasKeys = findKeyTable(design) !== undefined;
   return handlers > 1 && hasKeys ? `Each of the ${handlers} handlers has its own keys.` : undefined;
 }
 
@@ -64,51 +64,64 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
   return isReported ? undefined : `${yours} ${objection.text}`;
 }
 
+/** Templates with the window of a design, and the other values that the planner chose for it. */
+function describeValues(stated: Plan, plan: Plan, design: Design): readonly (string | undefined)[] {
+  const isSelected = design.key === plan.selected.key;
+  const scale = plan.decisions.filter(({ input }) => scaleInputs.has(input));
+  return [
+    describeRetention(stated, plan, design),
+    describeIdleWindow(plan, design),
+    stated.verdict.safe && design.key === stated.verdict.key ? describeCovered(plan, design) : undefined,
+    countHandlers(plan, design),
+    ...(isSelected
+      ? scale.flatMap(({ text, reason }) => (stated === plan ? [text, reason] : text))
+      : describeOtherScale(plan)),
+  ];
+}
+
+/** Some templates as one paragraph, or none if they are empty. */
+function writeParagraph(plan: Plan, ...templates: readonly (string | undefined)[]): readonly Text[] {
+  const sentences = present(templates).filter((template) => template !== '');
+  return sentences.length === 0 ? [] : [joinSentences(sentences.map((template) => templateText(template, plan)))];
+}
+
+/** What to build, why, and what it leaves. */
+function describeRecommended(stated: Plan, plan: Plan): readonly Text[] {
+  const { recommendation, designs } = plan;
+  const offer = offerInbox(plan);
+  const values = describeValues(stated, plan, designOf(recommendation));
+  // The offer already weighs the design against an inbox, but not against a unique key.
+  const hasReason =
+    offer === undefined || recommendation.rejected.some((each) => designOf(each).hasUniqueRow && each.step === 'cost');
+  return [
+    ...writeParagraph(plan, recommendation.instruction, ...values, hasReason ? recommendation.reason : undefined),
+    ...designs.filter(({ key }) => key === recommendation.key).flatMap((design) => describeResidual(plan, design)),
+    ...(offer === undefined ? [] : [offer]),
+  ];
+}
+
+/** "Safe if" describes the user's design, so whoever follows the recommendation needs the conditions that it adds. */
+function describeOtherLimits(plan: Plan, key: string): Text {
+  const shared = new Set(summarizeLimits(plan, key).sentences.map(plainText));
+  const added = summarizeLimits(plan, plan.recommendation.key).sentences.filter((text) => !shared.has(plainText(text)));
+  return joinSentences([
+    ...(added.length === 0 ? [] : ['It has conditions of its own:', ...added]),
+    'The settings and conditions below are for your design.',
+  ]);
+}
+
 /**
- * The verdict on the user's design, and what to build with the values that the planner chose.
+ * The verdict on the user's design, and what to build. Each statement starts with the name of its design.
  * @param stated the plan before its fixes, or `plan` itself if it has none
- * @param assumed the inputs whose values the summary gives as assumptions
  */
-export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlySet<string>): readonly Statement[] {
-  const { recommendation, review } = plan;
-  const hasProblem = findProblem(stated) !== undefined;
-  const condition = describeTableConditions(plan.profile, designOf(review ?? recommendation));
-  const say = (templates: readonly (string | undefined)[]): readonly Text[] =>
-    present(templates).flatMap((template) => (template === '' ? [] : [templateText(template, plan)]));
-  const state = (isVerdict: boolean, ...templates: readonly (string | undefined)[]): Statement => ({
+export function listRecommendations(stated: Plan, plan: Plan): readonly Statement[] {
+  const { recommendation, review, profile } = plan;
+  const state = (isVerdict: boolean, ...sentences: readonly Text[]): Statement => ({
     kind: 'statement',
     topic: 'design',
     ...(isVerdict && stated.verdict.safe ? { mark: '✓', tone: 'good' } : { mark: '→' }),
-    sentences: say(templates),
+    sentences,
   });
-  const residual = plan.designs
-    .filter(({ key }) => key === recommendation.key)
-    .flatMap((design) => describeResidual(plan, design));
-  const withResidual = (statement: Statement): Statement => ({
-    ...statement,
-    sentences: [...statement.sentences, ...residual],
-  });
-  const retention = describeRetention(plan, designOf(recommendation), assumed);
-  const decided = plan.decisions.filter(({ input }) => scaleInputs.has(input));
-  const isSelected = plan.selected.key === recommendation.key;
-  const scale = isSelected ? decided : [];
-  // A fix can lengthen the window that --window has set, which does not make that flag idle.
-  const idle = hasOneWindow(stated.profile) ? undefined : describeIdleWindow(plan);
-  const details = [
-    review?.verdict === 'acceptable' ? undefined : idle,
-    countHandlers(plan),
-    ...(isSelected ? scale.map(({ text }) => text) : describeOtherScale(plan)),
-  ];
-  const verdict = review ? describeReview(stated, plan, review) : condition && `Your table is correct ${condition}.`;
-  const labelled = `Recommended: ${recommendation.instruction}`;
-  const explain = (topic: Topic, templates: readonly (string | undefined)[]): readonly Statement[] =>
-    say(templates).map((sentence) => ({ kind: 'statement', topic, sentences: [sentence] }));
-  const isInsert = rejectsUniqueKey(plan);
-  const usual = scale.length > 0 || isInsert ? scale.map(({ reason }) => reason) : [recommendation.reason];
-  const reasons = [
-    ...explain('reason', hasProblem ? [] : usual),
-    ...explain('simpler-design', isInsert ? [recommendation.reason] : []),
-  ];
   if (awaitsLibrary(stated))
     return [
       state(
@@ -116,31 +129,32 @@ export function listRecommendations(stated: Plan, plan: Plan, assumed: ReadonlyS
         'Without the library, this plan knows neither its cleanup nor its writes, and sizes a table of your own.',
       ),
     ];
+  const recommend = (isVerdict: boolean, role = 'Recommended', ...rest: readonly Text[]): Statement => ({
+    ...state(isVerdict, { strong: `${role}: ${recommendation.name}` }, ...describeRecommended(stated, plan), ...rest),
+    startsWithName: true,
+  });
+  const library = findOwner(profile);
   // The design of a library was neither chosen by the user nor compared with others.
-  if (findOwner(plan.profile) && isSelected)
-    return [withResidual(state(true, recommendation.instruction, retention, ...details))];
-  if (review?.verdict === 'acceptable') {
-    const own = describeRetention(plan, designOf(review), assumed);
-    const recommend = (opening: string): Statement =>
-      withResidual(state(false, opening, retention === own ? '' : retention, ...details));
+  if (library && plan.selected.key === recommendation.key) return [recommend(true, `Built into ${library.name}`)];
+  if (review === undefined) {
+    const condition = describeTableConditions(profile, designOf(recommendation));
     return [
-      state(true, verdict, own, idle, ...decided.map(({ text }) => text)),
-      { ...recommend(labelled), shorter: recommend(`Recommended: ${recommendation.name}.`) },
-      ...reasons,
+      recommend(true, 'Recommended', ...writeParagraph(plan, condition && `Your table is correct ${condition}.`)),
     ];
   }
-  if (review === undefined || review.verdict === 'recommended') {
-    // A user who has named the design needs its load more than its description.
-    const shorter =
-      review && verdict !== undefined ? withResidual(state(true, verdict, retention, ...details)) : undefined;
-    return [
-      { ...withResidual(state(true, verdict, recommendation.instruction, retention, ...details)), shorter },
-      ...reasons,
-    ];
-  }
-  return [
-    ...(verdict === undefined ? [] : [state(false, verdict)]),
-    withResidual(state(false, labelled, retention, ...details)),
-    ...reasons,
-  ];
+  const [verdict] = writeParagraph(plan, describeReview(stated, plan, review));
+  if (verdict === undefined) return [recommend(false)];
+  if (review.verdict === 'recommended') return [state(true, verdict, ...describeRecommended(stated, plan))];
+  if (review.verdict !== 'acceptable') return [state(false, verdict), recommend(false)];
+  const own = describeValues(stated, plan, designOf(review));
+  return isOwnPreferred(plan)
+    ? [state(true, verdict, ...writeParagraph(plan, ...own, endorseOwn(plan)))]
+    : [
+        state(
+          true,
+          verdict,
+          ...writeParagraph(plan, ...own, 'You can keep this design, so the change below is optional.'),
+        ),
+        recommend(false, 'Recommended', describeOtherLimits(plan, review.key)),
+      ];
 }

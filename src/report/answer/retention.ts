@@ -5,16 +5,18 @@ import {
   findKeyTable,
   hasShortWindow,
   hasTable,
+  ignoresDuplicates,
+  inputDelays,
   inputNumber,
-  isKept,
+  nameBriefly,
   type Plan,
+  publishesOnly,
   reliesOnWindow,
-  resendDelays,
   usesWindow,
   usualShortHours,
 } from '../../model/index.ts';
-import { isOpen, isTyped } from '../../model/inputs.ts';
-import { printEstimate } from '../../units/index.ts';
+import { findOwner, isOpen, isStated, isTyped } from '../../model/inputs.ts';
+import { printEstimate, printQuantity } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
 
 const hour = 3600;
@@ -52,28 +54,46 @@ function appendCoverage(coverage: Coverage | undefined, link: 'because' | 'and')
   ];
 }
 
-/** For an unknown resend delay, the reason for the window is the size of the next longer one. */
-function describeChoice({ figures, profile }: Plan, window: number): string {
-  const longer = usualShortHours.map((hours) => hours * hour).findLast((seconds) => seconds > window);
-  if (longer === undefined || !isOpen(profile, 'inbox.shortWindow.length')) return '';
-  const isLarge = longer > (figures.get('narrowCheck.smallWindow')?.value ?? 0);
-  return `, because ${printEstimate(longer, 's')} would ${isLarge ? 'need more than {inbox.small.bytes}' : 'not fit your server'}`;
+/** The reason for a window that no delay explains. */
+function describeOrigin({ profile }: Plan, input: 'inbox.window' | 'inbox.shortWindow.length'): string {
+  if (isStated(profile, input)) return ', as you stated';
+  return isOpen(profile, input)
+    ? ', as a margin for late duplicates'
+    : `, the default of ${findOwner(profile)?.name ?? 'this system'}`;
 }
 
-function describeShortWindow(plan: Plan, assumed: ReadonlySet<string>): string {
-  const { figures, shortWindow } = plan;
-  const [window, required] = ['narrowCheck.window', 'narrowCheck.required'].map((id) => figures.get(id)?.value);
-  const opening = 'Keep keys for {narrowCheck.window}';
+/** For an unknown resend delay, the reason for the window is the size of the table. */
+function describeChoice({ figures }: Plan, window: number): string {
+  const longer = usualShortHours.map((hours) => hours * hour).findLast((seconds) => seconds > window);
+  if (longer === undefined) return ', which allows for a caller that resends hours later';
+  const isLarge = longer > (figures.get('narrowCheck.smallWindow')?.value ?? 0);
+  return isLarge
+    ? ', so that the table stays under {inbox.small.bytes}'
+    : `, because ${printEstimate(longer, 's')} would not fit your server`;
+}
+
+function explainShortWindow(plan: Plan, window: number): string {
+  const { figures, profile } = plan;
+  const required = figures.get('narrowCheck.required')?.value ?? 0;
+  if (required > window) return ', but a resend can come {narrowCheck.required} late';
+  const isChosen = isOpen(profile, 'inbox.shortWindow.length');
+  const isNeeded = window === figures.get('narrowCheck.safeWindow')?.value;
+  const isUnknown = figures.has('narrowCheck.smallWindow') && !isNeeded;
+  if (isUnknown && isChosen) return describeChoice(plan, window);
+  if (isUnknown || required === 0) return describeOrigin(plan, 'inbox.shortWindow.length');
+  return `, which covers a resend after {narrowCheck.required}${isChosen ? ' with a margin' : ''}`;
+}
+
+/** A user who gave a longer window learns that it is not needed here, and how to get it anyway. */
+function describeShortWindow({ profile: stated }: Plan, plan: Plan): string {
+  const { figures, profile } = plan;
+  const window = figures.get('narrowCheck.window')?.value;
   if (window === undefined) return '';
-  if (required === undefined || required === 0) return `${opening}.`;
-  if (required > window) return `${opening}, but a resend can come {narrowCheck.required} late.`;
-  const isLeast = window === figures.get('narrowCheck.safeWindow')?.value;
-  if (figures.has('narrowCheck.smallWindow') && !(isLeast && window > hour))
-    return `${opening}${describeChoice(plan, window)}.`;
-  if (resendDelays.some(({ input }) => assumed.has(input)))
-    return `${opening}${isLeast && (figures.get('narrowCheck.transitDelay')?.value ?? 0) > 0 ? ', which covers delays of {narrowCheck.required} with a margin' : ''}.`;
-  const link = (shortWindow?.assumed.length ?? 0) > 0 ? 'assuming that' : 'because';
-  return `${opening}, ${link} a resend can come ${required === window ? 'that' : '{narrowCheck.required}'} late.`;
+  const isOverridden = isTyped(stated.inputs.get('inbox.window')) && isOpen(profile, 'inbox.shortWindow.length');
+  const asked = isOverridden ? inputNumber(stated, 'inbox.window') : window;
+  const sentence = `Keep keys for {narrowCheck.window}${asked === window ? '' : ` (not your ${printQuantity(asked, 's')})`}${explainShortWindow(plan, window)}.`;
+  const verb = isOpen(profile, 'producer.upstreamHorizon') ? 'set' : 'raise';
+  return asked > window ? `${sentence} To keep them longer, ${verb} producer.upstreamHorizon.` : sentence;
 }
 
 /** A redrive long after the window looks unsafe unless the reason is given. */
@@ -85,23 +105,25 @@ const describeRedrive = ({ shortWindow, profile }: Plan): string =>
 
 /** The provider's keys are the window that a repeated call depends on, whatever the stored results add. */
 function describeProviderWindow(plan: Plan, design: Design, window: number): string {
-  const results = hasTable(design, 'call-results') ? 'Keep results for {window.effective}. ' : '';
+  const results = hasTable(design, 'call-results')
+    ? 'Keep results for {window.effective}, so that a duplicate needs no call. '
+    : '';
   const coverage = findCoverage(plan, window);
-  const later = coverage?.fit === 'short' ? '' : ' Retry or redrive within {keys.window}, or look the call up first.';
+  const later =
+    coverage?.fit === 'short'
+      ? ''
+      : ' Retry or redrive within {keys.window}. After that, a call that a crash interrupted can run twice, so look it up at the provider first.';
   return `${results}The provider retains a key for {keys.window}${appendCoverage(coverage, 'and')}.${later}`;
 }
 
-/**
- * A template: how long a design keeps its keys, and why. Empty if it keeps none.
- * @param assumed the inputs whose values the summary gives as assumptions
- */
-export function describeRetention(plan: Plan, design: Design, assumed: ReadonlySet<string>): string {
+/** A template: how long a design keeps its keys, and why. Empty if it keeps none. */
+export function describeRetention(stated: Plan, plan: Plan, design: Design): string {
   if (
     findKeyTable(design) &&
     plan.figures.get(hasShortWindow(design) ? 'narrowCheck.window' : 'window.effective')?.grows
   )
     return 'As stated, keys are kept forever.';
-  if (hasShortWindow(design)) return describeShortWindow(plan, assumed) + describeRedrive(plan);
+  if (hasShortWindow(design)) return describeShortWindow(stated, plan) + describeRedrive(plan);
   const provider = amountOf(plan, 'keys.window');
   if (provider !== undefined && reliesOnWindow(design, 'keys.window'))
     return describeProviderWindow(plan, design, provider.value);
@@ -115,18 +137,26 @@ export function describeRetention(plan: Plan, design: Design, assumed: ReadonlyS
   )
     return 'Keep keys for {window.effective}, which leaves time to redrive failed messages.';
   return requested === undefined || requested.value === window.value
-    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because')}.`
+    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(plan, 'inbox.window')}.`
     : `Keys last {window.effective} instead of {window.requested} (${plan.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
 }
 
-/** A template for a window that the user stated and that does not size what is built, so that it does not seem to. */
-export function describeIdleWindow({ profile, assessment, figures, review, recommendation }: Plan): string | undefined {
-  const design = designOf(review && isKept(review) ? assessment : recommendation);
-  const window = profile.inputs.get('inbox.window');
-  if (!isTyped(window) || usesWindow(design) || usesWindow(designOf(assessment))) return undefined;
-  if (!hasShortWindow(design))
-    return 'Your window of {inbox.window} does not apply, because this design has no inbox table.';
-  return figures.get('narrowCheck.window')?.value === window?.value
+/** A template for a stated window that sizes only the inbox of the comparison. */
+export function describeIdleWindow({ profile, assessment }: Plan, design: Design): string | undefined {
+  const isUsed = usesWindow(design) || hasShortWindow(design) || usesWindow(designOf(assessment));
+  return isUsed || publishesOnly(profile) || !isTyped(profile.inputs.get('inbox.window'))
     ? undefined
-    : 'Your window of {inbox.window} is for an inbox; inbox.shortWindow.length sets this one.';
+    : 'Your window of {inbox.window} does not apply, because this design has no inbox table.';
+}
+
+/** A template with the delays that the user stated and that a safe plan covers, other than the reason for its window. */
+export function describeCovered({ profile, horizons }: Plan, design: Design): string | undefined {
+  const [longest] = horizons.toSorted((one, other) => other.seconds - one.seconds);
+  const named = hasShortWindow(design) ? 'upstream' : usesWindow(design) && longest?.id;
+  const covered = inputDelays
+    .filter(({ id, input }) => id !== named && isTyped(profile.inputs.get(input)) && inputNumber(profile, input) > 0)
+    .map((delay) => `${nameBriefly(delay)} ({${delay.input}})`);
+  return covered.length === 0 || publishesOnly(profile) || ignoresDuplicates(design)
+    ? undefined
+    : `The design covers your ${new Intl.ListFormat('en-GB').format(covered)}.`;
 }

@@ -3,14 +3,8 @@ import { sentenceCase } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { listWatched } from '../sections/watch.ts';
 
-/** What is left of 80 columns after the label. */
-const mostCharacters = 67;
-
-/** As many alert thresholds as fit on one line. */
+/** The main alert thresholds. */
 export function summarizeWatch(plan: Plan): readonly Text[] {
   const limits = listWatched(plan);
-  const line = limits
-    .map((_, at) => `${limits.slice(0, at + 1).join('; ')}.`)
-    .findLast(({ length }) => length <= mostCharacters);
-  return line === undefined ? [] : [sentenceCase(line)];
+  return limits.length === 0 ? [] : [sentenceCase(`${limits.join('; ')}.`)];
 }

@@ -1,6 +1,6 @@
-import { chosen, findOwner, isDefault } from '../../model/inputs.ts';
+import { chosen, findOwner, isDefault, isOpen, quantity } from '../../model/inputs.ts';
 import { findStore, type Plan, publishesOnly, storeOf, usesOutbox } from '../../model/index.ts';
-import { printEstimate, SECONDS } from '../../units/index.ts';
+import { printCount, printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
 import { present } from '../template.ts';
 
@@ -44,8 +44,10 @@ const shortenName = (name: string): string =>
       '',
     );
 
-function describeSource({ inputs }: Plan['profile']): string {
-  if (inputs.get('source.kind')?.value === 'log') return 'a partitioned log';
+function describeSource(profile: Plan['profile']): string {
+  const { inputs } = profile;
+  if (chosen(profile, 'source.kind') === 'log')
+    return isOpen(profile, 'source.partitions') ? 'a partitioned log' : 'a log';
   return inputs.get('source.pushes')?.value === true ? 'webhooks' : 'a queue';
 }
 
@@ -77,7 +79,13 @@ function listStages({ profile, systems }: Plan): readonly string[] {
 /** The throughput and the systems that were planned for, in one line. */
 export function describeWorkload(plan: Plan): Text {
   const stages = listStages(plan);
-  const route = stages.map((stage) => stage.replace(/^a (?:partitioned )?/, '')).join(' → ');
-  const rate = describeRate(plan);
-  return [rate ?? 'An unknown throughput', stages.length > 1 ? `, ${route}` : ` from ${stages.join('')}`].flat();
+  const partitions = isOpen(plan.profile, 'source.partitions')
+    ? undefined
+    : quantity(plan.profile, 'source.partitions');
+  const route =
+    stages.length > 1
+      ? `, ${stages.map((stage) => stage.replace(/^a (?:partitioned )?/, '')).join(' → ')}`
+      : ` from ${stages.join('')}`;
+  const count = partitions === undefined ? '' : `, ${printCount(partitions, 'partition')}`;
+  return [describeRate(plan) ?? 'An unknown throughput', route + count].flat();
 }

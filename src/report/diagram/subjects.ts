@@ -1,4 +1,4 @@
-import { type DesignVerdict, nameWithParts, type Plan, planCorrected } from '../../model/index.ts';
+import { type DesignVerdict, isOwnPreferred, nameWithParts, type Plan, planCorrected } from '../../model/index.ts';
 import { present } from '../template.ts';
 
 /** A design that the diagrams and the checklist describe. */
@@ -12,7 +12,7 @@ const findRecommended = ({ designs }: Plan): DesignVerdict | undefined =>
   designs.find(({ rejected }) => rejected === undefined);
 
 /** The user's design, unless it is the recommended one or cannot run on these systems. */
-export function findReviewed({ designs, review }: Plan): DesignVerdict | undefined {
+function findReviewed({ designs, review }: Plan): DesignVerdict | undefined {
   if (review?.rejection === undefined || review.verdict === 'impossible') return undefined;
   return designs.find(({ key }) => key === review.key);
 }
@@ -20,14 +20,24 @@ export function findReviewed({ designs, review }: Plan): DesignVerdict | undefin
 export const labelRecommendation = ({ recommendation }: Plan): string =>
   recommendation.feasible === false ? 'Recommended after changes' : 'Recommended';
 
-/** The user's design as stated, then the recommended one with the fixes. */
+/** What to build, with the fixes. Undefined if that is the user's design as stated. */
+function findAdvised(stated: Plan, plan: Plan): Subject | undefined {
+  if (isOwnPreferred(plan)) {
+    const verdict = plan === stated ? undefined : findReviewed(plan);
+    return verdict && { title: `Your design, with the fix: ${verdict.name}`, verdict, plan };
+  }
+  const verdict = findRecommended(plan);
+  const label = plan === stated ? labelRecommendation(plan) : 'Recommended, with the fix';
+  return verdict && { title: `${label}: ${nameWithParts(plan.recommendation)}`, verdict, plan };
+}
+
+/** The user's design as stated, then what to build. */
 export function listSubjects(stated: Plan): readonly Subject[] {
   const plan = planCorrected(stated) ?? stated;
   const isFixed = plan !== stated && stated.review?.key === stated.recommendation.key;
-  const [reviewed, recommended] = [isFixed ? findRecommended(stated) : findReviewed(stated), findRecommended(plan)];
-  const label = plan === stated ? labelRecommendation(plan) : 'Recommended, with the fix';
+  const reviewed = isFixed ? findRecommended(stated) : findReviewed(stated);
   return present([
     reviewed && { title: `Your design: ${reviewed.name}`, verdict: reviewed, plan: stated },
-    recommended && { title: `${label}: ${nameWithParts(plan.recommendation)}`, verdict: recommended, plan },
+    findAdvised(stated, plan),
   ]);
 }

@@ -6,12 +6,13 @@ import {
   headlineDeclarations,
   type HeadlineFigure,
   type HeadlineId,
+  toFigure,
 } from '../../model/index.ts';
 import type { Cell, Table, TableColumn } from '../content.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { printCost } from '../sections/cost.ts';
 import { markVerdict } from './verdict.ts';
-import { listHeadlineColumns, toFigure } from '../headline.ts';
+import { listHeadlineColumns } from '../headline.ts';
 
 /** What a table shows for a number that does not apply. */
 const absent = '–';

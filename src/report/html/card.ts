@@ -9,7 +9,7 @@ import { renderKeyFigures } from './key-figures.ts';
 import { type Html, html, scopeTo, textHtml } from './markup.ts';
 
 /** These parts describe the inputs as stated. The others describe them after the fixes. */
-const statedTopics: ReadonlySet<Topic> = new Set(['problem', 'failure', 'warning', 'duplicates']);
+const statedTopics: ReadonlySet<Topic> = new Set(['problem', 'duplicates']);
 
 /** The page explains the stated plan, so a number that a fix changes must not lead to a formula with another result. */
 function unlinkChanged(stated: Plan, fixed: Plan, text: Text): Text {
@@ -41,7 +41,7 @@ function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
   if (part.kind === 'table') {
     const table = { ...part.table, rows: part.table.rows.map((row) => row.map(prepare)) };
     const notes = part.notes?.length ? html`<p class="table-notes">${part.notes.join(' ')}</p>` : undefined;
-    return html`${blockHtml(plan, table, table.columns[0]?.head || 'Sizes')}${notes}`;
+    return html`${blockHtml(plan, table, table.columns[0]?.head ?? '')}${notes}`;
   }
   const sentences = part.sentences.map((sentence) => linkFields(plan, prepare(sentence)));
   if (part.kind === 'statement') return renderStatement(part, sentences);
@@ -55,6 +55,15 @@ function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
 const isVerdict = ({ kind, topic }: Part): boolean =>
   kind === 'statement' || topic === 'safe-if' || topic === 'ignored';
 
+/** The heading of the card already names its design. */
+const omitName = ({ plan, key }: FullAnswer, part: Part): Part =>
+  part.kind === 'statement' &&
+  part.startsWithName &&
+  key === plan.recommendation.key &&
+  plan.review?.rejection === undefined
+    ? { ...part, sentences: part.sentences.slice(1) }
+    : part;
+
 /** The first card of the page: the design, its figures, and the verdict in the words of the terminal. */
 export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
   html`<p class="workload">
@@ -62,7 +71,7 @@ export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
     ${scopeTo(answer.plan, plan, renderKeyFigures(plan, answer))}
-    ${answer.parts.filter(isVerdict).map((part) => renderPart(plan, answer.plan, part))}`;
+    ${answer.parts.filter(isVerdict).map((part) => renderPart(plan, answer.plan, omitName(answer, part)))}`;
 
 /** The other parts of the answer, which follow the pictures. */
 export const renderDetails = (plan: Plan, { parts, plan: fixed }: FullAnswer): Html =>

@@ -1,10 +1,10 @@
-import { type Design, designOf, type Headline, type Plan, reliesOnWindow } from '../../model/index.ts';
+import { type Design, designOf, type Headline, measureDesign, type Plan, reliesOnWindow } from '../../model/index.ts';
 import { findOwner, sentenceCase } from '../../model/inputs.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
 import { isVacuous, plainText, type Text } from '../content.ts';
 import { labelRecommendation } from '../diagram/subjects.ts';
-import { measureDesign, printHeadline } from '../headline.ts';
+import { printHeadline } from '../headline.ts';
 import { nameService } from '../sections/cost.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { findProblem } from '../sections/problem.ts';

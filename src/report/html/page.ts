@@ -66,7 +66,6 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
           <div id="printed-inputs">${part['printed-inputs']}</div>
         </section>
         ${renderDiagram('flow', 'Message flow', part.flow)}
-        ${renderDiagram('side-by-side', 'Design comparison', part['side-by-side'])}
         ${fixed.map(
           (section) =>
             html`<div class="fixed">

@@ -2,7 +2,6 @@ import type { Plan } from '../../model/index.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import { renderAppendix } from './appendix.ts';
 import { renderCard, renderDetails } from './card.ts';
-import { renderComparison } from './comparison.ts';
 import { renderFlows } from './flow.ts';
 import { renderHeading } from './heading.ts';
 import { renderBrief } from './key-figures.ts';
@@ -20,7 +19,6 @@ type RegionId =
   | 'answer-details'
   | 'size-chart'
   | 'flow'
-  | 'side-by-side'
   | 'timeline'
   | 'printed-inputs'
   | 'script-title'
@@ -38,7 +36,6 @@ export function regions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readon
     'size-chart': withFix(renderSizeChart(plan, answer)),
     'answer-details': defineTerms(renderDetails(plan, answer)),
     flow: defineTerms(renderFlows(plan)),
-    'side-by-side': withFix(renderComparison(answer.plan, plan)),
     'printed-inputs': renderPrintedInputs(plan, answer.assumptions),
     'script-title': html`${titleScript(plan)}`,
     script: html`${printScript(plan)}`,

@@ -1,9 +1,9 @@
 import { type SizeCurves, type SizeStep, traceSizes } from '../../model/explore.ts';
-import { designOf, type Plan } from '../../model/index.ts';
+import { designOf, measureDesign, type Plan } from '../../model/index.ts';
 import { quantity, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { FullAnswer } from '../answer/index.ts';
-import { measureDesign, printHeadline } from '../headline.ts';
+import { printHeadline } from '../headline.ts';
 import { present } from '../template.ts';
 import { scaleLogarithmically, toPercent } from './bar.ts';
 import { type Html, html, textHtml } from './markup.ts';

@@ -4,6 +4,7 @@ import {
   evaluateProfile,
   hasShortWindow,
   type HorizonVerdict,
+  measureDesign,
   type Plan,
   publishesOnly,
   reliesOnWindow,
@@ -14,7 +15,7 @@ import { sentenceCase } from '../../model/inputs.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { type Amount, amountOf, type Text, type Tone } from '../content.ts';
-import { measureDesign, printHeadline } from '../headline.ts';
+import { printHeadline } from '../headline.ts';
 import { describeDelayCheck } from '../sections/short-window.ts';
 import { describeWindow } from '../sections/window-verdict.ts';
 import { present } from '../template.ts';

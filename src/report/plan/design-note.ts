@@ -1,9 +1,9 @@
 import type { Gate, Plan } from '../../model/index.ts';
 import { listAlternatives } from '../answer/alternatives.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
-import { describeRest, type Part, selectParts } from '../answer/parts.ts';
+import type { Part, Topic } from '../answer/parts.ts';
 import { findRequirements, listUnmet } from '../answer/safe-if.ts';
-import type { Text, Tone } from '../content.ts';
+import { joinSentences, type Text, type Tone } from '../content.ts';
 import { listDifferences } from '../diagram/differences.ts';
 import { traceFlow } from '../diagram/flow.ts';
 import { renderMermaid } from '../diagram/mermaid.ts';
@@ -17,33 +17,32 @@ export interface MarkdownOptions {
   readonly full?: boolean;
 }
 
-/** The limit of a note. The margin is for the comment that the CLI adds to a file. */
-const mostCharacters = 8000 - 50;
-const mostAssumptions = 6;
-
 /** A plan as a design note in GitHub-flavoured Markdown. Ends with a line break. */
 export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: MarkdownOptions = {}): string {
-  const answer = answerOf(plan, gate);
-  // These have sections of their own.
-  const parts = answer.parts.filter(({ topic }) => topic !== 'assumed');
+  const answer = answerOf(plan, gate, full);
+  const select = (...topics: readonly Topic[]): readonly Part[] =>
+    answer.parts.filter(({ topic }) => topics.includes(topic));
+  const render = (topic: Topic): readonly string[] => select(topic).flatMap(renderPart);
   const subjects = listSubjects(plan);
-  const assumed = answer.assumptions.map(({ text }) => text);
-  const hidden = full ? 0 : assumed.splice(mostAssumptions).length;
-  const sections = [
+  const blocks = [
+    `## ${markdownText(answer.name ?? 'Deduplication plan')}`,
+    markdownText(['This note plans how to handle duplicate messages. Workload: ', answer.workload, '.'].flat()),
+    ...renderSection('Problems', render('problem')),
+    ...renderSection('Design', render('design')),
+    ...renderSection('Duplicates', render('duplicates')),
+    ...renderSection(select('size')[0]?.kind === 'table' ? 'Comparison' : 'Size', [
+      ...render('size'),
+      ...renderAlternatives(answer),
+    ]),
+    ...renderSection('Implementation', renderList(select('note', 'ignored').flatMap(labelItem))),
+    ...renderSection('Assumptions', renderAssumptions(answer, full)),
     ...renderSection('Message flow', renderDiagram(subjects)),
-    ...renderSection('Alternatives', renderAlternatives(answer.plan)),
-    ...renderSection(
-      'Assumptions',
-      renderList(hidden === 0 ? assumed : [...assumed, [`${hidden} more with `, { code: '--full' }, '.']]),
-    ),
     ...renderSection('Code review checklist', renderChecklist(subjects)),
+    ...(full
+      ? renderSection('Details', [renderDetails(plan, { ...answer, assumptions: [] }, gate)])
+      : ['`dedup-planner plan --full` with the same arguments has the details.']),
   ];
-  const render = (selected: readonly Part[], end: readonly string[]): string =>
-    `${[...renderAnswer(answer, selected), ...sections, ...end].join('\n\n')}\n`;
-  if (full) return render(parts, renderSection('Details', [renderDetails(plan, answer, gate)]));
-  const renderNote = (selected: readonly Part[]): string =>
-    render(selected, [`\`dedup-planner plan --full\` has ${describeRest(parts, selected)}.`]);
-  return renderNote(selectParts(parts, (selected) => renderNote(selected).length <= mostCharacters));
+  return `${blocks.join('\n\n')}\n`;
 }
 
 const renderSection = (title: string, blocks: readonly string[]): readonly string[] =>
@@ -59,25 +58,33 @@ const renderDetails = (plan: Plan, answer: FullAnswer, gate: Gate | undefined): 
 
 const levelLabels: Readonly<Partial<Record<Tone, string>>> = { failure: '**Failure:**', warning: '**Warning:**' };
 
-function renderPart(part: Part): string {
-  if (part.kind === 'table') return [markdownBlock(part.table), ...(part.notes ?? []).map(markdownText)].join('\n\n');
-  const sentences = part.sentences.map(markdownText);
-  if (part.kind === 'line') return `**${part.label}:** ${sentences.join(' ')}`;
+/** The heading of its section stands in for the label of a line. */
+function renderPart(part: Part): readonly string[] {
+  if (part.kind === 'table') return [markdownBlock(part.table), ...(part.notes ?? []).map(markdownText)];
+  if (part.kind === 'line') return [markdownText(joinSentences(part.sentences))];
   const mark = levelLabels[part.tone ?? 'good'] ?? part.mark;
-  return `${mark === undefined ? '' : `${mark} `}${sentences.join('<br>\n')}`;
+  return part.sentences.map(
+    (sentence, at) => `${at > 0 || mark === undefined ? '' : `${mark} `}${markdownText(sentence)}`,
+  );
 }
 
-/** Consecutive labelled lines form a list. */
-function renderAnswer({ name, workload }: FullAnswer, parts: readonly Part[]): readonly string[] {
-  const body = parts.map((part, at) => {
-    const [follows, precedes] = [-1, 1].map((step) => part.kind === 'line' && parts[at + step]?.kind === 'line');
-    return `${at === 0 ? '' : follows ? '\n' : '\n\n'}${follows || precedes ? '- ' : ''}${renderPart(part)}`;
-  });
-  return [`## ${markdownText(name ?? 'Deduplication plan')}`, markdownText(workload), body.join('')];
+const labelItem = (part: Part): readonly Text[] =>
+  part.kind === 'line' ? [joinSentences([{ strong: `${part.label}:` }, ...part.sentences])] : [];
+
+/** The conditions of "Safe if", and then what the figures assume. */
+function renderAssumptions(answer: FullAnswer, isFull: boolean): readonly string[] {
+  const conditions = answer.parts.flatMap((part) =>
+    part.kind === 'line' && part.topic === 'safe-if' ? part.sentences : [],
+  );
+  const assumed = isFull
+    ? answer.assumptions.map(({ text }) => text)
+    : answer.mainAssumptions.map(({ brief }) => brief);
+  const list = renderList([...conditions, ...assumed]);
+  return list.length === 0 ? [] : ['The safety of the design and its figures depend on the following.', ...list];
 }
 
-function renderAlternatives(plan: Plan): readonly string[] {
-  const items = listAlternatives(plan);
+function renderAlternatives({ plan, compared }: FullAnswer): readonly string[] {
+  const items = listAlternatives(plan, compared);
   return items.length === 0 ? [] : [markdownBlock({ kind: 'list', items })];
 }
 
@@ -115,7 +122,7 @@ function renderChecklist(subjects: readonly Subject[]): readonly string[] {
   return groups.length === 0 ? [] : [legend, ...groups];
 }
 
-/** The other open requirements are under "Safe if", because no code review settles them. */
+/** The other open requirements are among the assumptions, because no code review settles them. */
 function listTasks(plan: Plan, key: string): readonly string[] {
   const others = findRequirements(plan, key).filter(({ kind, state }) => kind === 'condition' && state !== 'broken');
   return [

@@ -3,13 +3,13 @@ import { answerOf } from '../answer/index.ts';
 import { renderSection } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { listDetails } from './review.ts';
-import { prepareAnswer, renderNext } from './text.ts';
+import { renderAnswer, renderNext } from './text.ts';
 
 /** The whole summary and its details, for a terminal or a log; ends with a line break. */
 export function renderFullText(plan: Plan, layout: Layout, gate?: Gate): string {
-  const answer = answerOf(plan, gate);
+  const answer = answerOf(plan, gate, true);
   const parts = [
-    prepareAnswer(answer, layout)(answer.parts),
+    renderAnswer(answer, layout),
     ...listDetails(plan, answer, gate).map((section) => renderSection(section, layout)),
     renderNext([{ code: 'dedup-planner explain' }, ' lists every metric, and shows how one is computed.'], layout),
   ];

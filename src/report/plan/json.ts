@@ -23,6 +23,7 @@ import {
   type Requirement,
   type SnapshotAcceptance,
   summarize,
+  summarizeComparison,
   type Uncertainty,
   withUsedDefaults,
 } from '../../model/index.ts';
@@ -45,7 +46,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
   return {
     schema: 'dedup-planner/plan/v1',
     version,
-    summary: summarize(plan),
+    summary: { ...summarize(plan), comparison: summarizeComparison(plan) },
     profile: {
       ...(name !== undefined && { name }),
       ...(description !== undefined && { description }),

@@ -67,20 +67,27 @@ function describeCharges(cost: CostEstimate): string {
     : `${subject}. Transactions add ${printMoney(surcharge)} per month to your own writes`;
 }
 
+/** The bill of a server says nothing about a design that uses a small part of it. */
+function findWholeBill(plan: Plan, cost: CostEstimate): number | null {
+  const isSlight = (cost.usageMonthly ?? Infinity) < 0.1 * (cost.totalMonthly ?? 0);
+  return isSlight && headlineMetric(plan.profile) !== 'cost.monthly' ? null : cost.totalMonthly;
+}
+
 /** Sentences about the prices in a table, without the last period. */
 function explainPrices(plan: Plan, cost: CostEstimate): string {
   if (cost.instance === undefined) return `Prices are for ${describeCharges(cost)}`;
   const meaning =
     headlineMetric(plan.profile) === 'cost.monthly' ? 'what each design adds to' : "each design's share of";
   const prices = `Prices are ${meaning} the ${nameService(cost)} bill`;
-  if (cost.totalMonthly === null) return prices;
+  const total = findWholeBill(plan, cost);
+  if (total === null) return prices;
   const owner = plan.review === undefined ? 'the recommended design' : 'your design';
-  return `${prices}. With ${owner}, the whole bill is ${printMoney(cost.totalMonthly)} per month for ${nameNodes(plan, cost.instance.name)}`;
+  return `${prices}. With ${owner}, the whole bill is ${printMoney(total)} per month for ${nameNodes(plan, cost.instance.name)}`;
 }
 
 /** Sentences that follow a single price, without the last period. */
 function explainHeadline(plan: Plan, cost: CostEstimate): string {
-  const { instance, totalMonthly } = cost;
+  const [{ instance }, totalMonthly] = [cost, findWholeBill(plan, cost)];
   if (instance === undefined) return sentenceCase(describeCharges(cost));
   const [part, service] = [publishesOnly(plan.profile) ? 'outbox' : 'dedup', nameService(cost)];
   const isWhole = printCost(totalMonthly) === printCost(headlinePrice(plan, cost));

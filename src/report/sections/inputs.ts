@@ -17,7 +17,7 @@ import { type FullAnswer } from '../answer/index.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { shortWindow } from '../../profile/short-values.ts';
 
-/** The stated inputs, the defaults of the named systems, and the assumptions that the summary has no room for. */
+/** The stated inputs, the defaults of the named systems, and the assumptions that the summary leaves out. */
 export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): Section | undefined {
   const given = applicableInputs(withUsedDefaults(plan)).filter(({ origin }) => origin.kind !== 'default');
   const shown = parts.flatMap((part) => (part.kind === 'line' ? part.sentences.map(plainText) : []));

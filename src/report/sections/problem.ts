@@ -44,7 +44,3 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
     fix?.duplicates && { label: 'Result', text: describeResult(fix.duplicates, cause) },
   ]);
 }
-
-/** Whether two sizes or prices are further apart than a fraction of the larger. */
-export const differsBy = (fraction: number, one?: number | null, other?: number | null): boolean =>
-  Math.abs((one ?? 0) - (other ?? 0)) > fraction * Math.max(one ?? 0, other ?? 0);

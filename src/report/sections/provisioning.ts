@@ -6,6 +6,7 @@ import {
   type Plan,
   type Resources,
   storeName,
+  toFigure,
 } from '../../model/index.ts';
 import { printCount, printEstimate, type Unit } from '../../units/index.ts';
 import type { Amount, Cell, Section, Table, TableColumn, Text } from '../content.ts';
@@ -22,7 +23,7 @@ import {
   resourceLabels,
 } from './load.ts';
 import { findOwner } from '../../model/inputs.ts';
-import { printHeadline, toFigure } from '../headline.ts';
+import { printHeadline } from '../headline.ts';
 import { listWatched } from './watch.ts';
 
 interface ResourceColumn {

@@ -1,10 +1,10 @@
-import { designOf, type DesignVerdict, type Plan, type QueueAlternative } from '../../model/index.ts';
+import { designOf, type DesignVerdict, measureDesign, type Plan, type QueueAlternative } from '../../model/index.ts';
 import { findOwner } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { listDistinct, nameAlternative } from '../answer/alternatives.ts';
 import { findRequirements, listOtherLimits, listUnmet } from '../answer/safe-if.ts';
 import type { ListItem, Section, Text } from '../content.ts';
-import { measureDesign, printHeadline } from '../headline.ts';
+import { printHeadline } from '../headline.ts';
 import { inputText, listOf, sectionOf, templateText, toItem } from '../template.ts';
 import { nameKey } from '../../profile/input-names.ts';
 

@@ -26,21 +26,15 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
   const heads = printed.heads.map((head, index) =>
     title !== undefined && index === 0 ? painted(title, color.bold) : painted(head, color.dim),
   );
-  // Labels line up with those that follow an arrow.
-  const hasArrows = printed.rows.some(([label = []]) => hasArrow(label));
-  const isSetIn = (label: readonly Piece[]): boolean => title !== undefined || (hasArrows && !hasArrow(label));
+  // An arrow stands in the margin of its row.
+  const isSetIn = (label: readonly Piece[]): boolean => title !== undefined && !hasArrow(label);
   const rows = printed.rows.map((row) =>
     row.map((pieces, index) => [...(index === 0 && isSetIn(pieces) ? setIn : []), ...wordsOf(pieces, color)]),
   );
   const columns = fitColumns(table, heads, rows, width - indent);
   if (columns === undefined) {
     const head = title === undefined ? [] : [color.bold(title)];
-    return [
-      ...head,
-      ...rows.flatMap((row) =>
-        stacked(title === undefined ? row.map(withoutInset) : row, printed.heads, width, indent),
-      ),
-    ];
+    return [...head, ...rows.flatMap((row) => stacked(row, printed.heads, width, indent, title === undefined ? 2 : 4))];
   }
   const labelWidth = isLabelled(table) ? (columns[0]?.width ?? 0) : Infinity;
   const body = rows.flatMap(([label = [], ...cells]) => {
@@ -56,8 +50,6 @@ const hasArrow = ([first]: readonly Piece[]): boolean => first?.text === '→ ';
 
 /** Sets a row in by two columns: this one and the space after it. */
 const setIn: Words = [{ shown: ' ', width: 1 }];
-
-const withoutInset = (words: Words): Words => words.filter((word) => !setIn.includes(word));
 
 const painted = (text: string, paint: ChalkInstance): Words =>
   wordsOf([{ kind: 'words', text }], paint).map(({ shown, width }) => ({ shown: paint(shown), width }));
@@ -119,11 +111,12 @@ function fitColumns(
   rows: readonly (readonly Words[])[],
   width: number,
 ): FittedColumn[] | undefined {
-  const sizes = table.columns.map(({ align, prose = false }, index) => {
+  const sizes = table.columns.map(({ align, prose = false, terse }, index) => {
     const cells = rows.map((row) => row[index] ?? []);
     const head = heads[index] ?? [];
     const natural = Math.max(0, lengthOf(head), ...cells.map(lengthOf));
-    const unbreakable = prose ? Math.min(natural, narrowestProse) : Math.max(longest(head), ...cells.map(longest));
+    const unbreakable =
+      prose && !terse ? Math.min(natural, narrowestProse) : Math.max(longest(head), ...cells.map(longest));
     const narrowest = index === 0 && isLabelled(table) ? Math.min(narrowestLabel, natural) : unbreakable;
     return { align, prose, narrowest, natural, body: Math.max(0, ...cells.map(lengthOf)) };
   });
@@ -157,6 +150,7 @@ function stacked(
   [, ...heads]: readonly string[],
   width: number,
   indent: number,
+  inset: number,
 ) {
   const details = others.flatMap((words, index): Words => {
     if (words.length === 0) return [];
@@ -164,7 +158,7 @@ function stacked(
     const named = head === '' ? [] : [{ shown: `${head}:`, width: displayWidth(head) + 1 }];
     return [{ shown: '·', width: 1 }, ...named, ...words];
   });
-  return [...wrap(first, width, indent), ...wrap(details.slice(1), width, indent + 2)];
+  return [...wrap(first, width, indent), ...wrap(details.slice(1), width, indent + inset)];
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);

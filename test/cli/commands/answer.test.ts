@@ -93,11 +93,7 @@ describe('the planner chooses', () => {
 
 test('the summary gives one size for a table with a TTL', async () => {
   const { text } = await run('plan --source sqs --database dynamodb --throughput 50/s');
-  const sizes = (text.match(/[\d.]+ GB/g) ?? []).map((size) => Number.parseFloat(size));
-  const [stored = Number.NaN] = sizes;
-  // The only other size is the alert threshold, which adds half of the 20% headroom.
-  expect(sizes).toEqual([stored, expect.closeTo(1.1 * stored, 2)]);
-  expect(text).toContain(`Watch Size over ${sizes[1]} GB`);
+  expect(text.match(/[\d.]+ GB/g)).toHaveLength(1);
   expect(text).not.toMatch(/[!✗]/);
 });
 

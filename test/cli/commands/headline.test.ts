@@ -24,10 +24,10 @@ test.each([
   expect(/\nAlternatives.*?\n\n/s.exec(full)?.[0]).toMatch(/^[^✓]+$/);
 });
 
-test('a failing review names the problem, counts no zero, and draws the recommendation with its fix', async () => {
-  const [yours, recommended] = (await run(`plan ${failing} --format md`)).split('**Recommended, with the fix');
+test('a failing review names the problem, counts no zero, and draws the design with its fix', async () => {
+  const [yours, recommended] = (await run(`plan ${failing} --format md`)).split('**Your design, with the fix');
   expect(yours).toContain('<b>Missed duplicates</b><br><b>unknown</b><br><i>The window of 1 h is too short');
-  expect(recommended).toContain('time-partitioned inbox (window 5 d)');
+  expect(recommended).toContain('inbox table (window 5 d)');
   expect(recommended).toContain('**Not met:** The window of 1 h is too short');
 });
 

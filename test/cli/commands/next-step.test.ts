@@ -46,7 +46,7 @@ async function follow(args: readonly string[], cwd: string, stepsLeft = 12): Pro
     expect(printed.stdout, trace).toMatch(/key|offset/i);
     return printed.stdout;
   }
-  const [, flags = '', replaces] = / (--.+?)( in place of .+)?$/.exec(next) ?? [];
+  const [, flags = '', replaces] = / (--.+?)(?:( in place of .+)| for CPU.+)?$/.exec(next) ?? [];
   const added = splitAsShell(flags, cwd);
   // The old flag is named if it is spelled differently.
   const named = [...added, ...(replaces?.split(' ') ?? [])];

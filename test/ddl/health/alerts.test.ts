@@ -97,8 +97,8 @@ test.each([
   ['--preset small-webhooks', []],
   ['--preset analytics-read-model', []],
   ['--source kafka --throughput 2/s --set max.poll.records=500 --set consumer.workTime=1s', []],
-])('the summary of %s watches %j', async (flags, lines) => {
-  const { stdout } = await runInMemory(['plan', ...flags.split(' ')]);
+])('the full report of %s watches %j', async (flags, lines) => {
+  const { stdout } = await runInMemory(['plan', '--full', ...flags.split(' ')]);
   expect(stdout.match(/(?<=^Watch +)\S.*(?:\n .*)*/gm) ?? []).toEqual(lines);
 });
 

@@ -359,8 +359,8 @@ test('the idempotent producer is advised only if it is not enabled', () => {
   const [off, on] = ['false', 'true'].map(
     (enabled) => planOf({ 'workload.throughput': '2000/s', 'producer.idempotent': enabled }).recommendation.headline,
   );
-  expect(off).toContain('enable the idempotent producer');
-  expect(on).not.toContain('idempotent producer');
+  expect(off).toContain('Enable the idempotent producer');
+  expect(on).not.toContain('Enable');
 });
 
 const seconds = (...values: number[]) => fc.constantFrom(...values.map((value) => `${value} s`));

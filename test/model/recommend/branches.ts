@@ -224,7 +224,7 @@ export const branches: readonly Branch[] = [
     given: { ...log, 'source.system': 'kinesis', 'producer.retryRate': '0.1%', 'horizons.producerRetry': '2 min' },
     design: 'stored-position',
     parts: ['narrow-key-check'],
-    headline: 'dedup table to catch producer retries',
+    headline: 'has to catch producer retries',
     reason: 'retains every key for the 2 min in which clients retry',
     condition: 'retries-end',
   },
@@ -271,7 +271,7 @@ export const branches: readonly Branch[] = [
     design: 'keyed-inbox',
     parts: ['ttl'],
     headline: 'expire by TTL',
-    reason: 'each message needs its own key',
+    reason: 'there are no offsets to store',
     condition: 'keys-expire',
   },
   {
@@ -280,7 +280,7 @@ export const branches: readonly Branch[] = [
     design: 'keyed-inbox',
     parts: ['outbox', 'drop-partitions'],
     headline: 'into an inbox table',
-    reason: 'each message needs its own key',
+    reason: 'there are no offsets to store',
     condition: 'event-in-the-business-transaction',
   },
   {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { profileSources } from '../../../src/files/profile-files.ts';
-import { countShards, designOf, findAlternative, haveSameTables, type Plan, plan } from '../../../src/model/index.ts';
+import { countShards, designOf, type Plan, plan } from '../../../src/model/index.ts';
 import { quantity, withValues } from '../../../src/model/inputs/profile.ts';
 import { configure } from '../../../src/model/recommend/configuration.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
@@ -44,7 +44,6 @@ const busy = Array.from({ length: byEffort(30, 400) }, (_, seed) => drawBusyServ
 
 test.each(busy)('each design has the resources that it gets as the stated one: %j', (given) => {
   const planned = planOf(given);
-  const alternative = findAlternative(planned, designOf(planned.recommendation));
   // Utilization is relative to the machine of the selected design.
   for (const { utilization: _utilization, bottleneck: _bottleneck, ...listed } of planned.provisioning.designs) {
     const design = designOf(listed);
@@ -61,7 +60,7 @@ test.each(busy)('each design has the resources that it gets as the stated one: %
     const rejection = planned.designs.find(({ key }) => key === listed.key)?.rejection;
     if (rejection?.figure === 'cost.usageMonthly')
       expect(rejection.reason).toContain(printMoney(stated.cost?.usageMonthly ?? Number.NaN));
-    if (rejection?.step !== 'cost' || !alternative || !haveSameTables(alternative, design)) continue;
+    if (rejection?.step !== 'cost' || listed.weaker) continue;
     const [own = 0, rival = Infinity] = [
       planned.figures.get('cost.usageLow')?.value,
       stated.figures.get('cost.usageHigh')?.value,

@@ -171,5 +171,5 @@ test("a named system replaces a preset's kind of source and its store", () => {
     'kafka-to-postgres',
   );
   expect(recommendation).toMatchObject({ name: 'inbox table with TTL', guarantee: 'full' });
-  expect(recommendation.reasons[0]).toContain('A queue has no offsets');
+  expect(recommendation.reasons[0]).toContain('there are no offsets');
 });

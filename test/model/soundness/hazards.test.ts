@@ -124,15 +124,18 @@ describe.each(Object.keys(hazards))('%s', (name) => {
 });
 
 it.each(Object.entries(hazards).flatMap(([name, { statedBy }]) => (statedBy === undefined ? [] : [[name, statedBy]])))(
-  'if %s and nobody says so, "Safe if" names %s',
+  'if %s and nobody says so, the full report and JSON name %s',
   (name, path) => {
     const faults = listPlanted(name).flatMap(({ given, edit }) => {
       const { [path]: _, ...silent } = { ...given, ...edit };
       const planned = planOf(silent);
-      const limits = hazards[name]?.isMinor
-        ? [readSafeIf(planned), ...listOtherLimits(planned, planned.verdict.key).map(plainText)].join(' ')
-        : readSafeIf(planned);
-      return hasTick(planned) && !limits.includes(nameFlagOrKey(path, planned.profile)) ? print(silent) : [];
+      const limits = [readSafeIf(planned), ...listOtherLimits(planned, planned.verdict.key).map(plainText)].join(' ');
+      const isOpen = planned.verdict.requirements.some(
+        ({ state, inputs }) => state === 'open' && inputs.includes(path),
+      );
+      return hasTick(planned) && !(isOpen && limits.includes(nameFlagOrKey(path, planned.profile)))
+        ? print(silent)
+        : [];
     });
     expect(faults).toEqual([]);
   },

@@ -7,8 +7,6 @@ export interface Hazard {
   readonly plant: (planned: Plan) => Given | undefined;
   /** The stated delay or limit without which the planner cannot know of it. */
   readonly statedBy?: string;
-  /** Only the full report gives the limit for that input. */
-  readonly isMinor?: true;
 }
 
 const read = ({ figures }: Plan, id: string) => figures.get(id)?.value ?? Number.NaN;
@@ -44,7 +42,6 @@ const cutShortBy = (path: string, value: string): Hazard => ({
     'horizons.replay': '10min',
   }),
   statedBy: path,
-  isMinor: true,
 });
 
 export const hazards: Readonly<Record<string, Hazard>> = {
@@ -130,7 +127,6 @@ export const hazards: Readonly<Record<string, Hazard>> = {
   'the keys outgrow the memory': {
     ...when(isInRedis, { 'inbox.memory': '10B' }),
     statedBy: 'inbox.memory',
-    isMinor: true,
   },
   'a claim expires during its call': when((planned) => hasTable(design(planned), 'claims'), {
     'inbox.claim.expiry': '1s',
@@ -156,7 +152,6 @@ export const hazards: Readonly<Record<string, Hazard>> = {
   },
   'there are too few partitions for the handler': {
     statedBy: 'consumer.workTime',
-    isMinor: true,
     plant: (planned) =>
       isLog(planned)
         ? { 'source.partitions': '3', 'consumer.workTime': `${(15 / read(planned, 'traffic.perSecond')).toFixed(6)}s` }
@@ -164,12 +159,10 @@ export const hazards: Readonly<Record<string, Hazard>> = {
   },
   'the consumers drain more slowly than messages arrive': {
     statedBy: 'consumer.drainRate',
-    isMinor: true,
     plant: (planned) => ({ 'consumer.drainRate': `${(read(planned, 'traffic.perDay') / 2).toFixed(4)}/day` }),
   },
   'the table outgrows the disk': {
     statedBy: 'inbox.freeDisk',
-    isMinor: true,
     plant: (planned) =>
       hasKeys(planned) && isOnDisk(planned)
         ? {

@@ -15,6 +15,7 @@ import { describeWindow } from '../../../src/report/sections/window-verdict.ts';
 import { planDocument } from '../../../src/report/plan/json.ts';
 import { printExact } from '../../../src/units/index.ts';
 import { byEffort } from '../../effort.ts';
+import { isTooLong } from '../../report/plan/length.ts';
 import type { Given } from '../given.ts';
 import { type Dice, listServices, type Service } from './services.ts';
 import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
@@ -269,10 +270,10 @@ export const properties: Readonly<Record<string, Property>> = {
   },
 
   'the summary and the design note are within their limits': ({ planned }) => {
-    const lines = renderText(planned).trimEnd().split('\n');
-    const most = planned.cost === undefined ? 28 : 34;
+    const text = renderText(planned);
+    const lines = text.split('\n');
     return [
-      lines.length > most && listRules(planned, 'failure').length === 0 && `the summary has ${lines.length} lines`,
+      isTooLong(text, planned) && `the summary has ${lines.length} lines`,
       lines.some((line) => line.length > 80) && 'a line is too long',
       renderMarkdown(planned).length > 8000 && 'the note is too long',
     ];
@@ -341,14 +342,11 @@ export const properties: Readonly<Record<string, Property>> = {
     const added = tryPlan({ ...given, [path]: value }, planFully);
     if (added === undefined) return undefined;
     const differs = (other?: Plan) => other !== undefined && describeResult(other) !== describeResult(planned);
-    // A window that does not apply has a sentence of its own.
-    const sentence = path === 'inbox.window' ? '|Your window of .* (?:does not apply|is for an inbox)' : '';
     if (added.unused.some(({ input }) => input === path))
       return [
         summarize(added) !== summarize(planned) && `${path} is called unused`,
-        !new RegExp(` Ignored .*${nameFlagOrKey(path, added.profile)}(?:,| \\()${sentence}`).test(
-          flatten(renderText(added)),
-        ) && `${path} is not shown`,
+        !new RegExp(` Ignored .*${nameFlagOrKey(path, added.profile)}(?:,| \\()`).test(flatten(renderText(added))) &&
+          `${path} is not shown`,
       ];
     // A value that is rejected has been checked too.
     const isUsed =

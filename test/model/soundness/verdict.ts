@@ -24,12 +24,8 @@ const agrees: Property = ({ planned }) => {
     verdict.safe && review !== undefined && !isKept(review) && `a tick for a design that is ${review.verdict}`,
     verdict.safe && (review ?? recommendation).feasible === false && 'a tick for a design that does not fit',
     new Set(ids).size < ids.length && `an id occurs twice: ${ids.join()}`,
-    parts.some(
-      (part) =>
-        part.topic === 'safe-if' &&
-        part.kind === 'line' &&
-        part.sentences.filter((text) => !plainText(text).startsWith('The full report')).length > 3,
-    ) && 'over three limits',
+    parts.some((part) => part.topic === 'safe-if' && part.kind === 'line' && part.sentences.length > 3) &&
+      'over three limits',
     ...verdict.requirements.map(
       ({ id, state, rule }) => state === 'broken' && rule === undefined && `${id} has no finding`,
     ),
@@ -49,7 +45,7 @@ const deletionIsNamed: Property = ({ planned, given }) => {
       const { [path]: _, ...rest } = given;
       const after = planFully(rest);
       const { key } = after.verdict;
-      const isNamed = [...summarizeLimits(after, key, true).sentences, ...listOtherLimits(after, key)].some((text) =>
+      const isNamed = [...summarizeLimits(after, key).sentences, ...listOtherLimits(after, key)].some((text) =>
         plainText(text).includes(nameFlagOrKey(path, after.profile)),
       );
       // Another design may not depend on that input at all.
@@ -79,6 +75,6 @@ const limitsHold: Property = ({ planned, dice }) => {
 
 export const verdictProperties: Readonly<Record<string, Property>> = {
   'the mark, the review and the exit code agree with the verdict': agrees,
-  'deleting a delay or limit turns no failure into a tick, unless "Safe if" names it': deletionIsNamed,
+  'deleting a delay or limit turns no failure into a tick, unless the full report names it': deletionIsNamed,
   'a delay within its limit is covered': limitsHold,
 };

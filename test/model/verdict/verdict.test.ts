@@ -56,8 +56,10 @@ it("takes a sender's limit for a manual resend as an assumption, and counts noth
 
 it('gives the limit of an unknown delay, until the delay is stated', async () => {
   const line = '--source rabbitmq --database stripe --throughput 1/s --set source.deliveries=5';
-  expect(await run(line)).toMatch(/✓ .* Safe if Nobody redrives a dead letter older than 1 d \(--redrive/);
-  expect(await run(`${line} --set horizons.deadLetter=none`)).not.toContain('horizons.deadLetter');
+  expect(await run(line)).toMatch(
+    /✓ .* Safe if No duplicate arrives more than 1 d late, not even from a dead-letter redrive \(--redrive/,
+  );
+  expect(await run(`${line} --set horizons.deadLetter=none`)).not.toContain('--redrive');
 });
 
 it('names a default that decides the count of the worst problem', async () => {
@@ -82,14 +84,14 @@ describe('a stated window', () => {
   const offsets = `${kafka} --throughput 2000/s --design stored-offsets`;
 
   it('is that of the dedup table if --window is given for stored offsets', async () => {
-    expect(await run(`${offsets} --window 24h`)).toContain('Keep keys for 1 d.');
+    expect(await run(`${offsets} --window 24h`)).toContain('Keep keys for 1 d, as you stated.');
     expect(await run(`${offsets} --window 24h`, 'ddl')).toContain('86400');
     expect(await run(`${offsets} --window 5min --set producer.upstreamHorizon=1h`)).toMatch(/^[^✓]*✗[^✓]*$/);
   });
 
   it.each([
-    [`${offsets} --set inbox.window=24h`, 'inbox.shortWindow.length sets this one'],
-    [`${kafka} --throughput 2000/s --window 1h`, 'inbox.shortWindow.length sets this one'],
+    [`${offsets} --set inbox.window=24h`, 'Keep keys for 6 h (not your 1 d)'],
+    [`${kafka} --throughput 2000/s --window 1h`, 'Keep keys for 6 h (not your 1 h)'],
     [`${kafka} --throughput 10/s --effect absolute --window 1h`, 'this design has no inbox table'],
   ])('is said not to apply in %s', async (line, words) => {
     expect(await run(line)).toContain(words);
@@ -147,11 +149,9 @@ it.each([
 
 it('leaves a delay open if only the middle of its range is covered', async () => {
   expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..10d --samples 100`)).toContain(
-    'Safe if Nobody redrives a dead letter older than 7 d',
+    'Safe if No duplicate arrives more than 7 d late, not even from a dead-letter redrive',
   );
-  expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..6d --samples 100`)).not.toContain(
-    'Nobody redrives',
-  );
+  expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..6d --samples 100`)).not.toContain('--redrive');
 });
 
 it('leaves room for the drain in the limit of an outage', async () => {
@@ -161,20 +161,20 @@ it('leaves room for the drain in the limit of an outage', async () => {
 
 describe('an input of a design that is not built', () => {
   it.each([
-    [`${kafka} --throughput 10/s --effect absolute --row-size 200B`, '--row-size'],
+    [`${kafka} --throughput 10/s --effect absolute --key-size 200B`, '--key-size'],
     [
       '--source sqs --database postgres --throughput 1/s --set inbox.retention.partition=1h',
       'inbox.retention.partition',
     ],
-    [`${kafka} --throughput 2000/s --design stored-offsets --set inbox.countLimit=1000`, 'inbox.countLimit'],
+    [`${kafka} --throughput 2000/s --set inbox.retention.partition=6h`, 'inbox.retention.partition'],
   ])('is ignored in %s', async (line, input) => {
     expect(await run(line)).toContain(`Ignored ${input} (used only by other designs)`);
   });
 
   it('is used if the summary compares that design', async () => {
-    const text = await run(`${kafka} --throughput 2000/s --set inbox.retention.partition=6h`);
-    // 2,000 msg/s × 7 d
-    expect(text).toMatch(/time-partitioned inbox, 7 d 1,209,600,000 .* 6 h in the inbox/);
+    const text = await run(`${kafka} --throughput 10/s --effect absolute --row-size 200B`);
+    // 10 msg/s × 7 d × 200 B
+    expect(text).toContain('inbox table, 7 d 6,048,000 1.21 GB');
     expect(text).not.toContain('Ignored');
   });
 });

@@ -63,9 +63,8 @@ describe('the message flow', () => {
 });
 
 it('does not advertise zero missed duplicates for a design whose conditions fail', () => {
-  const [bars] = regions(ledger({ 'inbox.window': '1 d' }))['side-by-side'].text.split('<details');
-  expect(bars).not.toContain('naturally idempotent');
-  expect(bars).toMatch(/inbox table(?:(?!Missed).)*Missed duplicates<\/span> <span>unknown/);
+  const { text } = regions(ledger({ 'inbox.window': '1 d' }))['answer-details'];
+  expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/inbox table[^<]*older replays/);
 });
 
 it('lists each condition of the reviewed and the recommended design as one task', () => {
@@ -95,7 +94,6 @@ it.each(presetNames())('%s has complete diagrams', (preset) => {
   for (const { text } of [
     parts.answer,
     parts.flow,
-    parts['side-by-side'],
     parts.timeline,
     parts['size-chart'],
     parts['answer-details'],

@@ -14,6 +14,7 @@ import { fillRounded } from '../../../src/report/template.ts';
 import { renderText } from '../../../src/report/plan/text.ts';
 import { displayWidth } from '../../../src/report/text/wrap.ts';
 import { emptyPlan, planFixture } from '../plan-fixture.ts';
+import { isTooLong } from './length.ts';
 
 const presets = readdirSync(new URL('../../../presets', import.meta.url)).map((file) => file.replace('.yaml', ''));
 const sources = profileSources(process.cwd());
@@ -57,8 +58,7 @@ describe.each([...ofPresets, sixInputs, tiny, huge, impossible, bare, webhook, k
     const text = summary(planned);
 
     it('is short and rounds its estimates', () => {
-      const failures = /^✗ .*(?:\n.+)*\n/m;
-      expect(linesOf(text.replace(failures, '')).length).toBeLessThanOrEqual(planned.cost === undefined ? 28 : 34);
+      expect(isTooLong(text, planned)).toBe(false);
       const fractions = text.match(/[\d,]+\.\d+/g) ?? [];
       expect(fractions.filter((number) => number.replaceAll(/^[0.]+|[.,]/g, '').length > 3)).toEqual([]);
       expect(text).not.toMatch(/\.\d+ rows(?!\/)|n\/a|undefined|NaN/);
@@ -66,7 +66,7 @@ describe.each([...ofPresets, sixInputs, tiny, huge, impossible, bare, webhook, k
 
     it('gives each size and each price once', () => {
       // Two rows of the comparison can be equally large.
-      const [table = ''] = /^ +rows +size .*(?:\n.+)+/m.exec(text) ?? [];
+      const [table = ''] = /^Design.* rows +size .*(?:\n.+)+/m.exec(text) ?? [];
       const amountsIn = (part: string): string[] => unwrap(part).match(/[\d.]+ [kMGT]B|\$[\d,.]*\d/g) ?? [];
       const amounts = [...new Set(amountsIn(table)), ...amountsIn(text.replace(table, ''))];
       expect(amounts).toEqual([...new Set(amounts)]);
@@ -74,7 +74,9 @@ describe.each([...ofPresets, sixInputs, tiny, huge, impossible, bare, webhook, k
 
     it('has columns of duplicates that add up', () => {
       const [, ...rows] = /^Duplicates per day.*(?:\n.+)+/m.exec(text)?.[0].split('\n') ?? [];
-      const cells = rows.map((row) => (row.match(/\d[\d,.]*/g) ?? []).map((cell) => Number(cell.replaceAll(',', ''))));
+      const cells = rows.map((row) =>
+        (row.replace(/\(.*\)/, '').match(/\d[\d,.]*/g) ?? []).map((cell) => Number(cell.replaceAll(',', ''))),
+      );
       const [mean = 0, worst = 0] = cells.pop() ?? [];
       expect(cells.reduce((sum, row) => sum + (row.length > 1 ? (row[0] ?? 0) : 0), 0)).toBeCloseTo(mean);
       expect(cells.reduce((sum, row) => sum + (row.at(-1) ?? 0), 0)).toBeCloseTo(worst);
@@ -120,8 +122,10 @@ it('no preset has a warning, except the one that reviews keys in Redis', () => {
 describe('the summary', () => {
   it('shows the published numbers of the worked example', () => {
     const text = prose('extends: payments-ledger');
-    expect(text).toContain('producer retries 86,400 86,400 rebalances 100,000 200,000 total 186,400');
-    expect(text).toContain('→ stored offsets 24 ');
+    expect(text).toContain(
+      'producer retries 86,400 86,400 rebalances 100,000 200,000 total (0.11% of messages) 186,400',
+    );
+    expect(text).toContain('stored offsets alone 24 2.88 kB 2,000 86,400/day');
     expect(text).toContain('inbox table, 7 d 1,209,600,000 145 GB');
   });
 
@@ -129,9 +133,9 @@ describe('the summary', () => {
     const text = prose(sixInputs);
     // 2,000 msg/s × 6 h, and that × 1.1 until the next cleanup × 120 B
     expect(text).toContain(
-      '→ stored offsets 1 per partition 120 B per partition 2,000 → dedup table 43,200,000 5.7 GB',
+      'stored offsets alone 1/partition 120 B/row 2,000 86,400/day → offsets + dedup table, 6 h 43,200,000 5.7 GB',
     );
-    expect(text).toContain('total 186,400 286,400 plus upstream resends');
+    expect(text).toContain('total (0.11% of messages) 186,400 286,400 plus upstream resends');
     expect(text).toContain('Callers stop resending within 6 h (--resend-delay)');
   });
 
@@ -143,8 +147,8 @@ describe('the summary', () => {
     }
   });
 
-  it('needs 17 lines for a small webhook', () => {
-    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(17);
+  it('needs 16 lines for a small webhook', () => {
+    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(16);
     // 3,000 per day × 30 d
     expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
     expect(prose(webhook)).toContain('Next: dedup-planner ddl p.yaml.');
@@ -158,7 +162,7 @@ describe('the summary', () => {
   });
 
   it('leads with the required change when nothing fits', () => {
-    expect(prose(huge)).toMatch(/PostgreSQL ✗ .* never drains.* Fix: Use consumers that process 300,000 msg\/s\. /);
+    expect(prose(huge)).toMatch(/partitions ✗ .* never drains.* Fix: Use consumers that process 300,000 msg\/s\. /);
     expect(prose(huge)).toContain('Next: apply the fix and plan again with --set consumer.drainRate=300000/s.');
   });
 
@@ -180,15 +184,15 @@ describe('the summary', () => {
   });
 
   it("labels the user's design and the recommended one", () => {
-    expect(prose('extends: redis-dedup-set')).toMatch(/yours: dedup keys .* recommended: claims /);
+    expect(prose('extends: redis-dedup-set')).toMatch(/yours: dedup keys, .* → claims, /);
     expect(prose('extends: service-bus-to-sql\ninbox: {small: {bytes: 1 GB}}')).toMatch(
-      /yours: inbox table .* recommended: time-partitioned inbox /,
+      /yours: inbox table, .* → time-partitioned inbox, /,
     );
   });
 
   it('offers no stored offsets on a queue', () => {
     for (const preset of ['sqs-to-postgres', 'rabbitmq-to-postgres', 'sqs-fifo-to-dynamodb'])
-      expect(prose(`extends: ${preset}`)).not.toContain('offsets');
+      expect(prose(`extends: ${preset}`)).not.toMatch(/stored offsets|offsets \+/i);
   });
 
   it('gives the outbox a row of its own, and names the handlers', () => {
@@ -211,7 +215,7 @@ describe('the summary', () => {
     );
   });
 
-  it('shows the most severe of forty findings and counts the rest', () => {
+  it('shows each of forty findings, and still the comparison', () => {
     const findings = Array.from({ length: 40 }, (_, index) => ({
       rule: `rule.number-${index}`,
       level: index < 2 ? ('failure' as const) : ('warning' as const),
@@ -222,12 +226,9 @@ describe('the summary', () => {
     const planned = { ...ofYaml(sixInputs), findings };
     for (const text of [summary(planned), renderMarkdown(planned)]) {
       const shown = new Set(text.match(/Fault \d+/g));
-      expect([...shown]).toEqual([...shown].map((_, index) => `Fault ${index}`));
-      expect(unwrap(text)).toContain(`has ${40 - shown.size} more warnings`);
+      expect([...shown]).toEqual(findings.map((_, index) => `Fault ${index}`));
       expect(text).toContain('145 GB');
     }
-    expect(linesOf(summary({ ...planned, findings: findings.slice(2) })).length).toBeLessThanOrEqual(28);
-    expect(renderMarkdown(planned).length).toBeLessThanOrEqual(8000);
   });
 
   it('omits empty parts', () => {
@@ -248,12 +249,14 @@ describe('the summary of a profile with a problem', () => {
   it('sizes the window of the fix, next to the stated one', () => {
     const text = prose(`${queue}inbox: {window: 1 h}`);
     // 100 msg/s × 1 h, and × 5 d, which is the retention of SQS with a margin
-    expect(text).toMatch(/Keep keys for 5 d.* as stated 360,000 .* with the fix 43,200,000 /);
+    expect(text).toMatch(/Keep keys for 5 d.* as stated: inbox table, 1 h 360,000 .* → inbox table, 5 d 43,200,000 /);
   });
 
   it('does not recommend what the fix removes', () => {
     const text = prose(`${queue}inbox: {store: redis}`);
-    expect(text).toMatch(/remove --store\. → Insert a dedup key into an inbox table in the same transaction/);
+    expect(text).toMatch(
+      /remove --store\. → Recommended: inbox table Insert a dedup key into an inbox table in the same transaction/,
+    );
     expect(prose(priced(`${queue}inbox: {store: redis}`))).not.toContain('ElastiCache');
   });
 
@@ -279,14 +282,18 @@ describe('the summary of a profile with a problem', () => {
 
 describe('the assumptions of the summary', () => {
   it('start with the effect, until it is stated', () => {
-    expect(lineOf(sixInputs, 'Assumed')).toMatch(/^Each message changes a value such as a balance \(--effect\)\./);
+    expect(lineOf(sixInputs, 'Assumed')).toMatch(
+      /^The handler updates your database and calls no service \(--effect\)\./,
+    );
     expect(lineOf(`${sixInputs}\neffect: {kind: relative}`, 'Assumed')).not.toContain('--effect');
   });
 
-  it('have the row size only where it is not modelled, and the key length only where it is', () => {
+  it('have the row size only where it is not modelled, and leave the key length to the full report', () => {
     expect(lineOf(bare, 'Assumed')).toContain('--row-size');
-    expect(lineOf(webhook, 'Assumed')).toBe('Keys are 30 B long (--key-size).');
-    expect(lineOf(`${webhook}\ninbox: {key: {length: 28 B}}`, 'Assumed')).toBeUndefined();
+    expect(lineOf(webhook, 'Assumed')).toBeUndefined();
+    const listInputs = (yaml: string) => answerOf(ofYaml(yaml)).assumptions.flatMap(({ inputs }) => inputs);
+    expect(listInputs(webhook)).toContain('inbox.key.length');
+    expect(listInputs(`${webhook}\ninbox: {key: {length: 28 B}}`)).not.toContain('inbox.key.length');
   });
 
   it('have the peak only where the load matters', () => {
@@ -307,7 +314,7 @@ describe('the assumptions of the summary', () => {
     const yaml = 'workload: {throughput: 2/s}\nsource: {system: rabbitmq}\neffect: {system: postgres}';
     expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('window.no-horizon');
     expect(lineOf(yaml, 'Assumed')).not.toContain('horizons.');
-    expect(lineOf(yaml, 'Safe if')).toMatch(/older than 7 d .*horizons\.redelivery/);
+    expect(lineOf(yaml, 'Safe if')).toMatch(/^No duplicate arrives more than 7 d late/);
     expect(ofYaml(`${yaml}\nhorizons: {redelivery: 1 d}`).findings.filter(({ level }) => level !== 'info')).toEqual([]);
   });
 });

@@ -108,11 +108,10 @@ it('keeps a plain inbox in spite of bursts', async () => {
 
 // Half of 2,000/s × 5 s, and 40/s × 0.5 s in progress.
 it.each([
-  [`${kafka} 2000/s`, 'About 5,000 per rebalance', '50,000'],
+  [`${kafka} 2000/s`, 'About 5,000 per crash, none per graceful stop', '50,000'],
   [`${sqs} 40/s --set consumer.workTime=500ms --set consumer.concurrency=50`, 'About 20 per crash', '200'],
-  [`${sqs} 40/s`, 'Up to 1 per worker per crash', '10'],
 ])('counts the duplicates of %s without a rate', async (flags, words, daily) => {
-  const [, flag] = new RegExp(`Duplicates ${words}\\. Add (\\S+) for a daily count`).exec(await run(flags)) ?? [];
+  const [, flag] = new RegExp(`Duplicates ${words} \\((\\S+)\\)`).exec(await run(flags)) ?? [];
   expect(await run(`${flags} ${flag} 10/day`)).toContain(`Duplicates ${daily} per day`);
 });
 
@@ -205,14 +204,13 @@ describe('a large service', () => {
     expect(await run(flags)).toMatch(/^(?!.*Commit).*→ inbox table with TTL/);
     const [yours, recommended] = (await run(`${flags} --design stored-offsets`)).split('Recommended:');
     expect(yours).toContain('Commit 49 messages');
-    expect(recommended).toMatch(/^(?!.*Commit).* Duplicates .*recommended: inbox table with TTL/);
+    expect(recommended).toMatch(/^(?!.*Commit).* Duplicates .*→ inbox table with TTL/);
   });
 });
 
 it.each([
-  ['--source spring-kafka --database mysql --throughput 5000/day', 'About 250 per rebalance during a backlog'],
-  ['--source spring-kafka --database mysql --throughput 1/s --rebalance-rate 2/day', 'rebalances during a backlog'],
-  ['--source kafka --database mysql --throughput 800/s --peak 3 --cost aws', 'Time partitions cost less, but miss'],
+  ['--source spring-kafka --database mysql --throughput 5000/day', 'About 1 per crash (up to 500 in a backlog)'],
+  ['--source spring-kafka --database mysql --throughput 1/s --rebalance-rate 2/day', '2 per day (1,000 at worst)'],
   ['--source sqs --database sqlserver --throughput 5000/s --effect insert', 'A unique key on your own rows is simpler'],
   ['--source kafka --database mongodb --throughput 12000/s --effect insert', 'Not sized The load of your own inserts'],
   ['--source service-bus --database stripe --throughput 1/s', 'Retry or redrive within 1 d'],
@@ -220,8 +218,8 @@ it.each([
   // The defaults of max.poll.records and max.poll.interval.ms.
   [`${kafka} 60/s --effect email`, 'A batch of 500 is processed within 5 min'],
   ['--source github --database postgres --throughput 1/s', 'Duplicates None from crashes'],
-  ['--source event-hubs --database mysql --throughput 1/s', 'No outage outlasts the retention of 1 h'],
-  ['--source stripe --database mysql --throughput 1/s', "No outage outlasts the sender's retries of 3 d"],
+  ['--source event-hubs --database mysql --throughput 1/s', 'no outage outlasts the retention of 1 h'],
+  ['--source stripe --database mysql --throughput 1/s', "no outage outlasts the sender's retries of 3 d"],
   ['--source shopify --database mysql --throughput 1/s --set horizons.outage=4h', 'retrying just before it ends'],
   ['--source service-bus --database mysql --throughput 1/s', '7 d, which leaves time to redrive'],
   [`${kafka} 1/s --set max.poll.records=500 --set consumer.workTime=1s`, 'in place of --set max.poll.records.'],

@@ -26,7 +26,7 @@ export const cases: Readonly<Record<string, LibraryCase>> = {
     problems: ['window.not-covered'],
     says: ['Raise DuplicateDetectionWindow to 5 d', 'never succeeds leaves a row'],
   },
-  nservicebus: { rows: 120_960_000, writes: 600, problems: [], says: ['✓ NServiceBus'] },
+  nservicebus: { rows: 120_960_000, writes: 600, problems: [], says: ['✓ Built into NServiceBus'] },
   wolverine: {
     rows: 60_000,
     writes: 600,

@@ -117,7 +117,7 @@ test.each([
 
 test('the verdict is conditional even if the table is the recommended design', async () => {
   const { plan } = await planTable(withKey('id uuid primary key'), ['workload.throughput=1/s']);
-  expect(renderText(plan)).toContain('→ Your table is correct only if id is the same');
+  expect(renderText(plan)).toMatch(/→ Recommended: inbox table.*Your table is correct only if id is the same/s);
 });
 
 test('the verdict on a key made of an offset depends on resends', async () => {

@@ -1,0 +1,41 @@
+import { chooseHeadline } from '../cost/headline.ts';
+import type { Design } from '../designs/design.ts';
+import { designOf } from '../designs/index.ts';
+import { haveSameTables, listOwnTables } from '../recommend/alternative.ts';
+import type { DesignResources } from '../results/cost.ts';
+import type { Headline, HeadlineFigure, HeadlineId } from '../results/headline.ts';
+import type { Plan } from '../results/plan.ts';
+import { headlineDeclarations, measureHeadline } from './headline.ts';
+
+/** A plan sizes only one of several designs with the same tables. */
+export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
+  provisioning.designs.find((each) => haveSameTables(designOf(each), design));
+
+/** A headline figure with a value that was computed elsewhere. */
+export function toFigure(id: HeadlineId, value: number, metrics: readonly string[] = []): HeadlineFigure {
+  const { label, unit } = headlineDeclarations[id];
+  return { label, unit, value, metrics };
+}
+
+/** The headline of any design. The metrics of a plan are for the assessed one, and another has its own batch and shards. */
+export function measureDesign(plan: Plan, design: Design): Headline {
+  const { design: name, ...figures } = measureHeadline(plan, design);
+  const own = findResources(plan, design);
+  if (design.key === plan.assessment.key || own?.selected === true) return { design: name, ...figures };
+  const isPriced = plan.cost !== undefined && design.hasUniqueRow !== true;
+  const price = listOwnTables(design).length === 0 ? 0 : own && chooseHeadline(plan.profile, own);
+  const values: readonly (readonly [HeadlineId, number | undefined])[] = [
+    ['size', figures.size?.basis === undefined ? (own?.bytes ?? figures.size?.value) : figures.size.value],
+    ['writes', own?.writesPerSecond ?? figures.writes?.value],
+    ['disk', own?.diskBytes],
+    ['ram', own?.diskBytes === undefined ? own?.memoryBytes : undefined],
+    ['vcpus', own?.vcpus],
+    ['iops', own?.iops],
+    ['cost', isPriced ? (price ?? undefined) : undefined],
+  ];
+  for (const [id, value] of values) {
+    if (value === undefined) delete figures[id];
+    else if (value !== figures[id]?.value) figures[id] = toFigure(id, value);
+  }
+  return { design: name, ...figures };
+}

@@ -1,0 +1,72 @@
+import { duplicateCauses, findDelay, nameBriefly } from '../delivery/delays.ts';
+import { deliversOnce } from '../delivery/loss.ts';
+import { letsThrough } from '../designs/coverage.ts';
+import { type Design, hasSeparateKeys, hasTable, ignoresDuplicates } from '../designs/design.ts';
+import { chosen } from '../inputs/profile.ts';
+import { canRun } from '../recommend/alternative.ts';
+import { guaranteeOf, unhandledCauses } from '../recommend/guarantee.ts';
+import type { Miss } from '../results/headline.ts';
+import type { Plan } from '../results/plan.ts';
+import { findRisk } from '../rules/catalogue.ts';
+import type { RuleContext } from '../rules/rule.ts';
+import { listUncovered } from '../verdict/delays.ts';
+
+/** The causes that a design does not remove at all, unless their rate is 0. */
+function listIgnored({ profile, value }: RuleContext, design: Design): readonly Miss[] {
+  const passes = design.passes ?? letsThrough(design.acknowledgesFirst ? { redelivery: 'none' } : {});
+  return unhandledCauses(profile, { ...design, passes }).flatMap((id) => {
+    const { brief, count } = duplicateCauses[id];
+    const perDay = value(count);
+    // The count of redeliveries leaves out replays, so 0 does not rule them out.
+    return perDay === 0 && id !== 'redelivery' ? [] : { kind: 'ignored', id, text: brief, ...(perDay && { perDay }) };
+  });
+}
+
+const listLate = (context: RuleContext, design: Design): readonly Miss[] =>
+  listUncovered(context, design)
+    .toSorted((one, other) => other.delay - one.delay || 0)
+    .map(({ id, cause }) => {
+      const delay = findDelay(id);
+      const late = Object.entries(duplicateCauses).find(([each]) => each === cause)?.[1].brief;
+      return { kind: 'late', id, text: delay?.trigger === 'operator' ? `older ${nameBriefly(delay)}` : `late ${late}` };
+    });
+
+/** Whether the service breaks a condition of a design, other than its window, so that messages are at risk. */
+function isUndermined({ verdict }: Plan, context: RuleContext, design: Design): boolean {
+  const risks = verdict.requirements.filter(
+    ({ state, risk, rule = '' }) => state === 'broken' && risk !== undefined && !findRisk(rule)?.isIncident,
+  );
+  const isUnmet = design
+    .conditions(context)
+    .some(({ id, holds, step, isPractice }) =>
+      isPractice ? risks.some((each) => each.id === id) : holds === false && step !== 'sizing',
+    );
+  return (
+    isUnmet || (design.key === verdict.key && risks.some(({ kind, level }) => kind === 'rule' && level === 'failure'))
+  );
+}
+
+const toFlaw = (id: string, text: string): Miss => ({ kind: 'flaw', id, text });
+
+/** A key that does not commit with the effect loses a message if it is written first, and otherwise repeats it. */
+function listCrashGap({ profile }: RuleContext, design: Design): readonly Miss[] {
+  const hasClaims = hasTable(design, 'claims');
+  if (!hasClaims && !hasSeparateKeys(profile, design)) return [];
+  const isRepeated = !deliversOnce(profile) && (hasClaims || chosen(profile, 'practices.marker') === 'after-effect');
+  return [toFlaw('crash', `${isRepeated ? 'repeats' : 'losses'} in a crash`)];
+}
+
+/** What a design lets through to the effect, provided that its open requirements hold. */
+export function listMisses(plan: Plan, context: RuleContext, design: Design): readonly Miss[] {
+  if (design.key !== plan.assessment.key && !canRun(context, design)) return [toFlaw('impossible', 'cannot be used')];
+  const misses = [
+    ...(design.acknowledgesFirst ? [toFlaw('loss', 'loses messages')] : []),
+    ...listIgnored(context, design),
+    ...listLate(context, design),
+    ...listCrashGap(context, design),
+  ];
+  if (!ignoresDuplicates(design) && !design.acknowledgesFirst && isUndermined(plan, context, design))
+    return [...misses, toFlaw('unsafe', 'unsafe here')];
+  const isUnknown = misses.length === 0 && ['none', 'reconciled'].includes(guaranteeOf(context, design));
+  return isUnknown ? [toFlaw('unknown', 'unknown')] : misses;
+}

@@ -1,0 +1,74 @@
+import {
+  type Design,
+  hasShortWindow,
+  inputDelays,
+  nameBriefly,
+  type Plan,
+  reliesOnWindow,
+  type Requirement,
+} from '../../model/index.ts';
+import { lowerFirst } from '../../model/inputs.ts';
+import { printEstimate, SECONDS } from '../../units/index.ts';
+import type { Text } from '../content.ts';
+import { templateText } from '../template.ts';
+import { endSentence, hasFlag, withFlags } from './input-hints.ts';
+
+const delayOf = ({ inputs }: Requirement): (typeof inputDelays)[number] | undefined =>
+  inputDelays.find(({ input }) => input === inputs[0]);
+
+const isOutage = (requirement: Requirement): boolean => delayOf(requirement)?.trigger === 'outage';
+
+/** The delays of a short window add up. Those with the same sentence have divided one limit among them. */
+function describeSum(delays: readonly Requirement[]): string {
+  const sums = delays.map(({ limit }) =>
+    delays.reduce((sum, each) => sum + (each.limit === limit ? (each.seconds ?? 0) : 0), 0),
+  );
+  const causes = new Intl.ListFormat('en-GB').format(delays.flatMap((each) => delayOf(each) ?? []).map(nameBriefly));
+  return `Together, ${causes} delay a duplicate by at most ${printEstimate(Math.min(...sums), 's')}`;
+}
+
+/** A design with reconciliation expects late duplicates, so no limit on them is what makes it safe. */
+const describeLookup = (plan: Plan, design: Design): Text | undefined =>
+  design.guarantee?.(plan.profile) === 'reconciled' &&
+  plan.figures.has('keys.window') &&
+  reliesOnWindow(design, 'keys.window')
+    ? templateText(
+        'You reconcile: before you repeat a call older than {keys.window}, you look it up at the provider',
+        plan,
+      )
+    : undefined;
+
+/**
+ * One sentence for all open delays. It names the likeliest that has a flag, and another only if that has a tighter limit.
+ * @param delays the likeliest first
+ */
+export function describeDelays(plan: Plan, design: Design, delays: readonly Requirement[]): Text {
+  const lead = delays.find((each) => !isOutage(each)) ?? delays[0];
+  if (lead === undefined) return '';
+  const { limit = '', seconds = 0 } = lead;
+  const isShort = hasShortWindow(design);
+  const covered = delays.filter((each) =>
+    isShort
+      ? !isOutage(each) || each.limit === limit
+      : isOutage(each)
+        ? each.seconds === seconds
+        : (each.seconds ?? 0) >= seconds,
+  );
+  const named = covered.find((each) => each.inputs.some((input) => hasFlag(plan, input))) ?? lead;
+  const shared = isShort
+    ? describeSum(covered)
+    : `No duplicate arrives more than ${printEstimate(seconds, 's')} late, not even from ${delayOf(named)?.label}`;
+  // A sentence about every duplicate would contradict a delay that is known to be longer.
+  const isGeneral = covered.length > 1 && (isShort || plan.horizons.every((each) => each.seconds <= seconds));
+  const opening =
+    describeLookup(plan, design) ?? withFlags(plan, isGeneral ? shared : (named.limit ?? limit), named.inputs);
+  // A short window is tighter than any limit of an outage, which still matters if it is a day or less.
+  const [tighter] = delays
+    .filter((each) => !covered.includes(each) && (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day))
+    .toSorted((one, other) => (one.seconds ?? 0) - (other.seconds ?? 0));
+  return endSentence(
+    tighter === undefined
+      ? opening
+      : [opening, ', and ', withFlags(plan, lowerFirst(tighter.limit ?? ''), tighter.inputs)].flat(),
+  );
+}

@@ -1,0 +1,22 @@
+import type { Plan } from '../../model/index.ts';
+import { nameFlagOrKey } from '../../profile/input-names.ts';
+import { joinedByCommas, type Text } from '../content.ts';
+import { templateText } from '../template.ts';
+
+/** A template, followed by the inputs that settle it. */
+export function withInputs(plan: Plan, template: string, inputs: readonly string[]): Text {
+  const names = [...new Set(inputs)].map((input) => ({ code: nameFlagOrKey(input, plan.profile) }));
+  return [templateText(template, plan), names.length === 0 ? [] : [' (', ...joinedByCommas(names), ')']].flat();
+}
+
+export const hasFlag = ({ profile }: Plan, input: string): boolean => nameFlagOrKey(input, profile) !== input;
+
+/** The same for a summary, whose reader knows no dotted names. */
+export const withFlags = (plan: Plan, template: string, inputs: readonly string[]): Text =>
+  withInputs(
+    plan,
+    template,
+    inputs.filter((input) => hasFlag(plan, input)),
+  );
+
+export const endSentence = (text: Text): Text => [text, '.'].flat();

@@ -1,0 +1,201 @@
+import { describe, expect, it } from 'vitest';
+import { loadProfile, plan, renderJson, renderMarkdown, renderText } from '../../../src/index.ts';
+import { compareDesigns, nameChoice, readHeadline, summarizeComparison } from '../../../src/model/index.ts';
+import { inputAt, inputs } from '../../../src/model/inputs/index.ts';
+import { withValues } from '../../../src/model/inputs/profile.ts';
+import { answerOf } from '../../../src/report/answer/index.ts';
+import { renderDetails } from '../../../src/report/html/card.ts';
+import { systems } from '../../../src/systems/index.ts';
+import { printEstimate } from '../../../src/units/index.ts';
+import { runInMemory } from '../../cli/program.ts';
+import type { Given } from '../../model/given.ts';
+
+const planWith = (values: Given) => plan(loadProfile({ values }), { details: false });
+const unwrap = (text: string): string => text.replaceAll(/\s+/g, ' ');
+const say = (values: Given): string => unwrap(renderText(planWith(values), { width: 120 }));
+const kafka = { source: 'kafka', database: 'postgres' };
+
+describe.each<Given>([{}, kafka, { source: 'kinesis', database: 'mysql' }])('six numbers with %j', (named) => {
+  const windows = [
+    ['1 h', 3600],
+    ['6 h', 21_600],
+    ['1 d', 86_400],
+    ['7 d', 604_800],
+    ['30 d', 2_592_000],
+  ] as const;
+  const grid = [1, 10, 200, 3000, 20_000, 100_000].flatMap((rate) => windows.map((each) => [rate, ...each] as const));
+
+  it.each(grid)('show the inbox and the offsets at %d msg/s and %s', (rate, window, seconds) => {
+    const planned = planWith({
+      ...named,
+      throughput: `${rate}/s`,
+      window,
+      partitions: '24',
+      'row-size': '150 B',
+      'commit-interval': '5 s',
+      'rebalance-rate': '4/day',
+      'retry-rate': '0.1%',
+    });
+    const rows = rate * seconds;
+    const page = renderDetails(planned, answerOf(planned))
+      .text.replaceAll(/<\/t[dh]>/g, ' ')
+      .replaceAll(/<[^>]+>/g, '');
+    for (const text of [renderText(planned), renderMarkdown(planned).replaceAll('|', ''), page].map(unwrap)) {
+      expect(text).toContain(`inbox table, ${window} ${rows.toLocaleString('en')} ${printEstimate(150 * rows, 'B')} `);
+      expect(text).toMatch(
+        new RegExp(`stored offsets alone 24 3.6 kB \\S+ ${Math.round(86.4 * rate).toLocaleString('en')}/day`),
+      );
+    }
+    expect(JSON.parse(renderJson(planned))).toHaveProperty(
+      'summary.comparison',
+      expect.arrayContaining([
+        expect.objectContaining({ name: 'inbox table', window: seconds, rows, size: 150 * rows }),
+        expect.objectContaining({ name: 'stored offsets alone', rows: 24, size: 3600 }),
+      ]),
+    );
+  });
+});
+
+const ordinary = systems.flatMap(({ id, roles }) => [
+  ...(roles.includes('source') ? [{ ...kafka, source: id }] : []),
+  ...(roles.includes('effect') ? [{ ...kafka, database: id }] : []),
+]);
+
+describe.each(ordinary)('the summary of %j', (named) => {
+  it.each(['20/s', '3000/s'])('names its design first, gives reasons and has no boilerplate at %s', (throughput) => {
+    const planned = planWith({ ...named, throughput });
+    // A problem names the input that solves it, whether or not that has a flag.
+    const text = renderText(planned)
+      .replace(/^[✗!] .*(?:\n.+)*\n\n/m, '')
+      .replace(/^Next: apply.*/ms, '');
+    expect(text.split('\n\n')[1]).toMatch(/^[✓→] (?:Recommended:|Built into|(?:With the fix, y|Y)our design)/);
+    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(30);
+    expect(text.match(/[a-z]+(?:\.[a-zA-Z]+)+/g)?.filter((name) => inputAt(name)) ?? []).toEqual([]);
+    expect(unwrap(text)).not.toMatch(/Keep \w+ for(?: [\d.]+ \w+)+\. |Watch|Keys are 30 B|more condition|per worker/);
+    const note = renderMarkdown(planned).replace(/```mermaid.*```/s, '');
+    expect(note).not.toMatch(/<br>|Assumed:/);
+    expect(note.split('### Assumptions')[0]).not.toContain('Safe if');
+  });
+
+  it('sizes a stated window, however short', () => {
+    const rows = summarizeComparison(planWith({ ...named, throughput: '20/s', window: '1 min' }));
+    expect(rows).toContainEqual(expect.objectContaining({ window: 60, rows: 1200 }));
+    expect(rows.filter(({ recommended }) => recommended)).toHaveLength(1);
+  });
+});
+
+describe.each<Given>([
+  { ...kafka, throughput: '9000/s' },
+  { source: 'kinesis', database: 'dynamodb' },
+  { source: 'sqs', effect: 'external-call', store: 'dynamodb' },
+  { source: 'sqs', database: 'stripe', store: 'dynamodb', redrive: 'none' },
+  { source: 'rabbitmq', effect: 'external-call', store: 'redis' },
+])('a table has the size that it has as the stated design: %j', (named) => {
+  const service = { throughput: '80/s', ...named };
+
+  it.each(inputs.design.choices)('next to %s', (design) => {
+    const pairs = compareDesigns(planWith({ ...service, design })).flatMap((row) => {
+      const stated = plan(withValues(row.plan.profile, { design: nameChoice(row.design) }), {
+        comparison: false,
+        unused: false,
+      });
+      // A name can stand for several designs.
+      return stated.assessment.key === row.design.key
+        ? [[row.figures.size?.value, readHeadline(stated).size?.value]]
+        : [];
+    });
+    expect(pairs).not.toEqual([]);
+    expect(pairs.filter(([compared, stated]) => compared !== stated)).toEqual([]);
+  });
+});
+
+it.each<[Given, string, string[]]>([
+  [{ window: '1 d' }, 'inbox table', ['older replays']],
+  [{ window: '1 d', replay: 'none' }, 'inbox table', []],
+  [{ window: '1 d', replay: 'none', 'resend-delay': '2 d' }, 'inbox table', ['late resends']],
+  [{}, 'stored offsets alone', ['retries', 'resends']],
+  [{ 'resend-delay': 'none', 'retry-rate': '0%' }, 'stored offsets alone', []],
+  [{ 'source.failover': 'yes' }, 'stored offsets alone', ['retries', 'resends', 'unsafe here']],
+  [{ design: 'none' }, 'no dedup', ['redeliveries', 'retries', 'resends']],
+  [{ design: 'at-most-once' }, 'at-most-once', ['loses messages', 'retries', 'resends']],
+  [{ database: 'clickhouse', window: '7 d' }, 'inbox table', ['cannot be used']],
+])('with %j, %s misses %j', (values, name, expected) => {
+  const rows = compareDesigns(planWith({ ...kafka, throughput: '3000/s', ...values }));
+  expect(rows.find((row) => row.name === name)?.misses.map(({ text }) => text)).toEqual(expected);
+});
+
+it('says how to keep keys for the stated window, and that advice works', () => {
+  const service = { ...kafka, throughput: '3000/s', window: '1 d' };
+  expect(say(service)).toMatch(/removes redeliveries and replays.* 6 h \(not your 1 d\).* set --resend-delay/);
+  const longer = planWith({ ...service, 'resend-delay': '1 d' });
+  expect(readHeadline(longer).window?.value).toBeGreaterThanOrEqual(86_400);
+  expect(longer.verdict.safe).toBe(true);
+});
+
+describe('a plain inbox', () => {
+  // 7 d of 200 B rows take 50 GB at 413 msg/s.
+  it.each<[Given, boolean]>([
+    [{ throughput: '200/s' }, true],
+    [{ throughput: '410/s' }, true],
+    [{ throughput: '420/s' }, false],
+    [{ throughput: '500/s', 'row-size': '100 B' }, true],
+    [{ throughput: '510/s', 'row-size': '100 B' }, false],
+    [{ throughput: '300/s', source: 'sqs' }, true],
+    [{ throughput: '200/s', window: '1 d' }, false],
+    [{ throughput: '200/s', 'inbox.freeDisk': '10 GB' }, false],
+  ])('with %j is offered: %s', (values, isOffered) => {
+    const service = { ...kafka, 'row-size': '200 B', ...values };
+    expect(planWith(service).recommendation.key).not.toBe('keyedInbox');
+    expect(say(service).includes('--design inbox')).toBe(isOffered);
+    const chosen = planWith({ ...service, design: 'inbox' });
+    const isLeftAlone = !/Recommended/.test(renderText(chosen) + renderMarkdown(chosen));
+    expect(chosen.verdict.safe && isLeftAlone).toBe(isOffered);
+  });
+
+  it('comes with what it adds', () => {
+    // 200 msg/s × 200 B × (7 d − 1.1 d)
+    expect(say({ ...kafka, throughput: '200/s', 'row-size': '200 B', cost: 'aws' })).toMatch(
+      /adds 20\.4 GB and \$[\d.]+ per month/,
+    );
+  });
+});
+
+describe.each([100, 3000])('a question about the window at %d msg/s', (rate) => {
+  const flags = `--source kafka --database postgres --row-size 200B --throughput ${rate}/s`.split(' ');
+
+  it('sweeps the inbox', async () => {
+    const { stdout } = await runInMemory(['sweep', ...flags, '--vary', 'window=1h..30d']);
+    for (const days of [7, 14, 30])
+      expect(unwrap(stdout)).toContain(`${days} d inbox table ${printEstimate(rate * days * 86_400 * 200, 'B')}`);
+    expect(unwrap(stdout)).toContain('stored offsets + idempotent producer');
+  });
+
+  it('solves for the inbox', async () => {
+    const { stdout } = await runInMemory([
+      'solve',
+      'window',
+      ...flags,
+      '--such-that',
+      `size <= ${rate * 20 * 86_400 * 200} B`,
+    ]);
+    expect(unwrap(stdout)).toContain('window at most 20 d Design: inbox table.');
+  });
+});
+
+it('quotes the window that the user typed, and shows the inbox that it offers, after a fix', () => {
+  const text = say({ ...kafka, throughput: '300/s', window: '10 min', replay: '3 d', 'resend-delay': '1 h' });
+  expect(text).toContain('(not your 10 min)');
+  expect(text).toMatch(/--design inbox.* 10 min 180,000 .* older replays, late resends inbox table, 4 d 103,680,000 /);
+});
+
+it('keeps the conditions of the recommendation apart from those of a design that the user can keep', () => {
+  expect(say({ ...kafka, throughput: '5000/s', design: 'inbox' })).toMatch(
+    /Recommended: .* of its own: Callers stop resending within 1 h .* are for your design.* Safe if No duplicate arrives more than 7 d/,
+  );
+});
+
+it('does not urge a change to a design for which the stated window is too short', () => {
+  const text = say({ ...kafka, throughput: '20/s', design: 'stored-offsets', window: '1 h' });
+  expect(text).toMatch(/✓ Your design .* would need a longer window.* older replays .*→ offsets \+ dedup table, 1 h/);
+  expect(text).not.toContain('Recommended');
+});
