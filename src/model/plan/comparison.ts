@@ -84,9 +84,11 @@ export function compareDesigns(stated: Plan): readonly ComparedDesign[] {
     measureRow(fixed, after, design),
   ]);
   const isOwn = stated.review !== undefined;
+  // The plain inbox already shows the stated window, so a layout that only the planner chose for it needs no row.
+  const isShown = !isOwn && hasTable(own, 'keys') && baselines.some(({ plan }) => plan === stated);
   const rows = [
     ...baselines,
-    ...(fixed !== stated && isSized(stated) ? [{ ...measureRow(stated, before, own), isOwn }] : []),
+    ...(fixed !== stated && !isShown && isSized(stated) ? [{ ...measureRow(stated, before, own), isOwn }] : []),
     ...(isSized(fixed) ? [{ ...measureRow(fixed, after, selected), isOwn: isOwn && selected === own }] : []),
     { ...measureRow(fixed, after, recommended), isRecommended: true },
   ];

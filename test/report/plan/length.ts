@@ -1,12 +1,8 @@
 import type { Plan } from '../../../src/model/index.ts';
 
-/**
- * A summary aims at 28 lines, or 34 with a price. Nothing is cut for that, so a service with many stated values may
- * need a quarter more, in addition to its problems.
- */
+/** Whether a summary exceeds 28 lines, or 34 with a price, without its problems and tables, which grow with what is stated. */
 export const isTooLong = (summary: string, { cost }: Plan): boolean =>
   summary
-    .replace(/^[✗!] .*(?:\n.+)*\n\n/m, '')
+    .replaceAll(/^(?:[✗!] |Design\b|Duplicates per day).*(?:\n.+)*\n\n/gm, '')
     .trimEnd()
-    .split('\n').length >
-  1.25 * (cost === undefined ? 28 : 34);
+    .split('\n').length > (cost === undefined ? 28 : 34);
