@@ -213,7 +213,7 @@ const listPolls = ({ findings, figures }: Plan): readonly Assumption[] =>
     ? [
         {
           input: 'consumer.acknowledgeTime',
-          text: 'Consumers keep up, so a crash repeats a small poll. The worst case is a full one of {consumer.fetch}',
+          text: 'A crash repeats a full poll ({consumer.fetch}) only during a backlog',
           weight: 2,
         },
       ]
