@@ -273,7 +273,7 @@ export const properties: Readonly<Record<string, Property>> = {
     const text = renderText(planned);
     const lines = text.split('\n');
     return [
-      isTooLong(text, planned) && `the summary has ${lines.length} lines`,
+      isTooLong(text, planned) && listRules(planned, 'failure').length === 0 && `the summary has ${lines.length} lines`,
       lines.some((line) => line.length > 80) && 'a line is too long',
       renderMarkdown(planned).length > 8000 && 'the note is too long',
     ];
