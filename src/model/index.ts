@@ -13,6 +13,7 @@ export {
   inputDelays,
   listCountedDelays,
   listDelayInputs,
+  describeJointLimit,
   nameBriefly,
   resendDelays,
 } from './delivery/delays.ts';
@@ -59,7 +60,7 @@ export {
 } from './results/headline.ts';
 export { type ComparedDesign, compareDesigns } from './plan/comparison.ts';
 export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
-export { allowsSimplerInbox, hasSimplerInbox, isOwnPreferred } from './plan/simpler-inbox.ts';
+export { allowsSimplerInbox, hasSimplerInbox, isOwnPreferred } from './plan/second-choice.ts';
 export { once } from './plan/once.ts';
 export { type Assumption, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';

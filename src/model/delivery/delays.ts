@@ -1,3 +1,4 @@
+import { printEstimate } from '../../units/index.ts';
 import { constants } from '../formula/constants.ts';
 import type { InputPath, QuantityPath } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
@@ -221,3 +222,7 @@ export const listDelayInputs = ({
 }: InputDelay): readonly InputPath[] => [input, ...alternatives, ...settings, ...terms];
 
 export const nameBriefly = ({ words }: InputDelay): string => words.brief ?? words.plural;
+
+/** One limit for several delays that add up. */
+export const describeJointLimit = (joint: readonly InputDelay[], seconds: number): string =>
+  `Together, ${new Intl.ListFormat('en-GB').format(joint.map(nameBriefly))} delay a duplicate by at most ${printEstimate(seconds, 's')}`;

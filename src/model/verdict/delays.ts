@@ -3,10 +3,10 @@ import { printEstimate } from '../../units/index.ts';
 import {
   allDelays,
   delays,
+  describeJointLimit,
   type DuplicateCause,
   type InputDelay,
   inputDelays,
-  nameBriefly,
 } from '../delivery/delays.ts';
 import { acknowledgesFirst, isQueue } from '../delivery/deliveries.ts';
 import { assumesReplay, listUnknownDelays } from '../delivery/unknown-delays.ts';
@@ -186,15 +186,8 @@ function shareLimit(context: DesignContext, needs: readonly Need[]): readonly Ne
   const assumed = inputDelays.filter(({ input }) => listAssumedDelays(context).includes(input));
   const shared = needs.filter(({ id, state }) => state === 'open' && assumed.some((each) => id === `delay.${each.id}`));
   if (shared.length < 2 || shared.length < assumed.length) return needs;
-  const sum = printEstimate(
-    shared.reduce((total, { seconds = 0 }) => total + seconds, 0),
-    's',
-  );
-  const causes = assumed
-    .map(nameBriefly)
-    .join(', ')
-    .replace(/, (?=[^,]+$)/, ' and ');
-  const limit = `Together, ${causes} delay a duplicate by at most ${sum}`;
+  const sum = shared.reduce((total, { seconds = 0 }) => total + seconds, 0);
+  const limit = describeJointLimit(assumed, sum);
   return needs.map((need) => (shared.includes(need) ? { ...need, limit } : need));
 }
 

@@ -1,8 +1,8 @@
 import {
+  describeJointLimit,
   type Design,
   hasShortWindow,
   inputDelays,
-  nameBriefly,
   type Plan,
   reliesOnWindow,
   type Requirement,
@@ -23,8 +23,10 @@ function describeSum(delays: readonly Requirement[]): string {
   const sums = delays.map(({ limit }) =>
     delays.reduce((sum, each) => sum + (each.limit === limit ? (each.seconds ?? 0) : 0), 0),
   );
-  const causes = new Intl.ListFormat('en-GB').format(delays.flatMap((each) => delayOf(each) ?? []).map(nameBriefly));
-  return `Together, ${causes} delay a duplicate by at most ${printEstimate(Math.min(...sums), 's')}`;
+  return describeJointLimit(
+    delays.flatMap((each) => delayOf(each) ?? []),
+    Math.min(...sums),
+  );
 }
 
 /** A design with reconciliation expects late duplicates, so no limit on them is what makes it safe. */

@@ -20,7 +20,7 @@ import { describeResidual } from './limits.ts';
 import type { Statement } from './parts.ts';
 import { describeCovered, describeIdleWindow, describeRetention } from './retention.ts';
 import { summarizeLimits } from './safe-if.ts';
-import { endorseOwn, offerInbox } from './simpler-inbox.ts';
+import { endorseOwn, offerInbox } from './second-choice.ts';
 
 /** The other chosen values are in the headline or in the sentence on the window. */
 const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);
