@@ -14,7 +14,7 @@ import { fillRounded } from '../../../src/report/template.ts';
 import { renderText } from '../../../src/report/plan/text.ts';
 import { displayWidth } from '../../../src/report/text/wrap.ts';
 import { emptyPlan, planFixture } from '../plan-fixture.ts';
-import { isTooLong } from './length.ts';
+import { compareWithAim, omitProblems } from './length.ts';
 
 const presets = readdirSync(new URL('../../../presets', import.meta.url)).map((file) => file.replace('.yaml', ''));
 const sources = profileSources(process.cwd());
@@ -58,7 +58,9 @@ describe.each([...ofPresets, sixInputs, tiny, huge, impossible, bare, webhook, k
     const text = summary(planned);
 
     it('is short and rounds its estimates', () => {
-      expect(isTooLong(text, planned)).toBe(false);
+      const withoutTables = omitProblems(text).replaceAll(/^(?:Design\b|Duplicates per day).*(?:\n.+)*\n\n/gm, '');
+      expect(compareWithAim(withoutTables, planned)).toBeLessThanOrEqual(1);
+      expect(compareWithAim(text, planned)).toBeLessThanOrEqual(1.5);
       const fractions = text.match(/[\d,]+\.\d+/g) ?? [];
       expect(fractions.filter((number) => number.replaceAll(/^[0.]+|[.,]/g, '').length > 3)).toEqual([]);
       expect(text).not.toMatch(/\.\d+ rows(?!\/)|n\/a|undefined|NaN/);

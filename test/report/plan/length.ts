@@ -1,8 +1,8 @@
 import type { Plan } from '../../../src/model/index.ts';
 
-/** Whether a summary exceeds 28 lines, or 34 with a price, without its problems and tables, which grow with what is stated. */
-export const isTooLong = (summary: string, { cost }: Plan): boolean =>
-  summary
-    .replaceAll(/^(?:[✗!] |Design\b|Duplicates per day).*(?:\n.+)*\n\n/gm, '')
-    .trimEnd()
-    .split('\n').length > (cost === undefined ? 28 : 34);
+/** The lines of a summary as a multiple of its aim, which is 28 lines, or 34 with a price. */
+export const compareWithAim = (summary: string, { cost }: Plan): number =>
+  summary.trimEnd().split('\n').length / (cost === undefined ? 28 : 34);
+
+/** Every problem is shown, however many there are. */
+export const omitProblems = (summary: string): string => summary.replace(/^[✗!] .*(?:\n.+)*\n\n/m, '');
