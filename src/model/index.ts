@@ -30,6 +30,7 @@ export {
   listTables,
   reliesOnWindow,
   usesWindow,
+  nameBeside,
 } from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
 export { findKeyPlace, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
@@ -61,6 +62,7 @@ export {
 export { type ComparedDesign, compareDesigns } from './plan/comparison.ts';
 export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
 export { allowsSimplerInbox, hasSimplerInbox, isOwnPreferred } from './plan/second-choice.ts';
+export { provenCommits } from './capacity/load-checks.ts';
 export { once } from './plan/once.ts';
 export { type Assumption, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';

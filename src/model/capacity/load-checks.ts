@@ -71,7 +71,7 @@ const countIops = (context: DesignContext, design: Design): number =>
 function describeUnproven(context: DesignContext, design: Design): string {
   const commits = countCommits(context, design);
   return commits > provenCommits
-    ? `${printEstimate(commits, '1')} commits/s on one table. Above ${printEstimate(provenCommits, '1')}, contention makes the estimated rate an upper bound`
+    ? `${printEstimate(commits, '1')} commits/s on one table. Above ${printEstimate(provenCommits, '1')}, contention is likely, so the estimated capacity is an upper bound`
     : `about ${printSignificant(countIops(context, design), '1', 3)} IOPS, and few nodes sustain more than ${printEstimate(provenNode.iops, '1')}`;
 }
 

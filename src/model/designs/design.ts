@@ -175,3 +175,7 @@ export function oncePerDesign<Result, Context extends DesignContext = DesignCont
     return result;
   };
 }
+
+/** A part of the recommended design would seem to be rejected under its plain name. */
+export const nameBeside = (recommended: Pick<Design, 'name'>, { name }: Pick<Design, 'name'>): string =>
+  name !== recommended.name && recommended.name.split(' + ').includes(name) ? `${name} alone` : name;

@@ -104,7 +104,13 @@ const shortWindowCovers = defineCoverage(
 
 /** An assumed delay can fail a window, but cannot confirm one. */
 const confirmIfStated = (context: DesignContext, condition: Condition): Condition =>
-  condition.holds === true && listAssumedDelays(context).length > 0 ? { ...condition, holds: undefined } : condition;
+  condition.holds === true && listAssumedDelays(context).length > 0
+    ? {
+        ...condition,
+        text: 'The short dedup window ({narrowCheck.window}) covers the longest resend delay.',
+        holds: undefined,
+      }
+    : condition;
 
 /** What the dedup table needs in order to still hold a key when its resend arrives. */
 const listRetentionConditions = (context: DesignContext): readonly Condition[] => [

@@ -146,7 +146,7 @@ function orderIsKept({ profile }: DesignContext): Condition {
     holds: inAnyOrder ? true : undefined,
     risk: 'stale values, if writes carry no version',
     input: 'source.order',
-    limit: 'Order does not matter, or writes carry a version',
+    limit: 'Order does not matter, or writes carry a version. Otherwise, a late duplicate overwrites a newer value',
   };
 }
 

@@ -89,7 +89,7 @@ function rowsOutlastDuplicates({ profile, value }: DesignContext): Condition {
     input,
     limit: profile.inputs.has(input)
       ? `No duplicate comes more than {${input}} late`
-      : 'You keep those rows for at least {window.default}',
+      : 'You keep those rows for at least {window.default}, because a deleted row no longer stops its duplicate',
     ...(isShort ? unless(`${because(input)}, and that delay is {window.required}`) : { holds: undefined }),
   };
 }

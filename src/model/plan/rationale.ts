@@ -43,7 +43,7 @@ const keyRetention =
   'The provider retains a key for {effect.idempotencyKeyWindow}, and the longest duplicate delay is {window.required}.';
 
 const sendKey = (storesResult: boolean): string =>
-  `Send a stable idempotency key with each call${storesResult ? ', and store the result' : ''}.`;
+  `Send a stable idempotency key with each call${storesResult ? ', and store the result in a table of your own' : ''}.`;
 
 function explainProviderKey(context: DesignContext, design: Design): Rationale {
   const { value } = context;

@@ -29,6 +29,7 @@ import { cleanupOf } from '../tables/table.ts';
 const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
 const crashBetweenWrites =
   'A crash between the key write and the effect, which loses or repeats up to {inbox.atRiskPerCrash}.';
+const inboxCoversReplays = 'An inbox needs less code, but must keep its keys long enough for a replay.';
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
@@ -39,16 +40,15 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       ? 'The idempotent producer removes send retries.'
       : 'Enable the idempotent producer to remove send retries.';
   const keys = hasKeys
-    ? `A dedup table then only has to catch ${isIdempotent ? '' : 'producer retries and '}messages that callers resend.`
+    ? `To catch ${isIdempotent ? '' : 'retries and '}resends, insert each key into a dedup table, and skip the message if it exists.`
     : 'No dedup table is needed, unless you use retry topics.';
   return {
     headline: [
-      'Store the consumer offset in the same transaction as your writes, which removes redeliveries and replays.',
+      'Store the consumer offset in the same transaction as your writes, and resume from it. That removes redeliveries and replays.',
       ...when(isIdempotent, retries),
       keys,
     ].join(' '),
-    reason:
-      weighUniqueKey(context, design) ?? (hasTable(design, 'offsets') ? weighOffsets(context, design) : undefined),
+    reason: weighUniqueKey(context, design) ?? (hasTable(design, 'offsets') ? inboxCoversReplays : undefined),
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
       ...when(hasTable(design, 'offsets'), describeCode(context, design)),
@@ -80,11 +80,6 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
 function weighUniqueKey(context: DesignContext, design: Design): string | undefined {
   const rejection = insertsRow(context) ? compareDeployed(context, designs.uniqueRow, design) : undefined;
   return rejection?.step === 'cost' ? rejection.reason : undefined;
-}
-
-function weighOffsets({ value }: DesignContext, design: Design): string {
-  const isSmaller = (value(designFigure(design, 'bytes')) ?? 0) < (value('inbox.plainBytes') ?? 0) / 2;
-  return `Offsets need more code than an inbox table, but ${isSmaller ? 'far less space' : 'cover a replay of any length'}.`;
 }
 
 /** What the team must write, beyond the one insert of an inbox. */
@@ -123,6 +118,13 @@ export function inboxAlternative(context: DesignContext, design: Design): Design
   return decide(context, [designs.keyedInboxExpiring, designs.keyedInbox, designs.keyedInboxPartitioned]);
 }
 
+/** The client of a log commits its offsets by itself, and a library acknowledges for its handler. */
+function describeAcknowledgement({ profile }: DesignContext): string {
+  if (choice(profile, 'source.kind') === 'log' || profile.library !== undefined) return '';
+  const reply = flag(profile, 'source.pushes') === true ? 'Respond with success' : 'Acknowledge';
+  return `${reply} only after the ${storeOf(profile).scripts === true ? 'script' : 'commit'}. `;
+}
+
 export function explainInbox(context: DesignContext, design: Design): Rationale {
   const { profile, value } = context;
   const table = findKeyTable(design) ?? plainTable;
@@ -139,7 +141,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
   const late =
     method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
-    headline: `${keys}, and skip the message if the key exists. ${cleanup}.`,
+    headline: `${keys}, and skip the message if the key exists. ${isSeparate ? '' : describeAcknowledgement(context)}${cleanup}.`,
     reason: weighUniqueKey(context, design) ?? weighInbox(context, design, method),
     reasons: [
       ...explainInboxChoice(context, design, method),
@@ -158,14 +160,17 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
   };
 }
 
-const noOffsets = 'Messages are acknowledged one by one, so there are no offsets to store instead.';
+const ruleOutOffsets = ({ profile }: DesignContext): string =>
+  flag(profile, 'source.pushes') === true
+    ? 'Pushed messages have no offsets to store instead.'
+    : 'Messages are acknowledged one by one, so there are no offsets to store instead.';
 
 function weighInbox(context: DesignContext, design: Design, method: CleanupMethod): string | undefined {
   if (context.value('traffic.perSecond') === undefined) return undefined;
   if (choice(context.profile, 'source.kind') === 'queue')
     return method === 'drop-partitions'
       ? 'At this load, dropping partitions costs less than deleting rows.'
-      : noOffsets;
+      : ruleOutOffsets(context);
   if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined)
     return canRun(context, designs.storedPosition)
       ? 'Stored offsets would need more code and still a table for resends, so an inbox is simpler at this size.'
@@ -189,7 +194,7 @@ function explainInboxChoice(context: DesignContext, design: Design, method: Clea
   if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined) {
     return [
       `The workload is small, so ${storeOf(profile).medium === 'memory' ? 'a key per message' : 'one table'} is enough: {${listTerms(findKeyTable(design) ?? plainTable).bytes}}, with {inbox.insertsPerSecond} inserted.`,
-      ...when(isQueue, noOffsets),
+      ...when(isQueue, ruleOutOffsets(context)),
     ];
   }
   const against = (other: Design, lead: string): readonly string[] => {
@@ -197,7 +202,7 @@ function explainInboxChoice(context: DesignContext, design: Design, method: Clea
     return rejection === undefined ? [] : [`${lead} ${rejection.reason}`];
   };
   return [
-    ...(isQueue ? [noOffsets] : against(findOffsets(context), 'Stored offsets were rejected.')),
+    ...(isQueue ? [ruleOutOffsets(context)] : against(findOffsets(context), 'Stored offsets were rejected.')),
     ...(method === 'drop-partitions' ? against(designs.keyedInbox, 'Batched deletes were rejected.') : []),
     ...(method === 'delete' ? against(designs.keyedInboxPartitioned, 'Time partitions were rejected.') : []),
   ];

@@ -113,7 +113,7 @@ function explainWeakness(context: DesignContext, { design }: Candidate): Explana
   const missed = residuals.map((part) => designFigure(design, part)).filter((id) => (value(id) ?? 0) > 0);
   const amounts = missed.length === 0 ? '' : ` (${missed.map((id) => `{${id}}`).join(' + ')})`;
   return {
-    reason: causes.length === 0 ? design.drawback(context) : `Does not remove ${causes.join(' or ')}${amounts}.`,
+    reason: causes.length === 0 ? design.drawback(context) : `It does not remove ${causes.join(' or ')}${amounts}.`,
     ...(missed[0] !== undefined && evidenceOf(context, missed[0], 0)),
   };
 }

@@ -1,6 +1,6 @@
 import { deliversOnce } from '../delivery/loss.ts';
 import { offered } from '../designs/condition.ts';
-import { type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import { type DesignContext, hasSeparateKeys, hasTable, nameBeside } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { choice, chosen, flag, isOpen, type Profile, text } from '../inputs/profile.ts';
 import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
@@ -41,7 +41,7 @@ export const designRules: readonly Rule[] = [
       if (condition === 'window-covers-the-horizons' || condition === 'short-window-covers-resends') return undefined;
       if (condition === undefined && guaranteeOf(context, design) === 'separate-store') return undefined;
       return {
-        message: `The design under review (${design.name}) is not suitable. ${reason}`,
+        message: `The design under review (${nameBeside(recommended, design)}) is not suitable. ${reason}`,
         related: rejection.figure === undefined ? [] : [rejection.figure],
         inputs: ['design'],
         fix: { design: recommended.choices?.[0] ?? recommended.id },

@@ -29,13 +29,16 @@ function requireHandlers({ profile, value }: DesignContext): readonly Need[] {
   if (busyTime !== undefined) {
     // No number of instances makes up for too few partitions, which a finding reports.
     if (peak * busyTime > (partitions ?? Infinity)) return [];
-    const needed = Math.min(Math.floor((peak * busyTime) / findTargetUtilization(profile)) + 1, partitions ?? Infinity);
+    const target = findTargetUtilization(profile);
+    const wanted = Math.floor((peak * busyTime) / target) + 1;
+    const needed = Math.min(wanted, partitions ?? Infinity);
+    const margin = needed === wanted && needed > 1 ? `, each under ${printEstimate(target, 'share')} busy` : '';
     const counts = isLog ? (['consumer.instances', 'source.partitions'] as const) : (['consumer.instances'] as const);
     const inputs = counts.filter((path) => isOpen(profile, path));
     const limit = inputs.includes('consumer.instances')
       ? `You run at least ${printCount(needed, 'handler')}`
       : `The log has at least ${printCount(needed, 'partition')}`;
-    return inputs.length === 0 ? [] : open(inputs, limit, needed <= 1);
+    return inputs.length === 0 ? [] : open(inputs, limit + margin, needed <= 1);
   }
   if (partitions === undefined) {
     const inputs = ['consumer.workTime', ...(isLog ? ['source.partitions'] : [])];

@@ -132,10 +132,12 @@ function isUnsettled({ profile, value }: DesignContext, { id, input, settings }:
 }
 
 /** A limit on an outage that is not the window would otherwise come without a reason. */
-function introduceLimit({ value }: DesignContext, { id, words }: InputDelay, seconds: number): string {
-  if (id !== 'outage') return words.limit;
-  if (seconds === value('sender.retryTime')) return "No outage outlasts the sender's retries of";
-  return seconds === value('retention.effective') ? 'No outage outlasts the retention of' : words.limit;
+function describeLimit({ value }: DesignContext, { id, words }: InputDelay, seconds: number): string {
+  const time = printEstimate(seconds, 's');
+  if (id === 'outage' && seconds === value('sender.retryTime'))
+    return `No outage outlasts the sender's retries of ${time}, which would lose messages`;
+  const isRetention = id === 'outage' && seconds === value('retention.effective');
+  return `${isRetention ? 'No outage outlasts the retention of' : words.limit} ${time}`;
 }
 
 function requireDelay(
@@ -148,7 +150,7 @@ function requireDelay(
   const isUnlimited = delay.id === 'redelivery' && known === undefined && applies(context.profile, 'source.deliveries');
   const inputs = isUnlimited ? [delay.input, 'source.deliveries'] : [delay.input];
   const heading = { id: `delay.${delay.id}`, kind: 'delay', inputs } as const;
-  const limit = `${introduceLimit(context, delay, seconds)} ${printEstimate(seconds, 's')}`;
+  const limit = describeLimit(context, delay, seconds);
   const open = { ...leaveOpen(heading, limit), seconds };
   if (late !== undefined) {
     const time = Number.isFinite(late.delay) ? `after ${printEstimate(late.delay, 's')}` : 'at any time';

@@ -5,21 +5,19 @@ import {
   type DesignVerdict,
   findPlainInbox,
   isOwnPreferred,
+  nameBeside,
   omitOutbox,
   type Plan,
 } from '../../model/index.ts';
 import type { ListItem } from '../content.ts';
 import { templateText } from '../template.ts';
+import { describeShortfall } from './retention.ts';
 
 /** The outbox is the producer's, so a design with it and the same one without it are one choice. */
 export const listDistinct = (plan: Plan, designs: readonly DesignVerdict[]): readonly DesignVerdict[] =>
   designs.filter(
     (design, at) => designs.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
   );
-
-/** A part of the recommended design would seem to be rejected under its plain name. */
-export const nameAlternative = ({ recommendation }: Plan, { name }: DesignVerdict): string =>
-  name !== recommendation.name && recommendation.name.split(' + ').includes(name) ? `${name} alone` : name;
 
 /** The reason against each other design of the comparison. */
 export function listAlternatives(plan: Plan, compared: readonly ComparedDesign[]): readonly ListItem[] {
@@ -36,7 +34,11 @@ export function listAlternatives(plan: Plan, compared: readonly ComparedDesign[]
     .filter(({ key }) => compared.some((row) => row.plan === plan && row.design.key === key && row.design !== approved))
     .flatMap((verdict) =>
       verdict.rejected !== undefined && saysMore(verdict)
-        ? { mark: '•', about: nameAlternative(plan, verdict), text: templateText(verdict.rejected, plan) }
+        ? {
+            mark: '•',
+            about: nameBeside(plan.recommendation, verdict),
+            text: templateText(describeShortfall(plan, designOf(verdict)) ?? verdict.rejected, plan),
+          }
         : [],
     );
 }

@@ -13,7 +13,7 @@ import {
   type Plan,
   toFigure,
 } from '../../model/index.ts';
-import { quantity } from '../../model/inputs.ts';
+import { lowerFirst, quantity } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { Cell, Table, Text } from '../content.ts';
 import { listHeadlineColumns, printHeadline } from '../headline.ts';
@@ -158,7 +158,7 @@ export function tabulateDesigns(
     notes: present([
       growing && growing !== outboxTable ? describeToday(stated) : undefined,
       ...explainRows(plan, outboxes.length === 0 ? tables : [...tables, outboxTable], isFull).map((note) =>
-        plan === stated || isAllFixed ? note : `With the fix: ${note}`,
+        plan === stated || isAllFixed ? note : `With the fix, ${lowerFirst(note)}`,
       ),
       plan.cost === undefined ? explainWrites(compared) : undefined,
       growing && describeKeysOnly(stated, plan, growing),

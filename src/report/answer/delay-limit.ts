@@ -40,6 +40,13 @@ const describeLookup = (plan: Plan, design: Design): Text | undefined =>
       )
     : undefined;
 
+/** Limits such as 7 d and 6.99 d are given as one, the shorter, unless a known delay lies between them. */
+function findSharedLimit({ horizons }: Plan, limit: number, delays: readonly Requirement[]): number {
+  const least = Math.max(0.95 * limit, ...horizons.map(({ seconds }) => seconds));
+  const others = delays.filter((each) => !isOutage(each)).map(({ seconds = 0 }) => seconds);
+  return Math.min(limit, ...others.filter((seconds) => seconds >= least));
+}
+
 /**
  * One sentence for all open delays. It names the likeliest that has a flag, and another only if that has a tighter limit.
  * @param delays the likeliest first
@@ -47,7 +54,8 @@ const describeLookup = (plan: Plan, design: Design): Text | undefined =>
 export function describeDelays(plan: Plan, design: Design, delays: readonly Requirement[]): Text {
   const lead = delays.find((each) => !isOutage(each)) ?? delays[0];
   if (lead === undefined) return '';
-  const { limit = '', seconds = 0 } = lead;
+  const { limit = '' } = lead;
+  const seconds = findSharedLimit(plan, lead.seconds ?? 0, delays);
   const isShort = hasShortWindow(design);
   const covered = delays.filter((each) =>
     isShort

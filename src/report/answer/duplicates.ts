@@ -98,9 +98,9 @@ const describeEach = ({ count, per, flag }: Interruption, isAlone: boolean): Tex
   ').',
 ];
 
-function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefined): string {
+function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefined, most = Infinity): string {
   const names = unknownCauses.filter(({ figure }) => figure !== except?.figure).map(({ words }) => words);
-  return names.length > 2 ? 'causes of unknown rate' : names.join(' and ');
+  return names.length > most ? 'causes of unknown rate' : new Intl.ListFormat('en-GB').format(names);
 }
 
 /** Duplicates per day by cause: a table or, for one cause, an unknown rate of interruptions or in brief, a line. */
@@ -132,7 +132,7 @@ function labelTotal({ figures }: Plan): string {
 }
 
 function tabulateCauses(plan: Plan, head: string, most: number): Table {
-  const unknown = describeUnknown(plan, undefined);
+  const unknown = describeUnknown(plan, undefined, 2);
   const causes = roundAlike(listCounted(plan));
   const others = causes.length > most ? causes.toSorted(bySize).slice(most - 1) : [];
   const total = countTotal(plan, causes);

@@ -29,7 +29,6 @@ import { listProblems } from './problems.ts';
 import { listRecommendations } from './recommendation.ts';
 import { summarizeLimits } from './safe-if.ts';
 import { describeSizes } from './sizes.ts';
-import { summarizeWatch } from './watch.ts';
 import { describeWorkload } from './workload.ts';
 import { stateLoneOutbox } from './lone-outbox.ts';
 
@@ -92,8 +91,6 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
   const isAsked = publishesOnly(plan.profile) || plan.provisioning.spare !== undefined;
   const hasLoad =
     !isSmall && (problem === undefined || isHeavy(plan) || isAsked) && subject?.key === plan.assessment.key;
-  // Thresholds matter once the problems are fixed, and not for a load that needs no planning.
-  const isWatched = isFull && problem === undefined && !isNegligible(plan) && subject?.key === plan.selected.key;
   const parts = present([
     ...listProblems(stated, plan),
     stateLoneOutbox(stated),
@@ -104,7 +101,7 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
       : summarizeDuplicates(stated, problem !== undefined && stated.systems.length > 0),
     table ?? afterFix((each) => summarizeSize(each, isSmall, isFull)),
     summarizeKey(plan, subject),
-    afterFix((each) => labelLine('note', attribute(each, 'Load'), hasLoad ? summarizeLoad(each) : [])),
+    afterFix((each) => labelLine('note', attribute(each, 'Load'), hasLoad ? summarizeLoad(each, isFull) : [])),
     afterFix((each) => labelLine('note', 'Outbox', summarizeOutbox(each, table === undefined))),
     afterFix((each) => labelLine('note', attribute(each, 'Growth'), summarizeGrowth(each))),
     afterFix((each) => labelLine('note', attribute(each, 'Cost'), summarizeCost(each, table === undefined))),
@@ -119,7 +116,6 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
         .map(({ text, brief }) => (isFull ? text : brief)),
     ),
     ...listNotes(stated, plan, gate),
-    labelLine('note', 'Watch', isWatched ? summarizeWatch(plan) : []),
   ]);
   const listAll = once(() => listAssumptions(stated, plan, design, true));
   return {

@@ -1,4 +1,4 @@
-import { designOf, type DesignVerdict, hasTable, ignoresDuplicates, type Plan } from '../../model/index.ts';
+import { designOf, type DesignVerdict, hasTable, ignoresDuplicates, type Plan, storeOf } from '../../model/index.ts';
 import { chosen } from '../../model/inputs.ts';
 import { type Inline, joinedByCommas, type Text } from '../content.ts';
 
@@ -25,10 +25,13 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
   const count: readonly Inline[] = isCounted
     ? [isCertain ? 'Applied twice: ' : 'At risk: up to ', { value: missed + lost, unit: 'msg/day' }, '.']
     : [];
+  const failover = storeOf(plan.profile).medium === 'memory' ? ', and so can a failover that loses keys' : '';
   const gap = hasClaims
-    ? `A crash before the key is marked complete repeats the ${chosen(plan.profile, 'effect.kind') === 'external-call' ? 'call' : 'write'}.`
+    ? `A crash before the key is marked complete repeats the ${chosen(plan.profile, 'effect.kind') === 'external-call' ? 'call' : 'write'}${failover}.`
     : undefined;
-  const words = gap ?? (guarantee === 'partial' ? 'Resends are still applied twice.' : undefined);
+  const words =
+    gap ??
+    (guarantee === 'partial' ? 'A message that its producer publishes twice is still applied twice.' : undefined);
   if (words === undefined) return count.length === 0 ? [] : [count];
   return [count.length === 0 ? words : [`${words} `, ...count]];
 }

@@ -7,6 +7,7 @@ import {
   inputNumber,
   metricOf,
   type Plan,
+  provenCommits,
   publishesOnly,
   readHeadline,
   storeName,
@@ -106,21 +107,48 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources):
   const grows = usual !== undefined && peak.length > 0 && (space ?? 0) >= negligible.disk / 10;
   if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
   const medium = ` of ${diskBytes === undefined ? 'RAM' : 'disk'}${isSharded ? ' per shard' : ''}`;
-  const caveat: readonly Inline[] = usual !== undefined && !countsOutage(plan) ? ['; an outage needs more'] : [];
   const isShortenable = usual === undefined && diskBytes === undefined && isHeavy(plan) && hasUsualWindow(plan);
   const saving: readonly Inline[] = isShortenable ? ['; a shorter window needs less (', { code: '--window' }, ')'] : [];
   const wal = publishesOnly(plan.profile) ? amountOf(plan, 'outbox.walPerSecond') : undefined;
   const log: readonly Inline[] = wal === undefined ? [] : ['; the outbox writes ', wal, ' of WAL'];
   const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
-  return ['Provision ', toBytes(space), medium + period, ...basis, ...caveat, ...saving, ...log, '.'].flat();
+  return ['Provision ', toBytes(space), medium + period, ...basis, ...saving, ...log, '.'].flat();
+}
+
+/** The growth of a short window in an outage that the space leaves out. It is a detail if an hour of it fits. */
+function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources, isFull: boolean): Text | undefined {
+  if (!hasShortWindow(designOf(plan.assessment)) || countsOutage(plan)) return undefined;
+  const [size = 0, perMinute = 0] = ['bytes', 'bytesPerMinute'].map(
+    (name) => amountOf(plan, `narrowCheck.${name}`)?.value,
+  );
+  const fits = size + 60 * perMinute <= (diskBytes ?? memoryBytes ?? 0) * countShards(plan.profile);
+  return (fits && !isFull) || 60 * perMinute < negligible.disk
+    ? undefined
+    : [
+        'Cleanup waits while consumers are behind, which adds ',
+        toBytes(60 * perMinute),
+        ' per hour (',
+        { code: '--outage' },
+        ').',
+      ];
+}
+
+/** Without a named store, the missing estimate matters only at a rate that few databases reach. */
+function describeUnchecked(plan: Plan): Text | undefined {
+  const { profile, figures } = plan;
+  if (isNegligible(plan) || !profile.inputs.has('workload.throughput')) return undefined;
+  if (profile.inputs.has('inbox.store'))
+    return templateText(`CPU and IOPS are not estimated for ${storeName(profile)}; test them.`, plan);
+  return (figures.get('traffic.peakPerSecond')?.value ?? 0) > provenCommits
+    ? 'One database may not sustain this rate, which is not checked.'
+    : undefined;
 }
 
 /** What the selected design needs of its store. */
-export function summarizeLoad(plan: Plan): readonly Text[] {
+export function summarizeLoad(plan: Plan, isFull: boolean): readonly Text[] {
   const selected = findSelected(plan);
   if (selected === undefined) return [];
   const space = describeSpace(plan, selected);
-  const { profile } = plan;
   const { peakWriteUnits } = selected;
   const units: readonly Inline[] =
     peakWriteUnits === undefined ? [] : [{ value: Math.ceil(peakWriteUnits), unit: '1' }, ' write units/s, '];
@@ -129,12 +157,8 @@ export function summarizeLoad(plan: Plan): readonly Text[] {
   return present([
     // A user who described their database first wants to know whether it is enough.
     ...(plan.provisioning.spare ? needs.toReversed() : needs),
-    work === undefined &&
-    !isNegligible(plan) &&
-    profile.inputs.has('inbox.store') &&
-    profile.inputs.has('workload.throughput')
-      ? templateText(`CPU and IOPS are not estimated for ${storeName(profile)}; test them.`, plan)
-      : undefined,
+    describeBacklog(plan, selected, isFull),
+    work === undefined ? describeUnchecked(plan) : undefined,
   ]);
 }
 

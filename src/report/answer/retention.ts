@@ -62,26 +62,24 @@ function describeOrigin({ profile }: Plan, input: 'inbox.window' | 'inbox.shortW
     : `, the default of ${findOwner(profile)?.name ?? 'this system'}`;
 }
 
-/** For an unknown resend delay, the reason for the window is the size of the table. */
-function describeChoice({ figures }: Plan, window: number): string {
-  const longer = usualShortHours.map((hours) => hours * hour).findLast((seconds) => seconds > window);
-  if (longer === undefined) return ', which allows for a caller that resends hours later';
-  const isLarge = longer > (figures.get('narrowCheck.smallWindow')?.value ?? 0);
-  return isLarge
-    ? ', so that the table stays under {inbox.small.bytes}'
-    : `, because ${printEstimate(longer, 's')} would not fit your server`;
+/** The next longer window, if the planner would have chosen it on a larger server. */
+function findUnfitWindow({ figures }: Plan, window: number): number | undefined {
+  const longest = figures.get('narrowCheck.smallWindow')?.value ?? 0;
+  return usualShortHours.map((hours) => hours * hour).findLast((seconds) => seconds > window && seconds <= longest);
 }
 
-function explainShortWindow(plan: Plan, window: number): string {
+function explainShortWindow(plan: Plan, window: number, asked: number): string {
   const { figures, profile } = plan;
   const required = figures.get('narrowCheck.required')?.value ?? 0;
   if (required > window) return ', but a resend can come {narrowCheck.required} late';
   const isChosen = isOpen(profile, 'inbox.shortWindow.length');
-  const isNeeded = window === figures.get('narrowCheck.safeWindow')?.value;
-  const isUnknown = figures.has('narrowCheck.smallWindow') && !isNeeded;
-  if (isUnknown && isChosen) return describeChoice(plan, window);
-  if (isUnknown || required === 0) return describeOrigin(plan, 'inbox.shortWindow.length');
-  return `, which covers a resend after {narrowCheck.required}${isChosen ? ' with a margin' : ''}`;
+  const isAssumed = figures.has('narrowCheck.smallWindow');
+  if (required === 0 || (isAssumed && !isChosen)) return describeOrigin(plan, 'inbox.shortWindow.length');
+  if (!isAssumed) return `, which covers a resend after {narrowCheck.required}${isChosen ? ' with a margin' : ''}`;
+  const unfit = findUnfitWindow(plan, window);
+  if (unfit !== undefined) return `, because ${printEstimate(unfit, 's')} would not fit your server`;
+  const isShortened = window <= asked && usualShortHours.some((hours) => hours * hour > window);
+  return `, which ${isShortened ? 'saves space and still covers' : 'leaves a margin over'} an assumed resend delay of {narrowCheck.required}`;
 }
 
 /** A user who gave a longer window learns that it is not needed here, and how to get it anyway. */
@@ -91,9 +89,14 @@ function describeShortWindow({ profile: stated }: Plan, plan: Plan): string {
   if (window === undefined) return '';
   const isOverridden = isTyped(stated.inputs.get('inbox.window')) && isOpen(profile, 'inbox.shortWindow.length');
   const asked = isOverridden ? inputNumber(stated, 'inbox.window') : window;
-  const sentence = `Keep keys for {narrowCheck.window}${asked === window ? '' : ` (not your ${printQuantity(asked, 's')})`}${explainShortWindow(plan, window)}.`;
-  const verb = isOpen(profile, 'producer.upstreamHorizon') ? 'set' : 'raise';
-  return asked > window ? `${sentence} To keep them longer, ${verb} producer.upstreamHorizon.` : sentence;
+  const sentence = `Keep keys for {narrowCheck.window}${asked === window ? '' : ` (not your ${printQuantity(asked, 's')})`}${explainShortWindow(plan, window, asked)}.`;
+  const isUnknown = isOpen(profile, 'producer.upstreamHorizon');
+  if (asked > window)
+    return `${sentence} A resend after {narrowCheck.window} is applied twice; to keep keys longer, ${isUnknown ? 'set' : 'raise'} producer.upstreamHorizon.`;
+  // An unknown delay has its limit under "Safe if".
+  return isUnknown || plan.shortWindow?.covered === false
+    ? sentence
+    : `${sentence} Beyond that window, a resend is applied twice.`;
 }
 
 /** A redrive long after the window looks unsafe unless the reason is given. */
@@ -111,7 +114,7 @@ function describeProviderWindow(plan: Plan, design: Design, window: number): str
   const coverage = findCoverage(plan, window);
   const later =
     coverage?.fit === 'short'
-      ? ''
+      ? results && ' That matters if a crash came before the result was stored.'
       : ' Retry or redrive within {keys.window}. After that, a call that a crash interrupted can run twice, so look it up at the provider first.';
   return `${results}The provider retains a key for {keys.window}${appendCoverage(coverage, 'and')}.${later}`;
 }
@@ -130,15 +133,23 @@ export function describeRetention(stated: Plan, plan: Plan, design: Design): str
   const [window, requested] = [amountOf(plan, 'window.effective'), amountOf(plan, 'window.requested')];
   if (window === undefined || !usesWindow(design)) return '';
   const coverage = findCoverage(plan, window.value);
+  const isUsual = plan.decisions.some(({ input, value }) => input === 'inbox.window' && value === window.value);
   // A delay of minutes or hours is no reason for a window of days.
-  if (
-    plan.horizons.every(({ seconds, proviso }) => seconds < 24 * hour && proviso === undefined) &&
-    plan.decisions.some(({ input, value }) => input === 'inbox.window' && value === window.value)
-  )
-    return 'Keep keys for {window.effective}, which leaves time to redrive failed messages.';
+  if (isUsual && plan.horizons.every(({ seconds, proviso }) => seconds < 24 * hour && proviso === undefined))
+    return isOpen(plan.profile, 'horizons.deadLetter')
+      ? 'Keep keys for {window.effective}, which leaves time to redrive failed messages.'
+      : 'Keep keys for {window.effective}, as a margin for duplicates that come later than expected.';
   return requested === undefined || requested.value === window.value
     ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(plan, 'inbox.window')}.`
     : `Keys last {window.effective} instead of {window.requested} (${plan.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
+}
+
+/** A template that names the delay for which the window of an inbox is too short. */
+export function describeShortfall(plan: Plan, design: Design): string | undefined {
+  const coverage = findCoverage(plan, amountOf(plan, 'window.effective')?.value ?? Infinity);
+  return hasTable(design, 'keys') && coverage?.fit === 'short'
+    ? `The inbox keeps keys for {window.effective}, but ${coverage.delay}.`
+    : undefined;
 }
 
 /** A template for a stated window that sizes only the inbox of the comparison. */

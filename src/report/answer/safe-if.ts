@@ -18,10 +18,10 @@ const listInputs = (open: readonly Requirement[], limit: string): readonly strin
 /** Every open limit with its inputs, unless the summary has it in the same words. The minor ones come last. */
 export function listOtherLimits(plan: Plan, key: string): readonly Text[] {
   const open = listOpen(plan, key).toSorted((one, other) => Number(one.minor ?? false) - Number(other.minor ?? false));
-  const shown = new Set(summarizeLimits(plan, key).sentences.map(plainText));
+  const shown = summarizeLimits(plan, key).sentences.map(plainText).join(' ').toLowerCase();
   return [...new Set(open.map(({ limit = '' }) => limit))]
     .map((limit) => endSentence(withInputs(plan, limit, listInputs(open, limit))))
-    .filter((text) => !shown.has(plainText(text)));
+    .filter((text) => !shown.includes(plainText(text).toLowerCase()));
 }
 
 /** A requirement that is not met, in the words of its finding: what goes wrong, and not what should hold. */
@@ -51,16 +51,20 @@ const usualCount = 3;
 export function summarizeLimits(plan: Plan, key: string): SafeIf {
   const open = listOpen(plan, key).filter(({ minor }) => minor !== true);
   const delays = open.filter(({ seconds }) => seconds !== undefined);
-  const sentences = open.flatMap((requirement): readonly Text[] => {
+  const distinct = open.filter((each) =>
+    delays.includes(each) ? each === delays[0] : open.find(({ limit }) => limit === each.limit) === each,
+  );
+  // Neither an outage so long that it ranks last nor the speed of the handlers is worth a fourth limit.
+  const isOutageLast = open.at(-1) === delays[0] && delays[0]?.id === 'delay.outage';
+  const least = isOutageLast ? delays[0] : distinct.find(({ id }) => id === 'consumers-keep-up');
+  const describe = (requirement: Requirement): Text => {
     const { limit = '' } = requirement;
-    if (requirement === delays[0]) return [describeDelays(plan, designOf({ key }), delays)];
-    const isSaid = delays.includes(requirement) || open.find((each) => each.limit === limit) !== requirement;
-    return isSaid ? [] : [endSentence(withFlags(plan, limit, listInputs(open, limit)))];
-  });
-  // Only a long outage ranks last among the limits, and it is too unlikely to be worth a fourth.
-  const isCrowded = sentences.length > usualCount && open.at(-1) === delays[0] && delays[0]?.id === 'delay.outage';
+    return requirement === delays[0]
+      ? describeDelays(plan, designOf({ key }), delays)
+      : endSentence(withFlags(plan, limit, listInputs(open, limit)));
+  };
   return {
-    sentences: isCrowded ? sentences.slice(0, -1) : sentences,
+    sentences: distinct.filter((each) => distinct.length <= usualCount || each !== least).map(describe),
     delays: open.flatMap(({ kind, inputs }) => (kind === 'delay' ? inputs : [])),
   };
 }

@@ -1,6 +1,9 @@
 import {
+  type Design,
   designOf,
+  hasShortWindow,
   type HeadlineFigures,
+  ignoresDuplicates,
   listOwnTables,
   measureDesign,
   measureHeadline,
@@ -49,13 +52,21 @@ function describeUniqueKey(plan: Plan): readonly Text[] {
   return [templateText(`The key and its index add ${size}.`, plan)];
 }
 
+function describeWithoutTable(plan: Plan, design: Design): readonly Text[] {
+  if (hasShortWindow(design) || ignoresDuplicates(design)) return [];
+  const isRewritten = design.parts.includes('upsert-by-key') && plan.figures.has('traffic.perDay');
+  return [templateText(`No dedup table is added.${isRewritten ? ' You write {traffic.perDay} by key.' : ''}`, plan)];
+}
+
 /** The size of what to build, for a summary with nothing to compare. */
 export function describeSizes(plan: Plan, isFull: boolean): readonly Text[] {
   const [design, outbox] = [designOf(plan.recommendation), measureOutbox(plan)];
   const figures = measureDesign(plan, design);
   const own = design.hasUniqueRow
     ? describeUniqueKey(plan)
-    : describeFootprint({ name: figures.design, figures }, outbox !== undefined);
+    : listOwnTables(design).length === 0 && figures.size === undefined
+      ? describeWithoutTable(plan, design)
+      : describeFootprint({ name: figures.design, figures }, outbox !== undefined);
   return [
     ...(publishesOnly(plan.profile) ? [] : own),
     ...(outbox ? describeFootprint(outbox, true) : []),

@@ -64,7 +64,7 @@ function describeCharges(cost: CostEstimate): string {
   const surcharge = cost.lines.find(({ component }) => component === 'effectSurcharge')?.monthly ?? 0;
   return surcharge < 0.005
     ? subject
-    : `${subject}. Transactions add ${printMoney(surcharge)} per month to your own writes`;
+    : `${subject}. On top of that, transactions add ${printMoney(surcharge)} per month to your own writes`;
 }
 
 /** The bill of a server says nothing about a design that uses a small part of it. */

@@ -1,7 +1,14 @@
-import { designOf, type DesignVerdict, measureDesign, type Plan, type QueueAlternative } from '../../model/index.ts';
+import {
+  designOf,
+  type DesignVerdict,
+  measureDesign,
+  nameBeside,
+  type Plan,
+  type QueueAlternative,
+} from '../../model/index.ts';
 import { findOwner } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { listDistinct, nameAlternative } from '../answer/alternatives.ts';
+import { listDistinct } from '../answer/alternatives.ts';
 import { findRequirements, listOtherLimits, listUnmet } from '../answer/safe-if.ts';
 import type { ListItem, Section, Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
@@ -38,7 +45,10 @@ function describeAlternative(plan: Plan, verdict: DesignVerdict): ListItem {
       ? ['Stores ', printHeadline(size), ' and writes ', printHeadline(writes), '.'].flat()
       : templateText(rejected, plan);
   // No rule was run for another design, so none gets a tick.
-  return { mark: isCorrect ? '•' : '✗', text: [{ strong: `${nameAlternative(plan, verdict)}: ` }, reason].flat() };
+  return {
+    mark: isCorrect ? '•' : '✗',
+    text: [{ strong: `${nameBeside(plan.recommendation, verdict)}: ` }, reason].flat(),
+  };
 }
 
 /** Each other design with the reason against it. A library leaves no choice. */

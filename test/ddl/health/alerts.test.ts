@@ -88,18 +88,22 @@ test('the manual and the runbook each have a row for every alert, and for no oth
 });
 
 test.each([
-  ['--preset payments-ledger --cost aws-rds', ['Lag over 1 h; mean rate over 2,400 msg/s.']],
+  ['--preset payments-ledger --cost aws-rds', ['lag over 1 h; mean rate over 2,400 msg/s.']],
   // 8,640,000 rows of 100 B, and an expiry of 2 min with a visibility timeout of 1 min.
   [
     '--source sqs --set inbox.store=postgres --set effect.kind=external-call --throughput 100/s --window 1d --row-size 100B --set inbox.claim.expiry=2min --set source.lease=1min --set source.retention=1d',
-    ['Open claims over 3 min; size over 950 MB; mean rate over 120 msg/s.'],
+    ['open claims over 3 min; size over 950 MB; mean rate over 120 msg/s.'],
   ],
-  ['--preset small-webhooks', []],
+  ['--preset small-webhooks', ['size over 100 MB.']],
   ['--preset analytics-read-model', []],
-  ['--source kafka --throughput 2/s --set max.poll.records=500 --set consumer.workTime=1s', []],
+  // 1,209,600 rows of 120 B, plus 10%.
+  [
+    '--source kafka --throughput 2/s --set max.poll.records=500 --set consumer.workTime=1s',
+    ['size over 160 MB; mean rate over 2.4 msg/s.'],
+  ],
 ])('the full report of %s watches %j', async (flags, lines) => {
-  const { stdout } = await runInMemory(['plan', '--full', ...flags.split(' ')]);
-  expect(stdout.match(/(?<=^Watch +)\S.*(?:\n .*)*/gm) ?? []).toEqual(lines);
+  const { stdout } = await runInMemory(['plan', '--full', '--width', '100', ...flags.split(' ')]);
+  expect(stdout.match(/(?<=• Alert on ).*/g) ?? []).toEqual(lines);
 });
 
 test('random services get finite thresholds, and a rule for every column', () => {

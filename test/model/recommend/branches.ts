@@ -224,7 +224,7 @@ export const branches: readonly Branch[] = [
     given: { ...log, 'source.system': 'kinesis', 'producer.retryRate': '0.1%', 'horizons.producerRetry': '2 min' },
     design: 'stored-position',
     parts: ['narrow-key-check'],
-    headline: 'has to catch producer retries',
+    headline: 'To catch retries and resends',
     reason: 'retains every key for the 2 min in which clients retry',
     condition: 'retries-end',
   },

@@ -199,3 +199,38 @@ it('does not urge a change to a design for which the stated window is too short'
   expect(text).toMatch(/✓ Your design .* would need a longer window.* older replays .*→ offsets \+ dedup table, 1 h/);
   expect(text).not.toContain('Recommended');
 });
+
+it.each<[Given, string]>([
+  [{}, 'an assumed resend delay of 10 min'],
+  [{ window: '7d' }, 'A resend after 6 h is applied twice'],
+  [{ 'resend-delay': '15min' }, 'Beyond that window, a resend is applied twice'],
+  // 3,000 rows/s of 100 B.
+  [{ 'resend-delay': '15min', 'row-size': '100B' }, 'which adds 1.08 GB per hour (--outage)'],
+  [{ source: 'sqs' }, 'Acknowledge only after the commit'],
+  [{ source: 'stripe' }, 'Respond with success only after the commit'],
+  [{ source: 'jetstream', redrive: 'none' }, 'Keep keys for 7 d, as a margin'],
+  [{ database: 'bigquery' }, 'No dedup table is added. You write 259,200,000 msg/day by key'],
+  [{ design: 'stored-offsets-only' }, '(stored offsets alone) is not suitable'],
+  // 150 handlers are busy on average, and 150 / 0.7 is 214.3.
+  [{ source: 'sqs', 'processing-time': '50ms' }, 'at least 215 handlers, each under 70% busy'],
+])('with %j, the summary says: %s', (values, words) => {
+  expect(say({ ...kafka, throughput: '3000/s', ...values })).toContain(words);
+});
+
+it('gives nearly equal limits of delays as one', () => {
+  const text = say({ source: 'sqs', effect: 'call', store: 'redis', throughput: '50/s', outage: '15min' });
+  expect(text).toContain('No duplicate arrives more than 6.99 d late');
+  expect(text).not.toContain('callers stop resending');
+});
+
+it('names in the design note the delay that a stated window misses', () => {
+  const note = renderMarkdown(planWith({ ...kafka, throughput: '3000/s', window: '1d' }));
+  expect(note).toContain('The inbox keeps keys for 1 d, but a manual replay can come 7 d late.');
+  expect(note).not.toContain('longest resend delay (10 min)');
+});
+
+it('keeps a likely outage among three limits', () => {
+  const values = { source: 'event-hubs', database: 'clickhouse', throughput: '11000/s', partitions: '12' };
+  expect(say(values)).toContain('No outage outlasts the retention of 1 h');
+  expect(say(values)).not.toContain('You can process');
+});
