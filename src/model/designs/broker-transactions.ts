@@ -19,7 +19,7 @@ function sourceHasTransactions(context: DesignContext): Condition {
 function explainTransactions(_context: DesignContext, { components = [] }: Design): Rationale {
   const hasKeys = components.includes(shortWindowState);
   return {
-    headline: `Input and output are in the same cluster: commit offsets and output in one broker transaction. That needs a transactional producer, and readers of the output that skip aborted records.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
+    headline: `Input and output are in the same cluster: commit offsets and output in one broker transaction. Each producer needs a transactional id of its own, and readers of the output must skip aborted records.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
     reasons: [
       'Removes {duplicates.hop2} without a database, because offsets and output commit together.',
       ...when(hasKeys, 'A resend is a new record to the broker; a state store of {narrowCheck.rows} detects it.'),

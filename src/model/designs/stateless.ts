@@ -33,7 +33,7 @@ export const explainNoDedup = (): Rationale => ({
 function explainIdempotence({ profile }: DesignContext): Rationale {
   const isAbsolute = choice(profile, 'effect.kind') === 'absolute';
   return {
-    headline: `${isAbsolute ? 'Your write is already' : 'A write with a version check is'} idempotent: acknowledge each message after processing it, and keep no dedup state.`,
+    headline: `${isAbsolute ? 'Your write is already' : 'A write with a version check is'} idempotent: ${choice(profile, 'source.kind') === 'log' ? 'commit offsets after processing' : 'acknowledge each message after processing it'}, and keep no dedup state.`,
     reasons: [
       'Duplicates ({duplicates.total}) do not change the result.',
       inboxOverhead,

@@ -5,7 +5,7 @@ import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
-import { listInputsBehind } from '../evaluation/input-values.ts';
+import { inputNumber, listInputsBehind } from '../evaluation/input-values.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
 import { inputAt, inputs, type QuantityPath } from '../inputs/index.ts';
 import { flag, isFromSystem, isOpen, isStated, quantity } from '../inputs/profile.ts';
@@ -102,6 +102,7 @@ function listRead({ profile, decisions }: Plan, metrics: readonly string[]): rea
 
 /** Sentences for a factor of 1. */
 const neutralPhrases: Readonly<Partial<Record<QuantityPath, string>>> = {
+  'consumer.concurrency': 'Each instance handles one message at a time',
   'workload.handlers': 'Each message has one handler',
   'workload.peakFactor': 'The peak equals the mean',
   'producer.upstreamShare': 'Callers can resend any message',
@@ -146,7 +147,9 @@ function listQuantities(plan: Plan, design: Design, withDetails: boolean): reado
   const read = listRead(plan, results);
   const usual = [...phrases.keys()].filter(isQuantity).filter((input) => read.includes(input));
   return [...new Set([...usual, ...read])].flatMap((input) => {
-    if (input === unread || (!withDetails && isDetail(plan, input))) return [];
+    // With claims, a crash repeats the effect of every message that the instance was handling.
+    const isMinor = isDetail(plan, input) && !(input === 'consumer.concurrency' && hasTable(design, 'claims'));
+    if (input === unread || (!withDetails && isMinor)) return [];
     const decision = plan.decisions.find((each) => each.input === input && each.kind === 'assumed');
     const value = decision?.value ?? (needsConfirmation(plan, input) ? quantity(used, input) : undefined);
     if (typeof value !== 'number' || value === 0) return [];
@@ -154,7 +157,7 @@ function listQuantities(plan: Plan, design: Design, withDetails: boolean): reado
     // The retention of a log is already named as the replay that it allows.
     const isRepeated = input === 'source.retention' && plan.decisions.some((each) => each.input === 'horizons.replay');
     const weight = isRepeated ? 0 : weigh(plan, design, evaluateWith(plan.profile, { [input]: vary(input, value) }));
-    return { input, text, weight, isDetail: isDetail(plan, input) };
+    return { input, text, weight, isDetail: isMinor };
   });
 }
 
@@ -199,10 +202,11 @@ function listStops({ profile, figures }: Plan): readonly Assumption[] {
   if (!isCounted || (quantity(profile, 'consumer.gracefulShare') ?? 0) > 0) return [];
   const hasCrashRate = profile.inputs.has('consumer.crashRate');
   const isShareOpen = isOpen(profile, 'consumer.gracefulShare');
+  const isOfOne = isOpen(profile, 'consumer.movedShare') && inputNumber(profile, 'rebalance.movedShare') < 1;
   const text =
     hasCrashRate && isShareOpen
       ? 'The other rebalances are graceful, except in the worst case'
-      : 'Consumers do not commit before a rebalance';
+      : `${isOfOne ? 'One consumer does' : 'Consumers do'} not commit before a rebalance`;
   return [{ input: isShareOpen && !hasCrashRate ? 'consumer.crashRate' : 'consumer.gracefulShare', text, weight: 2 }];
 }
 

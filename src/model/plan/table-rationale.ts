@@ -1,6 +1,6 @@
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
-import { explainMissingIdempotence } from '../designs/condition.ts';
+import { explainMissingIdempotence, offered } from '../designs/condition.ts';
 import { designFigure, listTerms } from '../designs/design-figures.ts';
 import {
   type Design,
@@ -29,7 +29,7 @@ import { cleanupOf } from '../tables/table.ts';
 const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
 const crashBetweenWrites =
   'A crash between the key write and the effect, which loses or repeats up to {inbox.atRiskPerCrash}.';
-const inboxCoversReplays = 'An inbox needs less code, but must keep its keys long enough for a replay.';
+const inboxCoversReplays = 'An inbox is simpler, but its keys must outlast a replay.';
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
@@ -37,10 +37,10 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
   const isIdempotent = design.components?.includes(idempotentProducer) === true;
   const retries =
     flag(profile, 'producer.idempotent') === true
-      ? 'The idempotent producer removes send retries.'
-      : 'Enable the idempotent producer to remove send retries.';
+      ? 'The idempotent producer removes retries.'
+      : 'Enable the idempotent producer to remove retries.';
   const keys = hasKeys
-    ? `To catch ${isIdempotent ? '' : 'retries and '}resends, insert each key into a dedup table, and skip the message if it exists.`
+    ? `To catch ${isIdempotent ? '' : 'retries and '}resends, insert each key into a dedup table${hasSeparateKeys(profile, design) ? '' : ' in that transaction'}, skip the message if it exists, and expire old keys.`
     : 'No dedup table is needed, unless you use retry topics.';
   return {
     headline: [
@@ -165,23 +165,32 @@ const ruleOutOffsets = ({ profile }: DesignContext): string =>
     ? 'Pushed messages have no offsets to store instead.'
     : 'Messages are acknowledged one by one, so there are no offsets to store instead.';
 
+/** Where the broker can deduplicate, a reviewer first asks why that is not enough. */
+const weighOnQueue = (context: DesignContext): string =>
+  offered(context, 'source', 'broker-dedup') === true
+    ? "The broker's own deduplication does not stop redeliveries, and there are no offsets to store instead."
+    : ruleOutOffsets(context);
+
 function weighInbox(context: DesignContext, design: Design, method: CleanupMethod): string | undefined {
   if (context.value('traffic.perSecond') === undefined) return undefined;
   if (choice(context.profile, 'source.kind') === 'queue')
     return method === 'drop-partitions'
       ? 'At this load, dropping partitions costs less than deleting rows.'
-      : ruleOutOffsets(context);
+      : weighOnQueue(context);
   if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined)
     return canRun(context, designs.storedPosition)
       ? 'Stored offsets would need more code and still a table for resends, so an inbox is simpler at this size.'
       : 'Stored offsets cannot be used for this service.';
   const offsets = findOffsets(context);
   const figure = compareDeployed(context, offsets, design)?.figure;
-  if (figure === designFigure(offsets, 'writesPerSecond'))
-    return 'Stored offsets would still need a table for resends, and the two would take more writes and more code.';
-  return figure === 'cost.usageMonthly'
-    ? 'Stored offsets would still need a table for resends, and the two would cost more.'
-    : explainInboxChoice(context, design, method)[0];
+  const drawback = new Map([
+    [designFigure(offsets, 'writesPerSecond'), 'the two would take more writes and more code'],
+    ['cost.usageMonthly', 'the two would cost more'],
+    ['narrowCheck.peakRows', 'it would be no smaller than this inbox'],
+  ]).get(figure ?? '');
+  return drawback === undefined
+    ? explainInboxChoice(context, design, method)[0]
+    : `Stored offsets would still need a table for resends, and ${drawback}.`;
 }
 
 const findOffsets = ({ profile }: DesignContext): Design =>

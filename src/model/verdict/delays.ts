@@ -132,12 +132,13 @@ function isUnsettled({ profile, value }: DesignContext, { id, input, settings }:
 }
 
 /** A limit on an outage that is not the window would otherwise come without a reason. */
-function describeLimit({ value }: DesignContext, { id, words }: InputDelay, seconds: number): string {
+function describeLimit({ profile, value }: DesignContext, { id, words }: InputDelay, seconds: number): string {
   const time = printEstimate(seconds, 's');
   if (id === 'outage' && seconds === value('sender.retryTime'))
     return `No outage outlasts the sender's retries of ${time}, which would lose messages`;
-  const isRetention = id === 'outage' && seconds === value('retention.effective');
-  return `${isRetention ? 'No outage outlasts the retention of' : words.limit} ${time}`;
+  if (id === 'outage' && seconds === value('retention.effective')) return `No outage outlasts the retention of ${time}`;
+  const isDrained = id === 'outage' && isQueue(profile) && value('drain.rate') !== undefined;
+  return `${words.limit} ${time}${isDrained ? ', so that its backlog drains before keys expire' : ''}`;
 }
 
 function requireDelay(

@@ -22,10 +22,15 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
   // If a design removes nothing, the duplicates of the plan are its count.
   const isCounted = missed + lost > 0 && (lost > 0 || missed !== read('duplicates.total') || hasClaims);
   const isCertain = lost === 0 && guarantee !== 'separate-store';
+  const failover =
+    hasClaims && storeOf(plan.profile).medium === 'memory' ? ', and so can a failover that loses keys' : '';
   const count: readonly Inline[] = isCounted
-    ? [isCertain ? 'Applied twice: ' : 'At risk: up to ', { value: missed + lost, unit: 'msg/day' }, '.']
+    ? [
+        isCertain ? 'Applied twice: ' : `At risk${failover && ' without a failover'}: up to `,
+        { value: missed + lost, unit: 'msg/day' },
+        '.',
+      ]
     : [];
-  const failover = storeOf(plan.profile).medium === 'memory' ? ', and so can a failover that loses keys' : '';
   const gap = hasClaims
     ? `A crash before the key is marked complete repeats the ${chosen(plan.profile, 'effect.kind') === 'external-call' ? 'call' : 'write'}${failover}.`
     : undefined;

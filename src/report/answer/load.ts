@@ -140,7 +140,7 @@ function describeUnchecked(plan: Plan): Text | undefined {
   if (profile.inputs.has('inbox.store'))
     return templateText(`CPU and IOPS are not estimated for ${storeName(profile)}; test them.`, plan);
   return (figures.get('traffic.peakPerSecond')?.value ?? 0) > provenCommits
-    ? 'One database may not sustain this rate, which is not checked.'
+    ? 'You may have to shard at this rate; add --database to check.'
     : undefined;
 }
 

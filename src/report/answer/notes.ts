@@ -117,7 +117,7 @@ const manyInserts = 1000;
 
 /** A design that changes the user's own write has no dedup table, but it is not free. */
 function describeOwnWrites({ assessment, figures }: Plan): readonly Text[] {
-  if (assessment.parts.includes('upsert-by-key')) return ['The storage, load and price of writing by key; test them.'];
+  if (assessment.parts.includes('upsert-by-key')) return ['The load and price of writing by key; test them.'];
   return designOf(assessment).hasUniqueRow && (figures.get('traffic.peakPerSecond')?.value ?? 0) >= manyInserts
     ? ['The load of your own inserts; test it with the new key.']
     : [];

@@ -11,7 +11,7 @@ import {
   type Plan,
   storeName,
 } from '../../model/index.ts';
-import { findOwner, isOpen, quantity } from '../../model/inputs.ts';
+import { findOwner, isOpen, lowerFirst, quantity } from '../../model/inputs.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
@@ -20,7 +20,7 @@ import { describeResidual } from './limits.ts';
 import type { Statement } from './parts.ts';
 import { describeCovered, describeIdleWindow, describeRetention } from './retention.ts';
 import { summarizeLimits } from './safe-if.ts';
-import { endorseOwn, offerInbox } from './second-choice.ts';
+import { endorseOwn, offerInbox, weighChange } from './second-choice.ts';
 
 /** The other chosen values are in the headline or in the sentence on the window. */
 const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);
@@ -42,6 +42,14 @@ function describeOtherScale(plan: Plan): readonly string[] {
       ? [describeShards(shards, storeName(profile))]
       : []),
   ];
+}
+
+/** A design that is only reviewed has no instruction, which would say this. */
+function describeAtomicity({ verdict }: Plan): string | undefined {
+  const condition = verdict.requirements.find(
+    ({ kind, inputs }) => kind === 'condition' && inputs.includes('practices.marker'),
+  );
+  return condition?.state === 'open' ? `Check that ${lowerFirst(condition.text)}` : undefined;
 }
 
 /** @param stated the plan before its fixes, or `plan` itself if it has none */
@@ -146,15 +154,11 @@ export function listRecommendations(stated: Plan, plan: Plan): readonly Statemen
   if (verdict === undefined) return [recommend(false)];
   if (review.verdict === 'recommended') return [state(true, verdict, ...describeRecommended(stated, plan))];
   if (review.verdict !== 'acceptable') return [state(false, verdict), recommend(false)];
-  const own = describeValues(stated, plan, designOf(review));
+  const own = [describeAtomicity(plan), ...describeValues(stated, plan, designOf(review))];
   return isOwnPreferred(plan)
     ? [state(true, verdict, ...writeParagraph(plan, ...own, endorseOwn(plan)))]
     : [
-        state(
-          true,
-          verdict,
-          ...writeParagraph(plan, ...own, 'You can keep this design, so the change below is optional.'),
-        ),
+        state(true, verdict, ...writeParagraph(plan, ...own, weighChange(plan))),
         recommend(false, 'Recommended', describeOtherLimits(plan, review.key)),
       ];
 }

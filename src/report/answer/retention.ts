@@ -79,7 +79,7 @@ function explainShortWindow(plan: Plan, window: number, asked: number): string {
   const unfit = findUnfitWindow(plan, window);
   if (unfit !== undefined) return `, because ${printEstimate(unfit, 's')} would not fit your server`;
   const isShortened = window <= asked && usualShortHours.some((hours) => hours * hour > window);
-  return `, which ${isShortened ? 'saves space and still covers' : 'leaves a margin over'} an assumed resend delay of {narrowCheck.required}`;
+  return `, which ${isShortened ? 'saves space and covers' : 'leaves a margin over'} an assumed resend delay of {narrowCheck.required}`;
 }
 
 /** A user who gave a longer window learns that it is not needed here, and how to get it anyway. */

@@ -50,3 +50,13 @@ export function endorseOwn(plan: Plan): string {
   const other = hasOffsets(plan) ? 'stored offsets' : 'time partitions';
   return `There is no need to replace your inbox: ${other} would ${excess === '' ? '' : `save ${excess}, but `}need more code.`;
 }
+
+/** What decides between a correct design of the user's and the recommended one. */
+export function weighChange(plan: Plan): string {
+  const [own = 0, other = Infinity] = [plan.assessment, plan.recommendation].map(
+    (design) => measureDesign(plan, designOf(design)).size?.value ?? undefined,
+  );
+  return own > other
+    ? `Change to the design below only if saving ${printEstimate(own - other, 'B')} is worth the work.`
+    : 'If you have built it, there is no need to change to the design below.';
+}

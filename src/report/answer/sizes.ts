@@ -1,9 +1,11 @@
 import {
   type Design,
   designOf,
+  findKeyPlace,
   hasShortWindow,
   type HeadlineFigures,
   ignoresDuplicates,
+  lacksRowRetention,
   listOwnTables,
   measureDesign,
   measureHeadline,
@@ -14,7 +16,7 @@ import {
   usesOutbox,
 } from '../../model/index.ts';
 import { findOwner, sentenceCase } from '../../model/inputs.ts';
-import { joinedByCommas, type Text } from '../content.ts';
+import { joinedByCommas, joinSentences, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { present, templateText } from '../template.ts';
 import { explainRows } from './added-rows.ts';
@@ -43,32 +45,36 @@ function describeFootprint({ name, figures: { rows, size } }: Footprint, withNam
   return amounts.length === 0 ? [] : [[withName ? `${sentenceCase(name)}: ` : [], joinedByCommas(amounts), '.'].flat()];
 }
 
-function describeUniqueKey(plan: Plan): readonly Text[] {
-  if (!plan.figures.has('uniqueKey.bytes'))
-    return ['No table is added. The size of the key in your own rows is not estimated.'];
+/** The keys alone, in rows whose layout is unknown. Only the selected design has this metric. */
+function describeBareKeys(plan: Plan, design: Design): readonly Text[] {
+  if (design.key !== plan.assessment.key || !plan.figures.has('provision.dataBytes')) return [];
+  const rows = lacksRowRetention(plan.profile, design) ? 'your rows each year' : 'the rows of {inbox.rowRetention}';
+  return [templateText(`Before compression, storing the key adds {provision.dataBytes} to ${rows}.`, plan)];
+}
+
+function describeUniqueKey(plan: Plan): Text {
   const size = plan.profile.inputs.has('inbox.rowRetention')
     ? '{uniqueKey.bytes} to the rows of {inbox.rowRetention}'
     : '{uniqueKey.monthBytes} to your table every 30 days';
-  return [templateText(`The key and its index add ${size}.`, plan)];
+  return templateText(`The key and its index add ${size}.`, plan);
 }
 
-function describeWithoutTable(plan: Plan, design: Design): readonly Text[] {
-  if (hasShortWindow(design) || ignoresDuplicates(design)) return [];
-  const isRewritten = design.parts.includes('upsert-by-key') && plan.figures.has('traffic.perDay');
-  return [templateText(`No dedup table is added.${isRewritten ? ' You write {traffic.perDay} by key.' : ''}`, plan)];
+/** @param withName whether another size follows */
+function describeDesignSize(plan: Plan, design: Design, withName: boolean): readonly Text[] {
+  if (design.hasUniqueRow && plan.figures.has('uniqueKey.bytes')) return [describeUniqueKey(plan)];
+  const figures = measureDesign(plan, design);
+  if (listOwnTables(design).length > 0 || hasShortWindow(design) || figures.size !== undefined)
+    return describeFootprint({ name: figures.design, figures }, withName);
+  if (ignoresDuplicates(design)) return [];
+  const keys = findKeyPlace(plan.profile, design) ? describeBareKeys(plan, design) : [];
+  return [joinSentences(['No dedup table is added.', ...keys])];
 }
 
 /** The size of what to build, for a summary with nothing to compare. */
 export function describeSizes(plan: Plan, isFull: boolean): readonly Text[] {
   const [design, outbox] = [designOf(plan.recommendation), measureOutbox(plan)];
-  const figures = measureDesign(plan, design);
-  const own = design.hasUniqueRow
-    ? describeUniqueKey(plan)
-    : listOwnTables(design).length === 0 && figures.size === undefined
-      ? describeWithoutTable(plan, design)
-      : describeFootprint({ name: figures.design, figures }, outbox !== undefined);
   return [
-    ...(publishesOnly(plan.profile) ? [] : own),
+    ...(publishesOnly(plan.profile) ? [] : describeDesignSize(plan, design, outbox !== undefined)),
     ...(outbox ? describeFootprint(outbox, true) : []),
     ...explainRows(plan, [...listOwnTables(design), ...(outbox ? [outboxTable] : [])], isFull),
   ];

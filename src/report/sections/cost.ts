@@ -57,14 +57,18 @@ export function describeBill(plan: Plan, isCompared = false): string | undefined
 /** The summary names the engine already. */
 export const nameService = ({ serviceName }: CostEstimate): string => serviceName.replace(/ for \w+$/, '');
 
-/** The bill of a table lacks the effect's own writes, so it is not called whole. */
-function describeCharges(cost: CostEstimate): string {
+/**
+ * The bill of a table lacks the effect's own writes, so it is not called whole.
+ * @param price the one price that precedes this text, if there is no table of prices
+ */
+function describeCharges(cost: CostEstimate, price: number | null = null): string {
   const billed = cost.lines.filter(({ component }) => component !== 'effectSurcharge').map(({ label }) => label);
   const subject = `${billed.join(' and ').toLowerCase()} on ${nameService(cost)}`;
   const surcharge = cost.lines.find(({ component }) => component === 'effectSurcharge')?.monthly ?? 0;
+  const total = price === null ? '' : `: ${printMoney(price + surcharge)} in all`;
   return surcharge < 0.005
     ? subject
-    : `${subject}. On top of that, transactions add ${printMoney(surcharge)} per month to your own writes`;
+    : `${subject}. Transactions add ${printMoney(surcharge)} per month to your own writes${total}`;
 }
 
 /** The bill of a server says nothing about a design that uses a small part of it. */
@@ -88,7 +92,7 @@ function explainPrices(plan: Plan, cost: CostEstimate): string {
 /** Sentences that follow a single price, without the last period. */
 function explainHeadline(plan: Plan, cost: CostEstimate): string {
   const [{ instance }, totalMonthly] = [cost, findWholeBill(plan, cost)];
-  if (instance === undefined) return sentenceCase(describeCharges(cost));
+  if (instance === undefined) return sentenceCase(describeCharges(cost, headlinePrice(plan, cost)));
   const [part, service] = [publishesOnly(plan.profile) ? 'outbox' : 'dedup', nameService(cost)];
   const isWhole = printCost(totalMonthly) === printCost(headlinePrice(plan, cost));
   const whole = isWhole || totalMonthly === null ? '' : `. The whole bill is ${printMoney(totalMonthly)} per month`;

@@ -24,7 +24,7 @@ test.each<[string, Given, string]>([
     'No size of aws-rds is large enough. Shorten the window',
   ],
   // 2,000 writes/s for 730 h at $0.625 per million.
-  ['aws-dynamodb', { ...flatInbox, 'inbox.store': 'dynamodb' }, 'transactions add $3,285 per month to your own writes'],
+  ['aws-dynamodb', { ...flatInbox, 'inbox.store': 'dynamodb' }, 'Transactions add $3,285 per month to your own writes'],
   ['aws-elasticache', {}, "The dedup's share of "],
   ['aws-elasticache-serverless', {}, 'Data stored and commands on Amazon ElastiCache Serverless (list prices, '],
   ['gcp-memorystore', {}, 'The whole bill for capacity tier '],

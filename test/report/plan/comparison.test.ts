@@ -209,7 +209,26 @@ it.each<[Given, string]>([
   [{ source: 'sqs' }, 'Acknowledge only after the commit'],
   [{ source: 'stripe' }, 'Respond with success only after the commit'],
   [{ source: 'jetstream', redrive: 'none' }, 'Keep keys for 7 d, as a margin'],
-  [{ database: 'bigquery' }, 'No dedup table is added. You write 259,200,000 msg/day by key'],
+  // 3,000 keys/s of 30 B for 365 d, and for 10 d.
+  [{ database: 'bigquery' }, 'storing the key adds at least 2.84 TB to your rows each year'],
+  [{ database: 'mongodb', effect: 'insert', 'inbox.rowRetention': '10d' }, 'adds 77.8 GB to the rows of 10 d'],
+  [{}, 'into a dedup table in that transaction'],
+  [{ source: 'sqs-fifo', throughput: '50/s' }, "The broker's own deduplication does not stop redeliveries"],
+  [{ design: 'inbox' }, 'Check that the key and the effect are written in one transaction'],
+  [{ design: 'offsets', throughput: '20/s' }, 'Check that the offset is written in the same transaction'],
+  // 3,000 rows/s of 100 B for 7 d, less those of 1 d and the expired tenth: 181.44 GB - 28.51 GB.
+  [{ design: 'inbox', 'row-size': '100B', 'inbox.shortWindow.length': '1d' }, 'only if saving 153 GB is worth'],
+  // At twice the rate, the backlog takes as long to drain as the outage lasted.
+  [
+    { source: 'rabbitmq', window: '6d', 'consumer.drainRate': '6000/s' },
+    '3 d, so that its backlog drains before keys expire',
+  ],
+  [{ effect: 'upsert' }, 'commit offsets after processing'],
+  [{ partitions: '48', instances: '12', 'rebalance-rate': '10/day' }, 'One consumer does not commit before'],
+  [
+    { source: 'service-bus', effect: 'email', throughput: '40/s', 'crash-rate': '2/day' },
+    'Each instance handles one message at a time',
+  ],
   [{ design: 'stored-offsets-only' }, '(stored offsets alone) is not suitable'],
   // 150 handlers are busy on average, and 150 / 0.7 is 214.3.
   [{ source: 'sqs', 'processing-time': '50ms' }, 'at least 215 handlers, each under 70% busy'],
