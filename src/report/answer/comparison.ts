@@ -55,9 +55,10 @@ function printMisses({ misses }: ComparedDesign): Cell {
 /** An arrow marks what to build. */
 function listDesignRows(plan: Plan, compared: readonly ComparedDesign[]): readonly Row[] {
   const advised = compared.findLast(({ isOwn, isRecommended }) => (isOwnPreferred(plan) ? isOwn : isRecommended));
+  const isOwnFixed = compared.some((row) => row.isOwn && row.plan !== plan);
   const introduce = (row: ComparedDesign): string => {
     if (row === advised) return '→ ';
-    if (row.isOwn) return row === compared.find(({ isOwn }) => isOwn) ? 'yours: ' : 'fixed: ';
+    if (row.isOwn) return isOwnFixed && row.plan === plan ? 'fixed: ' : 'yours: ';
     return row.plan === plan ? '' : 'as stated: ';
   };
   return compared.map((row) => ({
