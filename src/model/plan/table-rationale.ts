@@ -16,7 +16,7 @@ import { designs, hasShortWindow } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { insertsRow } from '../designs/unique-row.ts';
-import { choice, flag } from '../inputs/profile.ts';
+import { choice, flag, isOpen } from '../inputs/profile.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { decide } from '../recommend/decide.ts';
 import { compareDeployed } from '../recommend/deployment.ts';
@@ -29,7 +29,14 @@ import { cleanupOf } from '../tables/table.ts';
 const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
 const crashBetweenWrites =
   'A crash between the key write and the effect, which loses or repeats up to {inbox.atRiskPerCrash}.';
-const inboxCoversReplays = 'An inbox is simpler, but its keys must outlast a replay.';
+
+/** A short retention does not explain the usual window of the inbox in the comparison. */
+const weighSimplerInbox = ({ profile, value }: DesignContext): string =>
+  isOpen(profile, 'inbox.window') &&
+  isOpen(profile, 'horizons.deadLetter') &&
+  (value('horizon.replay') ?? Infinity) < (value('window.effective') ?? 0)
+    ? 'An inbox is simpler, but keeps keys for {window.effective} to allow for redrives (inbox.window).'
+    : 'An inbox is simpler, but its keys must outlast a replay.';
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
@@ -48,7 +55,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       ...when(isIdempotent, retries),
       keys,
     ].join(' '),
-    reason: weighUniqueKey(context, design) ?? (hasTable(design, 'offsets') ? inboxCoversReplays : undefined),
+    reason: weighUniqueKey(context, design) ?? (hasTable(design, 'offsets') ? weighSimplerInbox(context) : undefined),
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
       ...when(hasTable(design, 'offsets'), describeCode(context, design)),

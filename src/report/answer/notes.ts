@@ -116,8 +116,11 @@ function describeIgnored({ unused, profile }: Plan): readonly Text[] {
 const manyInserts = 1000;
 
 /** A design that changes the user's own write has no dedup table, but it is not free. */
-function describeOwnWrites({ assessment, figures }: Plan): readonly Text[] {
-  if (assessment.parts.includes('upsert-by-key')) return ['The load and price of writing by key; test them.'];
+function describeOwnWrites(plan: Plan): readonly Text[] {
+  const { assessment, figures } = plan;
+  const count = figures.has('traffic.perDay') ? ' {traffic.perDay}' : '';
+  if (assessment.parts.includes('upsert-by-key'))
+    return [templateText(`The load and price of writing${count} by key.`, plan)];
   return designOf(assessment).hasUniqueRow && (figures.get('traffic.peakPerSecond')?.value ?? 0) >= manyInserts
     ? ['The load of your own inserts; test it with the new key.']
     : [];

@@ -68,6 +68,14 @@ function findUnfitWindow({ figures }: Plan, window: number): number | undefined 
   return usualShortHours.map((hours) => hours * hour).findLast((seconds) => seconds > window && seconds <= longest);
 }
 
+/** The delays before a short window add up, and their sum must not pass for the resend delay that the user stated. */
+function describeResendDelay({ profile }: Plan, required: number): string {
+  const resend = inputNumber(profile, 'narrowCheck.upstreamDelay');
+  return resend > 0 && required > resend
+    ? `${printEstimate(resend, 's')} plus ${printEstimate(required - resend, 's')} of other delays`
+    : '{narrowCheck.required}';
+}
+
 function explainShortWindow(plan: Plan, window: number, asked: number): string {
   const { figures, profile } = plan;
   const required = figures.get('narrowCheck.required')?.value ?? 0;
@@ -75,11 +83,12 @@ function explainShortWindow(plan: Plan, window: number, asked: number): string {
   const isChosen = isOpen(profile, 'inbox.shortWindow.length');
   const isAssumed = figures.has('narrowCheck.smallWindow');
   if (required === 0 || (isAssumed && !isChosen)) return describeOrigin(plan, 'inbox.shortWindow.length');
-  if (!isAssumed) return `, which covers a resend after {narrowCheck.required}${isChosen ? ' with a margin' : ''}`;
+  const delay = describeResendDelay(plan, required);
+  if (!isAssumed) return `, which covers a resend after ${delay}${isChosen ? ' with a margin' : ''}`;
   const unfit = findUnfitWindow(plan, window);
   if (unfit !== undefined) return `, because ${printEstimate(unfit, 's')} would not fit your server`;
   const isShortened = window <= asked && usualShortHours.some((hours) => hours * hour > window);
-  return `, which ${isShortened ? 'saves space and covers' : 'leaves a margin over'} an assumed resend delay of {narrowCheck.required}`;
+  return `, which ${isShortened ? 'saves space and covers' : 'leaves a margin over'} an assumed resend delay of ${delay}`;
 }
 
 /** A user who gave a longer window learns that it is not needed here, and how to get it anyway. */

@@ -223,6 +223,10 @@ it.each<[Given, string]>([
     { source: 'rabbitmq', window: '6d', 'consumer.drainRate': '6000/s' },
     '3 d, so that its backlog drains before keys expire',
   ],
+  [{ effect: 'versioned' }, 'would not stop an older message from overwriting a newer value'],
+  [{ source: 'kinesis' }, 'keeps keys for 7 d to allow for redrives'],
+  [{ source: 'kinesis', 'resend-delay': '10min' }, 'a resend after 10 min plus 2 min of other delays'],
+  [{ source: 'kinesis' }, 'an assumed resend delay of 10 min plus 2 min'],
   [{ effect: 'upsert' }, 'commit offsets after processing'],
   [{ partitions: '48', instances: '12', 'rebalance-rate': '10/day' }, 'One consumer does not commit before'],
   [
@@ -252,4 +256,12 @@ it('keeps a likely outage among three limits', () => {
   const values = { source: 'event-hubs', database: 'clickhouse', throughput: '11000/s', partitions: '12' };
   expect(say(values)).toContain('No outage outlasts the retention of 1 h');
   expect(say(values)).not.toContain('You can process');
+});
+
+describe.each(['kafka', 'sqs'])('a table on %s that is never cleaned', (source) => {
+  it.each(['10/s', '100/s', '1000/s'])("is the user's row and not the fixed one at %s", (throughput) => {
+    const text = say({ ...kafka, source, throughput, design: 'inbox', window: 'forever' });
+    expect(text).toContain('yours: inbox table in a year');
+    expect(text).toMatch(/(?:→|fixed:) inbox table, 7 d/);
+  });
 });
