@@ -16,6 +16,7 @@ import { designs, hasShortWindow } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { insertsRow } from '../designs/unique-row.ts';
+import { retainsDeadLetters } from '../evaluation/resend-window.ts';
 import { choice, flag, isOpen } from '../inputs/profile.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { decide } from '../recommend/decide.ts';
@@ -30,13 +31,14 @@ const outsideTransaction = 'Calls and messages that the handler sends outside th
 const crashBetweenWrites =
   'A crash between the key write and the effect, which loses or repeats up to {inbox.atRiskPerCrash}.';
 
-/** A short retention does not explain the usual window of the inbox in the comparison. */
-const weighSimplerInbox = ({ profile, value }: DesignContext): string =>
-  isOpen(profile, 'inbox.window') &&
-  isOpen(profile, 'horizons.deadLetter') &&
-  (value('horizon.replay') ?? Infinity) < (value('window.effective') ?? 0)
-    ? 'An inbox is simpler, but keeps keys for {window.effective} to allow for redrives (inbox.window).'
-    : 'An inbox is simpler, but its keys must outlast a replay.';
+/** Why the inbox in the comparison has the longer window. On a log with a short retention, replays do not explain it. */
+function weighSimplerInbox({ profile, value }: DesignContext, design: Design): string {
+  const redrive = isOpen(profile, 'horizons.deadLetter') ? value('window.effective') : value('horizon.deadLetter');
+  const isForRedrives = isOpen(profile, 'inbox.window') && (redrive ?? 0) > (value('horizon.replay') ?? Infinity);
+  if (!isForRedrives) return 'An inbox is simpler, but its keys must outlast a replay.';
+  const contrast = retainsDeadLetters(profile, design) ? '; here only dead letters keep theirs longer' : '';
+  return `An inbox is simpler, but keeps all keys for {window.effective} to allow for redrives (inbox.window)${contrast}.`;
+}
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
@@ -55,7 +57,8 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       ...when(isIdempotent, retries),
       keys,
     ].join(' '),
-    reason: weighUniqueKey(context, design) ?? (hasTable(design, 'offsets') ? weighSimplerInbox(context) : undefined),
+    reason:
+      weighUniqueKey(context, design) ?? (hasTable(design, 'offsets') ? weighSimplerInbox(context, design) : undefined),
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
       ...when(hasTable(design, 'offsets'), describeCode(context, design)),

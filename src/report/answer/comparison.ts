@@ -43,12 +43,12 @@ function printIgnored(ignored: readonly Miss[]): readonly string[] {
   return ignored.filter(({ id }) => !(hasResends && id === 'producerRetry')).map(({ text }) => text);
 }
 
-/** Of the late duplicates, the latest are named, and resends, which need no operator or outage. */
+/** Of the late duplicates, the latest are named, and the latest that need no operator or outage. */
 function printMisses({ misses }: ComparedDesign): Cell {
   const select = (wanted: Miss['kind']): readonly Miss[] => misses.filter(({ kind }) => kind === wanted);
-  const others = [...select('late').filter(({ id }, at) => at === 0 || id === 'upstream'), ...select('flaw')].map(
-    ({ text }) => text,
-  );
+  const late = select('late');
+  const automatic = late.find(({ id }) => id === 'upstream' || id === 'redelivery');
+  const others = present([late[0], automatic, ...select('flaw')]).map(({ text }) => text);
   return [...new Set([...printIgnored(select('ignored')), ...others])].join(', ') || 'nothing';
 }
 

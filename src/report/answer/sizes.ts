@@ -5,6 +5,7 @@ import {
   hasShortWindow,
   type HeadlineFigures,
   ignoresDuplicates,
+  inputNumber,
   lacksRowRetention,
   listOwnTables,
   measureDesign,
@@ -16,6 +17,7 @@ import {
   usesOutbox,
 } from '../../model/index.ts';
 import { findOwner, sentenceCase } from '../../model/inputs.ts';
+import { printEstimate } from '../../units/index.ts';
 import { joinedByCommas, joinSentences, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { present, templateText } from '../template.ts';
@@ -49,7 +51,8 @@ function describeFootprint({ name, figures: { rows, size } }: Footprint, withNam
 function describeBareKeys(plan: Plan, design: Design): readonly Text[] {
   if (design.key !== plan.assessment.key || !plan.figures.has('provision.dataBytes')) return [];
   const rows = lacksRowRetention(plan.profile, design) ? 'your rows each year' : 'the rows of {inbox.rowRetention}';
-  return [templateText(`Before compression, storing the key adds {provision.dataBytes} to ${rows}.`, plan)];
+  const length = printEstimate(inputNumber(plan.profile, 'uniqueKey.length'), 'B');
+  return [templateText(`Before compression, a key of ${length} adds {provision.dataBytes} to ${rows}.`, plan)];
 }
 
 function describeUniqueKey(plan: Plan): Text {
