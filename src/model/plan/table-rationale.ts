@@ -33,10 +33,13 @@ const crashBetweenWrites =
 
 /** Why the inbox in the comparison has the longer window. On a log with a short retention, replays do not explain it. */
 function weighSimplerInbox({ profile, value }: DesignContext, design: Design): string {
-  const redrive = isOpen(profile, 'horizons.deadLetter') ? value('window.effective') : value('horizon.deadLetter');
+  const isAssumed = isOpen(profile, 'horizons.deadLetter');
+  const redrive = isAssumed ? value('window.effective') : value('horizon.deadLetter');
   const isForRedrives = isOpen(profile, 'inbox.window') && (redrive ?? 0) > (value('horizon.replay') ?? Infinity);
   if (!isForRedrives) return 'An inbox is simpler, but its keys must outlast a replay.';
-  const contrast = retainsDeadLetters(profile, design) ? '; here only dead letters keep theirs longer' : '';
+  // For a stated redrive, the sentence on the window says this.
+  const contrast =
+    isAssumed && retainsDeadLetters(profile, design) ? '; here only dead letters keep theirs longer' : '';
   return `An inbox is simpler, but keeps all keys for {window.effective} to allow for redrives (inbox.window)${contrast}.`;
 }
 

@@ -225,7 +225,7 @@ it.each<[Given, string]>([
   ],
   [{ effect: 'versioned' }, 'would not stop an older message from overwriting a newer value'],
   [{ source: 'kinesis' }, 'keeps all keys for 7 d to allow for redrives (--window); here only dead letters'],
-  [{ source: 'kinesis', redrive: '10d' }, 'keeps all keys for 10 d to allow for redrives'],
+  [{ source: 'kinesis', redrive: '10d' }, 'keeps all keys for 10 d to allow for redrives (--window).'],
   [{ source: 'stripe', throughput: '20/s', window: '1h' }, 'older replays, late redeliveries'],
   [{ source: 'kinesis', 'resend-delay': '10min' }, 'a resend after 10 min plus 2 min of other delays'],
   [{ source: 'kinesis' }, 'an assumed resend delay of 10 min plus 2 min'],
