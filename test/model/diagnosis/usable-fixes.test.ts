@@ -93,7 +93,7 @@ describe('a claim whose expiry the planner chose', () => {
     const summary = await summarize(
       '--source kafka --effect email --set inbox.store=redis --throughput 2500/day --partitions 3 --rebalance-rate 5/day',
     );
-    expect(summary).toMatch(/At risk: up to 0\.\d+ msg\/day/);
+    expect(summary).toMatch(/At risk without a failover: up to 0\.\d+ msg\/day/);
   });
 });
 
