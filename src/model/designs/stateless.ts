@@ -32,12 +32,13 @@ export const explainNoDedup = (): Rationale => ({
 
 function explainIdempotence({ profile }: DesignContext): Rationale {
   const isAbsolute = choice(profile, 'effect.kind') === 'absolute';
+  const version = isAbsolute ? '' : ' The version must increase with every change, and stay the same in a resend.';
   const acknowledge =
     choice(profile, 'source.kind') === 'log'
       ? 'commit offsets after processing'
       : 'acknowledge each message after processing it';
   return {
-    headline: `${isAbsolute ? 'Your write is already' : 'A write with a version check is'} idempotent: ${acknowledge}, and keep no dedup state.`,
+    headline: `${isAbsolute ? 'Your write is already' : 'A write with a version check is'} idempotent: ${acknowledge}, and keep no dedup state.${version}`,
     reason: isAbsolute ? undefined : 'An inbox table would not stop an older message from overwriting a newer value.',
     reasons: [
       'Duplicates ({duplicates.total}) do not change the result.',

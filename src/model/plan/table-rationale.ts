@@ -39,7 +39,9 @@ function weighSimplerInbox({ profile, value }: DesignContext, design: Design): s
   if (!isForRedrives) return 'An inbox is simpler, but its keys must outlast a replay.';
   // For a stated redrive, the sentence on the window says this.
   const contrast =
-    isAssumed && retainsDeadLetters(profile, design) ? '; here only dead letters keep theirs longer' : '';
+    isAssumed && retainsDeadLetters(profile, design)
+      ? ". With offsets, keep only a dead letter's key until its redrive"
+      : '';
   return `An inbox is simpler, but keeps all keys for {window.effective} to allow for redrives (inbox.window)${contrast}.`;
 }
 

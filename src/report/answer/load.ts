@@ -125,9 +125,9 @@ function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources
   return (fits && !isFull) || 60 * perMinute < negligible.disk
     ? undefined
     : [
-        'Cleanup waits while consumers are behind, which adds ',
+        'Cleanup waits while consumers are behind, so add ',
         toBytes(60 * perMinute),
-        ' per hour (',
+        ' per hour of outage (',
         { code: '--outage' },
         ').',
       ];

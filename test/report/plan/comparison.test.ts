@@ -205,7 +205,7 @@ it.each<[Given, string]>([
   [{ window: '7d' }, 'A resend after 6 h is applied twice'],
   [{ 'resend-delay': '15min' }, 'Beyond that window, a resend is applied twice'],
   // 3,000 rows/s of 100 B.
-  [{ 'resend-delay': '15min', 'row-size': '100B' }, 'which adds 1.08 GB per hour (--outage)'],
+  [{ 'resend-delay': '15min', 'row-size': '100B' }, 'so add 1.08 GB per hour of outage (--outage)'],
   [{ source: 'sqs' }, 'Acknowledge only after the commit'],
   [{ source: 'stripe' }, 'Respond with success only after the commit'],
   [{ source: 'jetstream', redrive: 'none' }, 'Keep keys for 7 d, as a margin'],
@@ -224,11 +224,12 @@ it.each<[Given, string]>([
     '3 d, so that its backlog drains before keys expire',
   ],
   [{ effect: 'versioned' }, 'would not stop an older message from overwriting a newer value'],
-  [{ source: 'kinesis' }, 'keeps all keys for 7 d to allow for redrives (--window); here only dead letters'],
+  [{ source: 'kinesis' }, 'keeps all keys for 7 d to allow for redrives (--window). With offsets, keep only'],
   [{ source: 'kinesis', redrive: '10d' }, 'keeps all keys for 10 d to allow for redrives (--window).'],
   [{ source: 'stripe', throughput: '20/s', window: '1h' }, 'older replays, late redeliveries'],
   [{ source: 'kinesis', 'resend-delay': '10min' }, 'a resend after 10 min plus 2 min of other delays'],
   [{ source: 'kinesis' }, 'an assumed resend delay of 10 min plus 2 min'],
+  [{ effect: 'versioned' }, 'The version must increase with every change'],
   [{ effect: 'upsert' }, 'commit offsets after processing'],
   [{ partitions: '48', instances: '12', 'rebalance-rate': '10/day' }, 'One consumer does not commit before'],
   [
