@@ -4,6 +4,7 @@ import {
   findPlainInbox,
   hasSimplerInbox,
   hasTable,
+  lacksRowRetention,
   measureDesign,
   type Plan,
 } from '../../model/index.ts';
@@ -53,10 +54,12 @@ export function endorseOwn(plan: Plan): string {
 
 /** What decides between a correct design of the user's and the recommended one. */
 export function weighChange(plan: Plan): string {
-  const [own = 0, other = Infinity] = [plan.assessment, plan.recommendation].map(
-    (design) => measureDesign(plan, designOf(design)).size?.value ?? undefined,
+  const [own, other] = [plan.assessment, plan.recommendation].map(
+    (design) => measureDesign(plan, designOf(design)).size,
   );
-  return own > other
-    ? `Change to the design below only if saving ${printEstimate(own - other, 'B')} is worth the work.`
+  const saving = (own?.value ?? 0) - (other?.value ?? Infinity);
+  // Keys in rows that are never deleted outgrow any table with a window.
+  return saving > 0 && !lacksRowRetention(plan.profile, designOf(plan.recommendation))
+    ? `Change to the design below only if saving ${printEstimate(saving, 'B')} is worth the work.`
     : 'If you have built it, there is no need to change to the design below.';
 }

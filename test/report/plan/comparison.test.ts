@@ -268,3 +268,9 @@ describe.each(['kafka', 'sqs'])('a table on %s that is never cleaned', (source) 
     expect(text).toMatch(/(?:→|fixed:) inbox table, 7 d/);
   });
 });
+
+it('promises a saving from a unique key only if its rows are deleted', () => {
+  const values = { ...kafka, source: 'sqs', effect: 'insert', design: 'inbox', window: '30d', throughput: '100/s' };
+  expect(say(values)).toContain('there is no need to change');
+  expect(say({ ...values, 'inbox.rowRetention': '30d' })).toContain('only if saving');
+});
