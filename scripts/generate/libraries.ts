@@ -47,7 +47,12 @@ const library: v.GenericSchema<unknown, Library> = v.strictObject({
   defaults: values,
   defaultsOn: v.exactOptional(v.record(store, values)),
   fixed: v.exactOptional(v.array(inputPath)),
-  settings: v.exactOptional(v.record(inputPath, v.strictObject({ ...settingFields, means: words }))),
+  settings: v.exactOptional(
+    v.record(
+      inputPath,
+      v.strictObject({ ...settingFields, means: words, except: v.exactOptional(v.record(v.string(), v.string())) }),
+    ),
+  ),
   findings: v.exactOptional(
     v.record(rule, v.strictObject({ message: words, advice: words, fix: v.exactOptional(values) })),
   ),

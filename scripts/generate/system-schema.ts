@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { designIds, inputAt, type InputPath, roles, systemTraits } from '../../src/model/inputs.ts';
+import { designIds, guessedInputs, inputAt, roles, systemTraits, type InputPath } from '../../src/model/inputs.ts';
 import { readDefault } from '../../src/profile/system-defaults.ts';
 import { convertedOptions, type FactGroup, type SystemRecord } from '../../src/systems/system.ts';
 
@@ -164,6 +164,7 @@ export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<
     defaults: v.record(v.picklist(roles), spliced(defaultValue)),
     unsettled: v.exactOptional(v.array(v.strictObject({ path: inputPath, values: v.array(scalar), fact }))),
     commits: v.exactOptional(v.record(v.picklist(['timer', 'count', 'fetch', 'each']), commit)),
+    guesses: v.exactOptional(v.array(v.picklist(guessedInputs))),
     heartbeatsBetweenMessages: v.exactOptional(v.literal(true)),
     upsert: v.exactOptional(text),
     traits: v.exactOptional(v.array(v.picklist(systemTraits))),

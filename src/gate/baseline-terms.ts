@@ -2,18 +2,22 @@ import {
   assessDesignIn,
   designOf,
   evaluateProfile,
+  hasShortWindow,
   inputDelays,
   listDelayInputs,
   type Protection,
   type Risk,
 } from '../model/index.ts';
 import { isStated, type Profile, withValues } from '../model/inputs.ts';
-import { swapped } from './input-changes.ts';
+import { inputChanges, swapped } from './input-changes.ts';
 
 /** From the lowest impact to the highest. */
 const impacts: readonly unknown[] = ['none', 'internal', 'user-visible', 'financial'];
 
 const rateImpact = ({ profile }: Protection): number => impacts.indexOf(profile.inputs.get('effect.harm')?.value);
+
+const nameDesign = ({ profile: { inputs } }: Protection): unknown =>
+  (inputs.get('design') ?? inputs.get('practices.reliesOn'))?.value;
 
 /** A counter is not idempotent, whatever its design is called. */
 const claimsUpsert = (protection: Protection): boolean =>
@@ -29,7 +33,34 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
   ...(claimsUpsert(head) && designOf(base).tables.length > 0
     ? ['the design relies on an upsert, but effect.kind is still relative']
     : []),
+  // A profile of 0.4.0 can have a key under this name, but an edit to it drops the key.
+  ...(nameDesign(head) === 'at-least-once' && nameDesign(base) !== 'at-least-once' && designOf(head).tables.length > 0
+    ? ['design is now at-least-once, which sends no idempotency key']
+    : []),
 ];
+
+/** An edit of one of these says that something else was built. */
+const partInputs = [
+  'source.system',
+  'effect.system',
+  'inbox.store',
+  'inbox.shortWindow.length',
+  'inbox.retention.kind',
+  'inbox.table.columns',
+  'inbox.claim.expiry',
+  'practices.callResults',
+] as const;
+
+/** The changed service with the parts of its baseline, if the same name now stands for parts that no edit states. */
+export function holdParts(base: Protection, head: Protection): Protection | undefined {
+  if (base.key === head.key || nameDesign(head) === undefined || nameDesign(head) !== nameDesign(base))
+    return undefined;
+  const isRebuilt = inputChanges(base.profile, head.profile).some(
+    ({ path, isEdit }) => isEdit && partInputs.some((each) => each === path),
+  );
+  const statesTable = hasShortWindow(designOf(head)) && isStated(head.profile, 'inbox.shortWindow.length');
+  return isRebuilt || statesTable ? undefined : assessDesignIn(head.profile, base.key);
+}
 
 /** The inputs whose deletion shortens a delay of the baseline, unless the change states that delay in another way. */
 export function listDeletedDelays({ profile: base }: Protection, { profile: head }: Protection): readonly string[] {

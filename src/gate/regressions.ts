@@ -1,15 +1,19 @@
 import type { RuleId } from '../generated/ids.ts';
 import {
   assessDesignIn,
-  type Finding,
+  designOf,
+  evaluateProfile,
   guarantees,
   guaranteeWords,
+  hasTable,
+  nameChoice,
+  type Finding,
   type Protection,
   type Risk,
   type UncoveredDelay,
 } from '../model/index.ts';
 import { printEstimate } from '../units/index.ts';
-import { assessAsBaseline, listDeletedDelays, listWaivers } from './baseline-terms.ts';
+import { assessAsBaseline, holdParts, listDeletedDelays, listWaivers } from './baseline-terms.ts';
 import { inputChanges, swapped } from './input-changes.ts';
 
 /** Measured rates drift, which must not fail every change that updates them. */
@@ -23,6 +27,22 @@ interface Comparison {
 }
 
 export function compareProtection(base: Protection, stated: Protection): Comparison {
+  const [asPlanned, held] = [compareAsGiven(base, stated), holdParts(base, stated)];
+  if (held === undefined) return asPlanned;
+  const asBuilt = compareAsGiven(base, held);
+  // A part that the service no longer needs is still there.
+  const [before, after] = [designOf(base), designOf(stated)];
+  if (before.components?.includes(after) === true) return asBuilt;
+  if (asBuilt.regressions.length === 0) return asPlanned;
+  if (asPlanned.regressions.length > 0) return asBuilt;
+  const cause = `The baseline has the design "${before.name}", and this change needs "${after.name}". Build that first.`;
+  return {
+    ...asBuilt,
+    regressions: asBuilt.regressions.map((each) => ({ ...each, advice: `${cause} ${each.advice}` })),
+  };
+}
+
+function compareAsGiven(base: Protection, stated: Protection): Comparison {
   const deleted = listDeletedDelays(base, stated);
   const protection = assessAsBaseline(base, stated, deleted);
   return { protection, regressions: findRegressions(base, stated, protection, deleted) };
@@ -36,11 +56,23 @@ function findRegressions(
 ): readonly Finding[] {
   if (head.profile.inputs.get('effect.harm')?.value === 'none') return [];
   const earlier = [base, ...scaleToTraffic(base, head)];
-  const isLower = guarantees.indexOf(head.guarantee) > guarantees.indexOf(base.guarantee);
+  // Reconciling the duplicates that already came too late takes nothing away.
+  const isMitigated =
+    head.guarantee === 'reconciled' &&
+    base.uncovered.length > 0 &&
+    nameChoice(designOf(base)) === nameChoice(designOf(head));
+  const isLower =
+    !isMitigated &&
+    head.weakness > base.weakness &&
+    guarantees.indexOf(head.guarantee) > guarantees.indexOf(base.guarantee);
   const waivers = listWaivers(base, stated);
   const isWeaker = isLower || waivers.length > 0;
+  // Stored results stop every late duplicate that a claim did, even after the provider's key has expired.
+  const replacesClaims = hasTable(designOf(base), 'claims') && hasTable(designOf(head), 'call-results');
+  const keptFor = replacesClaims ? evaluateProfile(head.profile).read('window.effective') : 0;
   const late = head.uncovered.filter(
-    ({ id, cause }) => !base.ignored.includes(cause) && !base.uncovered.some((other) => other.id === id),
+    ({ id, cause, delay }) =>
+      delay > keptFor && !base.ignored.includes(cause) && !base.uncovered.some((other) => other.id === id),
   );
   // A stronger guarantee trades one risk for a smaller one, such as every redelivery for those that a crash interrupts.
   const isStronger = head.weakness < base.weakness;

@@ -18,6 +18,7 @@ export {
   resendDelays,
 } from './delivery/delays.ts';
 export { chooseClaim, markedBy, skipsClaimedRows, publishesOnly, usesOutbox } from './delivery/relay.ts';
+export { redeliversWithoutEnd } from './delivery/redelivery.ts';
 export { listDesignsNamed, nameChoice, nameWithParts, omitOutbox } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
 export { adviseKey } from './designs/dedup-key.ts';
@@ -88,7 +89,15 @@ export type * from './results/plan.ts';
 export type * from './results/resources.ts';
 export type * from './results/protection.ts';
 export type * from './results/uncertainty.ts';
-export { isBaselineRule, isOfRule, isRegression, ruleCatalogue, type RuleDescription } from './rules/catalogue.ts';
+export {
+  isBaselineRule,
+  isHarmlessNote,
+  isOfRule,
+  isRegression,
+  ruleCatalogue,
+  type RuleDescription,
+} from './rules/catalogue.ts';
+export { spellDesign } from './recommend/stated-parts.ts';
 export { rules, settingsRules } from './rules/index.ts';
 export { createRuleContext, type Found, runRule, type SettingsRule } from './rules/rule.ts';
 export { schemaRules } from './rules/table-schema.ts';

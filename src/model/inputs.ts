@@ -75,6 +75,7 @@ export {
   type NativeSetting,
   type Role,
   roles,
+  guessedInputs,
   systemTraits,
   type Trait,
 } from './inputs/system.ts';

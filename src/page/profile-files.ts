@@ -1,4 +1,5 @@
 import { Document, isScalar } from 'yaml';
+import { spellDesign } from '../model/index.ts';
 import { isExplicit, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { inputUnit } from '../report/template.ts';
 import { printExact } from '../units/index.ts';
@@ -59,7 +60,9 @@ export function createDocument(profile: Profile, lines: readonly ProfileLine[]):
 }
 
 /** The text of a list has lost the quotes of its items, so a list is written from its value. */
-function toYamlValue({ path, value, written }: ResolvedInput): unknown {
+function toYamlValue(input: ResolvedInput): unknown {
+  const { path, value, written } = input;
+  if (path === 'design') return spellDesign(input);
   if (typeof value === 'number') return written === String(value) ? value : written;
   if (typeof value !== 'object') return value;
   return value.map((item) => (typeof item === 'number' ? printExact(item, inputUnit(path) ?? '1') : item));

@@ -1,4 +1,4 @@
-import { evaluateProfile, inputDelays } from '../model/index.ts';
+import { evaluateProfile, inputDelays, redeliversWithoutEnd } from '../model/index.ts';
 import { type Profile, precedenceOf } from '../model/inputs.ts';
 
 /**
@@ -6,7 +6,7 @@ import { type Profile, precedenceOf } from '../model/inputs.ts';
  * One that could not be worked out from them stays.
  */
 export function withoutOutdated(profile: Profile): Profile {
-  return inputDelays.reduce((sofar, { input: path, metric, alternatives = [], settings = [] }) => {
+  return inputDelays.reduce((sofar, { id, input: path, metric, alternatives = [], settings = [] }) => {
     const ingredients = [...alternatives, ...settings];
     const weight = precedenceOf(sofar, path);
     // What does not happen here does not follow from anything.
@@ -16,6 +16,7 @@ export function withoutOutdated(profile: Profile): Profile {
     const inputs = new Map(sofar.inputs);
     inputs.delete(path);
     const without = { ...sofar, inputs };
-    return Number.isNaN(evaluateProfile(without).read(metric)) ? sofar : without;
+    const isLowerBound = id === 'redelivery' && redeliversWithoutEnd(without);
+    return isLowerBound || Number.isNaN(evaluateProfile(without).read(metric)) ? sofar : without;
   }, profile);
 }

@@ -33,7 +33,8 @@ export function resolveAssignment({ path: key, text }: Assignment): Assignment {
  * With stored offsets as the design, `window` also sets the window of their dedup table. The path `inbox.window` does
  * not, because released profiles state it next to that design for the inbox that they compare it with.
  */
-export const sharesWindow = (design: unknown): boolean => familyOf(design) === 'stored-position';
+export const sharesWindow = (design: unknown): boolean =>
+  familyOf(design) === 'stored-position' || design === 'broker-transactions';
 
 /** The inputs that a key would set in this profile. */
 export function listPathsSet(key: string, profile: Profile): readonly [string, ...string[]] {

@@ -135,7 +135,9 @@ class StatementReader {
     const target = short?.onLog === undefined ? current : short.name;
     const reading = isPeakRate ? accepted(1, written(tree)) : readValue(current, declaration, tree);
     if (reading.ok) {
-      const { value, range, written: text } = reading;
+      const { value, range } = reading;
+      // In a profile of 0.4.0, at-least-once can stand for a provider's key. Its synonym never does.
+      const text = current === 'design' && written(given).trim() === 'none' ? 'none' : reading.written;
       const origin = this.#provenance.origin(tree.position);
       const where = this.#provenance.where(tree.position, path);
       this.#deprecations.push(

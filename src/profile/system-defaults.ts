@@ -74,6 +74,12 @@ export function readDefault(path: string, value: string): ValueReading | undefin
   return declaration && readValue(path, declaration, treeOf(value));
 }
 
+/** A sender's default number of deliveries belongs to its default schedule, and must not cut a stated one short. */
+function countDeliveries(usual: string, named: (path: string) => Statement | undefined): string {
+  const schedule = named('source.retryDelays')?.value;
+  return String(Math.max(Number(usual), Array.isArray(schedule) ? schedule.length + 1 : 0));
+}
+
 function defaultsOf(
   id: string,
   role: Role,
@@ -81,11 +87,12 @@ function defaultsOf(
 ): ReadonlyMap<string, Statement> {
   const system = findSystem(id);
   const statements = new Map<string, Statement>();
+  const isSender = system?.defaults[role]?.some(({ path }) => path === 'source.pushes') === true;
   const isStated = (path: string): boolean => (named(path)?.value ?? false) !== false;
   for (const { path, value, fact, onlyWhen, onlyWith, unless } of system?.defaults[role] ?? []) {
     if (onlyWhen?.is.some((word) => word === named(onlyWhen.path)?.value) === false) continue;
     if (onlyWith?.some(isStated) === false || (unless !== undefined && isStated(unless))) continue;
-    const reading = readDefault(path, value);
+    const reading = readDefault(path, path === 'source.deliveries' && isSender ? countDeliveries(value, named) : value);
     if (reading?.ok !== true) throw new Error(`system ${id} fills in ${path} with "${value}", which the build rejects`);
     const source = system?.facts.find((candidate) => candidate.id === fact)?.source ?? '';
     const provenance = inSystem(id, fact, source);

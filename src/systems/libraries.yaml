@@ -208,11 +208,20 @@
   fixed: [inbox.store]
   settings:
     inbox.window: { name: expires_after_seconds, unit: s }
-    practices.key: { name: event_key_jmespath, means: business }
+    practices.key:
+      name: event_key_jmespath
+      means: business
+      # The fields that SQS, SNS and Kinesis add to a record.
+      except:
+        broker-assigned: '^(Records\[.*\]\.)?(messageId|Sns\.MessageId|eventID|kinesis\.sequenceNumber)$'
+        random-per-attempt: '^(Records\[.*\]\.)?receiptHandle$'
+        content-hash: '^(Records\[.*\]\.)?md5OfBody$'
   findings:
     key.content-hash:
       message: By default, the key is a hash of the whole event, which can change in a redelivery.
-      advice: Select an id with event_key_jmespath.
+      advice: Select an id from the body with event_key_jmespath, such as powertools_json(body).order_id.
+    key.broker-assigned:
+      advice: Select an id from the body with event_key_jmespath, such as powertools_json(body).order_id.
     design.keys-in-another-store:
       message: Powertools stores its key outside your transaction, so a crash can repeat a write.
       advice: Make the write idempotent, or use an inbox table instead.

@@ -9,6 +9,7 @@ import type {
   Hops,
   InputPath,
   MessageIds,
+  NamedSystem,
   NativeSetting,
   Role,
   Trait,
@@ -66,6 +67,7 @@ export interface System {
   readonly commits?: Readonly<Partial<Record<CommitRule, ClientCommit>>>;
   /** The client has no heartbeat thread, so its session timeout spans the handler. */
   readonly heartbeatsBetweenMessages?: true;
+  readonly guesses?: NonNullable<NamedSystem['guesses']>;
   /** Of an effect that appends: how to write by key instead, as a sentence. */
   readonly upsert?: string;
   readonly ids?: MessageIds;

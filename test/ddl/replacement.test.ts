@@ -38,7 +38,7 @@ describe.each(['--directory dedup', '--output dedup'])('%s', (output) => {
     // Arguments that a user forgot to repeat.
     [`${queue} --short --schema app`, '--design inbox-table --window 14d'],
     [`${queue} --effect call --for redis`, '--design claim --window 10d'],
-    ['--source sqs --set effect.system=stripe --throughput 5/s --for mysql', '--design at-least-once --window 10d'],
+    ['--source sqs --set effect.system=stripe --throughput 5/s --for mysql', '--design provider-key --window 10d'],
     [log, '--design stored-offsets-only'],
   ])('%s does not replace the files of %s', async (service, installed) => {
     const cwd = folderWith();

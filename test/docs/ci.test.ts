@@ -90,7 +90,7 @@ describe('docs/ci.md', () => {
 
   it.each([
     ['No problems', profile],
-    ['Warning', `${profile}practices: {key: content-hash}\n`],
+    ['Warning', `${profile}practices: {duplicates: rejected}\n`],
     ['Warning', `${profile}budgets: [{expression: inbox.rows < 5, level: warning}]\n`],
     ['Finding of level failure', profile.replace('replay: 7 d', 'replay: 30 d')],
     ['Failed budget', `${profile}budgets: [{expression: inbox.rows < 5}]\n`],

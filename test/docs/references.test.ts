@@ -35,8 +35,20 @@ function describeValues(input: InputDeclaration) {
   return `e.g. ${code(input.example)}${input.kind === 'quantity' && input.none ? ', or `none`' : ''}`;
 }
 
-function describeInput({ note, onlyWhen }: InputDeclaration) {
-  return prose(note) + (onlyWhen ? ` Applies if ${code(onlyWhen.path)} is ${onlyWhen.is.map(code).join(' or ')}.` : '');
+function describeInput(input: InputDeclaration) {
+  const { note, onlyWhen } = input;
+  const unsafe =
+    'unsafe' in input
+      ? ` Can be unsafe: ${[input.unsafe]
+          .flat()
+          .map((value) => code(String(value)))
+          .join(', ')}.`
+      : '';
+  return (
+    prose(note) +
+    unsafe +
+    (onlyWhen ? ` Applies if ${code(onlyWhen.path)} is ${onlyWhen.is.map(code).join(' or ')}.` : '')
+  );
 }
 
 function expectPage(name: string, blocks: string[]) {

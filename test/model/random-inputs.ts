@@ -66,6 +66,7 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['effect.keepsRepeats', [0, 1]],
   ['inbox.sharedKeys', [1]],
   ['consumer.receivesWhole', [0, 1]],
+  ['consumer.skipsBacklog', [0, 1]],
   ['lease.refusesLate', [0, 1]],
   ['lease.beginsAtHandler', [0, 1]],
   ['lease.withoutLimit', [1]],

@@ -263,7 +263,10 @@ type Horizons = ReturnType<typeof horizonsOf>;
  */
 function lastWorkOf(inputs: Inputs, kept: number): number {
   const begins = read(inputs, 'lease.waits');
-  if (Number.isNaN(begins)) return read(inputs, 'lease.withoutLimit') * kept;
+  // If nothing ends the deliveries, all that is known is that the second one takes a timeout.
+  const timeout = read(inputs, 'lease.lastWait');
+  if (Number.isNaN(begins))
+    return read(inputs, 'lease.withoutLimit') * firstGiven(kept, timeout < Infinity ? timeout : Number.NaN);
   const lasts = longestOf(
     read(inputs, 'lease.lastWait'),
     read(inputs, 'consumer.slowTime'),

@@ -123,6 +123,8 @@ describe.each(releases)('release %s', (release) => {
       ...plans.map((name) => `profiles/${name.replace('.json', '.yaml')}`),
       '--preset=sqs-fifo-to-dynamodb --cost=aws-dynamodb',
       '--preset=sqs-to-postgres --cost=aws-rds',
+      // Some were saved with a fix for idempotence, which is needed only if the dedup table misses the retries.
+      '--preset=payments-ledger --set=producer.idempotent=false --set=producer.upstreamShare=10%',
     ];
     const current = new Set<string>();
     for (const line of lines) for (const field of await listWrittenFields(line, cwd)) current.add(field);

@@ -29,8 +29,8 @@ test('RabbitMQ limits the deliveries of a quorum queue only', () => {
   expect(redelivery(given)).toBe(3 * 24 * hour);
 });
 
-test('a limit of deliveries that nobody gives leaves it to the retention, and that to the profile', () => {
-  expect(redelivery({ 'source.system': 'jetstream' })).toBeNaN();
+test('without a limit of deliveries it is the retention, or else one timeout', () => {
+  expect(redelivery({ 'source.system': 'jetstream' })).toBe(30);
   expect(redelivery({ 'source.system': 'jetstream', 'source.retention': '3 d' })).toBe(3 * 24 * hour);
 });
 

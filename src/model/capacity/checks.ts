@@ -3,7 +3,7 @@ import { printEstimate, printQuantity } from '../../units/index.ts';
 import { bufferOf } from '../delivery/deliveries.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
-import { flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import { flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Change } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
@@ -215,7 +215,7 @@ const outboxChecks: readonly Check[] = [
 /** The checks of the pipeline itself, which no choice of design avoids. */
 export const listWorkloadChecks = (profile: Profile): readonly Check[] => [
   ...listDeadlines(profile),
-  ...(bufferOf(profile) === Infinity ? [unboundedBuffer] : []),
+  ...(bufferOf(profile) === Infinity && isStated(profile, 'consumer.prefetch') ? [unboundedBuffer] : []),
   ...throughputChecks,
   consumersAtPeak,
   (quantity(profile, 'horizons.outage') ?? 0) > 0 ? drainAfterOutage : drainRate,

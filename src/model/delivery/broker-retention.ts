@@ -1,6 +1,6 @@
 import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, chosen, type DerivedInput, quantity } from '../inputs/profile.ts';
+import { choice, chosen, quantity, type DerivedInput } from '../inputs/profile.ts';
 import { allDelays } from './delays.ts';
 
 const publishDelays = allDelays.filter(({ cause, trigger }) => cause !== 'redelivery' && trigger === 'system');
@@ -78,6 +78,14 @@ export const brokerRetention = cite(sections.brokers, {
 });
 
 export const retentionInputs = {
+  'consumer.skipsBacklog': {
+    label: 'an offset reset skips the backlog',
+    unit: '1',
+    note: '1 if consumer.offsetReset is latest, otherwise 0.',
+    from: ['source.kind', 'consumer.offsetReset'],
+    value: (profile) =>
+      Number(choice(profile, 'source.kind') === 'log' && chosen(profile, 'consumer.offsetReset') === 'latest'),
+  },
   'source.retentionParts': {
     label: 'partitions with their own byte limit',
     unit: '1',
@@ -99,10 +107,11 @@ export const logRetention = {
     source: sections.brokers,
   },
   'retention.lostByOutage': {
-    label: 'deleted unread during an outage',
+    label: 'deleted or skipped unread after an outage',
     unit: 'msg',
-    expression: 'positive(horizons.outage - retention.effective) * workload.throughput',
-    note: 'Messages that expire before the consumer returns are lost.',
+    expression:
+      '(positive(horizons.outage - retention.effective) + (horizons.outage > retention.effective ? consumer.skipsBacklog * retention.effective : noTime)) * workload.throughput',
+    note: 'Messages that expire before the consumer returns are lost. Its offset is then out of range, so auto.offset.reset=latest skips the rest of the backlog too.',
     source: sections.brokers,
   },
 } as const satisfies Record<string, FigureDeclaration>;

@@ -21,8 +21,8 @@ export const horizons = cite(sections.window, {
     label: 'redelivery',
     unit: 's',
     expression:
-      'longest(horizons.redelivery, retry.delay, redelivery.follows * either(given(lease.waits) * shortest(retention.effective, total(lease.waits, lease.backoffs) + longest(lease.lastWait, consumer.slowTime, consumer.workTime, lease.held)), lease.withoutLimit * retention.effective, consumer.pollInterval))',
-    note: 'The time from the first delivery to the end of the last one. Without a delivery limit it is the retention; on a log it is the maximum poll interval, or the time for which a late or failing run is retried. The longer of the stated and the calculated delay applies.',
+      'longest(horizons.redelivery, retry.delay, redelivery.follows * either(given(lease.waits) * shortest(retention.effective, total(lease.waits, lease.backoffs) + longest(lease.lastWait, consumer.slowTime, consumer.workTime, lease.held)), lease.withoutLimit * either(retention.effective, finite(lease.lastWait)), consumer.pollInterval))',
+    note: 'The time from the first delivery to the end of the last one. Without a delivery limit it is the retention, or else one timeout, which is a lower bound; on a log it is the maximum poll interval, or the time for which a late or failing run is retried. The longer of the stated and the calculated delay applies.',
   },
   'horizon.outbox': {
     label: 'outbox relay restart',

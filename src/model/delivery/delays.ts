@@ -2,6 +2,7 @@ import { printEstimate } from '../../units/index.ts';
 import { constants } from '../formula/constants.ts';
 import type { InputPath, QuantityPath } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
+import { redeliversWithoutEnd } from './redelivery.ts';
 import { isRelayOutageUnknown } from './relay.ts';
 import { resendsNothing } from './resends.ts';
 import { removesRetries } from './retries.ts';
@@ -138,6 +139,7 @@ export const delays: { readonly [Id in DelayId]: (Delay | InputDelay) & { readon
       'consumer.renewEvery',
     ],
     terms: ['source.retention', 'consumer.functionTimeout', 'consumer.timeLimit', 'consumer.slowTime'],
+    isUnknown: (profile, hasLength) => !hasLength || redeliversWithoutEnd(profile),
     usual: hour,
     rank: 7,
     words: { plural: 'redeliveries', limit: 'Redeliveries end within', assumption: 'Redeliveries end after' },

@@ -36,6 +36,14 @@ export const limit = (profile: Profile): number => quantity(profile, 'source.del
 
 const isLimited = (profile: Profile): boolean => limit(profile) < Infinity;
 
+/** Whether nothing ends the redeliveries of a queue, so that only the delay of the first one is known. */
+export const redeliversWithoutEnd = (profile: Profile): boolean =>
+  bareIntervals(profile).length > 0 &&
+  !isLimited(profile) &&
+  !(['horizons.redelivery', 'source.retention', 'source.retentionBytes', 'source.retentionCount'] as const).some(
+    (path) => profile.inputs.has(path),
+  );
+
 /** Since RabbitMQ 4.3, timeouts and nacks do not count towards the delivery limit of a quorum queue. */
 export const hasPartialLimit = (profile: Profile): boolean =>
   hasTrait(profile, 'source', 'amqp-queues') && isQuorumQueue(profile) && isLimited(profile);

@@ -9,6 +9,9 @@ import { allDesigns, designs } from './index.ts';
 export function listDesignsNamed(name: string): readonly Design[] {
   if (name === 'nothing') return [designs.atLeastOnce];
   if (name === 'stored-offsets-only') return [designs.storedPosition];
+  // JSON gives a key with reconciliation the family at-least-once, but only the name of the key selects it.
+  if (name === 'external-idempotency-key') return listDesignsNamed('provider-key');
+  if (name === 'at-least-once') return simplestFirst.filter(({ id, choices }) => id === name && choices === undefined);
   return simplestFirst.filter(({ id, choices = [] }) => id === name || choices.includes(name));
 }
 

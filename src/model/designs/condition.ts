@@ -14,9 +14,8 @@ import {
 } from '../inputs/profile.ts';
 import type { DesignId, Role } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
-import { keysAreSeparate, storeOf } from '../stores/index.ts';
+import { findStore, keysAreSeparate, storeOf } from '../stores/index.ts';
 import { evictionProviso } from '../tables/retention-inputs.ts';
-import { keepsKeysForever } from '../tables/uncleaned.ts';
 import type { DesignContext } from './design.ts';
 
 type Verdict = Pick<Condition, 'holds' | 'instead'>;
@@ -88,11 +87,20 @@ export function sourceIsALog({ profile }: DesignContext): Condition {
   };
 }
 
+/** Whoever states a provider's key knows that the provider accepts one, unless the catalogue says otherwise. */
+function statesProviderKey(profile: Profile): boolean {
+  const name = chosen(profile, 'design') ?? chosen(profile, 'practices.reliesOn');
+  const system = profile.systems?.effect;
+  const isProviderNamed = system !== undefined && findStore(system.id) === undefined;
+  return (name === 'provider-key' || name === 'external-idempotency-key') && !isProviderNamed;
+}
+
 /** A provider's key also covers the interrupted call, so it is the better design wherever it exists. */
 export const hasProviderKey = (profile: Profile): boolean =>
   choice(profile, 'effect.kind') === 'external-call' &&
   (profile.inputs.has('effect.idempotencyKeyWindow') ||
-    profile.systems?.effect?.designs.includes('external-idempotency-key') === true);
+    profile.systems?.effect?.designs.includes('external-idempotency-key') === true ||
+    statesProviderKey(profile));
 
 export function effectIsTransactional(context: DesignContext, design: DesignId): Condition {
   const { profile } = context;
@@ -144,11 +152,19 @@ export const duplicateIsAcknowledged = (context: DesignContext): Condition =>
     text: 'A detected duplicate is acknowledged, so that the broker does not redeliver it.',
   });
 
+/** While one set is cleared, another still has the recent keys. */
+const rotatesSets = (profile: Profile): boolean => (quantity(profile, 'inbox.generations') ?? 1) > 1;
+
 export const keysExpire = (context: DesignContext): Condition =>
-  practice(context, 'practices.expiry', keepsKeysForever(context.profile) ? ['each-key'] : ['each-key', 'none'], {
-    id: 'keys-expire',
-    text: 'Keys expire by age, no sooner than the window and never all at once.',
-  });
+  practice(
+    context,
+    'practices.expiry',
+    rotatesSets(context.profile) ? ['each-key', 'none', 'whole-set'] : ['each-key', 'none'],
+    {
+      id: 'keys-expire',
+      text: 'Keys expire by age, no sooner than the window and never all at once.',
+    },
+  );
 
 /** For every table in a store that keeps its keys in memory. The window checks judge another policy. */
 export function listEvictionConditions({ profile }: DesignContext): readonly Condition[] {
@@ -164,12 +180,15 @@ export function listEvictionConditions({ profile }: DesignContext): readonly Con
   ];
 }
 
-export const conditionalUpdate = (context: DesignContext): Condition =>
-  practice(context, 'practices.fence', ['conditional-update'], {
+export function conditionalUpdate(context: DesignContext): Condition {
+  const condition = practice(context, 'practices.fence', ['conditional-update', 'token'], {
     id: 'conditional-update',
     risk: 'a replaced consumer that keeps working',
     text: 'The stored offset is updated only if it equals the offset of the previous record, which stops a replaced consumer and one that skipped a record.',
   });
+  // A token stops a replaced consumer, and says nothing about the update itself.
+  return chosen(context.profile, 'practices.fence') === 'token' ? { ...condition, holds: undefined } : condition;
+}
 
 export const wordCoverage = (window: string, delay: string): Pick<Condition, 'text' | 'negation'> => ({
   text: `${window} covers ${delay}.`,

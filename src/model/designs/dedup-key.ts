@@ -20,7 +20,9 @@ function nameKey(profile: Profile): string {
 
 export function adviseKey(profile: Profile): KeyAdvice {
   const own = profile.library?.key;
-  if (own !== undefined) return { use: own, avoid: undefined };
+  // Where the library fixes the key, the user cannot take the wrong one.
+  if (own !== undefined && profile.library?.settings?.['practices.key'] === undefined)
+    return { use: own, avoid: undefined };
   const misleading = profile.systems?.source?.ids?.misleading;
-  return { use: `Use ${nameKey(profile)}.`, avoid: misleading && `Do not use ${misleading}.` };
+  return { use: own ?? `Use ${nameKey(profile)}.`, avoid: misleading && `Do not use ${misleading}.` };
 }

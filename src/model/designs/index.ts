@@ -1,6 +1,6 @@
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
-import { choice } from '../inputs/profile.ts';
+import { choice, isStated, quantity } from '../inputs/profile.ts';
 import type { NamedDesign } from '../results/plan.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
@@ -8,7 +8,7 @@ import type { TableSpec } from '../tables/table.ts';
 import { brokerTransactions, shortWindowState } from './broker-transactions.ts';
 import { claim } from './claim.ts';
 import { compose } from './compose.ts';
-import type { Design, DesignContext } from './design.ts';
+import { findKeyTable, reliesOnWindow, type Design, type DesignContext } from './design.ts';
 import { keyedInbox, keyedInboxExpiring, keyedInboxPartitioned } from './inbox.ts';
 import {
   brokerDedup,
@@ -30,9 +30,13 @@ const mayNeedNoKeys = ({ profile, value }: DesignContext): boolean =>
   choice(profile, 'source.kind') === 'log' &&
   !lacksIdempotentProducer(profile) &&
   (resendsNothing(profile) !== undefined || (value('duplicates.producerRetry') ?? 0) > 0);
-const publishesTwice = ({ profile, value }: DesignContext): boolean =>
-  choice(profile, 'effect.kind') === 'broker-write' &&
-  (value('duplicates.upstreamResend') ?? 0) + (value('duplicates.outboxRelay') ?? 0) > 0;
+/** A stated delay or an outbox says that resends occur, even if nobody knows how often. */
+function needsStateStore({ profile, value }: DesignContext): boolean {
+  if (choice(profile, 'effect.kind') !== 'broker-write') return false;
+  const resends = value('duplicates.upstreamResend') ?? quantity(profile, 'producer.upstreamHorizon') ?? 0;
+  const republishes = value('duplicates.outboxRelay') ?? Number(usesOutbox(profile));
+  return resends + republishes > 0 || isStated(profile, 'inbox.shortWindow.length');
+}
 
 /** Every design and combination, in the order of a comparison. */
 export const designs = {
@@ -41,7 +45,12 @@ export const designs = {
   brokerDedup,
   idempotentProducer,
   brokerTransactions,
-  brokerTransactionsNarrow: compose('brokerTransactionsNarrow', brokerTransactions, [shortWindowState], publishesTwice),
+  brokerTransactionsNarrow: compose(
+    'brokerTransactionsNarrow',
+    brokerTransactions,
+    [shortWindowState],
+    needsStateStore,
+  ),
   keyedInbox,
   keyedInboxPartitioned,
   keyedInboxExpiring,
@@ -105,3 +114,10 @@ export function designOf({ key }: Pick<NamedDesign, 'key'>): Design {
 /** Whether a design keeps keys for the short dedup window, in a table or in a state store. */
 export const hasShortWindow = ({ components = [] }: Design): boolean =>
   components.some((part) => part === shortWindowState || part.tables.includes(shortTable));
+
+/** Whether a design skips a message whose key it has seen. An upsert writes it again. */
+export const dropsByKey = (design: Design): boolean =>
+  findKeyTable(design) !== undefined ||
+  design.hasUniqueRow === true ||
+  hasShortWindow(design) ||
+  reliesOnWindow(design, 'keys.window');

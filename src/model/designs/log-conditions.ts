@@ -9,11 +9,19 @@ export const readsKafka = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'log' &&
   (profile.systems?.source === undefined || hasTrait(profile, 'source', 'kafka-protocol'));
 
-/** The Kafka consumer settings that a design needs. The Java client's defaults meet none of them. */
-export function listClientSettings(context: DesignContext, storesOffsets: boolean): readonly Condition[] {
+/**
+ * The Kafka consumer settings that a design needs. The Java client's defaults meet none of them.
+ * @param keptFor how long its keys last, which decides whether a replay of the whole topic is safe
+ */
+export function listClientSettings(
+  context: DesignContext,
+  storesOffsets: boolean,
+  keptFor = context.value('window.effective') ?? 0,
+): readonly Condition[] {
   const { profile } = context;
   if (!readsKafka(profile) || isSourceUnknown(profile)) return [];
-  const reset = `auto.offset.reset=none${storesOffsets ? '' : ' or earliest'}`;
+  const replaysSafely = !storesOffsets && keptFor >= (context.value('retention.effective') ?? 0);
+  const reset = `auto.offset.reset=none${replaysSafely ? ' or earliest' : ''}`;
   const isolation = practice(context, 'practices.readers', ['read-committed'], {
     id: 'reads-committed',
     text: 'The consumer uses isolation.level=read_committed, so that it skips the records of aborted transactions.',

@@ -1,37 +1,51 @@
-import { choice, flag, quantity } from '../inputs/profile.ts';
+import { choice, flag } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { callsTable } from '../tables/call-results.ts';
-import { because, businessKey, listEvictionConditions, practice, unless, wordCoverage } from './condition.ts';
+import {
+  because,
+  businessKey,
+  hasProviderKey,
+  listEvictionConditions,
+  practice,
+  unless,
+  wordCoverage,
+} from './condition.ts';
 import { letsThrough, coversWithin } from './coverage.ts';
 import type { Design, DesignContext, Crossing } from './design.ts';
 import { longestHorizons, transactionCrossings } from './thresholds.ts';
 
 const isACall = ({ profile }: DesignContext): boolean => choice(profile, 'effect.kind') === 'external-call';
 
-function providerHasKeys({ profile }: DesignContext): Condition {
-  const system = profile.systems?.effect;
-  const given = quantity(profile, 'effect.idempotencyKeyWindow') !== undefined;
-  const offersKeys = system?.designs.includes('external-idempotency-key') === true;
+const providerHasKeys = ({ profile }: DesignContext): Condition => ({
+  id: 'provider-has-keys',
+  text: 'The provider accepts idempotency keys.',
+  ...unless(
+    hasProviderKey(profile) || profile.inputs.has('effect.idempotencyKeyWindow')
+      ? undefined
+      : 'effect.idempotencyKeyWindow is not set',
+  ),
+});
+
+/** Any retention is better than no key, so an unknown one is left for the user to look up. */
+function askForRetention({ profile, value }: DesignContext): Pick<Condition, 'input' | 'limit'> {
+  const input = 'effect.idempotencyKeyWindow';
+  if (profile.inputs.has(input)) return {};
+  const time = value('window.required') === undefined ? '' : ', and for at least {window.required}';
   return {
-    id: 'provider-has-keys',
-    text:
-      offersKeys && !given
-        ? `The provider accepts idempotency keys. ${system.name} does; set effect.idempotencyKeyWindow to their retention.`
-        : 'The provider accepts idempotency keys.',
-    ...(offersKeys && !given
-      ? { holds: undefined }
-      : unless(given ? undefined : 'effect.idempotencyKeyWindow is not set')),
+    input,
+    limit: `The provider retains a key until your last retry or redrive${time}. Check that in its API reference`,
   };
 }
 
-function keyWindowCovers({ value }: DesignContext): Condition {
-  const coverage = value('keys.coverage');
+function keyWindowCovers(context: DesignContext): Condition {
+  const coverage = context.value('keys.coverage');
   const [has, needs] = coverage === undefined ? ['', ''] : [' ({effect.idempotencyKeyWindow})', ' ({window.required})'];
   return {
     id: 'key-window-covers-the-horizons',
     step: 'correct',
     compares: { needed: 'window.required', available: 'keys.window' },
     ...wordCoverage(`The provider's key retention${has}`, `the longest duplicate delay${needs}`),
+    ...askForRetention(context),
     holds: coverage === undefined ? undefined : coverage >= 1,
   };
 }
@@ -64,7 +78,6 @@ export const externalIdempotencyKey: Design = {
     'Call the provider with that key.',
     'Acknowledge the message.',
   ],
-  guarantee: ({ inputs }) => (inputs.has('effect.idempotencyKeyWindow') ? undefined : 'none'),
   ignoresPrice: true,
   name: 'idempotency key at the provider',
   briefName: 'idempotency key',
@@ -143,7 +156,6 @@ export const reconcileProviderKey: Design = {
   id: 'at-least-once',
   parts: ['external-idempotency-key', 'stored-call-results', 'reconcile-or-compensate'],
   key: 'reconcileProviderKey',
-  choices: [],
   guarantee: () => 'reconciled',
   ignoresPrice: false,
   name: 'idempotency key + reconciliation',

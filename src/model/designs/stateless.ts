@@ -16,6 +16,10 @@ const isIdempotent = (profile: Profile): boolean => ['absolute', 'versioned'].in
 /** Whether applying a message twice is harmless. */
 export const toleratesDuplicates = (profile: Profile): boolean => harmIsNone(profile) || isIdempotent(profile);
 
+/** Whether the user says that the handler makes a non-idempotent update, which the planner otherwise only assumes. */
+export const statesCounter = (profile: Profile): boolean =>
+  choice(profile, 'effect.kind') === 'relative' && isStated(profile, 'effect.kind');
+
 const inboxOverhead =
   'An inbox table would store {inbox.rows} and write {design.keyedInbox.writesPerSecond} for the same result.';
 
@@ -240,7 +244,7 @@ function mayBecomeUpsert(context: DesignContext): boolean {
   const { profile } = context;
   const kind = choice(profile, 'effect.kind');
   if ((kind !== 'relative' && kind !== 'append') || insertsRow(context)) return false;
-  if (chosen(profile, 'design') === 'natural-idempotence') return true;
+  if (chosen(profile, 'design') === 'natural-idempotence' && !statesCounter(profile)) return true;
   const isInternal = choice(profile, 'effect.harm') === 'internal';
   const offersInbox = offered(context, 'effect', 'keyed-inbox');
   if (offersInbox === false) return true;

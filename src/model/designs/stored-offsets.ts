@@ -85,6 +85,7 @@ export const sinkPosition: Design = {
   conditions: (context) => [
     sourceIsALog(context),
     singleOwner(context),
+    commitsInOrder(context),
     staysOnOneLog(context),
     {
       id: 'sink-keeps-a-position',

@@ -151,7 +151,7 @@ export const uniqueRow: Design = {
     rowsOutlastDuplicates(context),
     uniqueAtCommit(context),
     duplicateIsAcknowledged(context),
-    ...listClientSettings(context, false),
+    ...listClientSettings(context, false, findRowLifetime(context.profile).seconds),
     businessKey(context),
   ],
   drawback: () => 'Needs a dedup key in every inserted row.',

@@ -1,9 +1,11 @@
 import { isOpen } from '../inputs/profile.ts';
 import { type Finding, levels } from '../results/finding.ts';
 import { judgeRule } from '../rules/assumptions.ts';
+import { findRisk, isHarmlessNote, isOfRule } from '../rules/catalogue.ts';
 import { rules } from '../rules/index.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
 import { type Judged } from '../rules/scope.ts';
+import { lateDuplicateRules } from '../verdict/delays.ts';
 import { reportRequirements } from '../verdict/requirements.ts';
 import { findFix } from './fixes.ts';
 import { listTriggers } from './reads.ts';
@@ -12,7 +14,8 @@ import { listTriggers } from './reads.ts';
 function complete(judged: Judged, rule: Rule, context: RuleContext): Finding {
   const { proposed = {}, assumed = [], question, ...found } = judged;
   const finding = { ...found, figures: found.figures.filter((id) => context.value(id) !== undefined) };
-  if (finding.level === 'info') return finding;
+  if (finding.level === 'info')
+    return isHarmlessNote(finding) ? { inputs: Object.keys(proposed), ...finding } : finding;
   const { profile } = context;
   const triggers = listTriggers(finding, Object.keys(proposed), rule, context);
   const isAsked = finding.level === 'warning' && triggers.every((path) => isOpen<string>(profile, path));
@@ -43,10 +46,11 @@ const rate = (finding: Finding, context: RuleContext): readonly number[] =>
         levels.indexOf(finding.level),
         Number(finding.basis === 'stated'),
         countDuplicates(finding, context),
+        Number(findRisk(finding.rule) !== undefined || isOfRule(finding, ...lateDuplicateRules)),
         Number(finding.fix?.rules[0] === finding.rule),
       ];
 
-/** Every finding, the worst first: by level, then stated before assumed, then by duplicates. */
+/** Every finding, the worst first: by level, then stated before assumed, then by duplicates, then wrong data before housekeeping. */
 export function diagnose(context: RuleContext): readonly Finding[] {
   const found = rules.flatMap((rule) => {
     const judged = judgeRule(rule, context);

@@ -39,6 +39,7 @@ export const brokerSettings = {
   },
   'source.mirrors': {
     kind: 'switch',
+    unsafe: true,
     label: 'mirror or sourced stream',
     note: 'Whether the stream replicates another stream, which bypasses deduplication on publish.',
   },
@@ -71,6 +72,7 @@ export const brokerSettings = {
   },
   'source.uncleanElection': {
     kind: 'switch',
+    unsafe: true,
     label: 'unclean leader election',
     note: 'Whether an out-of-sync replica can become leader, at the risk of data loss.',
   },
@@ -114,6 +116,7 @@ export const brokerSettings = {
   },
   'source.detectionUnused': {
     kind: 'switch',
+    unsafe: true,
     label: 'window without detection',
     note: 'Whether a duplicate detection window is set while detection is disabled.',
   },
@@ -129,6 +132,7 @@ export const brokerSettings = {
   },
   'source.express': {
     kind: 'switch',
+    unsafe: true,
     label: 'express entity',
     note: 'Whether Service Bus buffers messages in memory before persisting them.',
   },
@@ -140,11 +144,13 @@ export const brokerSettings = {
   },
   'source.confirmsPublish': {
     kind: 'switch',
+    unsafe: false,
     label: 'publish acknowledgements',
     note: 'Whether the broker confirms to the producer that a message was stored.',
   },
   'source.deadLetters': {
     kind: 'switch',
+    unsafe: false,
     label: 'dead-lettering',
     note: 'Whether messages that reach the delivery limit are dead-lettered instead of dropped.',
     onlyWhen: queue,
@@ -159,6 +165,7 @@ export const brokerSettings = {
   'source.overflow': {
     kind: 'choice',
     choices: ['drop-head', 'reject-publish', 'reject-publish-dlx'],
+    unsafe: ['drop-head'],
     label: 'overflow behaviour',
     note: 'Whether a full queue drops its oldest message or rejects new ones.',
     onlyWhen: queue,
@@ -187,12 +194,14 @@ export const brokerSettings = {
   },
   'inbox.appendOnly': {
     kind: 'switch',
+    unsafe: false,
     label: 'append-only file',
     note: 'Whether Redis logs every write so that keys survive a crash (appendonly).',
   },
   'inbox.fsync': {
     kind: 'choice',
     choices: ['always', 'everysec', 'no'],
+    unsafe: ['no'],
     label: 'fsync policy',
     note: 'When Redis flushes the append-only file: on every write, every second, or when the OS decides (appendfsync).',
   },
@@ -210,24 +219,28 @@ export const brokerSettings = {
   },
   'outbox.slotDrop': {
     kind: 'switch',
+    unsafe: true,
     label: 'slot dropped on stop',
     note: 'Whether the connector drops its replication slot when it stops (slot.drop.on.stop).',
   },
   'outbox.connectorExactlyOnce': {
     kind: 'choice',
     choices: ['required', 'requested'],
+    unsafe: ['requested'],
     label: 'connector exactly-once support',
     note: 'Whether the connector requires exactly-once delivery or only requests it (exactly.once.support).',
   },
   'outbox.workerExactlyOnce': {
     kind: 'choice',
     choices: ['enabled', 'preparing', 'disabled'],
+    unsafe: ['preparing', 'disabled'],
     label: 'worker exactly-once support',
     note: 'Whether Kafka Connect workers write records and source offsets in one transaction (exactly.once.source.support).',
   },
   'outbox.transactionBoundary': {
     kind: 'choice',
     choices: ['poll', 'connector', 'interval'],
+    unsafe: ['connector', 'interval'],
     label: 'transaction boundary',
     note: 'How an exactly-once connector groups records into transactions (transaction.boundary).',
   },

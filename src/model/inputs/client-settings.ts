@@ -71,6 +71,7 @@ export const clientSettings = {
   'consumer.offsetReset': {
     kind: 'choice',
     choices: ['earliest', 'latest', 'by-duration', 'none'],
+    unsafe: ['earliest', 'latest', 'by-duration'],
     label: 'offset reset',
     note: 'Where a consumer group starts when it has no valid committed offset (auto.offset.reset).',
     onlyWhen: log,
@@ -85,6 +86,7 @@ export const clientSettings = {
   'consumer.storesOffset': {
     kind: 'choice',
     choices: ['on-delivery', 'after-effect'],
+    unsafe: ['on-delivery'],
     label: 'offset store timing',
     note: 'When the client marks an offset for the next commit: on delivery to the application, or after processing.',
     onlyWhen: log,
@@ -99,6 +101,7 @@ export const clientSettings = {
   'consumer.checkpoints': {
     kind: 'choice',
     choices: ['kept', 'dropped'],
+    unsafe: ['dropped'],
     label: 'checkpoint retention',
     note: "Whether a stream processor keeps the last checkpoint of a cancelled job. Without it, the job restarts from its group's offsets.",
     onlyWhen: log,
@@ -125,6 +128,7 @@ export const clientSettings = {
   },
   'producer.contentBasedId': {
     kind: 'switch',
+    unsafe: true,
     label: 'content-based deduplication',
     note: 'Whether the broker derives the deduplication id from the message body.',
   },
@@ -136,6 +140,7 @@ export const clientSettings = {
   'practices.streamsGuarantee': {
     kind: 'choice',
     choices: ['at-least-once', 'exactly-once', 'removed'],
+    unsafe: ['at-least-once'],
     label: 'processing guarantee',
     note: "The stream processor's guarantee: at-least-once, exactly-once, or a legacy value that newer versions have removed.",
   },
@@ -169,6 +174,7 @@ export const clientSettings = {
   },
   'practices.dropsFailedRecords': {
     kind: 'switch',
+    unsafe: true,
     label: 'failed records dropped',
     note: 'Whether a connector skips failed records without a dead-letter topic (errors.tolerance=all).',
   },

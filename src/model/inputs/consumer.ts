@@ -101,6 +101,7 @@ export const consumer = {
   'consumer.acknowledge': {
     kind: 'choice',
     choices: ['each', 'batch'],
+    unsafe: ['batch'],
     label: 'acknowledgement mode',
     note: 'Whether messages are acknowledged individually or in batches of consumer.batch.',
     onlyWhen: queue,

@@ -66,6 +66,7 @@ export const effect = {
   },
   'effect.transactional': {
     kind: 'switch',
+    unsafe: false,
     label: 'transactional',
     note: 'Whether the consumer can store a dedup key or offset in the same database transaction as the business write.',
     default: true,
@@ -105,6 +106,7 @@ export const effect = {
   'effect.tokenOf': {
     kind: 'choice',
     choices: ['message', 'held-batch', 'log-range', 'redelivered-batch'],
+    unsafe: ['redelivered-batch'],
     label: 'insert token scope',
     note: 'What an insert token or block hash identifies: one message, a batch retried unchanged, an offset range, or a batch rebuilt on redelivery.',
   },

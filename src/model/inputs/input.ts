@@ -36,12 +36,16 @@ export interface ChoiceInput<Word extends string = string> extends Described {
   readonly meanings?: Readonly<Record<Word, string>>;
   /** Everyday words for a choice. A short name accepts them; under a path they lead to a suggestion. */
   readonly synonyms?: Readonly<Record<string, Word>>;
+  /** The choices that can lose a message or apply it twice, in at least one design. */
+  readonly unsafe?: readonly Word[];
   readonly default?: Word;
 }
 
 /** Yes or no; 1 or 0 in a formula. */
 export interface SwitchInput extends Described {
   readonly kind: 'switch';
+  /** The value that can lose a message or apply it twice, in at least one design. */
+  readonly unsafe?: boolean;
   readonly default?: boolean;
 }
 

@@ -33,6 +33,8 @@ export interface LibraryTable {
 export interface LibrarySetting extends NativeSetting {
   /** The value of the input if this setting has any value. */
   readonly means?: string;
+  /** Other values of the input, each with a regular expression for the values of this setting that mean it. */
+  readonly except?: Readonly<Record<string, string>>;
 }
 
 /** A finding in the terms of a library. The texts are templates. */

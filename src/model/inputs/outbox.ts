@@ -163,6 +163,7 @@ export const outbox = {
   'outbox.claim': {
     kind: 'choice',
     choices: ['single', 'session-lock', 'skip-locked', 'lease', 'permanent-mark', 'none'],
+    unsafe: ['permanent-mark', 'none'],
     label: 'outbox claim',
     note: 'How relays coordinate: a single active relay, a session lock, SKIP LOCKED, an expiring lease, a flag that never expires, or not at all.',
   },
@@ -197,6 +198,7 @@ export const outbox = {
   'outbox.snapshot': {
     kind: 'choice',
     choices: ['initial', 'always', 'when_needed', 'no_data', 'never'],
+    unsafe: ['always'],
     label: 'snapshot mode',
     note: 'The Debezium snapshot.mode. It determines what happens after the replication slot is lost.',
   },

@@ -47,6 +47,7 @@ export const producer = {
   },
   'producer.idempotent': {
     kind: 'switch',
+    unsafe: false,
     label: 'idempotent producer',
     note: 'Whether the broker deduplicates client retries within a producer session (enable.idempotence).',
     default: false,
@@ -93,6 +94,7 @@ export const producer = {
   },
   'producer.stableEventTime': {
     kind: 'switch',
+    unsafe: false,
     label: 'stable event time',
     note: 'The event time is identical in every resend of a message. A time-partitioned inbox requires this.',
   },
@@ -187,6 +189,7 @@ export const producer = {
   },
   'producer.resendsOnPurpose': {
     kind: 'switch',
+    unsafe: true,
     label: 'intentional resends',
     note: 'Whether messages are deliberately resent with the same id and must be processed again, such as a corrected order.',
   },

@@ -176,6 +176,10 @@ export const isDefault = <Path extends string>(profile: Profile, path: Checked<P
 export const isFromSystem = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   profile.inputs.get<string>(path)?.origin.kind === 'system';
 
+/** Whether that value is the catalogue's guess, as opposed to a fact about the source. */
+export const isGuessed = (profile: Profile, path: InputPath): boolean =>
+  isFromSystem(profile, path) && profile.systems?.source?.guesses?.some((each) => each === path) === true;
+
 /** Whether the user or a preset gives this input, as opposed to a system or a default. */
 export const isStated = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   precedenceOf<string>(profile, path) >= precedences.preset;

@@ -25,6 +25,7 @@ export const retention = {
   'inbox.retention.partitionBy': {
     kind: 'choice',
     choices: ['event-time', 'arrival-time'],
+    unsafe: ['arrival-time'],
     label: 'partitioning column',
     note: "The timestamp that selects a row's partition. Event time is stable across retries; arrival time is not.",
     default: 'event-time',

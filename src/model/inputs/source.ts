@@ -34,6 +34,7 @@ export const source = {
   },
   'source.singleOwner': {
     kind: 'switch',
+    unsafe: false,
     label: 'single owner',
     note: 'Whether each partition is assigned to one consumer at a time.',
     default: true,
@@ -41,6 +42,7 @@ export const source = {
   },
   'source.failover': {
     kind: 'switch',
+    unsafe: true,
     label: 'failover between clusters',
     note: 'Whether consumers can fail over to a mirror of the log, where the same records have other offsets.',
     onlyWhen: log,

@@ -133,6 +133,9 @@ export interface MessageIds {
   readonly misleading?: string;
 }
 
+/** The defaults that a record can mark as a guess. */
+export const guessedInputs = ['source.lease', 'source.retryDelays'] as const;
+
 export interface NamedSystem {
   readonly id: string;
   readonly name: string;
@@ -150,6 +153,8 @@ export interface NamedSystem {
   readonly heartbeatsBetweenMessages?: true;
   /** Of an effect that appends: how to write by key instead, as a sentence. */
   readonly upsert?: string;
+  /** The defaults for which the vendor publishes no value. They cause no failure. */
+  readonly guesses?: readonly (typeof guessedInputs)[number][];
   readonly ids?: MessageIds;
   readonly traits?: readonly Trait[];
   /** By the path of the input. */

@@ -32,6 +32,7 @@ export const declaredTable = {
   'inbox.table.storage': {
     kind: 'choice',
     choices: ['durable', 'unlogged', 'non-transactional'],
+    unsafe: ['unlogged', 'non-transactional'],
     label: 'table storage',
     note: 'Whether the table is durable, is emptied by a crash, or uses an engine without transactions.',
   },

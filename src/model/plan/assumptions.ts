@@ -8,7 +8,7 @@ import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inputNumber, listInputsBehind } from '../evaluation/input-values.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
 import { inputAt, inputs, type QuantityPath } from '../inputs/index.ts';
-import { flag, isFromSystem, isOpen, isStated, quantity } from '../inputs/profile.ts';
+import { flag, isFromSystem, isGuessed, isOpen, isStated, quantity } from '../inputs/profile.ts';
 import { findNativeSetting } from '../inputs/setting-names.ts';
 import { sentenceCase } from '../inputs/template.ts';
 import { partitionInput } from '../recommend/partitions.ts';
@@ -16,6 +16,7 @@ import { batchInput, isBusy, shardInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
 import { isOfRule } from '../rules/catalogue.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
+import { storeOf } from '../stores/index.ts';
 import { rowSizeBasis } from '../tables/row-size-basis.ts';
 import { withUsedDefaults } from './used-inputs.ts';
 
@@ -182,7 +183,9 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
       ? [{ input: 'source.system', text: 'The source is a partitioned log', weight: 5 }]
       : []),
     ...(isAppended ? [{ input: 'effect.kind', text: 'Rows are appended, not merged by key', weight: 3 } as const] : []),
-    ...((isKindOpen && design.id !== 'at-least-once') || (isHarmOpen && hasState) ? [effect] : []),
+    ...((isKindOpen && design.id !== 'at-least-once' && !design.hasIdempotentEffect) || (isHarmOpen && hasState)
+      ? [effect]
+      : []),
     ...(retries ? [{ input: 'consumer.retryScope', text: retries.text.slice(0, -1), weight: 2 } as const] : []),
     ...(partitions && (partitions.value !== 1 || (isLimit && !hasTable(design, 'offsets')))
       ? [
@@ -223,6 +226,40 @@ const listPolls = ({ findings, figures }: Plan): readonly Assumption[] =>
       ]
     : [];
 
+/** What the planner guesses, other than a quantity that can be doubled. */
+function listGuesses({ profile, figures }: Plan, design: Design): readonly Assumption[] {
+  const hasSchedule =
+    isGuessed(profile, 'source.retryDelays') &&
+    usesWindow(design) &&
+    figures.has('horizon.redelivery') &&
+    isOpen(profile, 'horizons.redelivery');
+  const layout = [
+    'outbox.key.type',
+    'outbox.key.order',
+    'outbox.key.columns',
+    'outbox.table.columns',
+    'outbox.rowSize',
+  ] as const;
+  const hasKey =
+    publishesOnly(profile) &&
+    storeOf(profile, 'outbox').isClustered === true &&
+    layout.every((path) => isOpen(profile, path));
+  return [
+    ...(hasSchedule
+      ? [{ input: 'source.retryDelays', text: 'The sender retries for {horizon.redelivery}', weight: 1 }]
+      : []),
+    ...(hasKey
+      ? [
+          {
+            input: 'outbox.key.order',
+            text: 'Event ids are random text. Time-ordered UUIDs take less space (outbox.key)',
+            weight: 1,
+          },
+        ]
+      : []),
+  ];
+}
+
 /** Smaller changes are within the accuracy of the model. */
 const leastWeight = 0.1;
 
@@ -235,6 +272,7 @@ export function weighAssumptions(plan: Plan, design: Design, withDetails: boolea
     ...listChoices(plan, design),
     ...listStops(plan),
     ...listPolls(plan),
+    ...listGuesses(plan, design),
     ...listQuantities(plan, design, withDetails),
   ].filter(({ weight }) => weight >= leastWeight);
 }

@@ -56,10 +56,13 @@ export function assessDesignIn(profile: Profile, key: string): Protection {
   return assessProtection({ profile, verdict: reachVerdict(context, { findings: diagnose(context) }) });
 }
 
-/** A design removes no duplicates if it cannot run on these systems, or is only the advice to rewrite the effect. */
+/** A design removes no duplicates if it cannot run on these systems, or needs another effect than the stated one. */
 function findEffective(context: DesignContext, design: Design): Design {
   const isAdvice = design === designs.idempotentUpsert && !context.profile.inputs.has('design');
-  return isAdvice || design.conditions(context).some(failsAt('possible')) ? designs.atLeastOnce : design;
+  const isContradicted = design === designs.naturalIdempotence && !toleratesDuplicates(context.profile);
+  return isAdvice || isContradicted || design.conditions(context).some(failsAt('possible'))
+    ? designs.atLeastOnce
+    : design;
 }
 
 const listIgnored = ({ passes = letsThrough({}) }: Design): readonly string[] =>

@@ -57,10 +57,16 @@ function explainProviderKey(context: DesignContext, design: Design): Rationale {
         : keyRetention,
       `The key${rejection ? '' : ' or the stored result'} handles {duplicates.total}.`,
     ],
-    decidedBy: ['effect.idempotencyKeyWindow', 'window.required', 'duplicates.total', 'duplicates.shareOfUnique'],
+    decidedBy: [
+      'effect.idempotencyKeyWindow',
+      'window.required',
+      'duplicates.total',
+      'duplicates.shareOfUnique',
+      'traffic.perDay',
+    ],
     uncovered: [
       otherEffects,
-      'A call whose response was lost and that is retried after {effect.idempotencyKeyWindow}. Look it up before calling again.',
+      `A call whose response was lost and that is retried after ${value('keys.window') === undefined ? 'its key has expired' : '{effect.idempotencyKeyWindow}'}. Look it up before calling again.`,
     ],
   };
 }
@@ -71,7 +77,7 @@ function whyReconcile(profile: Profile): string {
       ? 'this broker cannot commit offsets and output together. Deduplicate downstream, or reconcile.'
       : 'a queue has no offset to commit with the output. Deduplicate downstream, or reconcile.';
   }
-  return `${profile.systems?.effect?.name ?? 'the provider'} accepts idempotency keys, but their retention is unknown. Reconcile until you know it.`;
+  return 'no key can protect this effect. Find duplicates afterwards, and undo them.';
 }
 
 function explainReconciliation(context: DesignContext, design: Design): Rationale {
@@ -82,13 +88,9 @@ function explainReconciliation(context: DesignContext, design: Design): Rational
     headline:
       context.value('keys.window') === undefined || choice(context.profile, 'effect.kind') === 'broker-write'
         ? `Exactly-once cannot be guaranteed: ${whyReconcile(context.profile)}`
-        : `${sendKey(hasKey)} Exactly-once cannot be guaranteed after the key has expired, so look an older call up at the provider before you repeat it.`,
+        : `${sendKey(hasKey)} Exactly-once cannot be guaranteed after the key has expired.`,
     reasons: [
       keyRetention,
-      ...when(
-        choice(context.profile, 'effect.kind') === 'external-call' && context.value('keys.window') === undefined,
-        'Set effect.idempotencyKeyWindow to the time for which the provider retains a key.',
-      ),
       `Expect {${producerSide}} from the producer side and {${consumerSide}} from the consumer side to be applied twice.`,
       ...when(
         residualOf(context, design) < residualOf(context, designs.atLeastOnce),

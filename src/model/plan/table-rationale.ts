@@ -26,6 +26,7 @@ import { storeName, storeOf } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
+import { keepsKeysForever } from '../tables/uncleaned.ts';
 
 const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
 const crashBetweenWrites =
@@ -156,7 +157,8 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
   const late =
     method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
-    headline: `${keys}, and skip the message if the key exists. ${isSeparate ? '' : describeAcknowledgement(context)}${cleanup}.`,
+    headline:
+      `${keys}, and skip the message if the key exists. ${isSeparate ? '' : describeAcknowledgement(context)}${keepsKeysForever(profile) ? '' : `${cleanup}.`}`.trimEnd(),
     reason: weighUniqueKey(context, design) ?? weighInbox(context, design, method),
     reasons: [
       ...explainInboxChoice(context, design, method),

@@ -9,6 +9,7 @@ import { findStatedLayout } from '../tables/inbox.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
 import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
 import { decide } from './decide.ts';
+import { listStatedDesigns } from './stated-parts.ts';
 
 /** The user's own design, and the input that names it. */
 export interface StatedDesign {
@@ -36,9 +37,10 @@ export function chooseDesigns(context: DesignContext): DesignChoice {
   if (publishesOnly(context.profile))
     return { recommended, stated: undefined, selected: recommended, requested: undefined };
   const requested =
-    findNamed(context, 'design') ??
+    findNamed(context, 'design', recommended) ??
     (recommended.hasUniqueRow ? findOwnTable(context) : findDescribed(context, recommended));
-  const stated = requested?.input === 'design' ? requested : (findNamed(context, 'practices.reliesOn') ?? requested);
+  const stated =
+    requested?.input === 'design' ? requested : (findNamed(context, 'practices.reliesOn', recommended) ?? requested);
   return { recommended, stated, selected: stated?.design ?? recommended, requested };
 }
 
@@ -58,12 +60,16 @@ export function statesCleanup({ inputs }: Profile): boolean {
   return origin !== 'default' && origin !== 'preset';
 }
 
-/** A name for several designs stands for the best of them, unless the profile has fixed the layout of its inbox. */
-function findNamed(context: DesignContext, input: 'design' | 'practices.reliesOn'): StatedDesign | undefined {
+/** Of the designs that the user can mean, the one that suits these systems, unless the profile has fixed the layout of its inbox. */
+function findNamed(
+  context: DesignContext,
+  input: 'design' | 'practices.reliesOn',
+  recommended: Design,
+): StatedDesign | undefined {
   const { profile } = context;
   const name = chosen(profile, input);
   if (name === undefined) return undefined;
-  const named = listDesignsNamed(name);
+  const named = listStatedDesigns(context, name, recommended);
   // An inbox whose keys are claimed outside the effect's transaction is the claim design.
   const isClaimed =
     named[0]?.id === 'keyed-inbox' && profile.inputs.has('inbox.claim.expiry') && keysAreSeparate(profile);

@@ -2,6 +2,7 @@ import type { DuplicateCause } from '../delivery/delays.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { resendsNothing, findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { removesRetries } from '../delivery/retries.ts';
+import { hasProviderKey } from '../designs/condition.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import type { Profile } from '../inputs/profile.ts';
@@ -39,6 +40,9 @@ export function guaranteeOf({ profile }: DesignContext, design: Design): Guarant
 /** 0 for the full guarantee, and more for each weaker one. */
 export function weaknessOf(context: DesignContext, design: Design): number {
   const guarantee = guaranteeOf(context, design);
+  // A claim repeats every call that a crash interrupts, and a provider's key only those that come back after it expired.
+  if (guarantee === 'separate-store' && hasTable(design, 'claims') && hasProviderKey(context.profile))
+    return guarantees.indexOf('reconciled') - 0.25;
   // Offsets still commit with the effect when their keys do not. A claim loses no message, unlike a key written once.
   const advantage =
     guarantee === 'separate-store'

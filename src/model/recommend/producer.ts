@@ -7,7 +7,8 @@ const ofConsumer =
   /^(?:consumer\.|effect\.|inbox\.|design$|workload\.handlers$|horizons\.(?:redelivery|replay|deadLetter)$|source\.(?:lease|deliveries|backoff|retryDelays|pushes)|practices\.(?:reliesOn|progress|handsOff|uniqueness|marker|duplicates|fence|callResults)$)/;
 
 /** Without a consumer, these describe the producer's database and its business transaction. */
-const ofDatabase = /^(?:effect\.(?:kind|system|cpuUnits|longestTransaction)|inbox\.(?:store|memory|maxWalSize))$/;
+const ofDatabase =
+  /^(?:effect\.(?:kind|system|cpuUnits|longestTransaction)|inbox\.(?:store|memory|maxWalSize|appendOnly|fsync|eviction))$/;
 
 export const needsConsumer = (path: string): boolean => ofConsumer.test(path) && !ofDatabase.test(path);
 

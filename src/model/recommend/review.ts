@@ -93,10 +93,14 @@ function verdictOf(
 ): Judgement {
   if (rejection?.step === 'possible')
     return raiseObjection('impossible', `cannot run on these systems. ${rejection.reason}`);
-  const flaw = findFlaw(broken);
+  // What is only a warning on stated values must not be called unsafe, because the gate lets it pass.
+  const flaw = findFlaw(broken.filter(({ state, level }) => state === 'open' || level !== 'warning'));
   if (flaw !== undefined) return raiseObjection('unsafe', `is not safe as configured. ${flaw.problem}`, flaw.id);
   if (feasibility.feasible === false)
     return raiseObjection('over-capacity', `does not fit as configured: ${describeLimits(feasibility.limits)}`);
+  const weakness = findFlaw(broken);
+  if (weakness !== undefined)
+    return raiseObjection('weaker', `has a weakness as configured. ${weakness.problem}`, weakness.id);
   if (broken.some(({ kind }) => kind === 'guarantee'))
     return raiseObjection(
       'weaker',

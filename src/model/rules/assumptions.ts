@@ -1,8 +1,19 @@
-import { isQueue } from '../delivery/deliveries.ts';
+import { holdTime, isQueue } from '../delivery/deliveries.ts';
+import { longestWork } from '../delivery/redelivery.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { applies, flag, isFromSystem, isOpen, type Values, withValues } from '../inputs/profile.ts';
+import {
+  applies,
+  flag,
+  isFromSystem,
+  isGuessed,
+  isOpen,
+  quantity,
+  withValues,
+  type Profile,
+  type Values,
+} from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { listAssumedDelays } from '../tables/short-window.ts';
 import { createRuleContext, type Rule, type RuleContext } from './rule.ts';
@@ -13,6 +24,8 @@ interface Assumption {
   readonly input: InputPath;
   /** The value at which it can cause no problem. Undefined removes the input. */
   readonly harmless: number | undefined;
+  /** The defaults that belong to it, and are removed with it. */
+  readonly with?: readonly InputPath[];
   /** A template that continues "This assumes". */
   readonly words: string;
 }
@@ -47,12 +60,31 @@ function listAssumptions(context: RuleContext): readonly Assumption[] {
       input === 'source.lease' && hasTrait(profile, 'source', 'five-minute-lock') ? longestLock : undefined;
     if (isFromSystem(profile, input)) assumptions.push({ input, harmless, words });
   }
-  return assumptions;
+  return [...assumptions, ...listGuesses(profile)];
+}
+
+function listGuesses(profile: Profile): readonly Assumption[] {
+  const timeout = Math.max(quantity(profile, 'source.lease') ?? 0, 2 * holdTime(profile, longestWork(profile)));
+  const guesses: readonly Assumption[] = [
+    { input: 'source.lease', harmless: timeout, words: 'that the sender waits {source.lease} for a response' },
+    {
+      input: 'source.retryDelays',
+      harmless: undefined,
+      with: isFromSystem(profile, 'source.deliveries') ? ['source.deliveries'] : [],
+      words: 'a typical retry schedule, because no sender is named',
+    },
+  ];
+  return guesses.filter(({ input }) => isGuessed(profile, input));
 }
 
 /** The designs stay as they are, so that only the assumptions differ. */
 function suspend({ profile, choice }: RuleContext, assumptions: readonly Assumption[]): RuleContext {
-  const values: Values = Object.fromEntries(assumptions.map(({ input, harmless }) => [input, harmless]));
+  const values: Values = Object.fromEntries(
+    assumptions.flatMap(({ input, harmless, with: others = [] }) => [
+      [input, harmless],
+      ...others.map((path) => [path, undefined] as const),
+    ]),
+  );
   const changed = withValues(profile, values);
   return createRuleContext(changed, evaluateProfile(changed).read, choice);
 }
@@ -99,7 +131,9 @@ export function judgeRule(rule: Rule, context: RuleContext): Judged | undefined 
   const needed = all.filter((assumption) => fails(rule, without(assumption)));
   const deciding = [alone, needed].find(({ length }) => length > 0) ?? all;
   const paths = deciding.map(({ input }) => input);
-  const orFile = resourceSettings.some((input) => paths.includes(input)) ? ', or add the file that declares it' : '';
+  const orFile = resourceSettings.some((input) => paths.includes(input) && !isGuessed(context.profile, input))
+    ? ', or add the file that declares it'
+    : '';
   const assumption = `This assumes ${deciding.map(({ words }) => words).join(' and ')}.`;
   return {
     ...finding,

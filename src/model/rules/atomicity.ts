@@ -1,4 +1,6 @@
+import { hasTable } from '../designs/design.ts';
 import { choice, chosen } from '../inputs/profile.ts';
+import { ifOverlapStopped, ifRepeatable, ifTolerated } from './harmless.ts';
 import { clause, isHarmful, type Rule } from './rule.ts';
 
 export const atomicityRules: readonly Rule[] = [
@@ -9,6 +11,7 @@ export const atomicityRules: readonly Rule[] = [
     when: 'Duplicates are detected by a read before the write.',
     why: 'Two concurrent deliveries both find no key and both apply, typically after a long pause or a timeout.',
     risk: 'overlapping-deliveries',
+    harmless: ifRepeatable,
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.uniqueness') === 'read-before-write',
     message:
       'Duplicates are detected by a read before the write. If a redelivery ({duplicates.hop2}) overlaps the first attempt, both find no key and both apply. The check must be one atomic write.',
@@ -37,6 +40,7 @@ export const atomicityRules: readonly Rule[] = [
     when: 'The key is committed after the effect.',
     why: 'A crash between the two leaves an effect without a key, and the redelivery is applied again.',
     risk: 'late-key',
+    harmless: ifRepeatable,
     applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'after-effect',
     message:
       'The key is stored after the effect: a crash in between leaves an effect without a key, and up to {duplicates.hop2} are applied again.',
@@ -59,11 +63,12 @@ export const atomicityRules: readonly Rule[] = [
   },
   {
     id: 'inbox.set-expires-as-a-whole',
-    level: 'warning',
+    level: 'failure',
     needsConsumer: true,
     when: 'The whole dedup set is cleared at once, on expiry or at a count limit.',
     why: 'Clearing the set also removes keys that were written a moment ago.',
     risk: 'cleared-set',
+    harmless: ifTolerated,
     check: (context) => {
       const { value } = context;
       const isCleared = value('memory.surest') === 0 && value('window.effective') === 0;
@@ -79,22 +84,26 @@ export const atomicityRules: readonly Rule[] = [
   },
   {
     id: 'fence.missing',
-    level: 'warning',
+    level: 'failure',
     needsConsumer: true,
-    when: 'A replaced consumer is not fenced out.',
+    when: 'A replaced consumer is not fenced out. It is a warning for a design without stored offsets or claims.',
     why: 'After a long pause, a consumer continues work that another one has taken over.',
-    check: ({ profile, value }) => {
+    risk: 'overlapping-deliveries',
+    harmless: ifOverlapStopped,
+    check: ({ profile, value, choice: choose }) => {
       if (!isHarmful(profile) || chosen(profile, 'practices.fence') !== 'none') return undefined;
       const isLog = choice(profile, 'source.kind') === 'log';
       const overlap = (value('lease.overlap') ?? 0) > 0 ? ', for {lease.overlap} after the timeout' : '';
+      const { selected } = choose();
       return {
+        ...(!hasTable(selected, 'offsets') && !hasTable(selected, 'claims') && { level: 'warning' }),
         message: isLog
           ? 'A replaced consumer is not fenced out: after a rebalance two consumers can apply the same {rebalance.replayMean}.'
           : `A consumer that timed out is not fenced out: it keeps working alongside its successor${overlap}.`,
         figures: isLog ? ['rebalance.replayMean'] : overlap === '' ? [] : ['lease.overlap'],
         fix: { 'practices.fence': 'conditional-update' },
-        advice: isLog
-          ? 'Update the stored offset only if the new offset is greater.'
+        advice: hasTable(selected, 'offsets')
+          ? 'Update the stored offset only if it equals the offset of the previous record.'
           : 'Send a fencing token with every write, and have the store reject older tokens.',
       };
     },

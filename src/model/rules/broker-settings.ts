@@ -1,4 +1,6 @@
-import { flag, quantity } from '../inputs/profile.ts';
+import { printEstimate } from '../../units/index.ts';
+import { chosen, flag, quantity, subjectOf } from '../inputs/profile.ts';
+import { ifOffsetsStored, ifReplayRemoved, ifRetriesRemoved } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
 const fewestReplicas = 3;
@@ -18,6 +20,7 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     message:
       '{subject source.inSyncReplicas} is 1 with a replication factor of {source.replicas} ({name source.replicas}), so an acknowledged write may exist on only one broker.',
     inputs: ['source.inSyncReplicas', 'source.replicas'],
+    fix: { 'source.inSyncReplicas': 2 },
     advice: 'Use min.insync.replicas=2 with a replication factor of 3.',
   },
   {
@@ -30,6 +33,7 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     message:
       '{subject source.uncleanElection} allows an out-of-sync replica to become leader. Records it has not replicated are lost.',
     inputs: ['source.uncleanElection'],
+    fix: { 'source.uncleanElection': false },
     advice: 'Set unclean.leader.election.enable=false.',
   },
   {
@@ -37,6 +41,8 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'The broker expires a producer id while the producer may still retry.',
     why: 'The broker no longer has the sequence numbers, so it stores a late retry again.',
+    risk: 'stored-twice',
+    harmless: ifRetriesRemoved,
     applies: ({ profile }) => {
       const expiration = quantity(profile, 'source.producerIdExpiration');
       const delivery = quantity(profile, 'horizons.producerRetry');
@@ -52,21 +58,32 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'Committed offsets expire during the longest planned outage.',
     why: 'The group falls back to auto.offset.reset, and either replays the topic or skips everything it missed.',
-    applies: ({ profile }) => {
-      const kept = quantity(profile, 'source.offsetsRetention');
-      const outage = quantity(profile, 'horizons.outage');
-      return kept !== undefined && outage !== undefined && outage > kept;
+    risk: 'offset-reset',
+    harmless: (context) =>
+      ifOffsetsStored(context) ??
+      (chosen(context.profile, 'consumer.offsetReset') === 'earliest' ? ifReplayRemoved(context) : undefined),
+    check: ({ profile }) => {
+      const outage = quantity(profile, 'horizons.outage') ?? 0;
+      if (outage <= (quantity(profile, 'source.offsetsRetention') ?? Infinity)) return undefined;
+      const skipped =
+        chosen(profile, 'consumer.offsetReset') === 'latest'
+          ? outage * (quantity(profile, 'workload.throughput') ?? 0)
+          : 0;
+      return {
+        ...(skipped > 0 && { level: 'failure' }),
+        message: `${subjectOf(profile, 'source.offsetsRetention')} retains offsets for {source.offsetsRetention}, but an outage may last {horizons.outage}. The group would lose its committed offsets${skipped > 0 ? `, and auto.offset.reset=latest would skip ${printEstimate(skipped, 'msg')}` : ''}.`,
+        inputs: ['source.offsetsRetention', 'horizons.outage'],
+        fix: { 'source.offsetsRetention': 2 * outage },
+        advice: `Set offsets.retention.minutes to ${Math.ceil((2 * outage) / 60)}, which is twice the longest outage.`,
+      };
     },
-    message:
-      '{subject source.offsetsRetention} retains offsets for {source.offsetsRetention}, but an outage may last {horizons.outage}. The group would lose its committed offsets.',
-    inputs: ['source.offsetsRetention', 'horizons.outage'],
-    advice: 'Set offsets.retention.minutes above the longest outage.',
   },
   {
     id: 'broker.forgets-transactional-ids',
     level: 'warning',
     when: 'Transactional ids expire during the longest planned outage.',
     why: 'The producer epoch is lost, so a zombie instance is no longer fenced.',
+    risk: 'overlapping-deliveries',
     applies: ({ profile }) => {
       const kept = quantity(profile, 'source.transactionalIdExpiration');
       const outage = quantity(profile, 'horizons.outage');
@@ -82,6 +99,7 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: 'Data topics are replicated, but the offsets or transaction state topic has one replica.',
     why: 'If that broker fails, committed offsets and transaction state are lost even though the records survive.',
+    risk: 'broker-failure',
     applies: ({ profile }) => {
       const replicas = quantity(profile, 'source.replicas');
       return quantity(profile, 'source.stateReplicas') === 1 && replicas !== undefined && replicas > 1;

@@ -1,5 +1,5 @@
 import { flag, quantity, text } from '../inputs/profile.ts';
-import { softenIfCaught } from './consumer-dedup.ts';
+import { ifRemoved, ifResendsRemoved, ifTolerated } from './harmless.ts';
 import { reportCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
 
@@ -16,17 +16,18 @@ export const brokerRules: readonly Rule[] = [
     needsConsumer: true,
     when: "An outage lasts longer than the broker's dedup window.",
     why: 'Messages in flight at the start of the outage are resent after their ids have expired.',
-    check: (context) => {
-      const { profile, value } = context;
+    harmless: ifRemoved('producerRetry', ({ profile }) => quantity(profile, 'horizons.outage')),
+    risk: 'stored-twice',
+    check: ({ profile, value }) => {
       const outage = quantity(profile, 'horizons.outage');
       const retained = value('broker.window');
       if (outage === undefined || retained === undefined || outage <= retained) return undefined;
       const atRisk = value('outage.atRisk') === undefined ? '' : ' ({outage.atRisk} are at risk)';
-      return softenIfCaught(context, outage, {
+      return {
         message: `An outage of {horizons.outage} exceeds the broker's dedup window of {broker.window}. Unconfirmed publishes are retried afterwards and may be stored twice${atRisk}.`,
         figures: ['broker.window', ...(atRisk === '' ? [] : (['outage.atRisk'] as const))],
         advice: 'Deduplicate at the consumer, with a window longer than the outage.',
-      });
+      };
     },
   },
   {
@@ -66,17 +67,19 @@ export const brokerRules: readonly Rule[] = [
     level: 'warning',
     when: "A publish can be retried after the broker's dedup window ends.",
     why: 'The broker stores the late retry as a new message, and the producer sees no error.',
+    risk: 'stored-twice',
+    harmless: ifResendsRemoved,
     check: (context) => {
       const retained = context.value('broker.window');
       const required = context.value('broker.required');
       return retained !== undefined && required !== undefined && required > retained
-        ? softenIfCaught(context, required, {
+        ? {
             message:
               "The broker's dedup window is {broker.window}, but a publish can be retried for {broker.required}. Producer-side duplicates ({duplicates.hop1}) pass the broker if they arrive after that window.",
             figures: ['broker.window', 'broker.required', 'duplicates.hop1'],
             inputs: ['producer.brokerWindow', 'horizons.producerRetry'],
             advice: 'Stop retrying within {broker.window}, lengthen the window, or deduplicate at the consumer.',
-          })
+          }
         : undefined;
     },
   },
@@ -85,6 +88,8 @@ export const brokerRules: readonly Rule[] = [
     level: 'warning',
     when: 'The broker reaches its limit of tracked ids before its dedup window ends.',
     why: 'At high throughput, a fixed number of ids covers very little time.',
+    risk: 'stored-twice',
+    harmless: ifResendsRemoved,
     applies: ({ profile, value }) => {
       const rate = value('broker.countLimitRate');
       const throughput = quantity(profile, 'workload.throughput');
@@ -117,6 +122,8 @@ export const brokerRules: readonly Rule[] = [
     level: 'warning',
     when: 'The same id is published periodically, and the dedup window is fixed.',
     why: 'Duplicates do not extend a fixed window, so the broker accepts the id again when it ends.',
+    risk: 'stored-twice',
+    harmless: ifTolerated,
     applies: ({ profile, value }) => {
       const accepted = value('repeats.acceptedPerDay');
       return accepted !== undefined && accepted > 0 && flag(profile, 'producer.windowSliding') === false;
@@ -131,6 +138,7 @@ export const brokerRules: readonly Rule[] = [
     level: 'warning',
     when: 'The same id is published periodically within a sliding dedup window.',
     why: 'Each publish restarts the window, so even intended messages are dropped after the first.',
+    risk: 'deliberate-resends',
     applies: ({ profile, value }) => {
       const dropped = value('repeats.droppedPerDay');
       return dropped !== undefined && dropped > 0 && flag(profile, 'producer.windowSliding') === true;

@@ -1,4 +1,5 @@
 import type { RuleId } from '../../generated/ids.ts';
+import type { Finding } from '../results/finding.ts';
 import { rules } from './index.ts';
 import { readRisk, type RiskDeclaration } from './risks.ts';
 import type { Rule } from './rule.ts';
@@ -47,8 +48,8 @@ const baselineRules: readonly RuleDescription[] = [
 /** It reports what no other rule does, so `diagnose` judges it last. */
 export const requirementRule = {
   id: 'design.requirement-broken',
-  level: 'warning',
-  when: 'The profile contradicts a requirement of the selected design, and no other finding says so. It is a failure if the design cannot run, or misses a known delay.',
+  level: 'failure',
+  when: 'The profile contradicts a requirement of the selected design, and no other finding says so. It is a warning for a capacity, a practice that puts no message at risk, or keys that do not commit with the effect.',
   why: 'The guarantee of a design holds only if its requirements do.',
 } as const satisfies RuleDescription;
 
@@ -72,3 +73,11 @@ const risks: ReadonlyMap<string, RiskDeclaration | undefined> = new Map(
 );
 
 export const findRisk = (rule: string): RiskDeclaration | undefined => risks.get(rule);
+
+const mayBeHarmless: ReadonlySet<string> = new Set(
+  rules.filter(({ harmless }) => harmless !== undefined).map(({ id }) => id),
+);
+
+/** Whether a finding is a note about a setting that would do harm in another plan. */
+export const isHarmlessNote = ({ rule, level }: Pick<Finding, 'rule' | 'level'>): boolean =>
+  level === 'info' && mayBeHarmless.has(rule);

@@ -1,6 +1,16 @@
 import { leaseOverFunction } from '../capacity/deadlines.ts';
-import { chosen, flag, isFromSystem, nameOf, quantity, type ResolvedInput, subjectOf } from '../inputs/profile.ts';
+import {
+  applies,
+  chosen,
+  flag,
+  isFromSystem,
+  nameOf,
+  quantity,
+  subjectOf,
+  type ResolvedInput,
+} from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
+import { ifOffsetsStored, ifRemoved, ifReplayRemoved } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
 /** A session that survives two lost heartbeats. */
@@ -62,6 +72,8 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'A function does not report partial batch failures.',
     why: 'One failed message causes the whole batch to be redelivered, including messages already processed.',
+    risk: 'repeated-batch',
+    harmless: ifRemoved('redelivery', ({ value }) => value('horizon.redelivery')),
     applies: ({ profile }) =>
       hasTrait(profile, 'source', 'lambda-queue') &&
       chosen(profile, 'consumer.acknowledge') === 'batch' &&
@@ -89,25 +101,32 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The consumer uses auto.offset.reset=earliest.',
     why: 'A group that is renamed, or inactive for longer than the offset retention, has no committed offsets and reprocesses the whole topic.',
+    risk: 'replayed-log',
+    harmless: ifReplayRemoved,
     applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'earliest',
     message:
       '{subject consumer.offsetReset} is earliest. If the group loses its committed offsets, it replays all retained records.',
     inputs: ['consumer.offsetReset'],
+    fix: { 'consumer.offsetReset': 'none' },
     advice:
-      'Make the dedup window as long as the topic retention, or use auto.offset.reset=none and reset offsets manually.',
+      'Use auto.offset.reset=none and reset offsets manually, or keep dedup keys for as long as the topic retains records.',
   },
   {
     id: 'consumer.offset-reset-latest',
     level: 'warning',
     needsConsumer: true,
-    when: 'The consumer uses auto.offset.reset=latest.',
+    when: 'The consumer uses auto.offset.reset=latest or by_duration.',
     why: 'A group that loses its committed offsets silently skips every record since its last commit.',
     risk: 'offset-reset',
-    applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'latest',
+    applies: ({ profile }) =>
+      applies(profile, 'consumer.offsetReset') &&
+      ['latest', 'by-duration'].includes(chosen(profile, 'consumer.offsetReset') ?? ''),
     message:
-      '{subject consumer.offsetReset} is latest. If the group loses its committed offsets, it silently skips all unprocessed records.',
+      '{subject consumer.offsetReset} is {consumer.offsetReset}. If the group loses its committed offsets, it silently skips unprocessed records.',
     inputs: ['consumer.offsetReset'],
-    advice: 'Use none and reset offsets manually. With an inbox table, earliest is also safe.',
+    fix: { 'consumer.offsetReset': 'none' },
+    advice:
+      'Use none and reset offsets manually. If dedup keys outlast the retention of the topic, earliest is also safe.',
   },
   {
     id: 'consumer.session-timeout',
@@ -175,10 +194,12 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     when: 'The client stores an offset as soon as it delivers the record to the application.',
     why: 'The offset can be committed before processing finishes, so a crash loses the record.',
     risk: 'early-commit',
+    harmless: ifOffsetsStored,
     applies: ({ profile }) => chosen(profile, 'consumer.storesOffset') === 'on-delivery',
     message:
       '{subject consumer.storesOffset} stores each offset before its record is processed, so a crash can lose records.',
     inputs: ['consumer.storesOffset'],
+    fix: { 'consumer.storesOffset': 'after-effect' },
     advice: 'Set enable.auto.offset.store=false and store the offset after processing.',
   },
   {
@@ -204,6 +225,8 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'Auto-commit is enabled in a Spring Kafka listener container.',
     why: 'The client commits on a timer whether or not the listener succeeded, which bypasses the ack mode and error retries.',
+    risk: 'early-commit',
+    harmless: ifOffsetsStored,
     applies: ({ profile }) =>
       hasTrait(profile, 'source', 'listener-container') &&
       chosen(profile, 'practices.progress') === 'auto-commit' &&
@@ -219,6 +242,8 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'A stream processor deletes its checkpoint when a job is cancelled.',
     why: "The job restarts without state, from the group's offsets or its configured start offsets, and so reprocesses or skips records.",
+    risk: 'offset-reset',
+    harmless: ifOffsetsStored,
     applies: ({ profile }) => chosen(profile, 'consumer.checkpoints') === 'dropped',
     message:
       '{subject consumer.checkpoints} deletes the last checkpoint of a cancelled job, so the next run reprocesses or skips records.',

@@ -1,5 +1,6 @@
 import { flag, quantity, subjectOf, text } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
+import { ifResendsRemoved } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
 const longestLock = 300;
@@ -38,6 +39,8 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A duplicate detection window is set, but duplicate detection is off.',
     why: 'The window has no effect, and detection can be enabled only when the queue is created.',
+    risk: 'stored-twice',
+    harmless: ifResendsRemoved,
     applies: ({ profile }) => flag(profile, 'source.detectionUnused') === true,
     message:
       '{subject source.detectionUnused} has no effect because duplicate detection is off. It can be enabled only on a new queue.',
@@ -76,6 +79,8 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'Duplicate detection is enabled on a partitioned queue or topic.',
     why: 'Detection works per partition, so it misses a retry with a different partition key.',
+    risk: 'stored-twice',
+    harmless: ifResendsRemoved,
     applies: ({ profile }) =>
       flag(profile, 'source.duplicateDetection') === true && flag(profile, 'source.partitionedEntity') === true,
     message:
@@ -148,6 +153,8 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A mirror or sourced stream has a dedup window.',
     why: 'JetStream deduplicates on publish. A mirror stores everything it receives, and a sourced stream may do the same.',
+    risk: 'stored-twice',
+    harmless: ifResendsRemoved,
     applies: ({ profile }) => flag(profile, 'source.mirrors') === true,
     message: '{subject source.mirrors} is set on a mirror or sourced stream, where deduplication is not guaranteed.',
     inputs: ['source.mirrors'],

@@ -1,13 +1,17 @@
 import { deliversOnce } from '../delivery/loss.ts';
+import { reliesOn } from '../designs/choices.ts';
 import { offered } from '../designs/condition.ts';
-import { type DesignContext, hasSeparateKeys, hasTable, nameBeside } from '../designs/design.ts';
+import { hasSeparateKeys, hasTable, ignoresDuplicates, nameBeside, type DesignContext } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
+import { statesCounter } from '../designs/stateless.ts';
 import { choice, chosen, flag, isOpen, type Profile, text } from '../inputs/profile.ts';
 import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith } from '../recommend/review.ts';
+import { isSavedProviderKey } from '../recommend/stated-parts.ts';
 import { findStore, keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
-import { clause, isHarmful, type Rule } from './rule.ts';
+import { proposeRecommended } from './propose-design.ts';
+import { clause, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
 function lackedCleanup(profile: Profile): string | undefined {
   const { timePartitions, ttl } = storeOf(profile);
@@ -22,7 +26,59 @@ const couldHoldKeys = (context: DesignContext): boolean =>
   flag(context.profile, 'effect.transactional') === true &&
   offered(context, 'effect', 'keyed-inbox') !== false;
 
+const windowConditions: ReadonlySet<string | undefined> = new Set([
+  'window-covers-the-horizons',
+  'short-window-covers-resends',
+  'key-window-covers-the-horizons',
+]);
+
+/** Whether the selected design counts on an idempotent write, which the stated effect is not. */
+const needsRewrite = (context: RuleContext): boolean =>
+  statesCounter(context.profile) &&
+  isHarmful(context.profile) &&
+  context.choice().selected.hasIdempotentEffect === true;
+
 export const designRules: readonly Rule[] = [
+  {
+    id: 'effect.not-idempotent',
+    level: 'failure',
+    needsConsumer: true,
+    concerns: 'design',
+    when: 'The design relies on an idempotent write, but the stated effect is a non-idempotent update. It is a warning if that design is only recommended.',
+    why: 'A counter or a running total counts every duplicate until the handler is rewritten.',
+    risk: 'counted-twice',
+    check: (context) => {
+      if (!needsRewrite(context)) return undefined;
+      const { recommended, stated } = context.choice();
+      const rows = 'Write one row per message under its dedup key, and sum the rows when you read them.';
+      const offset =
+        choice(context.profile, 'source.kind') === 'log'
+          ? ' If producers never resend, you can instead keep the last offset in the row of the total, and update that row only for a higher offset.'
+          : '';
+      return {
+        ...(stated === undefined && { level: 'warning' }),
+        message:
+          'The handler must change: it makes a non-idempotent update, such as adding to a total, so every duplicate is applied again.',
+        inputs: ['effect.kind'],
+        ...(recommended.hasIdempotentEffect
+          ? { fix: { 'effect.kind': 'append' }, advice: rows + offset }
+          : proposeRecommended(context, context.choice())),
+      };
+    },
+  },
+  {
+    id: 'design.renamed',
+    level: 'warning',
+    needsConsumer: true,
+    when: "A profile has design: at-least-once and a window, which is how 0.4.0 saved a provider's key with reconciliation.",
+    why: 'In any other profile, that name means that no key is sent.',
+    applies: isSavedProviderKey,
+    message:
+      'This profile is planned with an idempotency key and reconciliation, which 0.4.0 saved as "design: at-least-once".',
+    inputs: ['design'],
+    fix: { design: 'provider-key' },
+    advice: 'Change that line to "design: provider-key". If your calls carry no key, write "design: none".',
+  },
   {
     id: 'design.unsuitable',
     level: 'failure',
@@ -31,21 +87,27 @@ export const designRules: readonly Rule[] = [
     when: 'The design under review cannot run on these systems, or does not protect this effect.',
     why: 'Messages are lost or applied twice where the recommended design would prevent it.',
     check: (context) => {
-      if (!context.profile.inputs.has('design')) return undefined;
-      const { recommended } = context.choice();
-      const design = context.choice().selected;
+      if (!context.profile.inputs.has('design') && reliesOn(context.profile) !== 'broker-transactions')
+        return undefined;
+      const { recommended, selected: design } = context.choice();
+      // The other mechanisms of practices.reliesOn, and transactions that cannot run, have their own rules.
+      if (!context.profile.inputs.has('design') && recommended.id !== design.id) return undefined;
+      if (needsRewrite(context)) return undefined;
       const rejection = compareWith(context, design, recommended);
       if (rejection === undefined || rejection.step === 'capacity' || rejection.step === 'cost') return undefined;
+      const { condition } = rejection;
+      const effect = choice(context.profile, 'effect.kind') === 'external-call' ? 'call' : 'write';
+      const reason = ignoresDuplicates(design)
+        ? `It removes no duplicates, so each one repeats the ${effect}.`
+        : rejection.reason;
       // A short window and a separate store have their own rules.
-      const { condition, reason } = rejection;
-      if (condition === 'window-covers-the-horizons' || condition === 'short-window-covers-resends') return undefined;
+      if (windowConditions.has(condition)) return undefined;
       if (condition === undefined && guaranteeOf(context, design) === 'separate-store') return undefined;
       return {
         message: `The design under review (${nameBeside(recommended, design)}) is not suitable. ${reason}`,
         related: rejection.figure === undefined ? [] : [rejection.figure],
         inputs: ['design'],
-        fix: { design: recommended.choices?.[0] ?? recommended.id },
-        advice: `Use the recommended design: ${recommended.name}.`,
+        ...proposeRecommended(context, context.choice()),
       };
     },
   },

@@ -1,5 +1,6 @@
 import { printQuantity } from '../../units/index.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
+import { inputNumber } from '../evaluation/input-values.ts';
 import { constants } from '../formula/constants.ts';
 import { quantity } from '../inputs/profile.ts';
 import { findNativeSetting, markAssumed } from '../inputs/setting-names.ts';
@@ -40,9 +41,13 @@ export const horizonRules: readonly Rule[] = [
       if (outage <= kept) return undefined;
       const most = findNativeSetting(profile, 'source.retention')?.maximum ?? longestRetention;
       const retention = Math.min(most, roundDuration(Math.max(day, 2 * outage)));
+      const loss =
+        inputNumber(profile, 'consumer.skipsBacklog') > 0
+          ? 'the oldest messages are deleted and auto.offset.reset=latest skips the rest, which loses {retention.lostByOutage}'
+          : 'the oldest {retention.lostByOutage} are deleted unread';
       const isEnough = retention > outage && kept === quantity(profile, 'source.retention');
       return {
-        message: `An outage of {horizons.outage} outlasts the source's retention of {retention.effective}${markAssumed(profile, 'source.retention')}: the oldest {retention.lostByOutage} are deleted unread.`,
+        message: `An outage of {horizons.outage} outlasts the source's retention of {retention.effective}${markAssumed(profile, 'source.retention')}: ${loss}.`,
         figures: ['horizon.outage', 'retention.lostByOutage'],
         ...(isEnough && { fix: { 'source.retention': retention } }),
         advice: isEnough

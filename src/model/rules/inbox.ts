@@ -33,6 +33,10 @@ export const inboxRules: readonly Rule[] = [
       return {
         message: `Uniqueness is not enforced across partitions: ${why}${straddling === undefined ? '' : '; up to {inbox.straddlingDuplicates} cross a partition boundary'}.`,
         figures: straddling === undefined ? [] : ['inbox.straddlingDuplicates'],
+        fix:
+          flag(profile, 'producer.stableEventTime') === false
+            ? { design: 'inbox-table', 'inbox.retention.kind': 'delete' }
+            : { 'inbox.retention.partitionBy': 'event-time' },
         advice:
           'Partition by an event time that is identical in every resend, or use a plain table. Keep the arrival time out of the key.',
       };

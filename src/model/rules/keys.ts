@@ -1,4 +1,5 @@
 import { chosen, type Profile } from '../inputs/profile.ts';
+import { ifKeyUnused, ifNeverResent, ifTolerated } from './harmless.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
 const keyIs = (profile: Profile, key: string): boolean =>
@@ -11,6 +12,7 @@ export const keyRules: readonly Rule[] = [
     when: 'The dedup key is an id assigned by the broker.',
     why: 'A resend gets a new broker id, so the dedup store treats it as a new message.',
     risk: 'new-keys',
+    harmless: ifNeverResent,
     applies: ({ profile }) => keyIs(profile, 'broker-assigned'),
     message:
       'The key is an id that the broker assigns, so producer-side duplicates ({duplicates.hop1}) arrive with new ids and are applied.',
@@ -20,10 +22,11 @@ export const keyRules: readonly Rule[] = [
   },
   {
     id: 'key.content-hash',
-    level: 'warning',
+    level: 'failure',
     when: 'The dedup key is a hash of the content.',
     why: 'Two legitimate, identical orders count as one, while a timestamp or trace id makes every retry look new.',
     risk: 'identical-content',
+    harmless: ifKeyUnused,
     applies: ({ profile }) => keyIs(profile, 'content-hash'),
     message:
       'The key is a hash of the content. Among {traffic.perDay}, identical messages are silently dropped even if they are intended.',
@@ -37,6 +40,7 @@ export const keyRules: readonly Rule[] = [
     when: 'Each attempt generates a new random id.',
     why: 'No two attempts share an id, so no resend is ever detected.',
     risk: 'new-keys',
+    harmless: (context) => ifTolerated(context) ?? ifKeyUnused(context),
     applies: ({ profile }) => keyIs(profile, 'random-per-attempt'),
     message:
       'Each attempt generates a new random id, so producer-side duplicates ({duplicates.hop1}) are missed, however long keys are kept.',

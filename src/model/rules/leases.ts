@@ -1,7 +1,8 @@
 import { printQuantity } from '../../units/index.ts';
 import { choosePrefetch } from '../capacity/corrections.ts';
-import { bufferOf, deliveryIntervals } from '../delivery/deliveries.ts';
+import { bufferOf } from '../delivery/deliveries.ts';
 import { lateCounts, neverSettles } from '../delivery/leases.ts';
+import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { findNativeSetting, markAssumed, nameSetting } from '../inputs/setting-names.ts';
 import { reportCheck } from './report-check.ts';
@@ -160,10 +161,7 @@ export const leaseRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Neither a delivery limit nor a source retention is set.',
     why: 'A poison message is redelivered until the broker deletes it, possibly long after the dedup window ends.',
-    applies: ({ profile, value }) =>
-      deliveryIntervals(profile).length > 0 &&
-      value('horizon.redelivery') === undefined &&
-      quantity(profile, 'source.deliveries') === undefined,
+    applies: ({ profile }) => redeliversWithoutEnd(profile),
     message: 'The maximum redelivery delay is unknown, because neither a delivery limit nor a source retention is set.',
     inputs: ['source.deliveries', 'source.retention'],
     advice: 'Set source.deliveries (the delivery limit) or source.retention.',

@@ -1,6 +1,10 @@
-import { skipsClaimedRows } from '../delivery/relay.ts';
-import { choice, chosen, type Profile, quantity } from '../inputs/profile.ts';
-import { isHarmful, type Rule } from './rule.ts';
+import { publishesOnly, skipsClaimedRows } from '../delivery/relay.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
+import { choice, chosen, quantity, text, type Profile } from '../inputs/profile.ts';
+import { reconfigure } from '../recommend/configuration.ts';
+import { findStore } from '../stores/index.ts';
+import { proposeRecommended } from './propose-design.ts';
+import { isHarmful, type Found, type Rule, type RuleContext } from './rule.ts';
 
 /** A new id for each publish hides that two messages are one event. */
 const unrecognised = (profile: Profile): string =>
@@ -24,24 +28,56 @@ function afterLostSlot(profile: Profile): string {
   }
 }
 
+/** Only for a producer alone is the profile's database that of the business change. */
+function checkOutboxStore(profile: Profile): Found | undefined {
+  const [outbox, data] = [findStore(text(profile, 'outbox.store')), findStore(text(profile, 'effect.system'))];
+  if (outbox === undefined || data === undefined || outbox === data) return undefined;
+  const isCertain = publishesOnly(profile);
+  if (!isCertain && outbox.transactions) return undefined;
+  return {
+    ...(!isCertain && { level: 'warning' }),
+    message: `An outbox in ${outbox.name} shares no transaction with data in ${data.name}. A crash between the two writes leaves a change without its event, or an event without its change.`,
+    inputs: ['outbox.store', 'effect.system'],
+    fix: { 'outbox.store': data.id },
+    advice: `Keep the outbox in ${data.name}${isCertain ? '' : ", or wherever the producer's own data is"}, and write both in one transaction.`,
+  };
+}
+
+/** A relay publishes some events twice, which a stated design without keys would apply. */
+function proposeOutbox(context: RuleContext): Pick<Found, 'fix' | 'advice'> {
+  const fix = { 'practices.publishes': 'outbox' };
+  const advice = 'Insert the event into an outbox table in the same transaction, and publish it with a relay.';
+  const { stated, selected } = context.choice();
+  if (stated === undefined || selected.passes?.outboxRelay !== 'all' || toleratesDuplicates(context.profile))
+    return { fix, advice };
+  const after = reconfigure(context.profile, fix);
+  const { recommended } = after.choice;
+  if (recommended.passes?.outboxRelay === 'all')
+    return { fix, advice: `${advice} The relay can publish an event twice.` };
+  const design = proposeRecommended(after.context, { recommended, selected });
+  return { fix: { ...fix, ...design.fix }, advice: `${advice} The relay can publish an event twice. ${design.advice}` };
+}
+
 export const outboxRules: readonly Rule[] = [
   {
     id: 'outbox.dual-write',
     level: 'failure',
-    when: 'Events are published outside the database transaction (a dual write).',
+    when: 'Events are published, or written to an outbox, outside the database transaction (a dual write).',
     why: 'A crash between the two writes leaves a change without an event, or an event without a change. Retries cannot repair this.',
     risk: 'dual-write',
-    check: ({ profile }) => {
+    check: (context) => {
+      const { profile } = context;
       const publishes = chosen(profile, 'practices.publishes');
-      if (!isHarmful(profile) || publishes === undefined || publishes === 'outbox') return undefined;
+      if (!isHarmful(profile)) return undefined;
+      if (publishes === undefined || publishes === 'outbox') return checkOutboxStore(profile);
       return {
         message:
           publishes === 'after-commit'
             ? 'Events ({traffic.perDay}) are published after the commit. A crash in between loses the event for a committed change.'
             : 'Events ({traffic.perDay}) are published before the commit. A rollback leaves an event for a change that never happened.',
         figures: ['traffic.perDay'],
-        fix: { 'practices.publishes': 'outbox' },
-        advice: 'Insert the event into an outbox table in the same transaction, and publish it with a relay.',
+        inputs: ['practices.publishes'],
+        ...proposeOutbox(context),
       };
     },
   },
@@ -60,7 +96,7 @@ export const outboxRules: readonly Rule[] = [
   },
   {
     id: 'outbox.claim-never-freed',
-    level: 'warning',
+    level: 'failure',
     when: 'A relay claims rows with a flag that never expires.',
     why: 'If the relay crashes, its rows are never published, while the other relays look healthy.',
     risk: 'relay-stalls',
@@ -103,6 +139,7 @@ export const outboxRules: readonly Rule[] = [
     level: 'warning',
     when: 'Order is required, and several relays publish different rows at the same time.',
     why: 'A later event reaches the broker first whenever its relay is faster.',
+    risk: 'reordered',
     applies: ({ profile }) =>
       (quantity(profile, 'outbox.relays') ?? 1) > 1 &&
       choice(profile, 'source.order') === 'required' &&

@@ -1,7 +1,8 @@
+import { reliesOn } from '../designs/choices.ts';
 import { explainMissingIdempotence } from '../designs/condition.ts';
 import { chosen, flag, nameOf, type Profile, quantity, subjectOf } from '../inputs/profile.ts';
-import { toleratesDuplicates } from '../designs/stateless.ts';
 import { isConfigured } from './client-settings.ts';
+import { ifResendsRemoved, ifRetriesRemoved, ifTolerated } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
 /** The pause between two attempts of a producer client grows to this. */
@@ -47,16 +48,15 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: "Producer idempotence is disabled, explicitly or by the client's default.",
     why: 'A retry after a lost acknowledgement is stored twice. With several requests in flight, retries can also reorder records.',
+    risk: 'stored-twice',
+    harmless: ifRetriesRemoved,
     check: ({ profile }) => {
       const idempotent = profile.inputs.get('producer.idempotent');
       if (idempotent?.value !== false || !isConfigured(idempotent) || isDisabledByAcks(profile)) return undefined;
       // The broker must support it.
       if (explainMissingIdempotence({ profile }) !== undefined) return undefined;
       const isDefault = idempotent.origin.kind === 'setting' && idempotent.origin.isDefault === true;
-      // Retries can also reorder records, which an idempotent write does not repair.
-      const isHarmless = toleratesDuplicates(profile) && chosen(profile, 'source.order') !== 'required';
       return {
-        ...(isHarmless && { level: 'info' }),
         message: `${idempotent.origin.kind === 'setting' ? subjectOf(profile, 'producer.idempotent') : 'Producer idempotence'} is ${isDefault ? 'not set and defaults to off in this client' : 'off'}, so any send that times out may be stored twice.`,
         inputs: ['producer.idempotent'],
         fix: { 'producer.idempotent': true },
@@ -102,6 +102,8 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: 'Producer retries are disabled, and enable.idempotence is not set.',
     why: 'Idempotence requires retries, so it is disabled. An application-level resend creates a new record.',
+    risk: 'stored-twice',
+    harmless: ifRetriesRemoved,
     applies: ({ profile }) =>
       quantity(profile, 'producer.clientRetries') === 0 && flag(profile, 'producer.idempotent') === false,
     message:
@@ -137,6 +139,8 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'The producer can run out of retries before its delivery timeout.',
     why: 'Immediate errors, such as those during a leader election, exhaust the retries in seconds. An application-level resend then creates a new record.',
+    risk: 'stored-twice',
+    harmless: ifResendsRemoved,
     applies: ({ profile }) => {
       const retries = quantity(profile, 'producer.clientRetries');
       const delivery = deliveryTimeout(profile);
@@ -180,13 +184,16 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     when: 'The design relies on broker transactions, but the stream processor runs at-least-once.',
     why: 'Output and offsets are not committed atomically, so crashes and rebalances duplicate output.',
     risk: 'repeated-output',
-    applies: ({ profile }) =>
+    harmless: ifTolerated,
+    applies: ({ profile, choice }) =>
       chosen(profile, 'practices.streamsGuarantee') === 'at-least-once' &&
-      chosen(profile, 'practices.reliesOn') === 'broker-transactions',
+      (choice?.().selected.id ?? reliesOn(profile)) === 'broker-transactions',
     message:
-      '{subject practices.streamsGuarantee} is at-least-once, which does not use the broker transactions that the design relies on ({name practices.reliesOn}).',
-    inputs: ['practices.streamsGuarantee', 'practices.reliesOn'],
-    advice: 'Enable exactly-once processing, and set downstream consumers to read_committed.',
+      '{subject practices.streamsGuarantee} is at-least-once, which does not use the broker transactions that the design relies on.',
+    inputs: ['practices.streamsGuarantee'],
+    fix: { 'practices.streamsGuarantee': 'exactly-once' },
+    advice:
+      'Enable exactly-once processing (processing.guarantee=exactly_once_v2 in Kafka Streams), and set downstream consumers to read_committed.',
   },
   {
     id: 'streams.commit-beyond-transaction',

@@ -1,7 +1,8 @@
 import { mostInFlight } from '../delivery/retries.ts';
 import { reliesOn } from '../designs/choices.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
 import { chosen, flag, quantity } from '../inputs/profile.ts';
-import { isHarmful, type Rule } from './rule.ts';
+import { type Rule } from './rule.ts';
 
 export const producerRules: readonly Rule[] = [
   {
@@ -10,7 +11,7 @@ export const producerRules: readonly Rule[] = [
     when: 'The design relies only on the idempotent producer.',
     why: 'Idempotence removes retries within one producer session. It does not cover producer restarts or consumer redeliveries.',
     check: ({ profile, value }) => {
-      if (!isHarmful(profile) || reliesOn(profile) !== 'idempotent-producer') return undefined;
+      if (toleratesDuplicates(profile) || reliesOn(profile) !== 'idempotent-producer') return undefined;
       const above =
         (value('duplicates.upstreamResend') ?? 0) > 0 ? ', upstream resends ({duplicates.upstreamResend})' : '';
       return {
@@ -26,7 +27,7 @@ export const producerRules: readonly Rule[] = [
     when: 'The design relies only on broker deduplication.',
     why: 'The broker deduplicates publishes only. It still redelivers a message if the consumer crashes before acknowledging it.',
     check: (context) =>
-      isHarmful(context.profile) && reliesOn(context.profile) === 'broker-dedup'
+      !toleratesDuplicates(context.profile) && reliesOn(context.profile) === 'broker-dedup'
         ? {
             message: `Broker deduplication does not provide exactly-once processing. It misses consumer-side duplicates ({duplicates.hop2})${context.value('broker.window') === undefined ? '' : ' and resends later than {broker.window}'}.`,
             figures: [
@@ -61,6 +62,7 @@ export const producerRules: readonly Rule[] = [
     level: 'warning',
     when: `The producer is idempotent and has more than ${mostInFlight} requests in flight.`,
     why: 'The broker tracks only the last five batches per producer and partition, so it cannot detect older retries. Older clients disable idempotence.',
+    risk: 'stored-twice',
     applies: ({ profile }) =>
       flag(profile, 'producer.idempotent') === true && (quantity(profile, 'practices.inFlight') ?? 0) > mostInFlight,
     message: `The producer allows {practices.inFlight} requests in flight, but the broker tracks only the last ${mostInFlight} batches. The client disables idempotence or fails to start.`,

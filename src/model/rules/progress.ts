@@ -41,6 +41,7 @@ export const progressRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Retries have no backoff and no limit.',
     why: 'Immediate retries add load during an incident, and no dedup window can cover unlimited retries.',
+    risk: 'endless-retries',
     applies: ({ profile }) => chosen(profile, 'practices.retries') === 'immediate-unbounded',
     message:
       'Retries have no backoff and no limit. They add to the load during an incident ({traffic.peakPerSecond} at peak), and can outlast any dedup window.',

@@ -17,6 +17,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: "A standard dead-letter queue's retention is no longer than that of its source queue.",
     why: 'Messages keep their original enqueue time, so they can expire before anyone inspects them.',
+    risk: 'no-dead-letters',
     applies: ({ profile }) => {
       const kept = quantity(profile, 'source.deadLetterRetention');
       const source = quantity(profile, 'source.retention');

@@ -1,10 +1,12 @@
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { reliesOn } from '../designs/choices.ts';
-import { type DesignContext, hasTable } from '../designs/design.ts';
+import { hasProviderKey } from '../designs/condition.ts';
+import { hasTable, reliesOnWindow, type DesignContext } from '../designs/design.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
 import { longestHorizons } from '../designs/thresholds.ts';
-import { choice, chosen, flag, isStated, quantity } from '../inputs/profile.ts';
+import { choice, chosen, flag, isStated } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
+import { ifRepeatable } from './harmless.ts';
 import { clause, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
 const machinery: ReadonlySet<string> = new Set([
@@ -21,13 +23,18 @@ function isStatedDelay(context: DesignContext): boolean {
   return longest !== undefined && isStated(context.profile, longest);
 }
 
+/** A redelivery needs no operator, so nobody is there to look its call up. */
+const expiresBeforeRedelivery = ({ profile, value }: DesignContext): boolean =>
+  isStated(profile, 'effect.idempotencyKeyWindow') &&
+  (value('horizon.redelivery') ?? 0) > (value('keys.window') ?? Infinity);
+
 const adviseRecommended = (context: RuleContext): string =>
   `Use the recommended design: ${context.choice().recommended.name}.`;
 
 export const relianceRules: readonly Rule[] = [
   {
     id: 'reliance.more-than-needed',
-    level: 'warning',
+    level: 'info',
     needsConsumer: true,
     concerns: 'design',
     when: 'Deduplication is used although duplicates have no impact.',
@@ -146,31 +153,35 @@ export const relianceRules: readonly Rule[] = [
     applies: ({ profile }) =>
       reliesOn(profile) === 'provider-key' &&
       choice(profile, 'effect.kind') === 'external-call' &&
-      quantity(profile, 'effect.idempotencyKeyWindow') === undefined,
+      !hasProviderKey(profile),
     message:
-      "The design relies on the provider's idempotency keys, but their retention is not set. Any duplicate can trigger a second call.",
+      "The design relies on the provider's idempotency keys, but this provider is not known to accept them. Any duplicate can trigger a second call.",
     figures: ['duplicates.total'],
-    advice: "Set effect.idempotencyKeyWindow to the provider's key retention, or reconcile.",
+    advice:
+      'If it does, set effect.idempotencyKeyWindow to their retention. Otherwise, claim each key before the call.',
   },
   {
     id: 'provider.key-window-too-short',
     level: 'failure',
     needsConsumer: true,
-    when: "The provider's keys expire before the last duplicate can arrive. If the design reconciles those duplicates, it is a warning for a stated delay and a note for any other.",
+    when: "The provider's keys expire before the last duplicate can arrive. If the design reconciles those duplicates, it is a warning for a stated delay or a stated retention that a redelivery outlasts, and otherwise a note.",
     why: 'After the key expires, a redelivery, dead-letter redrive or replay is executed as a new call.',
     check: (context) => {
       const { profile, value } = context;
       const longest = context.horizons.find(({ seconds }) => seconds === value('window.required'));
+      const isDropped = chosen(profile, 'practices.callResults') === 'dropped';
       const isReplayed = (value('keys.escaping') ?? 0) > 0 && !assumesReplay(profile);
-      return isHarmful(profile) && (value('keys.coverage') ?? 1) < 1
+      return isHarmful(profile) &&
+        (value('keys.coverage') ?? 1) < 1 &&
+        reliesOnWindow(context.choice().selected, 'keys.window')
         ? {
             ...(context.choice().selected.guarantee?.(profile) === 'reconciled' && {
-              level: isStatedDelay(context) ? 'warning' : 'info',
+              level: isStatedDelay(context) || expiresBeforeRedelivery(context) ? 'warning' : 'info',
             }),
             message: `The provider retains a key for {effect.idempotencyKeyWindow}, but ${longest?.label ?? 'a duplicate'} can be {window.required} late${isReplayed ? ': unless results are stored, a replay of {horizon.replay} repeats the calls for {keys.escaping}' : ''}.`,
             figures: ['keys.coverage', ...(isReplayed ? (['keys.escaping'] as const) : []), 'window.required'],
-            advice:
-              'For a message older than {effect.idempotencyKeyWindow}, ask the provider whether the call succeeded before you repeat it.',
+            ...(isDropped && { fix: { 'practices.callResults': 'stored' } }),
+            advice: `${isDropped ? 'Store the result of each call. ' : ''}For a message older than {effect.idempotencyKeyWindow}, ask the provider whether the call succeeded before you repeat it.`,
           }
         : undefined;
     },
@@ -181,10 +192,10 @@ export const relianceRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The result of an external call is not stored.',
     why: 'Each duplicate calls the provider again, which repeats the effect once the key has expired.',
+    risk: 'repeated-call',
+    harmless: (context) => ((context.value('keys.coverage') ?? 1) >= 1 ? ifRepeatable(context) : undefined),
     applies: ({ profile }) =>
-      isHarmful(profile) &&
-      choice(profile, 'effect.kind') === 'external-call' &&
-      chosen(profile, 'practices.callResults') === 'dropped',
+      isHarmful(profile) && hasProviderKey(profile) && chosen(profile, 'practices.callResults') === 'dropped',
     message: 'Call results are not stored, so duplicates ({duplicates.total}) have to call again to learn the outcome.',
     figures: ['duplicates.total'],
     fix: { 'practices.callResults': 'stored' },
@@ -196,6 +207,7 @@ export const relianceRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Values are set without a version, order matters, and the source does not keep it.',
     why: 'Idempotence does not protect against reordering: a stale value can overwrite a newer one.',
+    risk: 'reordered',
     applies: ({ profile }) =>
       isHarmful(profile) &&
       choice(profile, 'effect.kind') === 'absolute' &&

@@ -4,6 +4,7 @@ import { chosen, flag, isStated, quantity } from '../inputs/profile.ts';
 import { hasTable } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { nameSetting } from '../inputs/setting-names.ts';
+import { ifTolerated } from './harmless.ts';
 import { reportCheck } from './report-check.ts';
 import { clause, type Found, type Rule, type RuleContext } from './rule.ts';
 import { findQuotedFact } from '../inputs/system.ts';
@@ -114,6 +115,7 @@ export const retentionRules: readonly Rule[] = [
     level: 'warning',
     needsConsumer: true,
     when: `A filter's observed false positive rate is more than ${farMorePositives} times the expected rate.`,
+    risk: 'false-positives',
     applies: ({ value }) => (value('observed.falsePositiveRatio') ?? 0) > farMorePositives,
     message:
       'The filter reported {observed.falsePositives} of {observed.unique} as duplicates although they were new. That is {observed.falsePositiveRatio} times the expected false positive rate.',
@@ -148,6 +150,8 @@ export const retentionRules: readonly Rule[] = [
     needsConsumer: true,
     when: "An insert can be retried after the target store's insert dedup window ends. It is a note unless the profile describes that window.",
     why: 'The store accepts the late retry and writes its rows twice.',
+    harmless: ifTolerated,
+    risk: 'repeated-batch',
     check: ({ profile, value }) => {
       const retained = value('effect.dedupWindow');
       const required = value('window.required');
@@ -173,11 +177,13 @@ export const retentionRules: readonly Rule[] = [
     when: 'The insert dedup token depends on batch boundaries that change on redelivery.',
     why: 'Redelivered messages form a different batch with a new token.',
     risk: 'repeated-batch',
+    harmless: ifTolerated,
     check: (context) =>
       chosen(context.profile, 'effect.tokenOf') === 'redelivered-batch'
         ? {
             message: `Redelivered messages form a batch with a new dedup token, so their rows are written again after a lost response${clause(context, 'effect.repeatedByLostAnswer', ' (up to {effect.repeatedByLostAnswer} if the batch contains a poison message)')}.`,
             figures: context.value('effect.repeatedByLostAnswer') === undefined ? [] : ['effect.repeatedByLostAnswer'],
+            fix: { 'effect.tokenOf': 'held-batch' },
             advice: 'Retry the identical batch until it is acknowledged, or build batches from fixed offset ranges.',
           }
         : undefined,

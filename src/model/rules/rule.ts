@@ -44,6 +44,9 @@ export type Found = Pick<Finding, 'message' | 'assumptions' | 'advice'> & {
     readonly about?: Design;
   };
 
+/** A sentence that says why a finding has no consequence in this plan, or undefined if it has one. */
+export type Harmless = (context: RuleContext) => string | undefined;
+
 export interface RuleHeading {
   readonly id: RuleId;
   readonly level: Level;
@@ -55,6 +58,8 @@ export interface RuleHeading {
   readonly why?: string;
   /** A new one is a regression, and a failure with one breaks the guarantee. */
   readonly risk?: RiskId;
+  /** Makes the finding a note where the design covers it. Settings that are judged without a plan keep the level. */
+  readonly harmless?: Harmless;
   /** What its findings are about: the selected design, the table with `inbox.window`, or the delete job. By default, the workload. */
   readonly concerns?: 'design' | 'window' | 'deletes';
 }
@@ -76,7 +81,7 @@ export interface ComputedFinding<Context = RuleContext> {
 export type Rule<Context = RuleContext> = RuleHeading & (FixedFinding<Context> | ComputedFinding<Context>);
 
 /** A rule that looks at inputs only, so that it can judge settings without a plan. */
-export type SettingsRule = Rule<Pick<RuleContext, 'profile'> & Partial<Pick<RuleContext, 'value'>>>;
+export type SettingsRule = Rule<Pick<RuleContext, 'profile'> & Partial<Pick<RuleContext, 'value' | 'choice'>>>;
 
 const settingPlaceholder = /\{(name|subject) ([\w.]+)\}/g;
 
@@ -120,7 +125,11 @@ export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
   const countsNothing = counts.length > 0 && counts.every((id) => isKnownZero(context, id));
   if (countsNothing && rule.risk === undefined) return undefined;
   const worded = countsNothing ? omitCounts(rule, found) : found;
-  return withSettings(reword(rule.id, worded, context.profile), context.profile);
+  const placed = withSettings(reword(rule.id, worded, context.profile), context.profile);
+  const reason = rule.harmless?.(context);
+  return reason === undefined
+    ? placed
+    : { ...placed, level: 'info', message: `${placed.message} ${reason}`, advice: 'No change is needed.' };
 }
 
 /** Rates of 0 do not make a practice safe, but a message with "up to 0 msg/day" would say so. */

@@ -11,13 +11,15 @@ export interface Subject {
   readonly rows?: number | undefined;
 }
 
-export interface Problem extends Pick<Found, 'message' | 'advice' | 'level'> {
+export interface Problem extends Pick<Found, 'message' | 'advice' | 'level' | 'fix'> {
   readonly at: string | undefined;
 }
 
 /** A rule about a table definition. It works without a plan, so `settings` runs it too. */
 export interface SchemaRule extends RuleHeading {
   readonly inspect: (subject: Subject) => Problem | undefined;
+  /** The same for a table whose columns the profile does not list. */
+  readonly inspectInputs?: (profile: Profile, role: TableSection) => Problem | undefined;
 }
 
 export const nameWithPlace = ({ name, at }: Pick<TableColumn, 'name' | 'at'>): string =>

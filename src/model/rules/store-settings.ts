@@ -1,4 +1,6 @@
+import { publishesOnly } from '../delivery/relay.ts';
 import { chosen, flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
+import { ifNotInMemory, ifRelayResendsRemoved, ifRemoved } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
 export const storeSettingsRules: readonly SettingsRule[] = [
@@ -12,6 +14,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     message:
       '{subject outbox.slotDrop} drops the replication slot whenever the connector stops. Changes made before it restarts are never published.',
     inputs: ['outbox.slotDrop'],
+    fix: { 'outbox.slotDrop': false },
     advice: 'Keep the slot, and drop it manually when you retire the connector.',
   },
   {
@@ -19,6 +22,8 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A connector sets exactly.once.support to requested.',
     why: 'Kafka Connect does not check that the worker and connector support exactly-once delivery.',
+    risk: 'stored-twice',
+    harmless: ifRelayResendsRemoved,
     applies: ({ profile }) => chosen(profile, 'outbox.connectorExactlyOnce') === 'requested',
     message:
       '{subject outbox.connectorExactlyOnce} is requested, so the connector also starts without exactly-once delivery.',
@@ -30,6 +35,10 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     level: 'failure',
     when: 'Exactly-once source support is not enabled on the Kafka Connect workers.',
     why: 'A connector that requires it fails to start. Other connectors republish records since their last offset flush after a crash.',
+    harmless: (context) =>
+      chosen(context.profile, 'outbox.connectorExactlyOnce') === 'required'
+        ? undefined
+        : ifRelayResendsRemoved(context),
     check: ({ profile }) => {
       const worker = chosen(profile, 'outbox.workerExactlyOnce');
       const connector = chosen(profile, 'outbox.connectorExactlyOnce');
@@ -53,6 +62,8 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A Debezium connector sets a transaction boundary other than poll.',
     why: 'Debezium supports exactly-once delivery only with poll.',
+    risk: 'stored-twice',
+    harmless: ifRelayResendsRemoved,
     check: ({ profile }) => {
       const boundary = chosen(profile, 'outbox.transactionBoundary');
       return boundary !== undefined && boundary !== 'poll'
@@ -69,6 +80,10 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'A connector takes a snapshot at every start.',
     why: 'Each restart republishes every row.',
+    risk: 'stored-twice',
+    harmless: ifRemoved('outboxRelay', ({ profile }) =>
+      publishesOnly(profile) ? Infinity : (quantity(profile, 'outbox.rowRetention') ?? Infinity),
+    ),
     applies: ({ profile }) => profile.inputs.get('outbox.snapshot')?.value === 'always',
     message: '{subject outbox.snapshot} is always, so each restart republishes the whole table.',
     inputs: ['outbox.snapshot'],
@@ -100,17 +115,18 @@ export const storeSettingsRules: readonly SettingsRule[] = [
   {
     id: 'inbox.keys-lost-in-a-crash',
     level: 'warning',
-    needsConsumer: true,
     when: 'The dedup store has no append-only file, or never calls fsync on it.',
     why: 'A crash loses the newest keys, so their duplicates are applied.',
     risk: 'store-crash',
+    harmless: ifNotInMemory,
     check: ({ profile }) => {
       const isOff = flag(profile, 'inbox.appendOnly') === false;
       if (!isOff && chosen(profile, 'inbox.fsync') !== 'no') return undefined;
       const path = isOff ? 'inbox.appendOnly' : 'inbox.fsync';
       return {
-        message: `${subjectOf(profile, path)} is no, so a crash can lose recent keys and their duplicates are applied.`,
+        message: `${subjectOf(profile, path)} is no, so a crash can lose ${publishesOnly(profile) ? 'events that are not published yet' : 'recent keys and their duplicates are applied'}.`,
         inputs: [path],
+        fix: { 'inbox.appendOnly': true, 'inbox.fsync': 'everysec' },
         advice: 'Enable appendonly, with appendfsync always or everysec (which can lose about a second of writes).',
       };
     },
@@ -118,21 +134,23 @@ export const storeSettingsRules: readonly SettingsRule[] = [
   {
     id: 'inbox.evicts-keys',
     level: 'failure',
-    needsConsumer: true,
     when: 'The dedup store evicts keys when its memory is full.',
     why: 'Duplicates of evicted keys are silently missed.',
     risk: 'eviction',
+    harmless: ifNotInMemory,
     check: ({ profile, value }) => {
       const policy = profile.inputs.get('inbox.eviction')?.value;
-      const fits = value?.('memory.fits') !== undefined && value('window.byEviction') === undefined;
+      const fits =
+        !publishesOnly(profile) && value?.('memory.fits') !== undefined && value('window.byEviction') === undefined;
       const outcome = fits
         ? 'the keys fit in {inbox.memory}, but the window is covered only if nothing else fills the server'
-        : 'under memory pressure keys are evicted early, and their duplicates are applied';
+        : `under memory pressure ${publishesOnly(profile) ? 'unpublished events can be evicted' : 'keys are evicted early, and their duplicates are applied'}`;
       return typeof policy === 'string' && policy !== 'noeviction'
         ? {
             ...(fits && { level: 'warning' }),
             message: `${subjectOf(profile, 'inbox.eviction')} is ${policy}: ${outcome}.`,
             inputs: ['inbox.eviction'],
+            fix: { 'inbox.eviction': 'noeviction' },
             advice: 'Use a dedicated server with noeviction and enough memory for the dedup window.',
           }
         : undefined;

@@ -1,7 +1,26 @@
-import { chosen, findOwner } from '../inputs/profile.ts';
+import { chosen, findOwner, type Profile, type TableSection } from '../inputs/profile.ts';
 import { findUnconfirmedKey } from '../schema/declared-table.ts';
 import { findPosition, isArrivalTime } from '../schema/message-key.ts';
-import { nameWithPlace, type SchemaRule } from './schema-rule.ts';
+import { nameWithPlace, type Problem, type SchemaRule } from './schema-rule.ts';
+
+function inspectStorage(profile: Profile, role: TableSection, at?: string): Problem | undefined {
+  const input = `${role}.table.storage` as const;
+  const storage = chosen(profile, input) ?? 'durable';
+  if (storage === 'durable') return undefined;
+  const table = nameWithPlace({ name: `${role} table`, at });
+  const common = { at, fix: { [input]: 'durable' } };
+  return storage === 'unlogged'
+    ? {
+        ...common,
+        message: `The ${table} is unlogged, so a crash or failover empties it.`,
+        advice: 'Run ALTER TABLE ... SET LOGGED.',
+      }
+    : {
+        ...common,
+        message: `The engine of the ${table} has no transactions, so a row remains when its business change is rolled back.`,
+        advice: 'Run ALTER TABLE ... ENGINE = InnoDB.',
+      };
+}
 
 export const tableKeyRules: readonly SchemaRule[] = [
   {
@@ -78,6 +97,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     needsConsumer: true,
     when: 'The column that appears to be the dedup key has a generated default.',
     why: 'An insert that omits the column gets a new value, so it never conflicts.',
+    risk: 'key-partly-unique',
     inspect: ({ table: { keyIndex }, role, profile }) => {
       const stated = profile.inputs.get('inbox.table.key')?.value;
       const column = keyIndex?.columns.find((each) => each.default === 'generated' && each.name !== stated);
@@ -92,27 +112,11 @@ export const tableKeyRules: readonly SchemaRule[] = [
   {
     id: 'table.not-durable',
     level: 'warning',
-    needsConsumer: true,
     when: 'The table is unlogged, or uses a storage engine without transactions.',
     why: 'After a crash or a rollback, the table no longer agrees with the business data.',
     risk: 'store-crash',
-    inspect: ({ table: { columns }, role, profile }) => {
-      const storage = chosen(profile, `${role}.table.storage`) ?? 'durable';
-      if (storage === 'durable') return undefined;
-      const at = columns[0]?.at;
-      const table = nameWithPlace({ name: `${role} table`, at });
-      return storage === 'unlogged'
-        ? {
-            at,
-            message: `The ${table} is unlogged, so a crash or failover empties it.`,
-            advice: 'Run ALTER TABLE ... SET LOGGED.',
-          }
-        : {
-            at,
-            message: `The engine of the ${table} has no transactions, so a row remains when its business change is rolled back.`,
-            advice: 'Run ALTER TABLE ... ENGINE = InnoDB.',
-          };
-    },
+    inspect: ({ table: { columns }, role, profile }) => inspectStorage(profile, role, columns[0]?.at),
+    inspectInputs: inspectStorage,
   },
   {
     id: 'table.message-key',

@@ -161,26 +161,26 @@ export const schemaRules: readonly SchemaRule[] = [
   },
 ];
 
-export const tableSchemaRules: readonly Rule[] = schemaRules.map(({ inspect, ...rule }) => ({
+export const tableSchemaRules: readonly Rule[] = schemaRules.map(({ inspect, inspectInputs, ...rule }) => ({
   ...rule,
   check: ({ profile, value }) => {
     const problems = (['inbox', 'outbox'] as const).flatMap((role) => {
       const table = findDeclaredTable(profile, role);
+      if (table === undefined) return inspectInputs?.(profile, role) ?? [];
       return (
-        (table &&
-          inspect({
-            profile,
-            table,
-            role,
-            insertsPerSecond: value(`${role}.insertsPerSecond`),
-            rows: value(`${role}.rows`),
-          })) ??
-        []
+        inspect({
+          profile,
+          table,
+          role,
+          insertsPerSecond: value(`${role}.insertsPerSecond`),
+          rows: value(`${role}.rows`),
+        }) ?? []
       );
     });
     if (problems.length === 0) return undefined;
     return {
       ...(problems.some(({ level }) => level === 'failure') && { level: 'failure' }),
+      fix: Object.fromEntries(problems.flatMap(({ fix = {} }) => Object.entries(fix))),
       // Braces in a user's names must not become placeholders.
       message: problems.map(({ message }) => message.replaceAll(/[{}]/g, '')).join(' '),
       advice: [...new Set(problems.map(({ advice }) => advice.replaceAll(placeholder, '$1')))].join(' '),

@@ -1,13 +1,55 @@
 import { reliesOn } from '../designs/choices.ts';
-import { choice, chosen, flag, type Profile, quantity } from '../inputs/profile.ts';
-import type { Rule } from './rule.ts';
+import { choice, chosen, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
+import { ifTolerated } from './harmless.ts';
+import type { Found, Rule } from './rule.ts';
 
 const usesTransactions = (profile: Profile): boolean =>
   choice(profile, 'effect.kind') === 'broker-write' ||
   reliesOn(profile) === 'broker-transactions' ||
   flag(profile, 'producer.transactional') === true;
 
+/** The stated values that separate the consumed offsets from the transaction of the output. */
+function findOffsetsOutside(profile: Profile): Found | undefined {
+  if (chosen(profile, 'practices.progress') === 'auto-commit' && isStated(profile, 'practices.progress'))
+    return {
+      message: 'Auto-commit commits offsets outside the broker transaction, so a crash loses or repeats output.',
+      inputs: ['practices.progress'],
+      fix: { 'practices.progress': 'with-effect' },
+      advice: 'Set enable.auto.commit=false, and commit offsets with sendOffsetsToTransaction.',
+    };
+  const advice = 'Keep the id of the input record in the output, and deduplicate by it downstream.';
+  if (isStated(profile, 'horizons.replay') && (quantity(profile, 'horizons.replay') ?? 0) > 0)
+    return {
+      level: 'warning',
+      message:
+        'A replay of {horizons.replay} resets the committed offsets, so broker transactions publish its output again.',
+      inputs: ['horizons.replay'],
+      advice,
+    };
+  if (flag(profile, 'source.failover') !== true) return undefined;
+  return {
+    level: 'warning',
+    message:
+      'A broker transaction does not span clusters. After a failover, consumers resume from a translated offset and repeat output.',
+    inputs: ['source.failover'],
+    advice,
+  };
+}
+
 export const transactionRules: readonly Rule[] = [
+  {
+    id: 'transaction.offsets-outside',
+    level: 'failure',
+    needsConsumer: true,
+    when: 'The design relies on broker transactions, but offsets are auto-committed. It is a warning for a stated replay, or a failover to another cluster.',
+    why: 'Output is exactly-once only if its transaction also commits the offsets from which the consumer resumes.',
+    risk: 'repeated-output',
+    harmless: ifTolerated,
+    check: (context) => {
+      const found = findOffsetsOutside(context.profile);
+      return found && context.choice().selected.id === 'broker-transactions' ? found : undefined;
+    },
+  },
   {
     id: 'transaction.one-a-message',
     level: 'warning',

@@ -14,7 +14,7 @@ import { outboxTable } from '../tables/outbox.ts';
 import { shortTable } from '../tables/short-window.ts';
 import { cleanupOf, sectionOf, type TableSpec } from '../tables/table.ts';
 import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
-import { type Found, reword, type Rule, type RuleContext } from './rule.ts';
+import { reword, type Found, type Harmless, type Rule, type RuleContext } from './rule.ts';
 
 const day = constants.oneDay.value;
 
@@ -113,20 +113,35 @@ const checkSection =
     return table && proposal && { ...describeGrowth(context, table), ...proposal };
   };
 
+/** A service is seldom planned for longer. */
+const lifetimeYears = 10;
+
+const ifRoomLasts =
+  (section: TableSection): Harmless =>
+  (context) => {
+    const table = findUncleaned(context, section);
+    const isOnDisk = storeOf(context.profile, section).medium !== 'memory';
+    return table && isOnDisk && context.read(metricOf(table, 'timeToFull')) > lifetimeYears * constants.oneYear.value
+      ? 'It needs no cleanup at this rate.'
+      : undefined;
+  };
+
 export const uncleanedRules: readonly Rule[] = [
   {
     id: 'inbox.set-never-expires',
     level: 'failure',
     needsConsumer: true,
-    when: 'Nothing removes old dedup keys.',
+    when: `Nothing removes old dedup keys. It is a note if the stated free disk lasts over ${lifetimeYears} years.`,
     why: 'The store grows until its disk or memory is full.',
+    harmless: ifRoomLasts('inbox'),
     check: checkSection('inbox'),
   },
   {
     id: 'outbox.never-cleaned',
     level: 'failure',
-    when: 'Nothing removes published rows from the outbox.',
+    when: `Nothing removes published rows from the outbox. It is a note if the stated free disk lasts over ${lifetimeYears} years.`,
     why: "The table grows until the disk of the producer's database is full.",
+    harmless: ifRoomLasts('outbox'),
     check: checkSection('outbox'),
   },
 ];

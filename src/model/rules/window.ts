@@ -1,14 +1,17 @@
 import { printQuantity } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { allDelays, findDelay, inputDelays, nameBriefly } from '../delivery/delays.ts';
+import { publishesOnly } from '../delivery/relay.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
+import { hasTable } from '../designs/design.ts';
+import { dropsByKey } from '../designs/index.ts';
 import { choice, flag, isDefault, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { reportCheck } from './report-check.ts';
-import { clause, type Found, type Rule, type RuleContext } from './rule.ts';
+import { type Found, type Rule, type RuleContext } from './rule.ts';
 import { windowDesignOf } from './scope.ts';
 
 /** A window this many times the required one costs storage for nothing. */
@@ -79,6 +82,11 @@ function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pi
       ? `limit ${actions} to {window.effective}`
       : `to ${printQuantity(least, 's')} if you limit ${actions} to that`;
   const isDeletedEarly = (quantity(context.profile, 'inbox.rowRetention') ?? Infinity) < window;
+  if (quantity(context.profile, 'producer.keyLifetime') === context.value('window.effective'))
+    return {
+      fix: { 'producer.keyLifetime': window },
+      advice: `Let the sender keep each key for ${printQuantity(window, 's')} (producer.keyLifetime).`,
+    };
   const fix = { 'inbox.window': window, ...(isDeletedEarly && { 'inbox.rowRetention': window }) };
   const settings = Object.keys(fix).flatMap((path) => describeSetting(context.profile, path, window) ?? []);
   const change =
@@ -104,6 +112,9 @@ export const windowRules: readonly Rule[] = [
       const sorted = open.toSorted((a, b) => b.seconds - a.seconds);
       const [longest] = sorted;
       if (longest === undefined) return undefined;
+      // A duplicate whose result is gone calls again, and the provider still knows its key.
+      if ((context.value('keys.coverage') ?? 0) >= 1 && hasTable(windowDesignOf(context), 'call-results'))
+        return undefined;
       // What a sender allows on request is no reason for a failure, unlike its automatic retries.
       const isAllowance =
         longest.id === 'replay' && assumesReplay(context.profile) && context.profile.inputs.has('horizons.replay');
@@ -147,7 +158,7 @@ export const windowRules: readonly Rule[] = [
   },
   {
     id: 'window.far-too-long',
-    level: 'warning',
+    level: 'info',
     needsConsumer: true,
     concerns: 'window',
     when: `The window is more than ${farTooLong} times the longest duplicate delay, and the outage, replay and dead-letter delays are all set.`,
@@ -199,28 +210,36 @@ export const windowRules: readonly Rule[] = [
   },
   {
     id: 'window.swallows-resend',
-    level: 'warning',
-    needsConsumer: true,
-    when: "Messages are deliberately resent with the same id within the broker's dedup window.",
-    why: 'The broker acknowledges the deliberate resend and drops it without an error.',
+    level: 'failure',
+    when: 'Messages are deliberately resent with the same id, and the consumer or the broker deduplicates by that id.',
+    why: 'The deliberate resend is acknowledged and dropped without an error.',
     risk: 'deliberate-resends',
     check: (context) => {
       const { profile, value } = context;
-      const span = value('horizon.producerRetry') ?? 0;
-      const retained = value('broker.window');
-      if (flag(profile, 'producer.resendsOnPurpose') !== true || retained === undefined || span >= retained) {
-        return undefined;
+      if (flag(profile, 'producer.resendsOnPurpose') !== true) return undefined;
+      const remedy = {
+        inputs: ['producer.resendsOnPurpose'],
+        fix: { 'producer.resendsOnPurpose': false },
+        advice: 'Give a deliberate resend a new id, for example by adding a revision number to the key.',
+      } as const;
+      if (value('broker.window') === undefined) {
+        const dropper = publishesOnly(profile) ? 'consumers that deduplicate drop' : 'the design drops';
+        return publishesOnly(profile) || dropsByKey(context.choice().selected)
+          ? {
+              ...remedy,
+              message: `Some messages reuse an id and must be processed again, but ${dropper} them as duplicates.`,
+            }
+          : undefined;
       }
-      const after = clause(
-        context,
-        'horizon.producerRetry',
-        'Retries end after {horizon.producerRetry}, inside the broker window of {broker.window}: ',
-      );
+      const isAfterRetries = (value('horizon.producerRetry') ?? Infinity) < (value('broker.window') ?? 0);
+      const after = isAfterRetries
+        ? 'Retries end after {horizon.producerRetry}, inside the broker window of {broker.window}: '
+        : '';
       const message = `${after}${after === '' ? 'A' : 'a'} legitimate resend with the same id within {broker.window} is silently dropped.`;
       return {
         message,
         figures: [...(after === '' ? [] : (['horizon.producerRetry'] as const)), 'broker.window'],
-        advice: "Give a deliberate resend a new id, or wait until the broker's window has passed.",
+        ...remedy,
       };
     },
   },

@@ -4,11 +4,12 @@ import { listChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
 import { findTargetUtilization, sizeLoadAtLimit } from '../capacity/load.ts';
 import { statesDatabase } from '../capacity/machines.ts';
+import { bufferOf } from '../delivery/deliveries.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { listRuns } from '../delivery/runs.ts';
 import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
 import { readerOf } from '../evaluation/input-values.ts';
-import { applies, isOpen, quantity } from '../inputs/profile.ts';
+import { applies, isOpen, isStated, quantity } from '../inputs/profile.ts';
 import { leaveOpen, type Need } from './need.ts';
 
 /** In msg/s. One handler reaches this rate without any tuning. */
@@ -16,6 +17,9 @@ const easyRate = 20;
 
 /** In seconds. Few handlers take longer. */
 const longWork = 60;
+
+/** In messages. Few clients prefetch more. */
+const largePrefetch = 10_000;
 
 /** What is left to say about the consumers if their number or their speed is unknown. */
 function requireHandlers({ profile, value }: DesignContext): readonly Need[] {
@@ -75,9 +79,24 @@ function requireDeadline(context: DesignContext, design: Design): readonly Need[
   return [leaveOpen({ ...heading, inputs }, limit, isTimed || !isRepeated)];
 }
 
+/** Most clients set a prefetch, so the broker's lack of a limit says nothing about this consumer. */
+function requirePrefetch({ profile, value }: DesignContext): readonly Need[] {
+  const safe = value('lease.safePrefetch');
+  if (safe === undefined || bufferOf(profile) !== Infinity || isStated(profile, 'consumer.prefetch')) return [];
+  const limit = 'The prefetch is below {lease.safePrefetch}, so that no message times out while it waits';
+  return [
+    leaveOpen(
+      { id: 'prefetch-is-limited', kind: 'capacity', inputs: ['consumer.prefetch'] },
+      limit,
+      safe > largePrefetch,
+    ),
+  ];
+}
+
 export const listConsumerNeeds = (context: DesignContext, design: Design): readonly Need[] => [
   ...requireHandlers(context),
   ...requireDeadline(context, design),
+  ...requirePrefetch(context),
 ];
 
 /** Without the user's database, the load is only checked against the largest one. */

@@ -1,4 +1,5 @@
 import type { RuleId } from '../../generated/ids.ts';
+import { hasProviderKey } from '../designs/condition.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { chosen, isOpen } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
@@ -24,8 +25,24 @@ function requireCondition(condition: Condition): Need {
     ...heading,
     problem: describeUnmet([condition]),
     ...(risk !== undefined && { risk: `the design does not cover ${risk}` }),
-    ...(!compares && !isPractice && { unreported: { level: 'failure', advice } }),
+    ...(!compares && !isPractice && { unreported: { advice } }),
+    // A practice that puts messages at risk says so here, or has a rule that no rate silences.
+    ...(isPractice && risk === undefined && { unreported: { level: 'warning' } }),
     ...(compares && { reportedBy: lateDuplicateRules }),
+  };
+}
+
+/** Claims are the best design for such a call only in a library, where no input shows whether the call has a key too. */
+function requireProviderKey(isWeaker: boolean): Need {
+  const heading = { id: 'keys-commit-with-the-effect', kind: 'guarantee', inputs: [] } as const;
+  const text = "Each call also carries the provider's idempotency key, so that a crash cannot repeat it";
+  if (!isWeaker) return leaveOpen(heading, text);
+  return {
+    ...heading,
+    state: 'broken',
+    text: `${text}.`,
+    problem: 'A claim repeats every call that a crash interrupts.',
+    unreported: { level: 'warning', advice: 'Send an idempotency key with each call, and set design to provider-key.' },
   };
 }
 
@@ -39,6 +56,7 @@ function requireStrength(context: RuleContext, design: Design): readonly Need[] 
     const text = 'The design removes the duplicates that can occur.';
     return [{ id: 'removes-duplicates', ...broken, text, inputs: ['design'], problem: rejection.reason }];
   }
+  if (hasTable(design, 'claims') && hasProviderKey(profile)) return [requireProviderKey(isWeaker)];
   if (!hasSeparateKeys(profile, design) && !(isWeaker && hasTable(design, 'claims'))) return [];
   return [
     {
@@ -48,6 +66,7 @@ function requireStrength(context: RuleContext, design: Design): readonly Need[] 
       inputs: ['inbox.store'],
       problem: `Keys in ${storeName(profile)} do not commit with the effect.`,
       reportedBy: ['design.keys-in-another-store'],
+      unreported: { level: 'warning', ...(rejection && { advice }) },
     },
   ];
 }

@@ -1,5 +1,6 @@
 import type { RuleId } from '../../generated/ids.ts';
 import { printEstimate } from '../../units/index.ts';
+import { chooseWindow } from '../capacity/covering-window.ts';
 import {
   allDelays,
   delays,
@@ -8,7 +9,8 @@ import {
   type InputDelay,
   inputDelays,
 } from '../delivery/delays.ts';
-import { acknowledgesFirst, isQueue } from '../delivery/deliveries.ts';
+import { isQueue } from '../delivery/deliveries.ts';
+import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { assumesReplay, listUnknownDelays } from '../delivery/unknown-delays.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
@@ -46,12 +48,10 @@ const findKeyLifetime = ({ profile }: DesignContext, id: string): number =>
 
 type KnownDelay = Pick<UncoveredDelay, 'id' | 'label' | 'delay'>;
 
-/** Even if nothing bounds the last redelivery, the first can take a whole timeout or commit interval. */
-function findFirstRedelivery({ profile, read, value }: RuleContext): KnownDelay {
-  const timeout =
-    value('horizon.redelivery') === undefined && !acknowledgesFirst(profile) ? read('lease.firstInterval') : 0;
+/** Even if nothing bounds the last redelivery from a log, the first can take a whole commit interval. */
+function findFirstRedelivery({ profile, read }: RuleContext): KnownDelay {
   const interval = isStated(profile, 'consumer.commitInterval') ? read('consumer.commitInterval') : 0;
-  return { id: 'redelivery', label: delays.redelivery.label, delay: Math.max(timeout || 0, interval || 0) };
+  return { id: 'redelivery', label: delays.redelivery.label, delay: interval || 0 };
 }
 
 /** The known delays that exceed the window of a design. */
@@ -148,7 +148,10 @@ function requireDelay(
   late: UncoveredDelay | undefined,
 ): Need {
   const known = context.value(`horizon.${delay.id}`);
-  const isUnlimited = delay.id === 'redelivery' && known === undefined && applies(context.profile, 'source.deliveries');
+  const isUnlimited =
+    delay.id === 'redelivery' &&
+    (known === undefined || redeliversWithoutEnd(context.profile)) &&
+    applies(context.profile, 'source.deliveries');
   const inputs = isUnlimited ? [delay.input, 'source.deliveries'] : [delay.input];
   const heading = { id: `delay.${delay.id}`, kind: 'delay', inputs } as const;
   const limit = describeLimit(context, delay, seconds);
@@ -157,8 +160,10 @@ function requireDelay(
     const time = Number.isFinite(late.delay) ? `after ${printEstimate(late.delay, 's')}` : 'at any time';
     const problem = `A key lasts ${printEstimate(seconds, 's')}, but ${late.label} can come ${time}.`;
     const limiting = seconds === findKeyLifetime(context, delay.id) ? 'producer.keyLifetime' : 'the window';
-    const advice = `Lengthen ${limiting} beyond that, or shorten the delay.`;
-    const unreported = { level: known === undefined ? 'warning' : 'failure', advice } as const;
+    const length = Number.isFinite(late.delay)
+      ? `to ${printEstimate(chooseWindow(context, [{ id: delay.id, seconds: late.delay }]), 's')}`
+      : 'beyond that';
+    const unreported = { advice: `Lengthen ${limiting} ${length}, or shorten the delay.` };
     return { ...open, state: 'broken', problem, reportedBy: lateDuplicateRules, unreported };
   }
   return isUnsettled(context, delay, seconds) ? open : { ...heading, state: 'met', text: open.text, seconds };

@@ -6,7 +6,7 @@ import type { Requirement } from '../results/verdict.ts';
 export interface Need extends Omit<Requirement, 'rule' | 'level' | 'accepted'> {
   /** The rules that report it if it is broken. By default, any whose finding names one of its inputs. */
   readonly reportedBy?: readonly RuleId[];
-  /** The level and the advice of its finding, if no rule reports it. By default, it is a warning. */
+  /** The level and the advice of its finding, if no rule reports it. By default, it is a failure, and a warning for a capacity. */
   readonly unreported?: Partial<Pick<Finding, 'level' | 'advice'>>;
   /** The rule of a note or warning that casts enough doubt on it to withhold the tick. */
   readonly doubtedBy?: RuleId;

@@ -5,7 +5,7 @@ import { constants } from '../formula/constants.ts';
 import { lowerFirst } from '../inputs/template.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Requirement } from '../results/verdict.ts';
-import { findRisk, requirementRule } from '../rules/catalogue.ts';
+import { findRisk, isHarmlessNote, requirementRule } from '../rules/catalogue.ts';
 import { isHarmful, type RuleContext } from '../rules/rule.ts';
 import { describeConcern } from '../rules/scope.ts';
 import { unreadRule } from '../rules/unread-settings.ts';
@@ -34,6 +34,7 @@ const listNeeds = oncePerDesign((context: RuleContext, design): readonly Need[] 
 /** A design that does not suit the service has one of these findings for all that it lacks. */
 const unsuitable: ReadonlySet<string> = new Set<RuleId>([
   'design.unsuitable',
+  'effect.not-idempotent',
   'reliance.nothing',
   'reliance.position-on-a-queue',
   'reliance.offsets-not-comparable',
@@ -66,20 +67,30 @@ function findReport(
 /** If duplicates have no impact, a missing safeguard is a valid choice. */
 const isOptional = ({ profile }: RuleContext, { kind }: Need): boolean => kind !== 'capacity' && !isHarmful(profile);
 
+/** A practice that departs from a condition, and whose own rule found that harmless in this plan. */
+const isExcused = ({ kind, inputs }: Need, findings: readonly Finding[]): boolean =>
+  kind === 'condition' &&
+  findings.some((finding) => isHarmlessNote(finding) && inputs.some((input) => finding.inputs?.includes(input)));
+
 /** One finding for the broken requirements of the selected design that no rule reports. */
 export function reportRequirements(context: RuleContext, findings: readonly Finding[]): readonly Finding[] {
   const { selected } = context.choice();
   const broken = listNeeds(context, selected).filter(
-    (need) => need.state === 'broken' && !isOptional(context, need) && !findReport(need, selected, findings),
+    (need) =>
+      need.state === 'broken' &&
+      !isOptional(context, need) &&
+      !isExcused(need, findings) &&
+      !findReport(need, selected, findings),
   );
   if (broken.length === 0) return [];
   const inputs = [...new Set(broken.flatMap((need) => need.inputs))];
+  const isUnsafe = broken.some(({ kind, unreported }) => kind !== 'capacity' && unreported?.level !== 'warning');
   const problems = broken.map(({ problem }) => problem).join(' ');
   return [
     {
       rule: requirementRule.id,
-      level: broken.some(({ unreported }) => unreported?.level === 'failure') ? 'failure' : requirementRule.level,
-      message: `The design is not safe as configured: ${lowerFirst(problems)}`,
+      level: isUnsafe ? 'failure' : 'warning',
+      message: `The design ${isUnsafe ? 'is not safe' : 'has a weakness'} as configured: ${lowerFirst(problems)}`,
       figures: [],
       advice:
         broken[0]?.unreported?.advice ??
@@ -123,7 +134,7 @@ export function listRequirements(
       return need.limit !== undefined && isOptional(context, need) ? { ...requirement, minor: true } : requirement;
     const finding = findReport(need, design, findings);
     if (finding !== undefined) return attach(requirement, finding);
-    return isOptional(context, need) ? [] : requirement;
+    return isOptional(context, need) || isExcused(need, findings) ? [] : requirement;
   });
 }
 

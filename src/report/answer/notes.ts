@@ -1,15 +1,17 @@
 import type { RuleId } from '../../generated/ids.ts';
 import {
   designOf,
-  type Gate,
   headlineDeclarations,
+  isHarmlessNote,
   isOfRule,
   keepsKeysForever,
-  type Plan,
   rowSizeBasis,
-  type Uncertainty,
   usesOutbox,
+  type Gate,
+  type Plan,
+  type Uncertainty,
 } from '../../model/index.ts';
+import { isTyped } from '../../model/inputs.ts';
 import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
 import { joinedByCommas, type Text } from '../content.ts';
@@ -32,6 +34,15 @@ const tableNotes: readonly RuleId[] = [
 const quoteNotes = (plan: Plan, rules: readonly RuleId[]): readonly Text[] =>
   plan.findings
     .filter((finding) => finding.level === 'info' && isOfRule(finding, ...rules))
+    .map(({ message }) => templateText(message, plan));
+
+/** The user who states a risky setting learns why it costs no tick. */
+const describeHarmless = (plan: Plan): readonly Text[] =>
+  plan.findings
+    .filter(
+      (finding) =>
+        isHarmlessNote(finding) && finding.inputs?.slice(0, 1).some((path) => isTyped(plan.profile.inputs.get(path))),
+    )
     .map(({ message }) => templateText(message, plan));
 
 /** A measurement that is close to the estimate needs no comparison. */
@@ -136,6 +147,7 @@ export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined): read
   return present([
     labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(plan)]),
     labelLine('note', 'Library', suggestLibrary(plan)),
+    labelLine('note', 'Harmless', describeHarmless(plan)),
     labelLine('ignored', 'Ignored', describeIgnored(plan)),
     labelLine('note', 'Observed', quoteNotes(plan, ['observed.unexplained'])),
     labelLine('note', 'Broker', detectsDuplicates ? quoteNotes(plan, ['broker.dedup-not-switched-on']) : []),

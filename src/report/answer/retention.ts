@@ -115,11 +115,11 @@ const describeRedrive = ({ shortWindow, profile }: Plan): string =>
     ? ' A dead letter keeps its key until it is redriven.'
     : '';
 
+const keepResults = 'Keep results for {window.effective}, so that a duplicate needs no call.';
+
 /** The provider's keys are the window that a repeated call depends on, whatever the stored results add. */
 function describeProviderWindow(plan: Plan, design: Design, window: number): string {
-  const results = hasTable(design, 'call-results')
-    ? 'Keep results for {window.effective}, so that a duplicate needs no call. '
-    : '';
+  const results = hasTable(design, 'call-results') ? `${keepResults} ` : '';
   const coverage = findCoverage(plan, window);
   const later =
     coverage?.fit === 'short'
@@ -141,6 +141,7 @@ export function describeRetention(stated: Plan, plan: Plan, design: Design): str
     return describeProviderWindow(plan, design, provider.value);
   const [window, requested] = [amountOf(plan, 'window.effective'), amountOf(plan, 'window.requested')];
   if (window === undefined || !usesWindow(design)) return '';
+  if (hasTable(design, 'call-results')) return keepResults;
   const coverage = findCoverage(plan, window.value);
   const isUsual = plan.decisions.some(({ input, value }) => input === 'inbox.window' && value === window.value);
   // A delay of minutes or hours is no reason for a window of days.

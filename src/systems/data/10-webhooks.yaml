@@ -30,6 +30,7 @@ systems:
   - id: webhook
     ids: { misleading: "the object's id, which several events share" }
     name: Webhooks (from any sender)
+    guesses: [source.lease, source.retryDelays]
     summary: Retries a request that fails or times out, often for days.
     boundary: >-
       Duplicates can arrive throughout the retry schedule and from manual redeliveries. See also the presets

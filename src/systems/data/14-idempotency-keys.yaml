@@ -47,6 +47,7 @@ systems:
         - *call-defaults
         - { path: effect.idempotencyKeyWindow, value: 24 h, fact: key-window }
     window: { kind: time, scope: account, sliding: false, onByDefault: true, seconds: 86400 }
+    guesses: [source.lease]
     # The sender decides how long it waits.
     settingNames:
       source.lease: { name: the sender's response timeout, maximum: 0 }

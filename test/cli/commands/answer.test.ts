@@ -143,7 +143,7 @@ describe('a stated value', () => {
     ['source.retentionBytes=1MB', 'needs --message-size'],
     ['producer.connectionCuts=4/day', 'needs producer.inFlight'],
     ['inbox.measured.bytes=523GB', 'needs inbox.measured.rows'],
-    ['inbox.table.storage=unlogged', 'needs inbox.table.columns'],
+    ['inbox.table.key=id', 'needs inbox.table.columns'],
     ['cost.existing.instance=db.t4g.micro', 'needs --cost'],
     ['horizons.retryBase=1d', 'needs horizons.retryAttempts'],
     ['consumer.prefetch=10', 'used only with source.kind: queue'],
@@ -167,9 +167,11 @@ describe('the summary opens with the cause, its fix and the result', () => {
 
   test('for a producer that is not idempotent', async () => {
     // 800 msg/s × 86,400 s × 0.001%
-    expect(await open('--source kafka --throughput 800/s --retry-rate 0.001% --set producer.idempotent=false')).toMatch(
-      /^✗ .*Fix: Set enable\.idempotence=true.* This removes 691 duplicates per day\.$/,
-    );
+    expect(
+      await open(
+        '--source kafka --throughput 800/s --retry-rate 0.001% --resend-delay none --set producer.idempotent=false',
+      ),
+    ).toMatch(/^✗ .*Fix: Set enable\.idempotence=true.* This removes 691 duplicates per day\.$/);
   });
 
   test('for two relays that lock no rows', async () => {
@@ -331,7 +333,7 @@ test.each([
 });
 
 describe('below the worst problem', () => {
-  const worst = '--source kafka --database postgres --set producer.idempotent=false';
+  const worst = '--source kafka --database postgres --set practices.acks=leader';
 
   test('the recommendation follows the fix of a warning too', async () => {
     const { text } = await run(`plan ${worst} --throughput 8/s --set inbox.store=redis`);

@@ -13,7 +13,7 @@ horizons: {replay: 7 d}
 inbox: {rowSize: 120 B, window: 7 d}
 `;
 /** No horizon at all: a finding of level warning. */
-const warned = `${fine}practices: {key: content-hash}\n`;
+const warned = `${fine}practices: {duplicates: rejected}\n`;
 /** A replay that the window does not cover: a finding of level failure. */
 const failed = fine.replace('replay: 7 d', 'replay: 30 d');
 const wrong = 'workload: {througput: 10 msg/s}\n';

@@ -70,7 +70,10 @@ const breaks: Readonly<Record<string, readonly [change: Given, names: string]>> 
   'duplicate-is-acknowledged': [{ 'practices.duplicates': 'rejected' }, 'practices.duplicates is rejected'],
   'business-key-before-first-attempt': [{ 'practices.key': 'content-hash' }, 'practices.key is content-hash'],
   'id-is-the-business-key': [{ 'practices.key': 'content-hash' }, 'practices.key is content-hash'],
-  'keys-expire': [{ 'practices.expiry': 'none' }, 'practices.expiry is none'],
+  'keys-expire': [
+    { 'practices.expiry': 'whole-set', 'horizons.producerRetry': '0 s', 'horizons.redelivery': '0 s' },
+    'practices.expiry is whole-set',
+  ],
   'conditional-update': [{ 'practices.fence': 'none' }, 'practices.fence is none'],
   'producer-is-idempotent': [{ 'practices.acks': 'leader' }, 'practices.acks is leader'],
   'broker-offers-it': [{ 'producer.system': 'kinesis' }, 'Kinesis'],

@@ -49,8 +49,8 @@ async function summarize(flags: string): Promise<string> {
 
 test.each([
   [
-    'rabbitmq --throughput 5/s --set consumer.workTime=5ms',
-    /buffer \(assumed\).* Fix: Set the prefetch count \(basic.qos\) to 100\./,
+    'rabbitmq --throughput 5/s --set consumer.workTime=5ms --set consumer.prefetch=0',
+    /unbounded prefetch buffer.* Fix: Set the prefetch count \(basic.qos\) to 100\./,
   ],
   [
     'sqs --throughput 1/s --set consumer.workTime=45s',

@@ -114,6 +114,14 @@ const corners: readonly Inputs[] = [
     'crash.repeatedShare': 1,
     'source.deliveries': 5,
   },
+  // A timeout that is renewed without end, on a queue without limits.
+  {
+    'lease.lastWait': Infinity,
+    'lease.waits': Number.NaN,
+    'source.retention': Number.NaN,
+    'source.retentionCount': Number.NaN,
+    'source.retentionBytes': Number.NaN,
+  },
   // A backlog that the handlers cannot drain in a day.
   {
     ...fullBuffer,

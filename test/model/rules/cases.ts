@@ -16,6 +16,7 @@ const duplicates: Given = {
   'producer.retryRate': '0.1%',
 };
 const call: Given = { 'effect.kind': 'external-call', 'effect.transactional': 'false' };
+const forgetful: Given = { ...call, 'effect.idempotencyKeyWindow': '1 d', 'horizons.deadLetter': '4 d' };
 const brokerWrite: Given = { ...log, 'effect.kind': 'broker-write', 'effect.transactional': 'false' };
 const practice = (name: string, bad: string, good: string, also: Given = {}): Pick<RuleCase, 'speaks' | 'silent'> => ({
   speaks: { ...duplicates, ...also, [`practices.${name}`]: bad },
@@ -656,7 +657,7 @@ const reliance: readonly RuleCase[] = [
   },
   {
     rule: 'provider.no-key',
-    speaks: { ...duplicates, ...call, 'practices.reliesOn': 'provider-key' },
+    speaks: { ...duplicates, ...call, 'practices.reliesOn': 'provider-key', 'effect.system': 'saga' },
     silent: { ...duplicates, ...call, 'practices.reliesOn': 'provider-key', 'effect.idempotencyKeyWindow': '1 d' },
     says: 'Any duplicate can trigger a second call',
   },
@@ -666,7 +667,22 @@ const reliance: readonly RuleCase[] = [
     silent: { ...call, 'effect.idempotencyKeyWindow': '30 d', 'horizons.deadLetter': '14 d' },
     says: '14 d',
   },
-  { rule: 'provider.results-dropped', ...practice('callResults', 'dropped', 'stored', call), says: '9,140 msg/day' },
+  {
+    rule: 'provider.results-dropped',
+    ...practice('callResults', 'dropped', 'stored', forgetful),
+    says: '9,140 msg/day',
+  },
+  {
+    rule: 'effect.not-idempotent',
+    speaks: { design: 'natural-idempotence', 'effect.kind': 'relative' },
+    silent: { design: 'natural-idempotence', 'effect.kind': 'append' },
+    says: 'The handler must change',
+  },
+  {
+    rule: 'transaction.offsets-outside',
+    ...practice('progress', 'auto-commit', 'with-effect', brokerWrite),
+    says: 'outside the broker transaction',
+  },
   {
     rule: 'effect.order-without-version',
     speaks: { ...duplicates, 'effect.kind': 'absolute' },

@@ -81,6 +81,7 @@ export const memoryCases: readonly MemoryCase[] = [
     rule: 'effect.repeats-until-later',
     speaks: {
       'effect.system': 'clickhouse-replacing',
+      'source.order': 'none',
       'observed.unique': '480M msg',
       'observed.deliveries': '1.2 billion msg',
     },

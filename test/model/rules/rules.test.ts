@@ -7,7 +7,7 @@ import { inputAt } from '../../../src/model/inputs/index.ts';
 import { type Given, planOf } from '../given.ts';
 import { ruleCases } from './cases.ts';
 
-const ownTests = /^(?:store|table|bloom|cleanup\.does-not-converge|cleanup\.leaves|cleanup\.outage)/;
+const ownTests = /^(?:design\.renamed|store|table|bloom|cleanup\.does-not-converge|cleanup\.leaves|cleanup\.outage)/;
 
 const findingOf = (given: Given, rule: string) => planOf(given).findings.find((finding) => finding.rule === rule);
 

@@ -26,7 +26,7 @@ const clients: readonly RuleCase[] = [
   }),
   about('consumer.poison-batch-repeats', 'consumer.poisonBatch', 'until-expiry', 'bounded', 'expire', log),
   about('consumer.offset-reset-earliest', 'consumer.offsetReset', 'earliest', 'none', 'all retained records', log),
-  about('consumer.offset-reset-latest', 'consumer.offsetReset', 'latest', 'by-duration', 'silently skips', log),
+  about('consumer.offset-reset-latest', 'consumer.offsetReset', 'latest', 'none', 'silently skips', log),
   // 500 messages of 1 s each are 500 s.
   about('consumer.session-timeout', 'consumer.sessionTimeout', '8 s', '9 s', 'three heartbeat intervals', {
     ...log,

@@ -4,7 +4,7 @@ import type { Profile, ResolvedInput } from '../../../src/model/inputs/profile.t
 import { listPlaceholders } from '../../../src/model/inputs/template.ts';
 import { settingsRules } from '../../../src/model/rules/index.ts';
 import { runRule } from '../../../src/model/rules/rule.ts';
-import { type Given, profileOf } from '../given.ts';
+import { planOf, profileOf, type Given } from '../given.ts';
 import { settingsRuleCases } from './settings-cases.ts';
 
 /** A profile in which a file says these values, and nothing else says anything. */
@@ -73,17 +73,19 @@ test('how late copies came in a log is held against no setting of the client', (
 
 test.each([
   ['relative', 'none', 'failure'],
-  ['versioned', 'none', 'info'],
-  ['versioned', 'required', 'failure'],
-])('disabled idempotence with a %s effect and ordering %s has the level %s', (kind, order, level) => {
-  const rule = 'producer.idempotence-off';
-  const profile = fromFile({
-    'source.kind': 'log',
-    'producer.idempotent': 'false',
-    'effect.kind': kind,
-    'source.order': order,
-  });
-  const found = run(rule, profile);
-  expect(found).toBeDefined();
-  expect(found?.level ?? settingsRules.find(({ id }) => id === rule)?.level).toBe(level);
-});
+  ['versioned', 'required', 'info'],
+  ['absolute', 'none', 'info'],
+  ['absolute', 'required', 'failure'],
+])(
+  'disabled idempotence without dedup keys, with a %s effect and ordering %s, has the level %s',
+  (kind, order, level) => {
+    const { findings } = planOf({
+      'source.kind': 'log',
+      'producer.idempotent': 'false',
+      'producer.upstreamHorizon': 'none',
+      'effect.kind': kind,
+      'source.order': order,
+    });
+    expect(findings.find(({ rule }) => rule === 'producer.idempotence-off')?.level).toBe(level);
+  },
+);

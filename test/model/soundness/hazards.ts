@@ -71,7 +71,10 @@ export const hazards: Readonly<Record<string, Hazard>> = {
   'only the broker deduplicates': when(hasKeys, { design: 'broker-dedup' }),
   'a partition is processed in parallel': when(hasOffsets, { 'practices.handsOff': 'true' }),
   'consumers fail over to another cluster': when(hasOffsets, { 'source.failover': 'true' }),
-  'the producer is not idempotent': when(isKafka, { 'producer.idempotent': 'false' }),
+  'the producer is not idempotent, and only some messages have a key': when(
+    (planned) => isKafka(planned) && hasOffsets(planned) && !hasTable(design(planned), 'outbox'),
+    { 'producer.idempotent': 'false', 'producer.upstreamShare': '10%' },
+  ),
   'an unclean leader can be elected': when(isKafka, { 'source.uncleanElection': 'true' }),
   'events are published after the commit': always({ 'practices.publishes': 'after-commit' }),
   'the relay marks a row before it publishes it': always({

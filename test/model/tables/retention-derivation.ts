@@ -329,10 +329,11 @@ export function retentionOf(inputs: Inputs, known: Inputs) {
     read(inputs, 'source.retentionCount') / rate,
     (read(inputs, 'source.retentionBytes') * read(inputs, 'source.retentionParts')) / bytesPerSecond,
   );
-  return {
-    'retention.effective': retention,
-    'retention.lostByOutage': atLeastZero(read(inputs, 'horizons.outage') - retention) * rate,
-  };
+  const expired = atLeastZero(read(inputs, 'horizons.outage') - retention);
+  // A consumer that jumps to the end of the log reads nothing of what came while it was away.
+  const skips = expired > 0 ? read(inputs, 'consumer.skipsBacklog') : 0;
+  const unread = skips * read(inputs, 'horizons.outage') + (1 - skips) * expired;
+  return { 'retention.effective': retention, 'retention.lostByOutage': unread * rate };
 }
 
 /** The claim outlasts the first redelivery and a minute, unless no delivery would follow. It always outlasts the work. */

@@ -40,8 +40,10 @@ describe('a key that is stored before the effect', () => {
 });
 
 it('reports a broken requirement that no other rule has', async () => {
-  const text = await run(`${kafka} --throughput 2000/s --set practices.fence=token`);
-  expect(text).toMatch(/! The design is not safe as configured: it requires that the stored offset is updated only/);
+  const text = await run(`${kafka} --throughput 2000/s --resend-delay 1h --set producer.keyLifetime=5min`);
+  expect(text).toMatch(
+    /✗ The design is not safe as configured: a key lasts 5 min.* Lengthen producer.keyLifetime to 2 h/,
+  );
   expect(text).not.toContain('✓');
 });
 
@@ -126,7 +128,7 @@ it('attributes observed duplicates to a producer without idempotence', async () 
 const rabbit = '--source rabbitmq --database postgres --throughput 5/s --design inbox';
 
 it.each([
-  [`${rabbit} --window 1min`, 'a key lasts 1 min, but a redelivery can come after 30 min'],
+  [`${rabbit} --window 1min`, 'a redelivery after 31 min is not covered'],
   [`${rabbit} --window 3d --set source.deadLetterRetention=14d`, 'a dead-letter redrive after 14 d'],
   [`${rabbit} --set source.deliveries=1 --set horizons.deadLetter=none`, 'A failed delivery is not retried'],
   [

@@ -314,7 +314,7 @@ describe('the assumptions of the summary', () => {
 
   it('leave an unknown delay to "Safe if"', () => {
     const yaml = 'workload: {throughput: 2/s}\nsource: {system: rabbitmq}\neffect: {system: postgres}';
-    expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('window.no-horizon');
+    expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('lease.deliveries-unlimited');
     expect(lineOf(yaml, 'Assumed')).not.toContain('horizons.');
     expect(lineOf(yaml, 'Safe if')).toMatch(/^No duplicate arrives more than 7 d late/);
     expect(ofYaml(`${yaml}\nhorizons: {redelivery: 1 d}`).findings.filter(({ level }) => level !== 'info')).toEqual([]);

@@ -24,15 +24,17 @@ function listAccepted(id: string, role: Role): readonly Setting[] {
   return [...(role === 'source' ? listOptions(id) : []), ...advised];
 }
 
+const readWord = ({ means, except = {} }: NonNullable<Library['settings']>[string], value: string): string =>
+  Object.entries(except).find(([, pattern]) => new RegExp(pattern).test(value))?.[0] ?? means ?? value.toLowerCase();
+
 /** The settings of a library. A duration without a unit of its own is a TimeSpan. */
 const listLibrarySettings = ({ settings = {} }: Library): readonly Setting[] =>
-  Object.entries(settings).flatMap(([input, { name, unit, means }]): Setting[] => {
+  Object.entries(settings).flatMap(([input, setting]): Setting[] => {
+    const { name, unit } = setting;
     if (!isInputPath(input)) return [];
     const declaration = inputAt(input);
     if (declaration?.kind !== 'quantity')
-      return [
-        { names: [name], measure: 'word', reads: [{ input, as: (value) => means ?? String(value).toLowerCase() }] },
-      ];
+      return [{ names: [name], measure: 'word', reads: [{ input, as: (value) => readWord(setting, String(value)) }] }];
     return [
       unit === undefined && declaration.unit === 's' ? timeSpan(name, input) : plainly(name, unit ?? 'count', input),
     ];

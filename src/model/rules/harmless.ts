@@ -1,0 +1,111 @@
+import type { DuplicateCause } from '../delivery/delays.ts';
+import { type Design, hasTable, reliesOnWindow } from '../designs/design.ts';
+import { designs, dropsByKey, hasShortWindow } from '../designs/index.ts';
+import { statesCounter, toleratesDuplicates } from '../designs/stateless.ts';
+import { findRowLifetime } from '../designs/unique-row.ts';
+import { choice } from '../inputs/profile.ts';
+import { unhandledCauses } from '../recommend/guarantee.ts';
+import { storeOf } from '../stores/index.ts';
+import { type Harmless, isHarmful, type RuleContext } from './rule.ts';
+
+/** The reach of keys that others keep for an unknown time. It is a condition of the design, but no key lasts forever. */
+const unknownReach = Number.MAX_VALUE;
+
+/** For how many seconds the consumer's side of a design detects the duplicates of a cause. */
+function findReach({ profile, value }: RuleContext, design: Design, cause: DuplicateCause): number {
+  if (design.hasUniqueRow) return findRowLifetime(profile).seconds;
+  if (design.hasIdempotentEffect) return statesCounter(profile) ? 0 : Infinity;
+  if (design === designs.outboxAlone) return unknownReach;
+  if (reliesOnWindow(design, 'keys.window'))
+    return Math.max(
+      value('keys.window') ?? unknownReach,
+      hasTable(design, 'call-results') ? (value('window.effective') ?? 0) : 0,
+    );
+  if (reliesOnWindow(design, 'window.effective')) return value('window.effective') ?? 0;
+  // Broker transactions commit the group's own offsets, so they do not survive a reset of those.
+  if (cause === 'redelivery') return design.id === 'stored-position' ? Infinity : 0;
+  return hasShortWindow(design) && value('narrowCheck.share') === 1 ? (value('narrowCheck.window') ?? 0) : 0;
+}
+
+export const ifTolerated: Harmless = ({ profile }) =>
+  toleratesDuplicates(profile) ? 'A duplicate does no harm to this effect.' : undefined;
+
+/**
+ * For a setting whose only consequence is more duplicates of one cause.
+ * @param findDelay how late they can come, if that is known
+ */
+export const ifRemoved =
+  (cause: DuplicateCause, findDelay: (context: RuleContext) => number | undefined): Harmless =>
+  (context) => {
+    const { selected } = context.choice();
+    const reach = findReach(context, selected, cause);
+    const reason =
+      selected === designs.outboxAlone
+        ? 'Consumers of an outbox must remove duplicates anyway.'
+        : 'The design removes the resulting duplicates.';
+    const isRemoved = reach > 0 && reach >= (findDelay(context) ?? 0);
+    return ifTolerated(context) ?? (isRemoved ? reason : undefined);
+  };
+
+export const ifResendsRemoved = ifRemoved('upstreamResend', ({ value }) => value('broker.required'));
+
+export const ifRelayResendsRemoved = ifRemoved('outboxRelay', ({ value }) => value('horizon.outbox'));
+
+/** A write without a version lets whichever message comes last win. */
+const needsOrder = ({ profile }: RuleContext): boolean =>
+  isHarmful(profile) && choice(profile, 'effect.kind') === 'absolute' && choice(profile, 'source.order') === 'required';
+
+/** Retries can also reorder records, which removing them does not repair. */
+export const ifRetriesRemoved: Harmless = (context) =>
+  needsOrder(context) ? undefined : ifRemoved('producerRetry', ({ value }) => value('horizon.producerRetry'))(context);
+
+export const ifOffsetsStored: Harmless = (context) =>
+  context.choice().selected.id === 'stored-position'
+    ? "The design resumes from its own stored offsets, and not from the group's."
+    : undefined;
+
+/** For a flaw in the consumer's own check, which lets a second attempt through. */
+export const ifRepeatable: Harmless = (context) =>
+  ifTolerated(context) ??
+  (reliesOnWindow(context.choice().selected, 'keys.window') ? "The provider's key stops the second call." : undefined);
+
+/** For two consumers that work on the same message at once. */
+export const ifOverlapStopped: Harmless = (context) => {
+  const { selected } = context.choice();
+  if (hasTable(selected, 'offsets') || needsOrder(context)) return undefined;
+  if (selected.id === 'broker-transactions') return 'The broker rejects its transaction.';
+  const isUnique =
+    hasTable(selected, 'keys') || selected.hasUniqueRow === true || selected === designs.idempotentUpsert;
+  return ifRepeatable(context) ?? (isUnique ? 'The unique key lets only one of them apply a message.' : undefined);
+};
+
+/** A record keeps its place in a log, so an id of the broker changes only if it is published again. */
+export const ifNeverResent: Harmless = (context) =>
+  ifTolerated(context) ??
+  ifKeyUnused(context) ??
+  (choice(context.profile, 'source.kind') === 'log' &&
+  unhandledCauses(context.profile, designs.storedPosition).length === 0
+    ? 'As stated, no message is published twice.'
+    : undefined);
+
+/** For a setting of Redis. A store that is not named may be one. */
+export const ifNotInMemory: Harmless = (context) => {
+  const { profile } = context;
+  const mayBeInMemory = storeOf(profile).medium === 'memory' || !profile.inputs.has('inbox.store');
+  const hasNoKeys = toleratesDuplicates(profile) && context.choice().selected.tables.length === 0;
+  return mayBeInMemory && !hasNoKeys ? undefined : 'This plan keeps no keys in such a store.';
+};
+
+export const ifReplayRemoved = ifRemoved('redelivery', ({ value }) => value('retention.effective'));
+
+/** For a flaw in the dedup key. The consumers of an outbox use its key too. */
+export const ifKeyUnused: Harmless = (context) => {
+  const { selected } = context.choice();
+  const isUsed =
+    dropsByKey(selected) ||
+    dropsByKey(context.choice().recommended) ||
+    selected === designs.idempotentUpsert ||
+    selected === designs.outboxAlone ||
+    context.value('broker.window') !== undefined;
+  return isUsed ? undefined : 'The design does not use that key.';
+};

@@ -1,0 +1,27 @@
+import { printEstimate } from '../../units/index.ts';
+import { nameChoice } from '../designs/choices.ts';
+import type { DesignContext } from '../designs/design.ts';
+import { designs, hasShortWindow } from '../designs/index.ts';
+import { choice, chosen } from '../inputs/profile.ts';
+import type { DesignChoice } from '../recommend/choice.ts';
+import type { Found } from './rule.ts';
+
+/** The values that state the recommended design with all of its parts, in place of the selected one. */
+export function proposeRecommended(
+  { profile, value }: DesignContext,
+  { recommended, selected }: Pick<DesignChoice, 'recommended' | 'selected'>,
+): Required<Pick<Found, 'fix' | 'advice'>> {
+  const design = nameChoice(recommended) ?? recommended.id;
+  const advice = `Use the recommended design: ${recommended.name}.`;
+  if (recommended === designs.idempotentUpsert && choice(profile, 'effect.kind') === 'relative')
+    return { fix: { design, 'effect.kind': 'append' }, advice };
+  const window = hasShortWindow(recommended) ? value('narrowCheck.window') : undefined;
+  const isStateStore = recommended.tables.length === 0;
+  // These names also stand for a design without keys, so only a window says that there are some.
+  if (window === undefined || (!isStateStore && chosen(profile, 'design') !== design))
+    return { fix: { design }, advice };
+  const keys = `Keep dedup keys in a ${isStateStore ? 'state store' : 'table'} for ${printEstimate(window, 's')}, and skip a record whose key is there.`;
+  return selected.id === recommended.id
+    ? { fix: { 'inbox.shortWindow.length': window }, advice: keys }
+    : { fix: { design, 'inbox.shortWindow.length': window }, advice: `${advice} ${keys}` };
+}
