@@ -1,0 +1,187 @@
+import { afterAll, describe, expect, it } from 'vitest';
+
+import { compareProtection } from '../../../src/gate/regressions.ts';
+import { InputError, loadProfile } from '../../../src/index.ts';
+import { toValues } from '../../../src/model/capacity/cure.ts';
+import { assessProtection, designOf, type Plan, plan } from '../../../src/model/index.ts';
+import { inputs } from '../../../src/model/inputs/index.ts';
+import type { InputDeclaration } from '../../../src/model/inputs/input.ts';
+import { applies } from '../../../src/model/inputs/profile.ts';
+import { once } from '../../../src/model/plan/once.ts';
+import { restate } from '../../../src/model/recommend/configuration.ts';
+import { findRisk } from '../../../src/model/rules/catalogue.ts';
+import type { Given } from '../given.ts';
+import { companions, exemptions } from './exemptions.ts';
+import { healthy } from './healthy.ts';
+
+const quick = { comparison: false, unused: false };
+export const planQuickly = (values: Given): Plan => plan(loadProfile({ values }), quick);
+
+export const listProblems = ({ findings }: Plan) => findings.filter(({ level }) => level !== 'info');
+const fails = ({ findings }: Plan) => findings.some(({ level }) => level === 'failure');
+export const listRegressions = (before: Plan, after: Plan) =>
+  compareProtection(assessProtection(before), assessProtection(after)).regressions.map(({ message }) => message);
+
+/** From a tick to a failure. */
+export const rateVerdict = (planned: Plan) =>
+  Number(!planned.verdict.safe) + Number(listProblems(planned).length > 0) + Number(fails(planned));
+
+const planWith = ({ profile }: Plan, changes: Parameters<typeof toValues>[0]) =>
+  plan(restate(profile, toValues(changes)), quick);
+
+/** An outbox turns lost events into duplicates. Where no design removes those, reconciliation can still find them. */
+const tradesLossForDuplicates = ({ recommendation }: Plan, rule: string) =>
+  rule === 'outbox.dual-write' && recommendation.guarantee === 'reconciled';
+
+/** How a printed fix lets more messages be lost or repeated. A longer timeout counts with the window that the summary then adds. */
+export const listHarmfulFixes = (planned: Plan) =>
+  planned.findings
+    .filter(({ rule }) => !tradesLossForDuplicates(planned, rule))
+    .flatMap(({ rule, fix }) =>
+      (fix?.options ?? []).flatMap((option) => {
+        const fixed = planWith(planned, option);
+        const [window] = fixed.findings.find((each) => each.rule === 'window.not-covered')?.fix?.options ?? [];
+        return listRegressions(planned, window ? planWith(fixed, window) : fixed).map(
+          (text) => `${rule} ${JSON.stringify(toValues(option))}: ${text}`,
+        );
+      }),
+    );
+
+/** Every value of every choice and boolean input. */
+const allValues = Object.entries<InputDeclaration>(inputs).flatMap(([path, input]) => {
+  if (input.kind !== 'choice' && input.kind !== 'switch') return [];
+  const unsafe = new Set([input.unsafe ?? []].flat().map(String));
+  return (input.kind === 'choice' ? input.choices : ['true', 'false']).map((value) => ({
+    path,
+    value,
+    name: `${path}=${value}`,
+    isUnsafe: unsafe.has(value),
+    isProtection: unsafe.size > 0 && !unsafe.has(value),
+  }));
+});
+
+/** The loader rejects these where they name another design than `design` does. */
+const namesDesign = /^(?:practices\.reliesOn|inbox\.retention\.kind)$/;
+
+/** These describe another service: one with an outbox and its resends, or with a table that grows. */
+const addsDuty = /^outbox\.|^practices\.(?:publishes|expiry=none|streamsGuarantee=removed)/;
+
+function tryValues(service: Given) {
+  const base = planQuickly(service);
+  const cells = allValues
+    .filter(({ path }) => applies(base.profile, path))
+    .flatMap((each) => {
+      const given = { ...service, ...companions[each.name], [each.path]: each.value };
+      try {
+        const planned = planQuickly(given);
+        const added = listProblems(planned).filter(({ rule }) => listProblems(base).every((old) => old.rule !== rule));
+        return [{ ...each, given, planned, added, regressions: listRegressions(base, planned) }];
+      } catch (error) {
+        if (error instanceof InputError && namesDesign.test(each.path)) return [];
+        throw error;
+      }
+    });
+  return { base, cells };
+}
+
+/** Tests one half of the designs. Each half is a file, so that they run in parallel. */
+export function testMatrix(half: 0 | 1): void {
+  describe.each(Object.entries(healthy).filter((_, at) => at % 2 === half))('%s', (key, service) => {
+    let matrix = once(() => tryValues(service));
+    // The plans of all designs would take gigabytes.
+    afterAll(() => {
+      matrix = once(() => tryValues(service));
+    });
+    type Cell = ReturnType<typeof tryValues>['cells'][number];
+    const list = (isWrong: (cell: Cell) => boolean) =>
+      matrix()
+        .cells.filter(isWrong)
+        .map(({ name }) => name)
+        .join(' ');
+    const isExempt = (name: string) =>
+      exemptions.some((each) => each.values.test(name) && each.covers(designOf({ key }), service));
+    const isHarmful = service['effect.harm'] !== 'none';
+
+    it('is healthy, with a tick unless it leaves duplicates to others', () => {
+      const { base } = matrix();
+      expect([base.assessment.key, listProblems(base), base.verdict.safe]).toEqual([
+        key,
+        [],
+        !/^reconcile|^outboxAlone/.test(key),
+      ]);
+    });
+
+    it('catches each unsafe value that is not exempt', () => {
+      expect(
+        list(
+          ({ name, isUnsafe, added, regressions }) =>
+            isUnsafe && !isExempt(name) && added.length + regressions.length === 0,
+        ),
+      ).toBe('');
+    });
+
+    it('raises no alarm for an exempt value', () => {
+      expect(list(({ name, isUnsafe, added }) => isHarmful && isUnsafe && isExempt(name) && added.length > 0)).toBe('');
+    });
+
+    it('does not call a value ignored that it catches', () => {
+      expect(list(({ path, isUnsafe, added, given }) => isUnsafe && added.length > 0 && isIgnored(given, path))).toBe(
+        '',
+      );
+    });
+
+    it('fails wherever it says "not safe" about stated values', () => {
+      const isCalledUnsafe = ({ review, findings }: Plan) =>
+        review?.verdict === 'unsafe' || findings.some(({ message }) => message.includes('not safe'));
+      expect(
+        list(({ planned }) => isCalledUnsafe(planned) && !fails(planned) && planned.findings[0]?.basis !== 'assumed'),
+      ).toBe('');
+    });
+
+    it('takes each new finding about wrong data for a regression', () => {
+      expect(
+        list(
+          ({ added, regressions }) => isHarmful && added.some(({ rule }) => findRisk(rule)) && regressions.length === 0,
+        ),
+      ).toBe('');
+    });
+
+    it('gains no table that the gate lets pass', () => {
+      const count = ({ assessment }: Plan) =>
+        designOf(assessment).tables.filter(({ role }) => role !== 'outbox').length;
+      const statesPart = /^(?:design|practices\.callResults|effect\.transactional)/;
+      expect(
+        list(
+          ({ name, planned, regressions }) =>
+            key !== 'outboxAlone' &&
+            !statesPart.test(name) &&
+            count(planned) > count(matrix().base) &&
+            regressions.length === 0,
+        ),
+      ).toBe('');
+    });
+
+    it('is no worse with a protection than without it, or with an unsafe value in its place', () => {
+      const { base, cells } = matrix();
+      const isWorse = ({ name, path, planned, regressions }: Cell) =>
+        addsDuty.test(name)
+          ? path.startsWith('outbox.') &&
+            cells.some(
+              (other) => other.path === path && other.isUnsafe && rateVerdict(planned) > rateVerdict(other.planned),
+            )
+          : rateVerdict(planned) > rateVerdict(base) || regressions.length > 0;
+      expect(list((cell) => cell.isProtection && isWorse(cell))).toBe('');
+    });
+
+    it('prints no fix that lets more messages be lost or repeated', () => {
+      expect(
+        matrix()
+          .cells.flatMap(({ name, planned }) => listHarmfulFixes(planned).map((fault) => `${name}: ${fault}`))
+          .join('\n'),
+      ).toBe('');
+    });
+  });
+}
+
+const isIgnored = (given: Given, path: string) =>
+  plan(loadProfile({ values: given }), { comparison: false }).unused.some(({ input }) => input === path);

@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest';
+import { designOf, type Plan, plan } from '../../../src/model/index.ts';
+import type { Values } from '../../../src/model/inputs/profile.ts';
+import { withUsedDefaults } from '../../../src/model/plan/used-inputs.ts';
+import { restate } from '../../../src/model/recommend/configuration.ts';
+import { listPins } from '../../../src/profile/pins.ts';
+import { listAssumptions } from '../../../src/report/answer/assumptions.ts';
+import { systems } from '../../../src/systems/index.ts';
+import { byEffort } from '../../effort.ts';
+import type { Given } from '../given.ts';
+import { healthy } from './healthy.ts';
+import { listHarmfulFixes, listProblems, planQuickly } from './matrix.ts';
+import { drawService } from './services.ts';
+import { firstSeed, printFlags } from './suite.ts';
+
+/** What a reader of "Configure" would state. */
+const settings: Readonly<Record<string, readonly Values[]>> = {
+  'auto.offset.reset=none': [{ 'consumer.offsetReset': 'none' }],
+  'auto.offset.reset=none or earliest': [{ 'consumer.offsetReset': 'none' }, { 'consumer.offsetReset': 'earliest' }],
+  'isolation.level=read_committed': [{ 'practices.readers': 'read-committed' }],
+  'maxmemory-policy noeviction': [{ 'inbox.eviction': 'noeviction' }],
+};
+
+function listAdvised({ selected }: Plan): readonly Values[] {
+  return selected.conditions.flatMap(({ setting }) => {
+    if (setting !== undefined) expect(Object.keys(settings)).toContain(setting);
+    return settings[setting ?? ''] ?? [];
+  });
+}
+
+const listAssumed = (planned: Plan): readonly Values[] =>
+  listAssumptions(planned, planned, designOf(planned.assessment))
+    .flatMap(({ inputs }) => inputs)
+    .flatMap((input) => {
+      const value =
+        planned.decisions.find((each) => each.input === input)?.value ??
+        withUsedDefaults(planned).inputs.get(input)?.value;
+      return value === undefined ? [] : [{ [input]: value }];
+    });
+
+const naming = (role: 'source' | 'effect', rest: Given): Given[] =>
+  systems
+    .filter(({ roles }) => roles.includes(role))
+    .flatMap(({ id }) =>
+      ['20/s', '2000/s'].map((rate) => ({ ...rest, [`${role}.system`]: id, 'workload.throughput': rate })),
+    );
+
+const groups = Object.entries({
+  'every design': Object.values(healthy),
+  'every source': naming('source', { 'effect.system': 'postgres' }),
+  'every database and provider, from a log': naming('effect', { 'source.system': 'kafka' }),
+  'every database and provider, from a queue': naming('effect', { 'source.system': 'sqs-standard' }),
+  'random services': Array.from({ length: byEffort(100, 400) }, (_, at) => drawService(firstSeed + at).given),
+});
+
+it.each(groups)('stating what the summary advises or assumes keeps its tick: %s', (_name, services) => {
+  const safe = services
+    .map((given) => ({ given, planned: planQuickly(given) }))
+    .filter(({ planned }) => planned.verdict.safe);
+  const faults = safe.flatMap(({ given, planned }) => {
+    const singles = [...listAdvised(planned), ...listAssumed(planned)];
+    const pins = Object.fromEntries(listPins(planned).map(({ path, value }) => [path, String(value)]));
+    const all = Object.fromEntries(singles.flatMap((values) => Object.entries(values)));
+    const profiles = [
+      ...singles.map((values) => restate(planned.profile, values)),
+      restate(planQuickly({ ...given, ...pins }).profile, all),
+    ];
+    return profiles.flatMap((profile, at) => {
+      const after = plan(profile, { comparison: false, unused: false });
+      return after.verdict.safe
+        ? []
+        : `${listProblems(after)[0]?.rule} after ${JSON.stringify(singles[at] ?? all)}: ${printFlags(given)}`;
+    });
+  });
+  expect(safe.length).toBeGreaterThan(10);
+  expect(faults).toEqual([]);
+});
+
+it.each(groups)('no printed fix lets more messages be lost or repeated: %s', (_name, services) => {
+  const mistakes: readonly Given[] = [
+    {},
+    { design: 'at-least-once' },
+    { design: 'provider-key' },
+    { design: 'inbox-table', 'inbox.window': '1min' },
+  ];
+  const faults = services
+    .flatMap((given) => mistakes.map((mistake) => ({ ...given, ...mistake })))
+    .flatMap((given) => listHarmfulFixes(planQuickly(given)).map((fault) => `${fault} ${printFlags(given)}`));
+  expect(faults).toEqual([]);
+});

@@ -1,0 +1,84 @@
+import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { loadProfile, plan } from '../../src/index.ts';
+import { folderWith } from '../cli/folder.ts';
+import { runInMemory } from '../cli/program.ts';
+import { locateRelease } from './releases.ts';
+
+const read = (name: string) => readFileSync(locateRelease(`58a444e/${name}`), 'utf8');
+
+/** What 0.4.0 said about its presets, and about the profiles of every release. */
+const released = v.parse(v.record(v.string(), v.string()), JSON.parse(read('verdicts.json')));
+
+/** Each needs an upgrade note. */
+const corrections: readonly (readonly [RegExp, string])[] = [
+  // They turn idempotence off, and their dedup table has the key of every message.
+  [/\/(?:iot-ingest|payments-ledger)\.yaml$/, 'storedPositionNarrow, tick'],
+  // They state a replay, which broker transactions do not remove.
+  [/\/flink-to-kafka\.yaml$/, 'brokerTransactions, no tick, warning transaction.offsets-outside'],
+  [/\/kafka-to-kafka\.yaml$/, 'brokerTransactionsNarrow, no tick, warning transaction.offsets-outside'],
+  // Its review said "not safe" with only a warning.
+  [/library-powertools/, 'claim, no tick, failure key.content-hash, warning design.keys-in-another-store'],
+];
+
+test.each(Object.entries(released))('%s has the verdict of 0.4.0, or a listed correction', (name, before) => {
+  const profile = loadProfile(name.endsWith('.yaml') ? { file: locateRelease(name) } : { preset: name });
+  const { assessment, verdict, findings } = plan(profile, { comparison: false, unused: false });
+  const problems = findings.filter(({ level }) => level !== 'info').map(({ level, rule }) => `${level} ${rule}`);
+  expect([assessment.key, verdict.safe ? 'tick' : 'no tick', ...problems.toSorted()].join(', ')).toBe(
+    corrections.find(([pattern]) => pattern.test(name))?.[1] ?? before,
+  );
+});
+
+const listStatements = (sql: string) => sql.split('\n').filter((line) => !/^\s*(?:--|$)/.test(line));
+
+describe("a provider's key that 0.4.0 saved as at-least-once", () => {
+  const saved = read('provider-key/charges.yaml');
+  const files = {
+    'saved.yaml': saved,
+    'bare.yaml': saved.replaceAll(/#.*/g, ''),
+    'renamed.yaml': saved.replace('at-least-once', 'provider-key'),
+    'none.yaml': saved.replace('at-least-once', 'none'),
+  };
+  const run = (line: string, cwd = folderWith(files)) => runInMemory(line.split(' '), { cwd });
+
+  test.each(['saved', 'bare', 'renamed'])('prints the same SQL: %s', async (name) => {
+    expect(listStatements((await run(`ddl ${name}.yaml`)).stdout)).toEqual(
+      listStatements(read('provider-key/charges.sql')),
+    );
+  });
+
+  test('passes with a warning that gives the line to change', async () => {
+    const { code, stdout } = await run('plan saved.yaml --fail-on failure');
+    expect([code, stdout]).toEqual([0, expect.stringContaining('Change that line to "design: provider-key"')]);
+  });
+
+  test.each([
+    ['saved.yaml --fail-on warning', 1],
+    ['renamed.yaml --baseline saved.yaml --fail-on warning', 0],
+    ['saved.yaml --baseline renamed.yaml', 1],
+    ['none.yaml --baseline saved.yaml', 1],
+    ['none.yaml --fail-on failure', 1],
+  ])('check %s exits with %i', async (line, code) => {
+    expect((await run(`check ${line}`)).code).toBe(code);
+  });
+
+  test.each([
+    ['saved', 1],
+    ['none', 0],
+  ])('%s keeps its meaning in a saved plan', async (name, code) => {
+    const cwd = folderWith(files);
+    await run(`plan ${name}.yaml -o base.json`, cwd);
+    expect((await run('check none.yaml --baseline base.json', cwd)).code).toBe(code);
+  });
+
+  test.each(['none', 'at-least-once'])('is not what --design %s saves today', async (name) => {
+    const cwd = folderWith();
+    await run(`plan --source sqs --database stripe --throughput 1/s --window 7d --design ${name} -o new.yaml`, cwd);
+    expect(await run('plan new.yaml --fail-on failure', cwd)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('design.unsuitable'),
+    });
+  });
+});
