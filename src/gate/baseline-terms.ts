@@ -34,7 +34,9 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
     ? ['the design relies on an upsert, but effect.kind is still relative']
     : []),
   // A profile of 0.4.0 can have a key under this name, but an edit to it drops the key.
-  ...(nameDesign(head) === 'at-least-once' && nameDesign(base) !== 'at-least-once' && designOf(head).tables.length > 0
+  ...(nameDesign(head) === 'at-least-once' &&
+  (nameDesign(base) ?? 'at-least-once') !== 'at-least-once' &&
+  designOf(head).tables.length > 0
     ? ['design is now at-least-once, which sends no idempotency key']
     : []),
 ];

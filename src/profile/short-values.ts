@@ -30,8 +30,8 @@ export function resolveAssignment({ path: key, text }: Assignment): Assignment {
 }
 
 /**
- * With stored offsets as the design, `window` also sets the window of their dedup table. The path `inbox.window` does
- * not, because released profiles state it next to that design for the inbox that they compare it with.
+ * With stored offsets or broker transactions as the design, `window` also sets the window of their keys. The path
+ * `inbox.window` does not, because released profiles state it for the inbox that they compare that design with.
  */
 export const sharesWindow = (design: unknown): boolean =>
   familyOf(design) === 'stored-position' || design === 'broker-transactions';

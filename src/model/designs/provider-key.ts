@@ -1,4 +1,4 @@
-import { choice, flag } from '../inputs/profile.ts';
+import { choice, flag, type Profile } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { callsTable } from '../tables/call-results.ts';
 import {
@@ -15,6 +15,16 @@ import type { Design, DesignContext, Crossing } from './design.ts';
 import { longestHorizons, transactionCrossings } from './thresholds.ts';
 
 const isACall = ({ profile }: DesignContext): boolean => choice(profile, 'effect.kind') === 'external-call';
+
+/** Whether the system of the effect is an API with idempotency keys, whatever kind of effect is stated. */
+export function namesProvider(profile: Profile): boolean {
+  const offers = profile.systems?.effect?.designs ?? [];
+  return (
+    offers.includes('external-idempotency-key') &&
+    !offers.includes('keyed-inbox') &&
+    flag(profile, 'effect.transactional') === false
+  );
+}
 
 const providerHasKeys = ({ profile }: DesignContext): Condition => ({
   id: 'provider-has-keys',

@@ -108,6 +108,7 @@ export const clientSettings = {
   },
   'producer.transactional': {
     kind: 'switch',
+    unsafe: false,
     label: 'transactional producer',
     note: 'Whether the producer uses broker transactions.',
   },

@@ -58,7 +58,7 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'Committed offsets expire during the longest planned outage.',
     why: 'The group falls back to auto.offset.reset, and either replays the topic or skips everything it missed.',
-    risk: 'offset-reset',
+    risk: 'lost-offsets',
     harmless: (context) =>
       ifOffsetsStored(context) ??
       (chosen(context.profile, 'consumer.offsetReset') === 'earliest' ? ifReplayRemoved(context) : undefined),
@@ -83,7 +83,7 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'Transactional ids expire during the longest planned outage.',
     why: 'The producer epoch is lost, so a zombie instance is no longer fenced.',
-    risk: 'overlapping-deliveries',
+    risk: 'unfenced-producer',
     applies: ({ profile }) => {
       const kept = quantity(profile, 'source.transactionalIdExpiration');
       const outage = quantity(profile, 'horizons.outage');

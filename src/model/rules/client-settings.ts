@@ -242,7 +242,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'A stream processor deletes its checkpoint when a job is cancelled.',
     why: "The job restarts without state, from the group's offsets or its configured start offsets, and so reprocesses or skips records.",
-    risk: 'offset-reset',
+    risk: 'lost-offsets',
     harmless: ifOffsetsStored,
     applies: ({ profile }) => chosen(profile, 'consumer.checkpoints') === 'dropped',
     message:

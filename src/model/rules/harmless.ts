@@ -3,9 +3,9 @@ import { type Design, hasTable, reliesOnWindow } from '../designs/design.ts';
 import { designs, dropsByKey, hasShortWindow } from '../designs/index.ts';
 import { statesCounter, toleratesDuplicates } from '../designs/stateless.ts';
 import { findRowLifetime } from '../designs/unique-row.ts';
-import { choice } from '../inputs/profile.ts';
+import { choice, text, type Profile } from '../inputs/profile.ts';
 import { unhandledCauses } from '../recommend/guarantee.ts';
-import { storeOf } from '../stores/index.ts';
+import { findStore, storeOf } from '../stores/index.ts';
 import { type Harmless, isHarmful, type RuleContext } from './rule.ts';
 
 /** The reach of keys that others keep for an unknown time. It is a condition of the design, but no key lasts forever. */
@@ -26,6 +26,10 @@ function findReach({ profile, value }: RuleContext, design: Design, cause: Dupli
   if (cause === 'redelivery') return design.id === 'stored-position' ? Infinity : 0;
   return hasShortWindow(design) && value('narrowCheck.share') === 1 ? (value('narrowCheck.window') ?? 0) : 0;
 }
+
+/** Whether the user's own data is in a store such as Redis. */
+export const writesToMemory = (profile: Profile): boolean =>
+  findStore(text(profile, 'effect.system'))?.medium === 'memory' && choice(profile, 'effect.kind') !== 'external-call';
 
 export const ifTolerated: Harmless = ({ profile }) =>
   toleratesDuplicates(profile) ? 'A duplicate does no harm to this effect.' : undefined;
@@ -85,16 +89,21 @@ export const ifNeverResent: Harmless = (context) =>
   ifKeyUnused(context) ??
   (choice(context.profile, 'source.kind') === 'log' &&
   unhandledCauses(context.profile, designs.storedPosition).length === 0
-    ? 'As stated, no message is published twice.'
+    ? 'No message is published twice.'
     : undefined);
 
-/** For a setting of Redis. A store that is not named may be one. */
-export const ifNotInMemory: Harmless = (context) => {
-  const { profile } = context;
-  const mayBeInMemory = storeOf(profile).medium === 'memory' || !profile.inputs.has('inbox.store');
-  const hasNoKeys = toleratesDuplicates(profile) && context.choice().selected.tables.length === 0;
-  return mayBeInMemory && !hasNoKeys ? undefined : 'This plan keeps no keys in such a store.';
+/** For a setting by which Redis loses keys. A store that is not named may be Redis. */
+export const ifKeysExpendable: Harmless = (context) => {
+  const { profile, value } = context;
+  if (writesToMemory(profile)) return undefined;
+  if (storeOf(profile).medium !== 'memory' && profile.inputs.has('inbox.store'))
+    return 'No dedup key is kept in such a store.';
+  return (value('keys.coverage') ?? 0) >= 1 ? ifRepeatable(context) : ifTolerated(context);
 };
+
+/** A cache evicts values on purpose. A version that is evicted would let an old duplicate through. */
+export const ifOnlyCached: Harmless = ({ profile }) =>
+  choice(profile, 'effect.kind') === 'absolute' || !isHarmful(profile) ? 'The effect needs no dedup keys.' : undefined;
 
 export const ifReplayRemoved = ifRemoved('redelivery', ({ value }) => value('retention.effective'));
 

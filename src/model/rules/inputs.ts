@@ -1,9 +1,10 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { isSourceUnknown } from '../designs/condition.ts';
+import { namesProvider } from '../designs/provider-key.ts';
 import { causeFigures } from '../evaluation/causes.ts';
 import { commonFigures } from '../evaluation/sheet.ts';
 import { isInputPath } from '../inputs/ids.ts';
-import { flag, isDefault, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, flag, isDefault, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import type { MissingInput } from '../results/plan.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
@@ -138,6 +139,24 @@ const resendsWithoutDelay = ({ profile, value }: RuleContext): Found | undefined
       }
     : undefined;
 
+/** "Insert" and "update" are natural words for a charge, but they select the designs of a database. */
+function writeToProvider({ profile }: RuleContext): Found | undefined {
+  const system = profile.systems?.effect;
+  if (
+    system === undefined ||
+    !namesProvider(profile) ||
+    !isStated(profile, 'effect.kind') ||
+    !['relative', 'append'].includes(choice(profile, 'effect.kind'))
+  )
+    return undefined;
+  return {
+    message: `The effect is planned as a write to your own database, but ${system.name} is another service.`,
+    inputs: ['effect.kind'],
+    fix: { 'effect.kind': 'external-call' },
+    advice: 'Describe the effect as a call.',
+  };
+}
+
 const namingInputs: ReadonlySet<string> = new Set([
   'source.system',
   'source.kind',
@@ -232,7 +251,7 @@ export const inputRules: readonly Rule[] = [
   {
     id: 'inputs.disagree',
     level: 'warning',
-    when: `Two throughput values differ by more than ${agreement * 100}%, or a maximum delay is shorter than other inputs imply.`,
+    when: `Two throughput values differ by more than ${agreement * 100}%, a maximum delay is shorter than other inputs imply, or a provider's API is described as a database.`,
     why: 'Most estimates scale with throughput, so an error in it affects the whole plan.',
     check: (context) => {
       const { profile } = context;
@@ -246,7 +265,10 @@ export const inputRules: readonly Rule[] = [
             figures: ['traffic.perSecond'],
             advice: 'Count messages at the broker for a day and use that rate. Most estimates scale with it.',
           }
-        : (delayBelowInputs(context) ?? drainAboveCapacity(context) ?? resendsWithoutDelay(context));
+        : (writeToProvider(context) ??
+            delayBelowInputs(context) ??
+            drainAboveCapacity(context) ??
+            resendsWithoutDelay(context));
     },
   },
   {

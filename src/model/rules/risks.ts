@@ -36,6 +36,7 @@ const declared = {
   'key-not-unique': { text: 'the table accepts a key twice' },
   'key-partly-unique': { text: 'the table accepts some keys twice' },
   'late-key': { text: 'a crash repeats effects that have no key yet', count: 'duplicates.hop2' },
+  'lost-offsets': { text: 'a consumer without its offsets skips or repeats records', isIncident: true },
   'new-keys': { text: 'resends have new keys', count: 'duplicates.hop1' },
   'no-dead-letters': { text: 'messages that keep failing are dropped' },
   'no-retry': {
@@ -45,13 +46,14 @@ const declared = {
   },
   'offset-reset': { text: 'an offset reset skips the backlog', isIncident: true },
   'other-partition': { text: 'a duplicate in another partition is applied twice' },
+  'outside-transaction': { text: 'an aborted transaction does not undo a write outside the broker' },
   'overlapping-deliveries': { text: 'overlapping deliveries are applied twice' },
   'relay-loses': { text: 'a crash of the relay loses events' },
   'relay-stalls': { text: 'a crash of the relay leaves events unpublished' },
   reordered: { text: 'an older message can overwrite a newer value' },
   'repeated-batch': { text: 'a redelivered batch is applied again' },
   'repeated-call': { text: 'a duplicate repeats its call once the key has expired' },
-  'repeated-output': { text: 'the stream processor repeats its output after a crash' },
+  'repeated-output': { text: 'the stream processor can repeat its output' },
   'replayed-log': { text: 'an offset reset applies old records again', isIncident: true },
   'retention-ends': { text: 'an outage outlasts the retention', count: 'retention.lostByOutage', isIncident: true },
   'sender-gives-up': { text: "an outage outlasts the sender's retries", count: 'loss.outage', isIncident: true },
@@ -61,6 +63,7 @@ const declared = {
   'stored-twice': { text: 'a message that is published again is applied twice', isIncident: true },
   'stuck-claim': { text: 'the claim of a crashed worker outlasts every redelivery' },
   'transaction-timeout': { text: 'an outage outlasts the transaction timeout', isIncident: true },
+  'unfenced-producer': { text: 'a replaced producer keeps publishing', isIncident: true },
 } satisfies Record<string, Omit<RiskDeclaration, 'id'>>;
 
 /** Rules with the same id report the same risk, so a change from one to the other is no regression. */

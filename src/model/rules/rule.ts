@@ -6,6 +6,7 @@ import { contextOf, evaluateProfile, type FigureReader } from '../evaluation/eva
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { choice, nameOf, type Profile, subjectOf } from '../inputs/profile.ts';
+import { lowerFirst } from '../inputs/template.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import type { HorizonVerdict, MissingInput, UnusedInput } from '../results/plan.ts';
@@ -129,7 +130,12 @@ export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
   const reason = rule.harmless?.(context);
   return reason === undefined
     ? placed
-    : { ...placed, level: 'info', message: `${placed.message} ${reason}`, advice: 'No change is needed.' };
+    : {
+        ...placed,
+        level: 'info',
+        message: `${placed.message} Here, however, ${lowerFirst(reason)}`,
+        advice: 'No change is needed.',
+      };
 }
 
 /** Rates of 0 do not make a practice safe, but a message with "up to 0 msg/day" would say so. */

@@ -1,6 +1,6 @@
 import { publishesOnly } from '../delivery/relay.ts';
 import { chosen, flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
-import { ifNotInMemory, ifRelayResendsRemoved, ifRemoved } from './harmless.ts';
+import { ifKeysExpendable, ifOnlyCached, ifRelayResendsRemoved, ifRemoved, writesToMemory } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
 export const storeSettingsRules: readonly SettingsRule[] = [
@@ -118,13 +118,16 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     when: 'The dedup store has no append-only file, or never calls fsync on it.',
     why: 'A crash loses the newest keys, so their duplicates are applied.',
     risk: 'store-crash',
-    harmless: ifNotInMemory,
+    harmless: ifKeysExpendable,
     check: ({ profile }) => {
       const isOff = flag(profile, 'inbox.appendOnly') === false;
       if (!isOff && chosen(profile, 'inbox.fsync') !== 'no') return undefined;
+      const lost = writesToMemory(profile)
+        ? 'writes whose messages are already acknowledged'
+        : 'recent keys and their duplicates are applied';
       const path = isOff ? 'inbox.appendOnly' : 'inbox.fsync';
       return {
-        message: `${subjectOf(profile, path)} is no, so a crash can lose ${publishesOnly(profile) ? 'events that are not published yet' : 'recent keys and their duplicates are applied'}.`,
+        message: `${subjectOf(profile, path)} is no, so a crash can lose ${publishesOnly(profile) ? 'events that are not published yet' : lost}.`,
         inputs: [path],
         fix: { 'inbox.appendOnly': true, 'inbox.fsync': 'everysec' },
         advice: 'Enable appendonly, with appendfsync always or everysec (which can lose about a second of writes).',
@@ -137,7 +140,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     when: 'The dedup store evicts keys when its memory is full.',
     why: 'Duplicates of evicted keys are silently missed.',
     risk: 'eviction',
-    harmless: ifNotInMemory,
+    harmless: (context) => ifKeysExpendable(context) ?? ifOnlyCached(context),
     check: ({ profile, value }) => {
       const policy = profile.inputs.get('inbox.eviction')?.value;
       const fits =

@@ -1,7 +1,9 @@
 import { reliesOn } from '../designs/choices.ts';
+import { designs } from '../designs/index.ts';
 import { choice, chosen, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
+import { storeName, storeOf } from '../stores/index.ts';
 import { ifTolerated } from './harmless.ts';
-import type { Found, Rule } from './rule.ts';
+import type { Found, Rule, RuleContext } from './rule.ts';
 
 const usesTransactions = (profile: Profile): boolean =>
   choice(profile, 'effect.kind') === 'broker-write' ||
@@ -10,6 +12,13 @@ const usesTransactions = (profile: Profile): boolean =>
 
 /** The stated values that separate the consumed offsets from the transaction of the output. */
 function findOffsetsOutside(profile: Profile): Found | undefined {
+  if (flag(profile, 'producer.transactional') === false)
+    return {
+      message: 'The producer uses no transactions, so every redelivery publishes its output again.',
+      inputs: ['producer.transactional'],
+      fix: { 'producer.transactional': true },
+      advice: 'Set a transactional.id. If you meant the producer of the input topic, remove producer.transactional.',
+    };
   if (chosen(profile, 'practices.progress') === 'auto-commit' && isStated(profile, 'practices.progress'))
     return {
       message: 'Auto-commit commits offsets outside the broker transaction, so a crash loses or repeats output.',
@@ -36,12 +45,30 @@ function findOffsetsOutside(profile: Profile): Found | undefined {
   };
 }
 
+/** RocksDB is the state store of Kafka Streams and Flink. Any other store is a server of its own. */
+function findKeysOutside(context: RuleContext): Found | undefined {
+  const { profile } = context;
+  if (
+    !isStated(profile, 'inbox.store') ||
+    storeOf(profile).id === 'rocksdb' ||
+    choice(profile, 'effect.kind') !== 'broker-write'
+  )
+    return undefined;
+  if (context.choice().selected !== designs.brokerTransactionsNarrow) return undefined;
+  return {
+    message: `Keys in ${storeName(profile)} do not commit with the broker transaction. If it aborts, the key remains, and the record is skipped without any output.`,
+    inputs: ['inbox.store'],
+    fix: { 'inbox.store': 'rocksdb' },
+    advice: "Keep the keys in the stream processor's own state store.",
+  };
+}
+
 export const transactionRules: readonly Rule[] = [
   {
     id: 'transaction.offsets-outside',
     level: 'failure',
     needsConsumer: true,
-    when: 'The design relies on broker transactions, but offsets are auto-committed. It is a warning for a stated replay, or a failover to another cluster.',
+    when: 'The design relies on broker transactions, but the producer uses none or offsets are auto-committed. It is a warning for a stated replay, or a failover to another cluster.',
     why: 'Output is exactly-once only if its transaction also commits the offsets from which the consumer resumes.',
     risk: 'repeated-output',
     harmless: ifTolerated,
@@ -115,13 +142,18 @@ export const transactionRules: readonly Rule[] = [
   {
     id: 'transaction.effect-outside',
     level: 'failure',
-    when: 'The design relies on broker transactions for a side effect outside the broker.',
+    when: 'The design relies on broker transactions for a side effect, or for dedup keys, outside the broker.',
     why: 'Aborting a broker transaction does not undo database writes or API calls. It only adds commit latency.',
-    applies: ({ profile }) =>
-      reliesOn(profile) === 'broker-transactions' && choice(profile, 'effect.kind') !== 'broker-write',
-    message:
-      'Broker transactions do not cover side effects outside the broker, so {duplicates.hop2} are still applied twice.',
-    figures: ['duplicates.hop2'],
-    advice: 'Store the offset or dedup key in the business transaction, or send an idempotency key to the provider.',
+    risk: 'outside-transaction',
+    check: (context) =>
+      reliesOn(context.profile) === 'broker-transactions' && choice(context.profile, 'effect.kind') !== 'broker-write'
+        ? {
+            message:
+              'Broker transactions do not cover side effects outside the broker, so {duplicates.hop2} are still applied twice.',
+            figures: ['duplicates.hop2'],
+            advice:
+              'Store the offset or dedup key in the business transaction, or send an idempotency key to the provider.',
+          }
+        : findKeysOutside(context),
   },
 ];

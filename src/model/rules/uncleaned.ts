@@ -122,7 +122,7 @@ const ifRoomLasts =
     const table = findUncleaned(context, section);
     const isOnDisk = storeOf(context.profile, section).medium !== 'memory';
     return table && isOnDisk && context.read(metricOf(table, 'timeToFull')) > lifetimeYears * constants.oneYear.value
-      ? 'It needs no cleanup at this rate.'
+      ? 'That leaves enough room, so it needs no cleanup.'
       : undefined;
   };
 

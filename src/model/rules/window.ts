@@ -5,6 +5,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { hasTable } from '../designs/design.ts';
 import { dropsByKey } from '../designs/index.ts';
+import { inboxWindowLimit } from '../evaluation/horizons.ts';
 import { choice, flag, isDefault, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
@@ -82,7 +83,13 @@ function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pi
       ? `limit ${actions} to {window.effective}`
       : `to ${printQuantity(least, 's')} if you limit ${actions} to that`;
   const isDeletedEarly = (quantity(context.profile, 'inbox.rowRetention') ?? Infinity) < window;
-  if (quantity(context.profile, 'producer.keyLifetime') === context.value('window.effective'))
+  // A longer window does not help while something else removes the keys first.
+  const limit = inboxWindowLimit(context.read);
+  if (limit?.limitedBy === 'inbox.countLimit' || limit?.limitedBy === 'inbox.sizeLimit')
+    return {
+      advice: `Remove ${limit.label} (${limit.limitedBy}), or raise it until it holds the keys of ${printQuantity(window, 's')}.`,
+    };
+  if (limit?.limitedBy === 'producer.keyLifetime')
     return {
       fix: { 'producer.keyLifetime': window },
       advice: `Let the sender keep each key for ${printQuantity(window, 's')} (producer.keyLifetime).`,

@@ -64,7 +64,7 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly
     return origin?.kind === 'flag' ? origin.flag : undefined;
   });
   const code = option.map((correction, at) => writeFlag(correction, typed[at], profile)).join(' ');
-  const replaced = present(typed);
+  const replaced = [...new Set(present(typed))];
   // A setting under the broker's own name would not be recognized as the same input.
   const old = replaced.every((flag) => code.includes(flag)) ? 'your value' : replaced.join(' and ');
   return ['Next: apply the fix and plan again with ', { code }, replaced.length > 0 ? ` in place of ${old}. ` : '. '];

@@ -103,6 +103,11 @@ export const exemptions: readonly Exemption[] = [
     covers: (design) => !hasTable(design, 'keys') && !hasTable(design, 'offsets'),
   },
   {
+    reason: "The provider's key outlasts every duplicate.",
+    values: /^inbox\.(?:eviction|appendOnly|fsync)/,
+    covers: named(/^externalIdempotencyKey$/),
+  },
+  {
     reason: 'The keys are in a database on disk.',
     values: /^inbox\.(?:eviction|appendOnly|fsync)/,
     covers: (_, service) => /sql|postgres|cassandra/.test(service['inbox.store'] ?? service['effect.system'] ?? ''),
@@ -114,7 +119,7 @@ export const exemptions: readonly Exemption[] = [
   },
   {
     reason: 'The design does not count on the transactions of a stream processor.',
-    values: /^practices\.streamsGuarantee/,
+    values: /^practices\.streamsGuarantee|^producer\.transactional/,
     covers: allBut(/Transactions/),
   },
   {

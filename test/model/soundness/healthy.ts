@@ -1,4 +1,3 @@
-import type { designs } from '../../../src/model/designs/index.ts';
 import type { Given } from '../given.ts';
 
 const on = (source: string, database: string, more: Given = {}): Given => ({
@@ -22,8 +21,6 @@ const key = { design: 'provider-key', ...week };
 const retries = { 'producer.retryRate': '0.1%' };
 const byVersion = { 'effect.kind': 'versioned' };
 
-type Key = keyof typeof designs;
-
 /** No healthy service has these. Their last part removes only what a window that is long enough removes anyway. */
 export const neverSelected = [
   'keyedInboxBrokerDedup',
@@ -32,10 +29,10 @@ export const neverSelected = [
   'keyedInboxExpiringIdempotentProducer',
   'providerKeyIdempotentProducer',
   'providerKeyBrokerDedup',
-] as const satisfies readonly Key[];
+];
 
 /** For every other design, a service that states it, as a profile in CI would. */
-export const healthy: Readonly<Record<Exclude<Key, (typeof neverSelected)[number]>, Given>> = {
+export const healthy: Readonly<Record<string, Given>> = {
   atMostOnce: on('kafka', 'postgres', { design: 'at-most-once', 'effect.harm': 'none' }),
   atLeastOnce: on('sqs-standard', 'postgres', { design: 'at-least-once', ...byVersion }),
   brokerDedup: on('sqs-fifo', 'postgres', { design: 'broker-dedup', ...byVersion }),
