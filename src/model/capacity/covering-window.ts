@@ -1,4 +1,5 @@
 import { allDelays, findDelay } from '../delivery/delays.ts';
+import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { isStated } from '../inputs/profile.ts';
@@ -24,7 +25,8 @@ export function chooseWindow(context: DesignContext, delays = listBounded(contex
 
 /** That window, if every delay has a bound and it is shorter than the requested one. */
 export function chooseShorterWindow(context: DesignContext): number | undefined {
-  const { value } = context;
+  const { profile, value } = context;
+  if (knowsOnlyTimeout(profile, value)) return undefined;
   const window = chooseWindow(context);
   return (value('window.required') ?? 0) > 0 && window < (value('window.requested') ?? 0) ? window : undefined;
 }

@@ -2,6 +2,7 @@ import type { Lookup } from '../inputs/ids.ts';
 import { isStated, type Profile } from '../inputs/profile.ts';
 import type { UnknownDelay } from '../results/plan.ts';
 import { inputDelays } from './delays.ts';
+import { redeliversWithoutEnd } from './redelivery.ts';
 
 /** The delays of a redelivery are the longest, so they come first. */
 const asked = inputDelays.toSorted(
@@ -20,3 +21,7 @@ export function listUnknownDelays(profile: Profile, value: Lookup<number | undef
 
 /** A retention, or the most that a sender resends on request, does not say that anyone replays that much. */
 export const assumesReplay = (profile: Profile): boolean => !isStated(profile, 'horizons.replay');
+
+/** Whether the required window is only the delay of a first redelivery. That can fail a window, but cannot justify one. */
+export const knowsOnlyTimeout = (profile: Profile, value: Lookup<number | undefined>): boolean =>
+  value('window.required') === value('horizon.redelivery') && redeliversWithoutEnd(profile);

@@ -1,4 +1,5 @@
 import { deliversOnce } from '../delivery/loss.ts';
+import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { choice } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { storeName } from '../stores/index.ts';
@@ -48,7 +49,10 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
       isCall
         ? 'The provider has no idempotency key. With one, an interrupted call is safe too: set effect.idempotencyKeyWindow.'
         : 'No key can commit with the effect. An inbox table in its database would leave nothing at risk.',
-      `The window is ${isShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
+      ...when(
+        isShort || !knowsOnlyTimeout(profile, value),
+        `The window is ${isShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
+      ),
     ],
     decidedBy: ['duplicates.total', 'claim.repeatedPerDay', 'claim.expiry', 'window.required'],
     uncovered: [

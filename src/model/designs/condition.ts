@@ -1,6 +1,6 @@
 import type { FigureId } from '../../generated/ids.ts';
 import { findSystemWithoutIdempotence } from '../delivery/resends.ts';
-import { listUnknownDelays } from '../delivery/unknown-delays.ts';
+import { knowsOnlyTimeout, listUnknownDelays } from '../delivery/unknown-delays.ts';
 import { type ChoicePath, type ChoiceWord, inputAt, type InputPath } from '../inputs/index.ts';
 import {
   choice,
@@ -206,7 +206,7 @@ export function windowCoversTheHorizons({ profile, value, assumed }: DesignConte
     compares: { needed: 'window.required', available: 'window.effective' },
     ...wordCoverage(
       'The window ({window.effective})',
-      coverage === undefined
+      coverage === undefined || (coverage >= 1 && knowsOnlyTimeout(profile, value))
         ? 'the longest duplicate delay, which has no known bound'
         : `the longest duplicate delay ({window.required}${given === '' ? '' : `, assuming ${given}`})`,
     ),

@@ -1,3 +1,4 @@
+import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { choice, flag, type Profile } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { callsTable } from '../tables/call-results.ts';
@@ -40,7 +41,10 @@ const providerHasKeys = ({ profile }: DesignContext): Condition => ({
 function askForRetention({ profile, value }: DesignContext): Pick<Condition, 'input' | 'limit'> {
   const input = 'effect.idempotencyKeyWindow';
   if (profile.inputs.has(input)) return {};
-  const time = value('window.required') === undefined ? '' : ', and for at least {window.required}';
+  const time =
+    value('window.required') === undefined || knowsOnlyTimeout(profile, value)
+      ? ''
+      : ', and for at least {window.required}';
   return {
     input,
     limit: `The provider retains a key until your last retry or redrive${time}. Check that in its API reference`,
@@ -48,7 +52,8 @@ function askForRetention({ profile, value }: DesignContext): Pick<Condition, 'in
 }
 
 function keyWindowCovers(context: DesignContext): Condition {
-  const coverage = context.value('keys.coverage');
+  const known = context.value('keys.coverage');
+  const coverage = (known ?? 0) >= 1 && knowsOnlyTimeout(context.profile, context.value) ? undefined : known;
   const [has, needs] = coverage === undefined ? ['', ''] : [' ({effect.idempotencyKeyWindow})', ' ({window.required})'];
   return {
     id: 'key-window-covers-the-horizons',

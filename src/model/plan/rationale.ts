@@ -1,4 +1,5 @@
 import { publishesOnly } from '../delivery/relay.ts';
+import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import {
   type Comparison,
@@ -52,7 +53,7 @@ function explainProviderKey(context: DesignContext, design: Design): Rationale {
     headline: sendKey(rejection === undefined),
     reasons: [
       ...(rejection ? [`Storing the results was rejected. ${rejection.reason}`] : []),
-      value('window.required') === undefined
+      value('window.required') === undefined || knowsOnlyTimeout(context.profile, value)
         ? 'The provider retains a key for {effect.idempotencyKeyWindow}. Set the delays under horizons to check that this is enough.'
         : keyRetention,
       `The key${rejection ? '' : ' or the stored result'} handles {duplicates.total}.`,

@@ -1,5 +1,6 @@
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
+import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { explainMissingIdempotence, offered } from '../designs/condition.ts';
 import { designFigure, listTerms } from '../designs/design-figures.ts';
 import {
@@ -164,7 +165,10 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
       ...explainInboxChoice(context, design, method),
       `It takes {${listTerms(table).bytes}} at {inbox.insertsPerSecond}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'It rejects {duplicates.total} as duplicates.'),
-      `The window is ${isShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
+      ...when(
+        isShort || !knowsOnlyTimeout(profile, value),
+        `The window is ${isShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
+      ),
       ...when(method !== 'drop-partitions', 'Each day of window adds {inbox.dayBytes}.'),
     ],
     decidedBy: ['window.required', 'inbox.coveringBytes', 'inbox.insertsPerSecond', 'duplicates.total'],

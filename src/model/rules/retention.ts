@@ -1,5 +1,6 @@
 import { makesInfeasible } from '../capacity/check.ts';
 import { listOverruns } from '../capacity/deadlines.ts';
+import { toleratesDuplicates } from '../designs/stateless.ts';
 import { chosen, flag, isStated, quantity } from '../inputs/profile.ts';
 import { hasTable } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
@@ -150,7 +151,6 @@ export const retentionRules: readonly Rule[] = [
     needsConsumer: true,
     when: "An insert can be retried after the target store's insert dedup window ends. It is a note unless the profile describes that window.",
     why: 'The store accepts the late retry and writes its rows twice.',
-    harmless: ifTolerated,
     risk: 'repeated-batch',
     check: ({ profile, value }) => {
       const retained = value('effect.dedupWindow');
@@ -161,7 +161,7 @@ export const retentionRules: readonly Rule[] = [
       );
       return !isRecut && retained !== undefined && required !== undefined && required > retained
         ? {
-            ...(!isReliedOn && { level: 'info' }),
+            ...((!isReliedOn || toleratesDuplicates(profile)) && { level: 'info' }),
             message:
               'The store deduplicates inserts for {effect.dedupWindow}, but a duplicate can arrive {window.required} later. Its rows would be written twice.',
             figures: ['effect.dedupWindow', 'window.required'],

@@ -2,7 +2,6 @@ import { printQuantity } from '../../units/index.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { checkShortWindow } from '../evaluation/resend-window.ts';
-import { isOpen } from '../inputs/profile.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
@@ -69,18 +68,15 @@ export const shortWindowRules: readonly Rule[] = [
   },
   {
     id: 'window.redrive-not-covered',
-    level: 'failure',
+    level: 'warning',
     needsConsumer: true,
-    when: 'A dead letter can be redriven after the short dedup window, and the store cannot retain its key until then. It is a warning if the planner chose the window.',
+    when: 'A dead letter can be redriven after the short dedup window, and the store cannot retain its key until then.',
     why: 'If a resend of the message was applied in the meantime, the redrive applies it again. A partitioned table rejects the redrive.',
     check: withShortWindow(
       ({ value }) => value('horizon.deadLetter') !== undefined,
-      ({ delays }, { profile, read }) =>
+      ({ delays }) =>
         delays.some(({ id, covered }) => id === 'deadLetter' && covered === false)
           ? {
-              ...(isOpen(profile, 'inbox.shortWindow.length')
-                ? { level: 'warning' }
-                : { fix: { 'inbox.shortWindow.length': read('horizon.deadLetter') } }),
               message:
                 'Keys expire after {narrowCheck.window}, so a redrive after {horizon.deadLetter} cannot tell whether a resend was applied.',
               figures: ['narrowCheck.window', 'horizon.deadLetter'],

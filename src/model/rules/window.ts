@@ -1,6 +1,7 @@
 import { printQuantity } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { allDelays, findDelay, inputDelays, nameBriefly } from '../delivery/delays.ts';
+import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { hasTable } from '../designs/design.ts';
@@ -174,6 +175,7 @@ export const windowRules: readonly Rule[] = [
       (value('window.coverage') ?? 0) > farTooLong &&
       !isOpen(profile, 'inbox.window') &&
       !keepsKeysForever(profile) &&
+      !redeliversWithoutEnd(profile) &&
       longestOnes.every((path) => isStated(profile, path)),
     message:
       'The window of {window.effective} is {window.coverage} times the required {window.required}, which wastes storage.',

@@ -115,7 +115,7 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
         .filter(({ isDecisive }, at) => isDecisive || at < mostAssumed)
         .map(({ text, brief }) => (isFull ? text : brief)),
     ),
-    ...listNotes(stated, plan, gate),
+    ...listNotes(stated, plan, gate, isFull),
   ]);
   const listAll = once(() => listAssumptions(stated, plan, design, true));
   return {

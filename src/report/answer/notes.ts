@@ -37,13 +37,16 @@ const quoteNotes = (plan: Plan, rules: readonly RuleId[]): readonly Text[] =>
     .map(({ message }) => templateText(message, plan));
 
 /** The user who states a risky setting learns why it costs no tick. */
-const describeHarmless = (plan: Plan): readonly Text[] =>
-  plan.findings
+function describeHarmless(plan: Plan): readonly Text[] {
+  // The instruction of such a design already says to turn idempotence on.
+  const enablesIdempotence = plan.selected.conditions.some(({ id }) => id === 'producer-is-idempotent');
+  return plan.findings
     .filter(
-      (finding) =>
-        isHarmlessNote(finding) && finding.inputs?.slice(0, 1).some((path) => isTyped(plan.profile.inputs.get(path))),
+      (finding) => isHarmlessNote(finding) && !(enablesIdempotence && isOfRule(finding, 'producer.idempotence-off')),
     )
+    .filter(({ inputs: [first = ''] = [] }) => isTyped(plan.profile.inputs.get(first)))
     .map(({ message }) => templateText(message, plan));
+}
 
 /** A measurement that is close to the estimate needs no comparison. */
 function describeRowSize(plan: Plan): Text {
@@ -141,13 +144,14 @@ const describeAccepted = (plan: Plan): readonly Text[] =>
   fillAccepted(plan).map((entry) => [{ code: entry.rule }, ': ', describeAcceptance(entry)].flat());
 
 /** The lines that only some profiles have: what was ignored, read, accepted or asked for. */
-export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined): readonly LabelledLine[] {
+export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined, isFull: boolean): readonly LabelledLine[] {
   const hasTables = fixed.provisioning.designs.some(({ selected }) => selected);
   const detectsDuplicates = plan.profile.inputs.get('source.duplicateDetection')?.value === true;
   return present([
     labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(plan)]),
     labelLine('note', 'Library', suggestLibrary(plan)),
-    labelLine('note', 'Harmless', describeHarmless(plan)),
+    // The full report has these among its findings.
+    labelLine('note', 'Harmless', isFull ? [] : describeHarmless(plan)),
     labelLine('ignored', 'Ignored', describeIgnored(plan)),
     labelLine('note', 'Observed', quoteNotes(plan, ['observed.unexplained'])),
     labelLine('note', 'Broker', detectsDuplicates ? quoteNotes(plan, ['broker.dedup-not-switched-on']) : []),

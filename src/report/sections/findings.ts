@@ -1,4 +1,4 @@
-import type { Finding, Level, Plan } from '../../model/index.ts';
+import { isHarmlessNote, type Finding, type Level, type Plan } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
 import { printCount } from '../../units/index.ts';
 import type { FindingBlock, Inline, Section } from '../content.ts';
@@ -14,7 +14,8 @@ export function findingsSection(plan: Plan): Section {
 }
 
 export function findingBlock(plan: Plan, { level, rule, message, advice }: Finding): FindingBlock {
-  return { kind: 'finding', level, rule, message: templateText(message, plan), advice: templateText(advice, plan) };
+  const action = isHarmlessNote({ rule, level }) ? '' : templateText(advice, plan);
+  return { kind: 'finding', level, rule, message: templateText(message, plan), advice: action };
 }
 
 /** How grave a finding is, at a glance. */

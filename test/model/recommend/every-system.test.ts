@@ -44,7 +44,10 @@ function missingCapabilities({ profile, recommendation: { design, parts, guarant
     offsets: design === 'stored-position' && [source, effect].some((each) => each?.designs.includes(design) === false),
     transaction: isAtomic && at('effect.transactional') !== true,
     atomicKeys: design === 'keyed-inbox' && isAtomic && storeIsIn(['redis', 'cassandra']) && effect?.id !== 'redis',
-    providerKey: design === 'external-idempotency-key' && at('effect.idempotencyKeyWindow') === undefined,
+    providerKey:
+      design === 'external-idempotency-key' &&
+      at('effect.idempotencyKeyWindow') === undefined &&
+      effect?.designs.includes(design) !== true,
   };
   return Object.entries(lacks).flatMap(([name, isLacking]) => (isLacking ? [name] : []));
 }

@@ -20,6 +20,8 @@ const isKafka = (planned: Plan) => input(planned, 'source.system') === 'kafka';
 const hasInbox = (planned: Plan) => hasTable(design(planned), 'keys');
 const hasKeys = (planned: Plan) => hasInbox(planned) || hasTable(design(planned), 'claims');
 const hasOffsets = (planned: Plan) => hasTable(design(planned), 'offsets');
+/** A provider's key stops a second call that the consumer's own check lets through. */
+const checksAlone = (planned: Plan) => !hasTable(design(planned), 'call-results');
 const isInRedis = (planned: Plan) => hasKeys(planned) && input(planned, 'inbox.store') === 'redis';
 const isOnDisk = (planned: Plan) => ['postgres', 'mysql'].some((store) => input(planned, 'inbox.store') === store);
 
@@ -46,8 +48,8 @@ const cutShortBy = (path: string, value: string): Hazard => ({
 
 export const hazards: Readonly<Record<string, Hazard>> = {
   'the key is stored before the effect': always({ 'practices.marker': 'before-effect' }),
-  'the key is stored after the effect': always({ 'practices.marker': 'after-effect' }),
-  'the key is read before it is written': always({ 'practices.uniqueness': 'read-before-write' }),
+  'the key is stored after the effect': when(checksAlone, { 'practices.marker': 'after-effect' }),
+  'the key is read before it is written': when(checksAlone, { 'practices.uniqueness': 'read-before-write' }),
   'messages are acknowledged on receipt': always({ 'practices.progress': 'on-receipt' }),
   'auto-commit runs ahead of other threads': when(isLog, {
     'practices.progress': 'auto-commit',
@@ -56,7 +58,18 @@ export const hazards: Readonly<Record<string, Hazard>> = {
   'the broker assigns the key': always({ 'practices.key': 'broker-assigned' }),
   'each attempt has a new key': always({ 'practices.key': 'random-per-attempt' }),
   'the key is a hash of the content': always({ 'practices.key': 'content-hash' }),
-  'keys never expire': when(hasKeys, { 'practices.expiry': 'none' }),
+  'keys never expire': {
+    // A stated disk gets room for the bare keys of five years, because one that lasts ten needs no cleanup.
+    plant: (planned) =>
+      hasKeys(planned)
+        ? {
+            'practices.expiry': 'none',
+            ...(planned.profile.inputs.has('inbox.freeDisk') && {
+              'inbox.freeDisk': `${Math.ceil(5 * 365 * 16 * read(planned, 'traffic.perDay'))}B`,
+            }),
+          }
+        : undefined,
+  },
   'handlers share a key': when(hasInbox, { 'workload.handlers': '3', 'inbox.uniqueColumns': '[message_id]' }),
   'partitions follow the arrival time': when((planned) => planned.assessment.key === 'keyedInboxPartitioned', {
     'inbox.retention.kind': 'drop-partitions',

@@ -320,9 +320,11 @@ export const properties: Readonly<Record<string, Property>> = {
   },
 
   'no other design with the same guarantee avoids a failure': ({ given, planned }) => {
-    // A stated window that is too short is corrected, and does not decide the design.
+    // A window that is too short, or idempotence that is off, is corrected and does not decide the design.
     const failures = listRules(planned, 'failure').filter(
-      (rule) => rule !== 'window.not-covered' || (planned.corrected?.failures.includes(rule) ?? true),
+      (rule) =>
+        (rule !== 'producer.idempotence-off' && rule !== 'window.not-covered') ||
+        (planned.corrected?.failures.includes(rule) ?? true),
     );
     if (failures.length === 0) return undefined;
     const rivals = planned.designs.filter(
