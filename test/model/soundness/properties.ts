@@ -320,10 +320,16 @@ export const properties: Readonly<Record<string, Property>> = {
   },
 
   'no other design with the same guarantee avoids a failure': ({ given, planned }) => {
-    // A window that is too short, or idempotence that is off, is corrected and does not decide the design.
+    // Idempotence that is off is excused only if it is a part of this design, and the printed fix turns it on and keeps the design.
+    const { assessment, corrected } = planned;
+    const isSwitchedOn =
+      assessment.parts.includes('idempotent-producer') &&
+      corrected?.after.key === assessment.key &&
+      !corrected.failures.includes('producer.idempotence-off');
+    // A stated window that is too short is corrected, and does not decide the design.
     const failures = listRules(planned, 'failure').filter(
       (rule) =>
-        (rule !== 'producer.idempotence-off' && rule !== 'window.not-covered') ||
+        (!(isSwitchedOn && rule === 'producer.idempotence-off') && rule !== 'window.not-covered') ||
         (planned.corrected?.failures.includes(rule) ?? true),
     );
     if (failures.length === 0) return undefined;
