@@ -1,5 +1,17 @@
 import type { InputDeclaration } from './input.ts';
 
+const evictingPolicies = [
+  'allkeys-lru',
+  'allkeys-lrm',
+  'allkeys-lfu',
+  'allkeys-random',
+  'volatile-lru',
+  'volatile-lrm',
+  'volatile-lfu',
+  'volatile-random',
+  'volatile-ttl',
+] as const;
+
 export const memory = {
   'inbox.bloom.errorRate': {
     kind: 'quantity',
@@ -53,29 +65,8 @@ export const memory = {
   },
   'inbox.eviction': {
     kind: 'choice',
-    choices: [
-      'noeviction',
-      'allkeys-lru',
-      'allkeys-lrm',
-      'allkeys-lfu',
-      'allkeys-random',
-      'volatile-lru',
-      'volatile-lrm',
-      'volatile-lfu',
-      'volatile-random',
-      'volatile-ttl',
-    ],
-    unsafe: [
-      'allkeys-lru',
-      'allkeys-lrm',
-      'allkeys-lfu',
-      'allkeys-random',
-      'volatile-lru',
-      'volatile-lrm',
-      'volatile-lfu',
-      'volatile-random',
-      'volatile-ttl',
-    ],
+    choices: ['noeviction', ...evictingPolicies],
+    unsafe: evictingPolicies,
     label: 'eviction policy',
     note: 'What an in-memory store does when it reaches inbox.memory (maxmemory-policy in Redis).',
   },
