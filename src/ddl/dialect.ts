@@ -98,6 +98,8 @@ export interface Dialect {
   readonly qualify: (name: string) => string;
   /** Replaces `:names` with the driver's placeholders. */
   readonly bind: (statements: readonly WrittenStatement[]) => readonly ApplicationStatement[];
+  /** Lets an UPDATE use its first parameter twice. `from` follows the assignments. */
+  readonly reuseParameter: (name: string, type: string) => { readonly value: string; readonly from: string };
   /** Starts a consumer transaction that may be idle for at most so many seconds. */
   readonly begin: (idleSeconds: number) => readonly WrittenStatement[];
   readonly routine: (routine: Routine) => string;
@@ -172,7 +174,7 @@ export interface Dialect {
   readonly relay: RelaySql;
   readonly health: HealthSql;
   readonly notes: Readonly<
-    Record<'script' | 'keys' | 'insert' | 'offsets' | 'relay' | 'addCheck' | 'cleanup', readonly string[]>
+    Record<'script' | 'queries' | 'keys' | 'insert' | 'offsets' | 'relay' | 'addCheck' | 'cleanup', readonly string[]>
   >;
 }
 

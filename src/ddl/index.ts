@@ -112,7 +112,7 @@ function printSqlFiles(plan: Plan, script: DdlScript, dialect: DdlDialect, side:
   const health = alerts.length === 0 ? [] : [buildHealthQuery(sql, alerts)];
   const files = [
     { name: `${side}.${options.upgrade === true ? 'upgrade' : 'schema'}.sql`, text: schema },
-    { name: `${side}.queries.sql`, text: printQueries(script, health) },
+    { name: `${side}.queries.sql`, text: printQueries(sql, script, health) },
   ];
   return { files, alerts };
 }

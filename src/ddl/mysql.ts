@@ -115,6 +115,7 @@ export function createDialect(schema: string | undefined): Dialect {
     store: mysql,
     qualify,
     bind: positional,
+    reuseParameter: (name) => ({ value: `:${name}`, from: '' }),
     liveTable: { createIndex: 'CREATE INDEX', insertTime: 'timestamp(6) NOT NULL DEFAULT current_timestamp(6)' },
     begin: (idleSeconds) => [
       {
@@ -204,6 +205,7 @@ export function createDialect(schema: string | undefined): Dialect {
       insert: [
         'Do not use INSERT IGNORE, and catch 1062 around this statement only. Other errors would look like duplicates, and those messages would be lost.',
       ],
+      queries: [],
       offsets: [],
       cleanup: [],
       relay: ['Keep FORCE INDEX: a table scan would lock every row.'],

@@ -38,10 +38,15 @@ export function buildStoredOffsets(sql: Dialect, plan: Plan, design: OffsetsDesi
   ];
 }
 
-const advance = ({ qualify, now }: Dialect, log: Log): WrittenStatement => ({
+function printAdvance(sql: Dialect, log: Log): string {
+  const { value, from } = sql.reuseParameter('offset', listLogTypes(sql, log).offset);
+  return `UPDATE ${sql.qualify('consumer_position')} SET applied_offset = ${value}, updated_at = ${sql.now}${from}\n${wherePartition(log)}\n  AND log_id = :log_id AND applied_offset = :previous AND ${compareOffset(log, '<', value)}`;
+}
+
+const advance = (sql: Dialect, log: Log): WrittenStatement => ({
   name: 'advance',
   query: 'advance_offset',
-  sql: `UPDATE ${qualify('consumer_position')} SET applied_offset = :offset, updated_at = ${now}\n${wherePartition(log)}\n  AND log_id = :log_id AND applied_offset = :previous AND ${compareOffset(log, '<')}`,
+  sql: printAdvance(sql, log),
   notes: [
     '0 rows: another consumer moved the offset, an earlier record was not applied, or the log changed. ROLLBACK and discard the fetched records. If you still own the partition, call resume_partition again.',
   ],

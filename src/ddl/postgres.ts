@@ -94,6 +94,11 @@ export function createDialect(schema: string | undefined): Dialect {
     store: postgres,
     qualify,
     bind: numbered,
+    // JDBC has no numbered placeholders, so each one must occur only once.
+    reuseParameter: (name, type) => ({
+      value: `new_${name}`,
+      from: `\nFROM (SELECT :${name}::${type} AS new_${name}) AS given`,
+    }),
     liveTable: {
       createIndex: 'CREATE INDEX CONCURRENTLY',
       insertTime: 'timestamptz NOT NULL DEFAULT now()',
@@ -188,6 +193,7 @@ export function createDialect(schema: string | undefined): Dialect {
             ]
           : []),
       ],
+      queries: ['For JDBC, replace $1, $2 and so on with question marks, and run an :exec query with execute().'],
       keys: [],
       insert: [],
       offsets: ['Do not index the other columns: that would prevent heap-only tuple (HOT) updates.'],

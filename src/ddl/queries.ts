@@ -1,4 +1,5 @@
 import { comment, joinBlocks } from './comments.ts';
+import type { Dialect } from './dialect.ts';
 import { describeDedupKey, holdsMessageKeys } from './message-key.ts';
 import type { ApplicationStatement, DdlPart, DdlScript } from './script.ts';
 
@@ -46,7 +47,11 @@ function describePart({ title, notes, setup, application }: DdlPart, names: read
  * The application's statements as named queries. Loaders take everything up to the next name for a part of the query,
  * so a part is described in the comment of its first query.
  */
-export function printQueries({ title, tables, parts }: DdlScript, monitoring: readonly DdlPart[]): string {
+export function printQueries(
+  dialect: Dialect,
+  { title, tables, parts }: DdlScript,
+  monitoring: readonly DdlPart[],
+): string {
   const statements = [...parts, ...monitoring].flatMap(({ application }) => application);
   const queries = nameQueries(statements.filter((each) => !isEffect(each)));
   const findName = (statement: ApplicationStatement): string =>
@@ -71,6 +76,11 @@ export function printQueries({ title, tables, parts }: DdlScript, monitoring: re
     }
   }
   const key = tables.filter(holdsMessageKeys).slice(0, 1).flatMap(describeDedupKey);
-  const head = comment([title, 'Each query lists its parameters in the order of its placeholders.', ...key]);
+  const head = comment([
+    title,
+    'Each query lists its parameters in the order of its placeholders.',
+    ...dialect.notes.queries,
+    ...key,
+  ]);
   return joinBlocks([head, ...blocks.values()]);
 }

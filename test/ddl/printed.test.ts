@@ -12,7 +12,7 @@ describe('the placeholders of a transaction', () => {
 
   test('start at $1 in each statement for PostgreSQL', () => {
     const bound = statements(postgresScript(logPlan())).filter(({ parameters }) => parameters.length > 0);
-    expect(bound.map(({ sql }) => sql.match(/\$\d+/g)?.join(' '))).toEqual(['$1 $2 $3 $4 $5 $6 $1', '$1', '$1 $2']);
+    expect(bound.map(({ sql }) => sql.match(/\$\d+/g)?.join(' '))).toEqual(['$1 $2 $3 $4 $5 $6', '$1', '$1 $2']);
     expect(bound.map(({ parameters }) => parameters.map(({ name }) => name).join(' '))).toEqual([
       'offset consumer_group topic partition_number log_id previous',
       'message_key',
