@@ -1,8 +1,11 @@
 export const width = 110;
 
+/** Flyway rejects a script with an unknown placeholder, even in a comment. A name from a profile can look like one. */
+const breakPlaceholders = (text: string): string => text.replaceAll('${', '$ {');
+
 /** Paragraphs as comment lines. */
 export const comment = (paragraphs: readonly string[], mark = '--'): readonly string[] =>
-  paragraphs.flatMap((paragraph) => wrap(paragraph, width - 3).map((line) => `${mark} ${line}`));
+  paragraphs.flatMap((paragraph) => wrap(breakPlaceholders(paragraph), width - 3).map((line) => `${mark} ${line}`));
 
 export function wrap(text: string, columns: number): readonly string[] {
   const lines: string[] = [];

@@ -40,6 +40,9 @@ function createSql(dialect: DdlDialect, options: DdlOptions): Dialect {
   return create(quoteSchema(options, quote));
 }
 
+const chooseSeparator = (dialect: DdlDialect, { delimiter }: DdlOptions): string | undefined =>
+  delimiter === false ? undefined : dialects[dialect].separator;
+
 function buildSql(plan: Plan, dialect: DdlDialect, options: ScriptOptions, problems: readonly string[]): DdlScript {
   const script = buildScript(plan, createSql(dialect, options), options);
   return { ...script, notes: [...problems, ...script.notes] };
@@ -76,7 +79,7 @@ export function renderDdl(
   checkOptions([target], options);
   if (isDialect(target)) {
     const script = buildSql(plan, target, options, problems);
-    return options.short === true ? printShortScript(script) : printScript(script, dialects[target].separator);
+    return options.short === true ? printShortScript(script) : printScript(script, chooseSeparator(target, options));
   }
   if (target === 'steps') return printSteps(plan, listSides(plan), problems);
   return printStoreScript(plan, stores[target], options, problems);
@@ -106,7 +109,7 @@ interface SideFiles {
 
 function printSqlFiles(plan: Plan, script: DdlScript, dialect: DdlDialect, side: Side, options: DdlOptions): SideFiles {
   const parts = script.parts.filter(({ setup }) => setup.length > 0).map((part) => ({ ...part, application: [] }));
-  const schema = printScript({ ...script, parts }, dialects[dialect].separator);
+  const schema = printScript({ ...script, parts }, chooseSeparator(dialect, options));
   const sql = createSql(dialect, options);
   const alerts = listAlerts(plan, sql, side, script.tables);
   const health = alerts.length === 0 ? [] : [buildHealthQuery(sql, alerts)];

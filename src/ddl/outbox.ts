@@ -75,7 +75,7 @@ function describeTable({ spec, layout, context: { profile } }: SqlTable): readon
   }
   if (mark === undefined) {
     notes.push(
-      `For Debezium's outbox event router, set table.field.event.id=${layout.primaryKey.at(-1)?.name}, table.field.event.key=record_key, route.by.field=topic and route.topic.replacement=\${routedByValue}. Use io.debezium.converters.BinaryDataConverter for the value.`,
+      `For Debezium's outbox event router, set table.field.event.id=${layout.primaryKey.at(-1)?.name}, table.field.event.key=record_key and route.by.field=topic. Set route.topic.replacement to its default without the prefix "outbox.event.". Use io.debezium.converters.BinaryDataConverter for the value.`,
     );
   }
   return notes;

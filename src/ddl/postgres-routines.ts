@@ -50,9 +50,12 @@ export const printDeleteBatch: Dialect['deleteBatch'] = (table, condition, timeC
       SELECT ctid FROM ${table} WHERE ${condition}
       ORDER BY ${timeColumn} LIMIT ${batch} FOR UPDATE SKIP LOCKED))`;
 
-/** Only a whole line matches, so that one which was extended or commented out is not taken for the window. */
-export const windowInRoutine = `substring(routine_definition FROM
-      '(?n)^ *cutoff timestamptz := [^;]* now[(][)][)] - interval ''([0-9]{1,15}) seconds'';')::bigint`;
+/**
+ * Only a whole line matches, so that one which was extended or commented out is not taken for the window. The pattern
+ * has no question mark, which knex would replace.
+ */
+export const windowInRoutine = `(regexp_match(routine_definition,
+    '^ *cutoff timestamptz := [^;]* now[(][)][)] - interval ''([0-9]{1,15}) seconds'';', 'n'))[1]::bigint`;
 
 export function printCleanup(cleanup: Cleanup, retentionSeconds = String(cleanup.retentionSeconds)): string {
   const { table, timeColumn, by, followsOffsets } = cleanup;

@@ -7,6 +7,8 @@ export interface DdlOptions {
   readonly upgrade?: boolean | undefined;
   /** Print an inbox or claim design for one consumer: one table, the handler's statements and a cleanup. */
   readonly short?: boolean | undefined;
+  /** With `false`, MySQL routines are printed without DELIMITER, for a tool that sends the script through a driver. */
+  readonly delimiter?: boolean | undefined;
 }
 
 /** The application whose database it is. The producer has only the outbox. */

@@ -93,12 +93,25 @@ export interface DdlScript {
   readonly parts: readonly DdlPart[];
 }
 
+const isCompound = (statement: string): boolean => statement.includes(';');
+
+/**
+ * MySQL cannot roll back DDL, so a tool that does not know DELIMITER must fail before the first table. The server's
+ * error quotes the first 80 characters from there.
+ */
+const delimiterCheck = [
+  'DELIMITER ;',
+  '-- If this fails, print the script with --no-delimiter. Tools such as knex and dbmate need that.',
+  '',
+];
+
 /**
  * The script as one text that the database's own client runs: what an application runs stands in comments.
  * @param separator what ends a statement that has semicolons of its own, for clients that ask for one
  */
 export function printScript(script: DdlScript, separator?: string): string {
-  const head = [...comment([script.title, ...script.notes]), ''];
+  const isDelimited = separator !== undefined && script.parts.some(({ setup }) => setup.some(isCompound));
+  const head = [...comment([script.title, ...script.notes]), '', ...(isDelimited ? delimiterCheck : [])];
   const parts = script.parts.flatMap((part, index) => [
     `-- ${'-'.repeat(width - 3)}`,
     ...comment([`${index + 1}. ${part.title}`, ...part.notes]),
@@ -115,7 +128,7 @@ export function printScript(script: DdlScript, separator?: string): string {
 export const commentOut = (sql: string): readonly string[] => `${sql};`.split('\n').map((line) => `--   ${line}`);
 
 function ended(statement: string, separator: string | undefined): readonly string[] {
-  if (separator === undefined || !statement.includes(';')) return [`${statement};`];
+  if (separator === undefined || !isCompound(statement)) return [`${statement};`];
   return [`DELIMITER ${separator}`, `${statement}${separator}`, 'DELIMITER ;'];
 }
 

@@ -45,6 +45,11 @@ export const ddl = command({
       group: 'Output',
       describe: 'Print an inbox, claims or a unique key for one consumer in at most 40 lines of SQL and comments.',
     },
+    'no-delimiter': {
+      type: 'boolean',
+      group: 'Output',
+      describe: 'Omit the DELIMITER lines of MySQL, for a migration tool that uses a driver, such as knex or dbmate.',
+    },
     ...serviceFlags,
     ...profileFlags,
     ...outputFlags,
@@ -67,7 +72,7 @@ export const ddl = command({
     'MongoDB and DynamoDB get a JavaScript module, and other stores get the handler steps in words.',
   run: async (args, io) => {
     const { directory, for: target, schema, upgrade, short } = args;
-    const options = { schema, upgrade, short };
+    const options = { schema, upgrade, short, delimiter: args['no-delimiter'] !== true };
     const read = async (): Promise<Plan> => requirePossible(plan(await profileOf(args, io)));
     // Nobody sees the comments of a script that is piped into a client.
     const judge = (planned: Plan): Verdict => {
