@@ -2,7 +2,7 @@ import { InputError } from '../errors/input-error.ts';
 import { cleanupOf, designOf, hasShortWindow, type Plan, publishesOnly } from '../model/index.ts';
 import { builders, checkSteps, type ScriptContext } from './builders.ts';
 import { describeDesign, describeSetup, keysOwnRow, listRequirements, listSpecs, printTitle } from './design.ts';
-import type { Dialect } from './dialect.ts';
+import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeLog } from './log.ts';
 import { versionedWrite } from './repeatable-writes.ts';
 import { describeAcknowledgement } from './replies.ts';
@@ -16,8 +16,11 @@ import { layOutTable } from './table.ts';
 import { buildKeyChecks, buildLayoutCheck } from './upgrade.ts';
 import { buildWindowCheck, statesWindow } from './upgrade-window.ts';
 
-const upgradeNote =
-  'This script adds what the tables of an earlier release lack, and keeps their rows. Stop everything that uses them, run it so that it stops at the first error, and deploy the new statements.';
+const upgradeNotes = [
+  'This script adds what the tables of an earlier release lack, and keeps their rows. Run it so that it stops at the first error, and then deploy the new statements.',
+  `Each change fails after waiting ${lockTimeoutSeconds} s for a lock. If that happens, run the script again.`,
+  'If the tables are from 0.1.0, or an inbox gains claims, first stop everything that uses them: the old statements do not fit the new tables.',
+];
 
 /** The design that the profile names, or else the recommended one, in the SQL of one database. */
 export function buildScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlScript {
@@ -58,7 +61,7 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
   }
   if (parts.length > 0) {
     notes.push(
-      ...(upgrade ? [upgradeNote] : []),
+      ...(upgrade ? upgradeNotes : []),
       side === undefined
         ? 'Run this script once. The indented comments are statements for your application and scheduler.'
         : `Run this script once in the ${side}'s database. The statements for your application and scheduler are in ${side}.queries.sql.`,

@@ -1,6 +1,6 @@
 import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
 import type { LayoutColumn, Store, TableContext } from '../model/index.ts';
-import type { ApplicationStatement, DdlPart, WrittenStatement } from './script.ts';
+import type { ApplicationStatement, WrittenStatement } from './script.ts';
 
 /** A procedure that deletes expired rows in batches. */
 export interface Cleanup {
@@ -21,6 +21,8 @@ export interface Routine {
   readonly parameters: Readonly<Record<string, string>>;
   readonly variables?: Readonly<Record<string, string>>;
   readonly body: (sql: RoutineSql) => readonly string[];
+  /** It changes an existing table, so it gives up on a lock after `lockTimeoutSeconds`. */
+  readonly hasLockTimeout?: true;
   /** The variable that it returns, and the name of the result column. */
   readonly result?: { readonly variable: string; readonly column: string };
 }
@@ -41,8 +43,6 @@ export interface RelaySql {
   readonly indexHint: (marksRows: boolean) => string;
   /** True if this session now holds the lock on the outbox. */
   readonly tryLock: string;
-  /** Numbers the rows of the previous layout by creation time, and drops the indexes that the new ones replace. */
-  readonly addSequence: (keys: string, marksRows: boolean) => readonly string[];
 }
 
 /** The SQL of time partitions. */
@@ -81,13 +81,50 @@ export interface HealthSql {
   readonly notes: readonly string[];
 }
 
-/** The SQL fragments of a dedup key for a table that has rows. */
-interface UniqueKey {
+/** Columns and an index for a table that others write to. */
+export interface LiveIndex {
   readonly table: string;
   readonly columns: readonly string[];
-  readonly checks: readonly string[];
-  readonly index: string;
+  /** Constraints that are added only where `checksOnline` is true. */
+  readonly checks?: readonly string[];
+  /** Such as `UNIQUE INDEX`. */
+  readonly kind: string;
+  readonly name: string;
   readonly key: string;
+}
+
+/** A constraint that rejects the keys that identify no message. */
+export interface KeyCheck {
+  readonly name: string;
+  readonly condition: string;
+}
+
+export const printKeyCheck = ({ name, condition }: KeyCheck): string => `CONSTRAINT ${name}\n    CHECK (${condition})`;
+
+/** The body of a routine that changes a table. Its statements have no final semicolon. */
+export type TableChange = Pick<Routine, 'body' | 'variables'>;
+
+/** Changes to existing tables. Except in `addIndex`, table names are unqualified, and statements are for a routine. */
+export interface MigrationSql {
+  /** A change that touches only the catalog. */
+  readonly alter: (table: string, clauses: string) => string;
+  /** Existing rows get an empty string, and new rows must state a value. A primary key replaces the present one. */
+  readonly addRequiredColumn: (table: string, column: string, type: string, primaryKey?: string) => readonly string[];
+  /** Statements that add a column, in a change that may have failed after them before. */
+  readonly resumeColumn: (table: string, column: string, statements: readonly string[]) => readonly string[];
+  /** The same for a CREATE INDEX statement. */
+  readonly resumeIndex: (table: string, name: string, create: string) => string;
+  /** Numbers the rows of an outbox by creation time, and drops the indexes that the new ones replace. */
+  readonly addSequence: (keys: string, marksRows: boolean) => readonly string[];
+  /** Adds or replaces a constraint on a table whose rows may violate it. None of them is lost. */
+  readonly setCheck: (table: string, check: KeyCheck) => TableChange;
+  /** A CHECK constraint can be added without blocking writes. */
+  readonly checksOnline: boolean;
+  /** Statements for a script, with their lock timeouts. */
+  readonly addIndex: (index: LiveIndex) => readonly string[];
+  /** Follows the name of a new column for the time of the insert. */
+  readonly insertTime: string;
+  readonly notes: Readonly<Record<'addIndex' | 'setCheck', readonly string[]>>;
 }
 
 /** Everything that differs between databases. */
@@ -123,12 +160,9 @@ export interface Dialect {
   readonly hasListCheck: (table: string, name: string) => string;
   /** The name of the script's schema, as an expression. */
   readonly schemaName: string;
-  readonly dropPrimaryKey: (table: string) => string;
-  /** Adds a CHECK constraint to a table whose rows may violate it. None of them is lost. */
-  readonly addCheck: (table: string, constraint: string, condition: string) => readonly string[];
-  readonly addUniqueKey: (key: UniqueKey) => { readonly statements: readonly string[]; readonly note: string };
-  /** Changes to a table that others write to. `insertTime` follows the name of a new column. */
-  readonly liveTable: { readonly createIndex: string; readonly insertTime: string; readonly note?: string };
+  readonly migration: MigrationSql;
+  /** Quotes a name from the user's database. */
+  readonly quote: (name: string) => string;
   readonly types: {
     readonly key: (column: LayoutColumn, key: readonly LayoutColumn[]) => string;
     readonly value: (column: LayoutColumn) => string;
@@ -148,7 +182,10 @@ export interface Dialect {
   readonly insertedAt: string;
   readonly endOfTable: string;
   /** The vacuum settings that the planned size of a table with deletes assumes. */
-  readonly vacuum: (table: string, context: TableContext) => Pick<DdlPart, 'setup' | 'notes'>;
+  readonly vacuum: (
+    table: string,
+    context: TableContext,
+  ) => { readonly clause: string; readonly notes: readonly string[] };
   readonly cleanup: (cleanup: Cleanup) => string;
   /** The window in seconds that `routine_definition` of a cleanup or drop routine holds, or NULL. */
   readonly windowInRoutine: string;
@@ -174,7 +211,7 @@ export interface Dialect {
   readonly relay: RelaySql;
   readonly health: HealthSql;
   readonly notes: Readonly<
-    Record<'script' | 'queries' | 'keys' | 'insert' | 'offsets' | 'relay' | 'addCheck' | 'cleanup', readonly string[]>
+    Record<'script' | 'queries' | 'keys' | 'insert' | 'offsets' | 'relay' | 'cleanup', readonly string[]>
   >;
 }
 
@@ -197,6 +234,15 @@ export const printParameters = ({ parameters }: Routine): string =>
     .join(',');
 
 export const indentLines = (statements: readonly string[]): string => statements.join('\n').replaceAll(/^/gm, '  ');
+
+/** Routine statements that run only while a condition is false. Like any other statement, it has no final semicolon. */
+export const printUnless = (condition: string, statements: readonly string[]): string =>
+  `IF NOT ${condition} THEN\n${indentLines(statements.map((statement) => `${statement};`))}\nEND IF`;
+
+/** The condition that a view of information_schema has a matching row for a table. */
+export const printExists = (schemaName: string, view: string, table: string, match: string): string =>
+  `EXISTS (SELECT 1 FROM information_schema.${view}
+    WHERE table_schema = ${schemaName} AND table_name = '${table}' AND ${match})`;
 
 /** The statement that calls a routine with one placeholder per parameter. */
 export function callRoutine({ call }: Dialect, { name, parameters, result }: Routine): string {

@@ -1,5 +1,6 @@
 import type { RuleId } from '../generated/ids.ts';
 import {
+  type Fields,
   findStore,
   hasAgeColumn,
   hasAgeIndex,
@@ -21,6 +22,7 @@ import { describeSetup, printTitle } from './design.ts';
 import type { Dialect } from './dialect.ts';
 import { dayInSeconds, deletes, readMetric } from './schedule.ts';
 import type { DdlPart, DdlScript } from './script.ts';
+import { longestName } from './table.ts';
 
 /** A library's table in one database. Without a dialect, the work on it is given in words. */
 interface Subject {
@@ -50,44 +52,70 @@ function buildSettings(plan: Plan, { settings = {} }: Library): DdlPart {
   };
 }
 
-/** A requested schema replaces that of the library. */
-function nameTable({ table: { schema, name }, sql }: Subject): string {
+/** The name of a table that was read from migrations or a database, after its schema if it has one. */
+function readImportedName({ plan, library }: Subject): readonly string[] | undefined {
+  const origin = plan.profile.inputs.get(`${library.section}.table.columns`)?.origin;
+  return origin?.kind === 'setting' ? /^table (.+)/.exec(origin.setting)?.[1]?.split('.') : undefined;
+}
+
+const quoteName = ({ sql }: Subject, name: string): string => sql?.quote(name) ?? name;
+
+/** A requested schema replaces that of the table. */
+function nameTable(subject: Subject): string {
+  const { table, sql } = subject;
+  const path =
+    readImportedName(subject)?.map((part) => quoteName(subject, part)) ?? [table.schema ?? [], table.name].flat();
+  const name = path.at(-1) ?? table.name;
   const qualified = sql?.qualify(name) ?? name;
-  return qualified === name && schema !== undefined ? `${schema}.${name}` : qualified;
+  return qualified === name ? path.join('.') : qualified;
+}
+
+/** The columns or indexes of the user's own table, if the profile describes it. */
+function readOwn({ plan: { profile }, library: { section } }: Subject, part: 'columns' | 'indexes'): readonly Fields[] {
+  const input = profile.inputs.get(`${section}.table.${part}`);
+  return input?.origin.kind === 'system' ? [] : listRecords(input?.value);
+}
+
+/** A naming convention can change the spelling of the library's column. */
+function nameAgeColumn(subject: Subject): string {
+  const own = readOwn(subject, 'columns').find((column) => hasAgeColumn(subject.table, [column]))?.['name'];
+  return own === undefined ? subject.table.age.column : quoteName(subject, own);
 }
 
 function buildIndex(subject: Subject): readonly DdlPart[] {
   const { plan, library, table, sql } = subject;
-  const { inputs } = plan.profile;
-  const [columns, indexes] = [
-    inputs.get(`${library.section}.table.columns`),
-    inputs.get(`${library.section}.table.indexes`),
-  ];
-  // The library's own migration restores an index that it defines.
-  const isIndexed = hasAgeIndex(table, [...table.indexes, ...listRecords(indexes?.value)]);
-  if (isIndexed || inputs.has(`${library.section}.indexes`)) return [];
-  const [name, { column }] = [nameTable(subject), table.age];
-  const isNew = !hasAgeColumn(table, listRecords(columns?.value));
+  const [columns, indexes] = [readOwn(subject, 'columns'), readOwn(subject, 'indexes')];
+  const isIndexed = hasAgeIndex(table, columns.length > 0 ? indexes : [...table.indexes, ...indexes]);
+  if (isIndexed || plan.profile.inputs.has(`${library.section}.indexes`)) return [];
+  const column = nameAgeColumn(subject);
+  const isNew = !hasAgeColumn(table, columns.length > 0 ? columns : table.columns);
   const notes = [
     ...(isNew
       ? [`Add the column ${column}, with the time of the insert as its default. Existing rows get the present time.`]
       : []),
     `Cleanup needs an index on ${column}, or it scans the whole table.`,
     library.findings?.['table.no-cleanup-index' satisfies RuleId]?.advice ?? [],
-    sql?.liveTable.note ?? [],
+    sql?.migration.notes.addIndex ?? [],
   ].flat();
-  const setup = sql && [
-    ...(isNew ? [`ALTER TABLE ${name} ADD ${column} ${sql.liveTable.insertTime}`] : []),
-    `${sql.liveTable.createIndex} ${`${table.name}_${column}`.toLowerCase()} ON ${name} (${column})`,
-  ];
+  const setup = sql?.migration.addIndex({
+    table: nameTable(subject),
+    columns: isNew ? [`${column} ${sql.migration.insertTime}`] : [],
+    kind: 'INDEX',
+    name: `${readImportedName(subject)?.at(-1) ?? table.name}_${table.age.column}`
+      .toLowerCase()
+      .replaceAll(/\W|^\d/g, '_')
+      .slice(0, longestName),
+    key: column,
+  });
   return [{ title: 'Missing index', notes, setup: setup ?? [], application: [] }];
 }
 
-function printOld({ age }: LibraryTable, seconds: number, sql: Dialect): string {
+function printOld(subject: Subject, seconds: number, sql: Dialect): string {
+  const { age } = subject.table;
   const cutoff = age.isEpochMillis
     ? `(${sql.health.epoch(sql.now)} - ${seconds}) * 1000`
     : `current_timestamp - interval '${seconds}' second`;
-  return [`${age.column} < ${cutoff}`, age.where ?? []].flat().join(' AND ');
+  return [`${nameAgeColumn(subject)} < ${cutoff}`, age.where ?? []].flat().join(' AND ');
 }
 
 function buildCleanup(subject: Subject): DdlPart {
@@ -107,7 +135,12 @@ function buildCleanup(subject: Subject): DdlPart {
     `Commit each batch, and repeat until one is smaller.${rowsDue >= 1 ? ` About ${printEstimate(rowsDue, 'row')} are due per run.` : ''} The first run also deletes the backlog. That frees space for new rows, but does not shrink the files.`,
     table.age.note ?? [],
   ].flat();
-  const statement = sql?.deleteBatch(nameTable(subject), printOld(table, seconds, sql), table.age.column, batch);
+  const statement = sql?.deleteBatch(
+    nameTable(subject),
+    printOld(subject, seconds, sql),
+    nameAgeColumn(subject),
+    batch,
+  );
   const application = sql && statement ? sql.bind([{ name: 'clean', sql: statement, notes: [] }]) : [];
   return { title: 'Cleanup job', notes, setup: [], application };
 }

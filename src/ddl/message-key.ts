@@ -1,6 +1,6 @@
 import { adviseKey, type Layout, type LayoutColumn, uniqueColumns } from '../model/index.ts';
 import { isNamedLike, isVariable, type Profile } from '../model/inputs.ts';
-import type { Dialect } from './dialect.ts';
+import type { Dialect, KeyCheck } from './dialect.ts';
 import type { KeyTable, SqlTable } from './schedule.ts';
 
 const nilUuid = '00000000-0000-0000-0000-000000000000';
@@ -62,20 +62,12 @@ function listConditions(sql: Dialect, table: SqlTable, column: LayoutColumn): re
   return [`${name} NOT IN (${literals.join(', ')})`, ...unset.map((value) => `${elements} NOT LIKE '%,${value},%'`)];
 }
 
-/** A constraint that rejects the keys that identify no message. */
-export interface KeyCheck {
-  readonly name: string;
-  readonly condition: string;
-}
-
 export function findKeyCheck(sql: Dialect, sqlTable: SqlTable): KeyCheck | undefined {
   if (!holdsMessageKeys(sqlTable)) return undefined;
   const { table, layout } = sqlTable;
   const condition = layout.primaryKey.flatMap((column) => listConditions(sql, sqlTable, column)).join('\n    AND ');
   return condition === '' ? undefined : { name: `${table}_key_is_set`, condition };
 }
-
-export const printKeyCheck = ({ name, condition }: KeyCheck): string => `CONSTRAINT ${name}\n    CHECK (${condition})`;
 
 export const describeInvalidKey = (sql: Dialect, table: SqlTable): string =>
   `${sql.invalidKeyError(findKeyCheck(sql, table)?.name, table.layout.primaryKey)}: an empty or invalid key. Dead-letter the message.`;

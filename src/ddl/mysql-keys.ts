@@ -42,11 +42,19 @@ export const describeKeyForm: Dialect['describeKeyForm'] = ({ name, type, use },
     : undefined;
 };
 
-/** IGNORE leaves a row as it is if its key is also stored in the other spelling. */
+/**
+ * IGNORE leaves a row as it is if its key is also stored in the other spelling. At the default isolation level, the
+ * scan would block every insert.
+ */
 export const respellKeys = (table: string, { keyColumns, isBatched }: KeyTable): readonly string[] =>
   keyColumns
     .filter((column) => isBatched && isText(column))
-    .map(({ name }) => `UPDATE IGNORE ${table} SET ${name} = CAST(${name} AS decimal(21))\nWHERE ${isDouble(name)}`);
+    .flatMap(({ name }) => [
+      'SET TRANSACTION ISOLATION LEVEL READ COMMITTED',
+      'START TRANSACTION',
+      `UPDATE IGNORE ${table} SET ${name} = CAST(${name} AS decimal(21))\nWHERE ${isDouble(name)}`,
+      'COMMIT',
+    ]);
 
 export const listInvalidKeyErrors: Dialect['invalidKeyError'] = (_constraint, key) => {
   const notHex = key.some(({ type }) => type === 'uuid') ? ', 1411' : '';

@@ -65,12 +65,13 @@ export function printRoutine(routine: Routine, qualify: Qualify): string {
     warnIf: (condition, ...message) =>
       `IF ${condition} THEN\n  SELECT concat_ws('', ${message.join(',\n    ')}) AS warning;\nEND IF;`,
   });
-  const declarations = Object.entries({ ...variables, failure: 'varbinary(128)' }).map(
-    ([variable, type]) => `DECLARE ${variable} ${type};`,
-  );
-  return `CREATE PROCEDURE ${qualify(name)}(${printParameters(routine)})
+  const declared = Object.entries({ ...variables, failure: 'varbinary(128)' }).map((pair) => pair.join(' '));
+  const signature = `${qualify(name)}(${printParameters(routine)})`;
+  const statements = [...body, ...(result ? [`SELECT ${result.variable} AS ${result.column};`] : [])];
+  if (routine.hasLockTimeout) return printProcedure({ signature, variables: declared, body: indentLines(statements) });
+  return `CREATE PROCEDURE ${signature}
 BEGIN
-${indentLines([...declarations, ...body, ...(result ? [`SELECT ${result.variable} AS ${result.column};`] : [])])}
+${indentLines([...declared.map((variable) => `DECLARE ${variable};`), ...statements])}
 END`;
 }
 

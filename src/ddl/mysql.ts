@@ -4,6 +4,7 @@ import { batchKeys } from './batch/mysql.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, HealthSql, RelaySql } from './dialect.ts';
 import { describeKeyForm, listInvalidKeyErrors, printKeyParameter, respellKeys } from './mysql-keys.ts';
+import { createMigrationSql, sequence } from './mysql-migration.ts';
 import { dayInSeconds } from './schedule.ts';
 import {
   nameFormat,
@@ -47,10 +48,7 @@ function chooseKeyType(column: LayoutColumn, key: readonly LayoutColumn[]): stri
 /** Unlike from_unixtime, this does not depend on the time zone of the session. */
 const fromEpoch = (seconds: string): string => `'1970-01-01' + INTERVAL ${seconds} SECOND`;
 
-const sequence = 'bigint NOT NULL AUTO_INCREMENT';
-const sequenceIndex = 'KEY outbox_sequence (sequence_number)';
-
-const createRelaySql = (table: string, schemaName: string): RelaySql => ({
+const createRelaySql = (schemaName: string): RelaySql => ({
   prepare: [
     {
       name: 'set isolation',
@@ -63,13 +61,6 @@ const createRelaySql = (table: string, schemaName: string): RelaySql => ({
   ],
   indexHint: (marksRows) => ` FORCE INDEX (outbox_${marksRows ? 'published_at' : 'sequence'})`,
   tryLock: `get_lock(sha2(concat(${schemaName}, '.outbox'), 256), 0)`,
-  addSequence: (keys, marksRows) => [
-    `ALTER TABLE ${table} DROP INDEX outbox_${marksRows ? 'published_at' : 'created_at'}, ADD sequence_number bigint`,
-    `UPDATE ${table}
-JOIN (SELECT ${keys}, row_number() OVER (ORDER BY created_at, ${keys}) AS place FROM ${table}) numbered USING (${keys})
-SET sequence_number = numbered.place`,
-    `ALTER TABLE ${table} MODIFY sequence_number ${sequence}, ADD ${sequenceIndex}`,
-  ],
 });
 
 const toEpoch = (time: string): string => `timestampdiff(SECOND, '1970-01-01', ${time})`;
@@ -90,23 +81,6 @@ const createHealthSql = (schemaName: string): HealthSql => ({
 const printDropRoutine = (create: string): string =>
   create.slice(0, create.indexOf('(')).replace('CREATE PROCEDURE', 'DROP PROCEDURE IF EXISTS');
 
-/** MySQL cannot exempt existing rows from a constraint. */
-const addCheck = (table: string, aside: string, constraint: string, condition: string): readonly string[] => [
-  `IF EXISTS (SELECT 1 FROM ${table} WHERE NOT (${condition})) THEN
-  CREATE TABLE IF NOT EXISTS ${aside} LIKE ${table};
-  REPLACE INTO ${aside} SELECT * FROM ${table} WHERE NOT (${condition});
-  DELETE FROM ${table} WHERE NOT (${condition});
-END IF;`,
-  `ALTER TABLE ${table} ADD ${constraint};`,
-];
-
-const addUniqueKey: Dialect['addUniqueKey'] = ({ table, columns, checks, index, key }) => ({
-  statements: [
-    `ALTER TABLE ${table} ADD ${[...columns, `CONSTRAINT ${index} UNIQUE (${key})`, ...checks].join(',\n  ADD ')}`,
-  ],
-  note: 'It can copy the table and block writes, so use an online schema change tool for a large one.',
-});
-
 export function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
   const schemaName = schema?.replaceAll('`', "'") ?? 'database()';
@@ -116,7 +90,8 @@ export function createDialect(schema: string | undefined): Dialect {
     qualify,
     bind: positional,
     reuseParameter: (name) => ({ value: `:${name}`, from: '' }),
-    liveTable: { createIndex: 'CREATE INDEX', insertTime: 'timestamp(6) NOT NULL DEFAULT current_timestamp(6)' },
+    migration: createMigrationSql(qualify, schemaName),
+    quote: (name) => `\`${name.replaceAll('`', '``')}\``,
     begin: (idleSeconds) => [
       {
         name: 'begin',
@@ -142,9 +117,7 @@ export function createDialect(schema: string | undefined): Dialect {
     WHERE constraint_schema = ${schemaName} AND constraint_name = '${name}' AND check_clause LIKE '%not in%')`,
     uuidLiteral: (uuid) => `x'${uuid.replaceAll('-', '')}'`,
     schemaName,
-    dropPrimaryKey: () => 'DROP PRIMARY KEY',
-    addCheck: (table, ...check) => addCheck(qualify(table), qualify(`${table}_empty_keys`), ...check),
-    addUniqueKey,
+
     types: {
       key: chooseKeyType,
       value: ({ type }) => columnTypes[type],
@@ -161,7 +134,7 @@ export function createDialect(schema: string | undefined): Dialect {
     now: 'utc_timestamp(6)',
     insertedAt: '(utc_timestamp(6))',
     endOfTable: ') ENGINE = InnoDB',
-    vacuum: () => ({ setup: [], notes: [] }),
+    vacuum: () => ({ clause: '', notes: [] }),
     cleanup: (cleanup) => printCleanup(cleanup, qualify),
     windowInRoutine,
     deleteBatch: printDeleteBatch,
@@ -193,7 +166,7 @@ export function createDialect(schema: string | undefined): Dialect {
       sql: 'ON DUPLICATE KEY UPDATE state = if(version < values(version), values(state), state), version = greatest(version, values(version))',
       note: 'Keep state before version: assignments are evaluated from left to right.',
     },
-    relay: createRelaySql(qualify('outbox'), schemaName),
+    relay: createRelaySql(schemaName),
     health: createHealthSql(schemaName),
     notes: {
       script: [
@@ -209,9 +182,6 @@ export function createDialect(schema: string | undefined): Dialect {
       offsets: [],
       cleanup: [],
       relay: ['Keep FORCE INDEX: a table scan would lock every row.'],
-      addCheck: [
-        'This copies the table. Rows with such a key are first moved to a table whose name ends in _empty_keys.',
-      ],
     },
   };
   return dialect;

@@ -4,7 +4,7 @@ import type { KeyTable } from './schedule.ts';
 import { listLogTypes, type Log, wherePartition } from './log.ts';
 import type { DdlPart } from './script.ts';
 import { claimSource, listSourceColumns } from './sources.ts';
-import { addColumn, addRequiredColumn } from './upgrade.ts';
+import { addColumn } from './upgrade.ts';
 import { createTable } from './table.ts';
 
 function defineStart(sql: Dialect, log: Log, keys: KeyTable | undefined): Routine {
@@ -75,7 +75,12 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undef
     ],
     setup: [...createTable(sql, { ...log.offsets, layout: { ...layout, columns } }), ...routines],
     upgrade: [
-      ...addColumn(sql, 'consumer_position', 'log_id', addRequiredColumn(table, 'log_id', logId)),
+      ...addColumn(
+        sql,
+        'consumer_position',
+        'log_id',
+        sql.migration.addRequiredColumn('consumer_position', 'log_id', logId),
+      ),
       ...routines.flatMap(sql.replaceRoutine),
     ],
     application: sql.bind([

@@ -9,7 +9,7 @@ import { buildOffsetsTable } from './offsets-table.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
 import { buildSources } from './sources.ts';
 import { applyEffect, commit, insertKey } from './transactions.ts';
-import { addColumn, addRequiredColumn } from './upgrade.ts';
+import { addColumn } from './upgrade.ts';
 
 export interface OffsetsDesign {
   readonly log: Log;
@@ -136,7 +136,7 @@ function buildProgress({ bind, qualify, now }: Dialect, { log, tables }: Offsets
 }
 
 function buildDeadLetters(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlPart {
-  const { types } = sql;
+  const { types, migration } = sql;
   const table = sql.qualify('dead_record');
   const { logId, offset } = listLogTypes(sql, log);
   const key = tables[0]?.keyColumns ?? [];
@@ -168,9 +168,11 @@ ${sql.endOfTable}`,
       ...index,
     ],
     upgrade: addColumn(sql, 'dead_record', 'log_id', [
-      ...addRequiredColumn(table, 'log_id', logId),
-      `ALTER TABLE ${table} ${[sql.dropPrimaryKey('dead_record'), ...content, primaryKey].join(',\n  ADD ')}`,
-      ...index,
+      ...migration.resumeColumn('dead_record', 'payload', [
+        migration.alter('dead_record', `ADD ${content.join(', ADD ')}`),
+      ]),
+      ...index.map((create) => migration.resumeIndex('dead_record', 'dead_record_key', create)),
+      ...migration.addRequiredColumn('dead_record', 'log_id', logId, primaryKey),
     ]),
     application: sql.bind([
       ...sql.begin(pause.seconds).map(withoutNotes),

@@ -2,7 +2,7 @@ import { printQuantity } from '../units/index.ts';
 import type { Cleanup, Dialect } from './dialect.ts';
 import { buildRelay } from './relay.ts';
 import type { DdlPart } from './script.ts';
-import { addColumn, addRequiredColumn } from './upgrade.ts';
+import { addColumn } from './upgrade.ts';
 import { cleanupOf, markedBy, type Plan } from '../model/index.ts';
 import { dayInSeconds, deletes, readMetric, type SqlTable } from './schedule.ts';
 import { createIndexes, createTable, describeSizing, listNames, printColumn } from './table.ts';
@@ -18,8 +18,7 @@ export function buildOutbox(sql: Dialect, plan: Plan, outbox: SqlTable): readonl
 }
 
 function buildTable(sql: Dialect, outbox: SqlTable): DdlPart {
-  const { layout, context } = outbox;
-  const mark = markedBy(context.profile);
+  const { layout } = outbox;
   const table = sql.qualify(outbox.table);
   const keys = listNames(layout.primaryKey);
   const content = ['topic', 'record_key', 'payload'];
@@ -28,18 +27,7 @@ function buildTable(sql: Dialect, outbox: SqlTable): DdlPart {
     title: 'Outbox table',
     notes: [...describeTable(outbox), ...describeSizing(sql, outbox)],
     setup: createTable(sql, outbox),
-    upgrade: addColumn(sql, outbox.table, 'topic', [
-      ...addRequiredColumn(table, 'topic', sql.types.label),
-      ...layout.columns
-        .filter(({ name }) => name === 'record_key' || name === 'claimed_until')
-        .map((column) => `ALTER TABLE ${table} ADD ${printColumn(sql, layout, column)}`),
-      ...(mark === undefined
-        ? []
-        : [
-            ...sql.relay.addSequence(keys.join(', '), mark === 'update'),
-            ...createIndexes(sql, withoutStatedIndexes(outbox)),
-          ]),
-    ]),
+    upgrade: upgradeTable(sql, outbox),
     application: sql.bind([
       {
         name: 'write event',
@@ -50,6 +38,26 @@ function buildTable(sql: Dialect, outbox: SqlTable): DdlPart {
       },
     ]),
   };
+}
+
+function upgradeTable(sql: Dialect, outbox: SqlTable): readonly string[] {
+  const { table, layout, context } = outbox;
+  const { alter, addRequiredColumn, addSequence, resumeColumn, resumeIndex } = sql.migration;
+  const mark = markedBy(context.profile);
+  return addColumn(sql, table, 'topic', [
+    ...layout.columns
+      .filter(({ name }) => name === 'record_key' || name === 'claimed_until')
+      .flatMap((column) => resumeColumn(table, column.name, [alter(table, `ADD ${printColumn(sql, layout, column)}`)])),
+    ...(mark === undefined
+      ? []
+      : [
+          ...addSequence(listNames(layout.primaryKey).join(', '), mark === 'update'),
+          ...createIndexes(sql, withoutStatedIndexes(outbox)).map(({ name, create }) =>
+            resumeIndex(table, name, create),
+          ),
+        ]),
+    ...addRequiredColumn(table, 'topic', sql.types.label),
+  ]);
 }
 
 /** An upgrade replaces only the indexes of the relay. */

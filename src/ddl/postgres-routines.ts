@@ -13,6 +13,8 @@ import type { KeyTable, PartitionedBy } from './schedule.ts';
 /** Each dropped partition holds several entries of the shared lock table until the function returns. */
 const dropsPerCall = 100;
 
+const limitLockWait = `SET LOCAL lock_timeout = '${lockTimeoutSeconds}s';`;
+
 const storedProgress = selectProgress('@schema@.consumer_position');
 
 /**
@@ -24,7 +26,10 @@ export const bindToSchema = (routine: string, schema: string | undefined): strin
     ? `DO $install$ BEGIN EXECUTE replace($routine$\n${routine}\n$routine$, '@schema@', quote_ident(current_schema())); END $install$`
     : routine.replaceAll('@schema@', schema);
 
-export function printBlock({ body, variables = {}, result }: Routine, qualify: Dialect['qualify']): string {
+export function printBlock(
+  { body, variables = {}, result, hasLockTimeout }: Routine,
+  qualify: Dialect['qualify'],
+): string {
   const statements = body({
     qualify,
     failIf: (condition, ...message) =>
@@ -35,7 +40,7 @@ export function printBlock({ body, variables = {}, result }: Routine, qualify: D
   const declarations = Object.entries(variables).map(([variable, type]) => `DECLARE ${variable} ${type};\n`);
   return `$$
 ${declarations.join('')}BEGIN
-${indentLines([...statements, ...(result ? [`RETURN ${result.variable};`] : [])])}
+${indentLines([...(hasLockTimeout ? [limitLockWait] : []), ...statements, ...(result ? [`RETURN ${result.variable};`] : [])])}
 END $$`;
 }
 
@@ -66,7 +71,7 @@ DECLARE${followsOffsets ? `\n  moment timestamptz := ${storedProgress};` : ''}
   removed bigint;
 BEGIN
   FOR batch IN 1..${by.batchesAllowed} LOOP
-    SET LOCAL lock_timeout = '${lockTimeoutSeconds}s';
+    ${limitLockWait}
     ${printDeleteBatch(`@schema@.${table}`, printExpired(cleanup, '@schema@.dead_record'), timeColumn, by.batch)};
     GET DIAGNOSTICS removed = ROW_COUNT;
     COMMIT;

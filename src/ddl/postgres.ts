@@ -2,6 +2,7 @@ import { type LayoutColumn, type Plan, postgres, type TableContext } from '../mo
 import { batchKeys } from './batch/postgres.ts';
 import { buildScript } from './design-script.ts';
 import type { Dialect, HealthSql, RelaySql } from './dialect.ts';
+import { createMigrationSql } from './postgres-migration.ts';
 import {
   bindToSchema,
   printBlock,
@@ -31,20 +32,10 @@ const columnTypes: Readonly<Record<LayoutColumn['type'], string>> = {
   timestamp: 'timestamptz',
 };
 
-const createRelaySql = (qualify: Dialect['qualify'], table = qualify('outbox')): RelaySql => ({
+const createRelaySql = (table: string): RelaySql => ({
   prepare: [],
   indexHint: () => '',
   tryLock: `pg_try_advisory_lock('${table}'::regclass::oid::bigint)`,
-  addSequence: (keys, marksRows) => [
-    `DROP INDEX ${(marksRows ? ['outbox_waiting', 'outbox_published_at'] : ['outbox_created_at']).map(qualify).join(', ')}`,
-    `ALTER TABLE ${table} ADD sequence_number bigint`,
-    `UPDATE ${table} SET sequence_number = numbered.place
-FROM (SELECT ctid AS row_id, row_number() OVER (ORDER BY created_at, ${keys}) AS place FROM ${table}) numbered
-WHERE outbox.ctid = numbered.row_id`,
-    `ALTER TABLE ${table} ALTER sequence_number SET NOT NULL`,
-    `ALTER TABLE ${table} ALTER sequence_number ADD GENERATED ALWAYS AS IDENTITY`,
-    `PERFORM setval(pg_get_serial_sequence('${table}', 'sequence_number'), max(sequence_number)) FROM ${table}`,
-  ],
 });
 
 const createHealthSql = (qualify: Dialect['qualify']): HealthSql => ({
@@ -67,25 +58,13 @@ function configureVacuum(table: string, { profile, section }: TableContext): Ret
   const path = `${section}.retention.vacuumScaleFactor` as const;
   const [factor, threshold] = [quantity(profile, path), quantity(profile, `${section}.retention.vacuumThreshold`)];
   if (factor === undefined || threshold === undefined) {
-    return { setup: [], notes: [`Run VACUUM ${table} after each cleanup. The planned size assumes it.`] };
+    return { clause: '', notes: [`Run VACUUM ${table} after each cleanup. The planned size assumes it.`] };
   }
   return {
-    setup: [
-      `ALTER TABLE ${table} SET (autovacuum_vacuum_scale_factor = ${Number(factor.toPrecision(6))}, autovacuum_vacuum_threshold = ${threshold},\n  autovacuum_vacuum_cost_delay = 0)`,
-    ],
-    notes: [
-      `The plan assumes these autovacuum settings. A lower ${path} gives a smaller table and more frequent vacuums.`,
-    ],
+    clause: ` WITH (autovacuum_vacuum_scale_factor = ${Number(factor.toPrecision(6))}, autovacuum_vacuum_threshold = ${threshold}, autovacuum_vacuum_cost_delay = 0)`,
+    notes: ['The planned size assumes these autovacuum settings.'],
   };
 }
-
-const addUniqueKey: Dialect['addUniqueKey'] = ({ table, columns, checks, index, key }) => ({
-  statements: [
-    `ALTER TABLE ${table} ADD ${[...columns, ...checks.map((check) => `${check} NOT VALID`)].join(',\n  ADD ')}`,
-    `CREATE UNIQUE INDEX CONCURRENTLY ${index} ON ${table} (${key})`,
-  ],
-  note: 'CONCURRENTLY lets writes continue, but works neither in a transaction nor on a partitioned table. If it fails, drop the index and retry.',
-});
 
 export function createDialect(schema: string | undefined): Dialect {
   const qualify = (name: string): string => (schema === undefined ? name : `${schema}.${name}`);
@@ -99,11 +78,8 @@ export function createDialect(schema: string | undefined): Dialect {
       value: `new_${name}`,
       from: `\nFROM (SELECT :${name}::${type} AS new_${name}) AS given`,
     }),
-    liveTable: {
-      createIndex: 'CREATE INDEX CONCURRENTLY',
-      insertTime: 'timestamptz NOT NULL DEFAULT now()',
-      note: 'Run this outside a transaction. If it fails, drop the invalid index and run it again.',
-    },
+    migration: createMigrationSql(qualify),
+    quote: (name) => `"${name.replaceAll('"', '""')}"`,
     begin: (idleSeconds) => [
       { name: 'begin', sql: 'BEGIN', notes: [] },
       {
@@ -128,9 +104,7 @@ export function createDialect(schema: string | undefined): Dialect {
     hasListCheck: (table, name) => `coalesce((SELECT pg_get_constraintdef(oid) LIKE '%<> ALL%' FROM pg_constraint
     WHERE conrelid = '${qualify(table)}'::regclass AND conname = '${name}'), false)`,
     schemaName: schema?.replaceAll('"', "'") ?? 'current_schema()',
-    dropPrimaryKey: (table) => `DROP CONSTRAINT ${table}_pkey`,
-    addCheck: (table, constraint) => [`ALTER TABLE ${qualify(table)} ADD ${constraint} NOT VALID;`],
-    addUniqueKey,
+
     types: {
       key: ({ type }) => columnTypes[type],
       value: ({ type }) => columnTypes[type],
@@ -182,7 +156,7 @@ export function createDialect(schema: string | undefined): Dialect {
       sql: 'ON CONFLICT (entity_id) DO UPDATE SET version = excluded.version, state = excluded.state\nWHERE entity_state.version < excluded.version',
       note: '0 rows: this version or a newer one is already stored.',
     },
-    relay: createRelaySql(qualify),
+    relay: createRelaySql(qualify('outbox')),
     health: createHealthSql(qualify),
     notes: {
       script: [
@@ -199,7 +173,6 @@ export function createDialect(schema: string | undefined): Dialect {
       offsets: ['Do not index the other columns: that would prevent heap-only tuple (HOT) updates.'],
       relay: [],
       cleanup: ['Its role needs UPDATE on the table as well as SELECT and DELETE, because it locks rows first.'],
-      addCheck: ['Existing rows are not checked, so the table is neither read nor rewritten.'],
     },
   };
   return dialect;

@@ -1,11 +1,24 @@
 import type { Plan } from '../model/index.ts';
-import type { Dialect } from './dialect.ts';
-import { describeDedupKey, describeInvalidKey, describeKeyForms, findKeyCheck, printKeyCheck } from './message-key.ts';
+import { type Dialect, printKeyCheck } from './dialect.ts';
+import {
+  describeDedupKey,
+  describeInvalidKey,
+  describeKeyForms,
+  findKeyCheck,
+  listUnsetValues,
+} from './message-key.ts';
 import { describeRowBatch, layOutRow, listRowConditions } from './row.ts';
 import type { KeyTable } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
 import { listNames, printColumn, printType } from './table.ts';
 import { insertKey, whereKey } from './transactions.ts';
+
+/** The keys that an existing table accepts although they identify no message. */
+function describeUncheckedKeys({ migration }: Dialect, row: KeyTable): string {
+  if (migration.checksOnline) return 'The constraint rejects an empty key, but your handler must reject a missing one.';
+  const unset = listUnsetValues(row).includes('0') ? ' or 0' : ', empty or the nil UUID';
+  return `Adding a CHECK constraint would block writes, so your handler must reject a key that is missing${unset}.`;
+}
 
 function buildTable(sql: Dialect, plan: Plan, row: KeyTable): DdlPart {
   const { layout, keyColumns } = row;
@@ -21,7 +34,7 @@ function buildTable(sql: Dialect, plan: Plan, row: KeyTable): DdlPart {
     ...checks,
   ];
   const columns = keyColumns.map((column) => `${column.name} ${printType(sql, layout, column)}`);
-  const { statements, note } = sql.addUniqueKey({ table, columns, checks, index, key });
+
   return {
     title: 'Your table',
     notes: [
@@ -32,10 +45,10 @@ function buildTable(sql: Dialect, plan: Plan, row: KeyTable): DdlPart {
     setup: [`CREATE TABLE ${table} (\n  ${items.join(',\n  ')}\n${sql.endOfTable}`],
     alternative: {
       notes: [
-        `If your table exists, run this instead. ${note}`,
-        'Old rows get NULL, which never conflicts. Until you fill them and add NOT NULL, your handler must reject a missing key. On a partitioned table, add the partition column to the key: it must be the same in every resend.',
+        ['If your table exists, run this instead.', ...sql.migration.notes.addIndex].join(' '),
+        `Old rows get NULL, which never conflicts. ${describeUncheckedKeys(sql, row)} For a partitioned table, use a dedup table instead (--design inbox-table).`,
       ],
-      statements,
+      statements: sql.migration.addIndex({ table, columns, checks, kind: 'UNIQUE INDEX', name: index, key }),
     },
     application: [],
   };
@@ -57,7 +70,7 @@ function listStatements(sql: Dialect, row: KeyTable): readonly WrittenStatement[
           ? `${sql.duplicateResult}: a duplicate, so acknowledge it too. Keep the conflict target, or a conflict on another unique index would lose the message.`
           : `${sql.duplicateResult}: look up the key. Do not use INSERT IGNORE or ON DUPLICATE KEY UPDATE: a conflict on another unique index would lose the message.`,
         describeInvalidKey(sql, row),
-        'An invalid value in your own columns can raise these errors too.',
+        'Your own columns can raise these errors too. If you added the key to an existing table, validate it first.',
         ...describeKeyForms(sql, row),
       ].join(' '),
     ],

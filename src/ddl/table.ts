@@ -8,8 +8,8 @@ import {
   type TableSpec,
 } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
-import type { Dialect } from './dialect.ts';
-import { findKeyCheck, printKeyCheck } from './message-key.ts';
+import { type Dialect, printKeyCheck } from './dialect.ts';
+import { findKeyCheck } from './message-key.ts';
 import type { SqlTable } from './schedule.ts';
 
 export function layOutTable(profile: Profile, spec: TableSpec, store: Store): SqlTable {
@@ -51,18 +51,19 @@ const isInline = ({ store }: Dialect, { columns }: LayoutIndex): boolean =>
 const printKey = (columns: readonly LayoutColumn[]): string => `(${listNames(columns).join(', ')})`;
 
 /** The longest identifier in PostgreSQL. */
-const longestName = 63;
+export const longestName = 63;
 
 /** @param at the place of the index in its layout */
 export const nameIndex = (table: string, { name }: LayoutIndex, at: number): string =>
   `${table}_${table.length + name.length < longestName ? name : `index_${at + 1}`}`;
 
-export const createIndexes = (sql: Dialect, { table, layout }: SqlTable): readonly string[] =>
+export const createIndexes = (sql: Dialect, { table, layout }: SqlTable): readonly { name: string; create: string }[] =>
   layout.indexes.flatMap((index, at) => {
+    const name = nameIndex(table, index, at);
     const where = index.where === undefined ? '' : ` WHERE ${index.where}`;
     return isInline(sql, index)
       ? []
-      : `CREATE INDEX ${nameIndex(table, index, at)} ON ${sql.qualify(table)} ${printKey(index.columns)}${where}`;
+      : { name, create: `CREATE INDEX ${name} ON ${sql.qualify(table)} ${printKey(index.columns)}${where}` };
   });
 
 /** The statements that create a table as it was sized: columns, indexes, partitioning and vacuum settings. */
@@ -79,10 +80,10 @@ export function createTable(sql: Dialect, sqlTable: SqlTable): readonly string[]
   ];
   const partition = layout.columns.find(({ use }) => use === 'partition');
   const partitioning = partition === undefined ? '' : ` ${sql.partitions.clause(partition.name)}`;
+  const vacuum = context.cleanup === 'delete' ? sql.vacuum(table, context).clause : '';
   return [
-    `CREATE TABLE ${sql.qualify(table)} (\n  ${items.join(',\n  ')}\n${sql.endOfTable}${partitioning}`,
-    ...createIndexes(sql, sqlTable),
-    ...(context.cleanup === 'delete' ? sql.vacuum(table, context).setup : []),
+    `CREATE TABLE ${sql.qualify(table)} (\n  ${items.join(',\n  ')}\n${sql.endOfTable}${partitioning}${vacuum}`,
+    ...createIndexes(sql, sqlTable).map(({ create }) => create),
   ];
 }
 

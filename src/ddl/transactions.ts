@@ -4,7 +4,7 @@ import type { KeyTable, PauseLimit } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
 import { findTimeColumn, listNames } from './table.ts';
 import { describeInvalidKey, describeKeyForms } from './message-key.ts';
-import { addColumn } from './upgrade.ts';
+import { addPastTime } from './upgrade.ts';
 import type { Plan, Step } from '../model/index.ts';
 import { quantity } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
@@ -132,18 +132,13 @@ export const findCompletedClaim = (sql: Dialect, plan: Plan, inbox: KeyTable, ex
 });
 
 function buildTakeOver(sql: Dialect, plan: Plan, inbox: KeyTable): DdlPart {
-  const table = sql.qualify(inbox.table);
-  const time = findTimeColumn(inbox);
   const expiry = Math.ceil(quantity(inbox.context.profile, 'inbox.claim.expiry') ?? 0);
   return {
     title: 'Existing claim',
     notes: [`A claim that is not completed expires after ${printQuantity(expiry, 's')}.`],
     setup: [],
     // Without this column, a key was inserted only together with its effect.
-    upgrade: addColumn(sql, inbox.table, 'completed_at', [
-      `ALTER TABLE ${table} ADD completed_at ${sql.types.time}`,
-      `UPDATE ${table} SET completed_at = ${time}`,
-    ]),
+    upgrade: addPastTime(sql, inbox.table, 'completed_at'),
     application: sql.bind([takeOverClaim(sql, inbox, expiry), findCompletedClaim(sql, plan, inbox, expiry)]),
   };
 }

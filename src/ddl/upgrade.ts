@@ -1,68 +1,73 @@
-import { type Dialect, indentLines, type Routine } from './dialect.ts';
+import { type Dialect, printExists, printUnless, type Routine, type TableChange } from './dialect.ts';
 import type { Log } from './log.ts';
-import { findKeyCheck, printKeyCheck } from './message-key.ts';
+import { findKeyCheck } from './message-key.ts';
 import type { KeyTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { listNames } from './table.ts';
 import { nameWindowInput, selectWindow } from './upgrade-window.ts';
 
-/** Existing rows get an empty string. New rows must state a value. */
-export const addRequiredColumn = (table: string, column: string, type: string): readonly string[] => [
-  `ALTER TABLE ${table} ADD ${column} ${type} NOT NULL DEFAULT ''`,
-  `ALTER TABLE ${table} ALTER ${column} DROP DEFAULT`,
-];
-
-const printExists = (sql: Dialect, view: string, table: string, match: string): string =>
-  `EXISTS (SELECT 1 FROM information_schema.${view}
-    WHERE table_schema = ${sql.schemaName} AND table_name = '${table}' AND ${match})`;
-
-/** Runs a change only where the catalog lacks its result, so that one script upgrades the tables of any release. */
-const changeUnless = (sql: Dialect, isDone: string, body: readonly string[]): readonly string[] =>
+const changeTables = (sql: Dialect, change: TableChange): readonly string[] =>
   sql.runOnce({
+    ...change,
     name: 'upgrade_dedup_table',
     parameters: {},
-    body: () => [`IF NOT ${isDone} THEN`, indentLines(body), 'END IF;'],
+    hasLockTimeout: true,
+    body: (inside) => change.body(inside).map((statement) => `${statement};`),
   });
 
-/** Runs the statements that add a column, and whatever came with it, unless the table has it. */
+/** Runs a change only where the catalog lacks its result, so that one script upgrades the tables of any release. */
+const changeUnless = (sql: Dialect, isDone: string, change: TableChange): readonly string[] =>
+  changeTables(sql, { ...change, body: (inside) => [printUnless(isDone, change.body(inside))] });
+
+/** Runs statements unless the table has a column. They must add it last, so that a change that failed is resumed. */
 export const addColumn = (
   sql: Dialect,
   table: string,
   column: string,
   statements: readonly string[],
 ): readonly string[] =>
-  changeUnless(
-    sql,
-    printExists(sql, 'columns', table, `column_name = '${column}'`),
-    statements.map((statement) => `${statement};`),
-  );
+  changeUnless(sql, printExists(sql.schemaName, 'columns', table, `column_name = '${column}'`), {
+    body: () => statements,
+  });
+
+/** Adds a time that is NULL in new rows and 1970 in existing ones. Unlike an UPDATE, a default fills those at once. */
+export function addPastTime(sql: Dialect, table: string, column: string): readonly string[] {
+  const { alter, resumeColumn } = sql.migration;
+  const isDone = `column_name = '${column}'\n      AND coalesce(column_default, 'NULL') = 'NULL'`;
+  return changeUnless(sql, printExists(sql.schemaName, 'columns', table, isDone), {
+    body: () => [
+      ...resumeColumn(table, column, [alter(table, `ADD ${column} ${sql.types.time} DEFAULT '1970-01-01'`)]),
+      alter(table, `ALTER ${column} SET DEFAULT NULL`),
+    ],
+  });
+}
 
 /** Handlers recognize the constraint by its name, so that stays. In 0.3.0 it had no list of values. */
 function upgradeKeyCheck(sql: Dialect, keys: KeyTable): readonly string[] {
   const check = findKeyCheck(sql, keys);
   if (check === undefined) return [];
-  const exists = printExists(sql, 'table_constraints', keys.table, `constraint_name = '${check.name}'`);
-  const add = sql.addCheck(keys.table, printKeyCheck(check), check.condition);
-  if (!check.condition.includes('NOT IN')) return changeUnless(sql, exists, add);
-  const drop = `IF ${exists} THEN\n  ALTER TABLE ${sql.qualify(keys.table)} DROP CONSTRAINT ${check.name};\nEND IF;`;
-  return changeUnless(sql, sql.hasListCheck(keys.table, check.name), [drop, ...add]);
+  const isDone = check.condition.includes('NOT IN')
+    ? sql.hasListCheck(keys.table, check.name)
+    : printExists(sql.schemaName, 'table_constraints', keys.table, `constraint_name = '${check.name}'`);
+  return changeUnless(sql, isDone, sql.migration.setCheck(keys.table, check));
 }
 
 /** This must follow any update of existing rows, which the constraint could reject. */
 export function buildKeyChecks(sql: Dialect, keys: readonly KeyTable[]): readonly DdlPart[] {
   const [first] = keys;
   const tables = [...keys.map(({ table }) => table), ...(first?.followsOffsets === true ? ['dead_record'] : [])];
+  const respelling = tables.flatMap((table) => (first && sql.respellKeys?.(table, first)) ?? []);
   const parts = [
     {
       title: 'Spelling of numbers',
       notes: ['A large number that was stored with an exponent gets the digits that a batch looks for.'],
-      upgrade: tables.flatMap((table) => (first && sql.respellKeys?.(table, first)) ?? []),
+      upgrade: respelling.length === 0 ? [] : changeTables(sql, { body: () => respelling }),
     },
     {
       title: 'Empty keys',
       notes: [
-        'Messages with an empty key or the nil UUID all look like duplicates of the first. They now get an error.',
-        ...sql.notes.addCheck,
+        'Messages with an empty key or the nil UUID all look like duplicates of the first.',
+        ...sql.migration.notes.setCheck,
       ],
       upgrade: keys.flatMap((each) => upgradeKeyCheck(sql, each)),
     },
