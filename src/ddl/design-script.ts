@@ -10,8 +10,8 @@ import { buildResponses } from './responses.ts';
 import { buildUniqueRow } from './row-sql.ts';
 import { pauseLimit, scheduleKeys, type SqlTable } from './schedule.ts';
 import type { ScriptOptions } from './schema.ts';
-import type { DdlPart, DdlScript } from './script.ts';
-import { buildShortScript } from './short.ts';
+import { type DdlPart, type DdlScript, describeEpochs, isCompound } from './script.ts';
+import { buildShortScript, suggestShortScript } from './short.ts';
 import { layOutTable } from './table.ts';
 import { buildKeyChecks, buildLayoutCheck } from './upgrade.ts';
 import { buildWindowCheck, statesWindow } from './upgrade-window.ts';
@@ -48,7 +48,9 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
   const outboxes = tables.filter(({ spec }) => spec.role === 'outbox');
   const own = tables.filter((table) => !outboxes.includes(table));
   const consumer = hasConsumer ? buildConsumer(context, own, upgrade) : [];
-  const parts = [...consumer, ...buildTables(context, outboxes)];
+  const parts = [...consumer, ...buildTables(context, outboxes)].map((part) =>
+    upgrade ? { ...part, setup: part.upgrade ?? [] } : part,
+  );
   const notes = [...describeDesign(plan), ...describeSetup(plan, side && [side])];
   if (own.some(({ spec }) => cleanupOf(profile, spec) === 'ttl'))
     notes.push('This database has no TTL, so keys are deleted in batches.');
@@ -61,13 +63,9 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
   }
   if (parts.length > 0) {
     notes.push(
-      ...(upgrade ? upgradeNotes : []),
-      side === undefined
-        ? 'Run this script once. The indented comments are statements for your application and scheduler.'
-        : `Run this script once in the ${side}'s database. The statements for your application and scheduler are in ${side}.queries.sql.`,
-      ...sql.notes.script,
-      ...(hasConsumer ? [...describeAcknowledgement(plan), ...listRequirements(plan)] : []),
-      'The runbook (docs/runbook.md) covers a recreated topic, failover, new partitions or shards, a restore and a redrive.',
+      ...(hasConsumer ? [...listRequirements(plan), ...describeAcknowledgement(plan)] : []),
+      ...describeUse(sql, parts, options),
+      ...(upgrade ? [] : suggestShortScript(plan, tables)),
     );
   }
   return {
@@ -75,9 +73,17 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
     title: printTitle(plan, `SQL for ${sql.name}`),
     notes,
     tables,
-    parts: upgrade ? parts.map((part) => ({ ...part, setup: part.upgrade ?? [] })) : parts,
+    parts,
   };
 }
+
+const describeUse = (sql: Dialect, parts: readonly DdlPart[], { upgrade, side }: ScriptOptions): readonly string[] => [
+  ...(upgrade === true ? upgradeNotes : []),
+  ...(side === undefined
+    ? ['Run this script once. The indented comments are statements for your application.', ...describeEpochs(parts)]
+    : [`Run this script once in the ${side}'s database. The application's statements are in ${side}.queries.sql.`]),
+  ...(upgrade !== true && parts.some(({ setup }) => setup.some(isCompound)) ? sql.notes.routines : []),
+];
 
 const buildTables = (context: ScriptContext, tables: readonly SqlTable[]): readonly DdlPart[] =>
   tables.flatMap((table) => builders[table.spec.role].build(context, table));

@@ -55,8 +55,19 @@ export function describeSetup(plan: Plan, sides: readonly Side[] = ['consumer', 
     .map(({ text }) => `Required: ${text}.`);
 }
 
+/** A client that may not reset an offset has nowhere to start. Spring stops even before its listener can seek. */
+export const describeNewGroup = ({ selected }: Plan): readonly string[] =>
+  selected.conditions.some(
+    ({ id, setting = '' }) => id === 'no-silent-offset-reset' && /=(?:none|error)\b/.test(setting),
+  )
+    ? [
+        'Commit an offset for each partition of a new group, and for each added partition, or the consumer stops. Use Admin.alterConsumerGroupOffsets or kafka-consumer-groups.sh --reset-offsets.',
+      ]
+    : [];
+
 export const listRequirements = (plan: Plan): readonly string[] => [
   ...plan.selected.conditions.flatMap(({ brief, text }) => (brief === undefined ? [] : `Required: ${text}`)),
+  ...describeNewGroup(plan),
   ...describeShards(plan).map((note) => `${note} Rates and row counts here are totals over all shards.`),
 ];
 

@@ -211,7 +211,7 @@ export interface Dialect {
   readonly relay: RelaySql;
   readonly health: HealthSql;
   readonly notes: Readonly<
-    Record<'script' | 'queries' | 'keys' | 'insert' | 'offsets' | 'relay' | 'cleanup', readonly string[]>
+    Record<'routines' | 'queries' | 'keys' | 'insert' | 'offsets' | 'relay' | 'cleanup', readonly string[]>
   >;
 }
 

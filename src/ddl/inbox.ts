@@ -2,7 +2,7 @@ import { sentenceCase } from '../model/inputs.ts';
 import { printEstimate, printQuantity } from '../units/index.ts';
 import { type Cleanup, type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeDedupKey } from './message-key.ts';
-import { describeProgress, hidesBacklog } from './progress.ts';
+import { describeProgress } from './progress.ts';
 import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { countShards, expiringTable, plainTable, type Plan } from '../model/index.ts';
@@ -55,13 +55,7 @@ function buildPlainTable(sql: Dialect, inbox: KeyTable): DdlPart {
   };
 }
 
-function describeExpiry({ followsOffsets, context }: KeyTable): readonly string[] {
-  if (followsOffsets)
-    return [`${progressNote} The key of a dead letter is retained until its row in dead_record is deleted.`];
-  return hidesBacklog(context.profile)
-    ? []
-    : ['Keys expire by the progress that you pass, so that they outlast a consumer outage.'];
-}
+const deadLetterNote = 'The key of a dead letter is retained until its row in dead_record is deleted.';
 
 function buildCleanup(sql: Dialect, plan: Plan, inbox: KeyTable, by: DeletedBy): DdlPart {
   const { table, windowSeconds, followsOffsets } = inbox;
@@ -76,8 +70,8 @@ function buildCleanup(sql: Dialect, plan: Plan, inbox: KeyTable, by: DeletedBy):
   return {
     title: `Cleanup of ${table}`,
     notes: [
-      ...describeExpiry(inbox),
-      `Expected per run: ${printQuantity(Math.ceil(by.rowsDue), 'row')}. A run deletes up to ${by.batchesAllowed} batches of ${by.batch}, so it can drain a backlog. Each batch commits separately.`,
+      ...(followsOffsets ? [`${progressNote} ${deadLetterNote}`] : []),
+      `Expected per run: ${printQuantity(Math.ceil(by.rowsDue), 'row')}. A run deletes up to ${by.batchesAllowed} batches of ${by.batch}, and commits each.`,
       ...(by.tooFewAllowed === undefined
         ? []
         : [

@@ -169,12 +169,8 @@ export function createDialect(schema: string | undefined): Dialect {
     relay: createRelaySql(schemaName),
     health: createHealthSql(schemaName),
     notes: {
-      script: [
-        'Times are stored in UTC. A parameter named "epoch" takes seconds since 1970, because drivers convert a datetime to their own time zone.',
-      ],
-      keys: [
-        'Text keys are varbinary because common collations treat "a", "A" and "a " as equal. Keep sql_mode strict, or an overlong key is silently truncated.',
-      ],
+      routines: [],
+      keys: ['Keep text keys varbinary, or "a" equals "A". Keep sql_mode strict, or a long key is silently truncated.'],
       insert: [
         'Do not use INSERT IGNORE, and catch 1062 around this statement only. Other errors would look like duplicates, and those messages would be lost.',
       ],

@@ -102,7 +102,7 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undef
         sql: callRoutine(sql, resume),
         notes: [
           `Run on assignment. ${log.notes.resume}`,
-          'On an error from this call, or an out-of-range error from the client, stop and follow the runbook. Never reset an offset automatically.',
+          'On an error from this call, or an out-of-range error from the client, stop and alert an operator. Never reset an offset automatically.',
         ],
       },
       {

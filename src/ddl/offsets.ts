@@ -68,6 +68,11 @@ function advanceBatch(sql: Dialect, log: Log): WrittenStatement {
 
 const withoutNotes = (statement: WrittenStatement): WrittenStatement => ({ ...statement, notes: [] });
 
+const asAbove = (statement: WrittenStatement): WrittenStatement => ({
+  ...statement,
+  notes: ['Use it and check its result as in "Consumer transaction".'],
+});
+
 function insertShortWindowKey(sql: Dialect, inbox: KeyTable): WrittenStatement {
   const insert = insertKey(sql, inbox, 'Skip your writes and COMMIT.');
   if (inbox.resendableOnly === true) {
@@ -91,7 +96,7 @@ function buildTransaction(sql: Dialect, { log, tables, pause }: OffsetsDesign): 
       '"previous" is the offset of the preceding record delivered on this partition, whether or not it was applied. For the first record after an assignment, it is the stored offset. A retry uses the same value. Do not use offset - 1: offsets have gaps.',
       'Comparing it fences off a replaced consumer, and stops one that skipped a failed record. The records of a partition must therefore commit in order.',
       'Read the log id from the broker after each poll: a log can be replaced without a new assignment.',
-      'A batch may share one transaction. Update the row once, with the last offset and the "previous" of the first record.',
+
       ...(tables.length > 0 ? [retryNote] : []),
     ],
     setup: [],
@@ -176,7 +181,7 @@ ${sql.endOfTable}`,
     ]),
     application: sql.bind([
       ...sql.begin(pause.seconds).map(withoutNotes),
-      advance(sql, log),
+      asAbove(advance(sql, log)),
       {
         name: 'file',
         query: 'insert_dead_record',
@@ -206,7 +211,7 @@ function buildRedrive(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlP
         sql: `DELETE FROM ${sql.qualify('dead_record')}\n${wherePartition(log)}\n  AND log_id = :log_id AND record_offset = :record_offset`,
         notes: ['0 rows: it has already been redriven. ROLLBACK.'],
       },
-      ...tables.map((table) => insertShortWindowKey(sql, table)),
+      ...tables.map((table) => asAbove(insertShortWindowKey(sql, table))),
       ...[applyEffect(sql), commit].map(withoutNotes),
     ]),
   };

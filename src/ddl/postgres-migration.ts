@@ -50,7 +50,7 @@ WHERE outbox.ctid = numbered.row_id`,
     notes: {
       addIndex: [
         'Send the statements one at a time, outside a transaction. Flyway needs executeInTransaction=false for this script, and flyway.postgresql.transactional.lock=false.',
-        'Writes continue while the index is built. After an error, drop the index if it exists, and continue from the last SET.',
+        'Writes continue while the index is built. After an error, drop the index if it is invalid, and continue from the preceding SET.',
       ],
       setCheck: [
         'A constraint now rejects them. Existing rows are not checked, so the table is neither read nor rewritten.',

@@ -159,14 +159,10 @@ export function createDialect(schema: string | undefined): Dialect {
     relay: createRelaySql(qualify('outbox')),
     health: createHealthSql(qualify),
     notes: {
-      script: [
-        'If the database has a FOR ALL TABLES publication, create these tables on its subscribers first.',
-        ...(schema === undefined
-          ? [
-              'Objects are created in the current schema, and routines are bound to it. Use --schema to qualify every name.',
-            ]
-          : []),
-      ],
+      routines:
+        schema === undefined
+          ? ['The DO blocks bind each routine to the current schema. With --schema, routines are printed without them.']
+          : [],
       queries: ['For JDBC, replace $1, $2 and so on with question marks, and run an :exec query with execute().'],
       keys: [],
       insert: [],

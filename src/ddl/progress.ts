@@ -14,17 +14,21 @@ const readFirstRecord = (field: string, position: string): string =>
 
 const onLambda = 'On Lambda, subtract the latest IteratorAge (Maximum) from the time of that data point.';
 
-/** Where to get the publish time of the oldest unacknowledged message, by the id of the source. The first match applies. */
-const progressSources: readonly (readonly [system: RegExp, source: string])[] = [
+/**
+ * Where to get the publish time of the oldest unacknowledged message, by the id of the source. The first match applies.
+ * `idle` says how to tell that there is none.
+ */
+const progressSources: readonly (readonly [system: RegExp, source: string, idle?: string])[] = [
   [/sqs/, subtractAge("the queue's CloudWatch metric ApproximateAgeOfOldestMessage (Maximum)")],
   [/^pubsub/, subtractAge('the Cloud Monitoring metric subscription/oldest_unacked_message_age')],
   [
     /^service-bus/,
-    'Peek at the first message with a new receiver, and take its EnqueuedTime. On a partitioned entity a peek can miss the oldest message, so pass the current time, and pause the job during a backlog.',
+    'Peek with a new receiver, and take the EnqueuedTime of the first active message: skip deferred and scheduled ones. On a partitioned entity a peek can miss the oldest message, so pass the current time, and pause the job during a backlog.',
   ],
   [
     /^jetstream/,
-    "Read ack_floor.stream_seq from the consumer's info, and take the time of the next message on its subjects.",
+    "Read ack_floor.stream_seq from the consumer's info, and take the time of the next message on its subjects. A message that always fails holds the ack floor and stops cleanup, so set max_deliver or terminate it.",
+    'num_pending and num_ack_pending are both 0',
   ],
   [
     /^pulsar/,
@@ -40,8 +44,11 @@ const progressSources: readonly (readonly [system: RegExp, source: string])[] = 
   [/^event-hubs/, readFirstRecord('EnqueuedTime', "after each partition's checkpoint")],
 ];
 
+const findNamedSource = ({ systems }: Profile): (typeof progressSources)[number] | undefined =>
+  progressSources.find(([system]) => system.test(systems?.source?.id ?? ''));
+
 function findProgressSource(profile: Profile): string | undefined {
-  const named = progressSources.find(([system]) => system.test(profile.systems?.source?.id ?? ''))?.[1];
+  const named = findNamedSource(profile)?.[1];
   if (named !== undefined || choice(profile, 'source.kind') !== 'log') return named;
   const read = readFirstRecord('timestamp', 'that the group has not committed in each partition');
   return readsKafka(profile) ? `${read} Messages are waiting up to the high watermark. ${highWatermarkNote}` : read;
@@ -58,7 +65,8 @@ const markerNote =
 
 function describeSource(profile: Profile): string {
   const source = findProgressSource(profile);
-  if (source !== undefined) return `${source} If no message is waiting, use the current time.`;
+  const idle = findNamedSource(profile)?.[2] ?? 'no message is waiting or in flight';
+  if (source !== undefined) return `${source} If ${idle}, use the current time.`;
   if (profile.systems?.source !== undefined) return `The broker does not reliably report that time. ${markerNote}`;
   return `Set --source to see where your broker reports it. Any queue that delivers in order can use markers instead. ${markerNote} A receiver of webhooks always passes the current time.`;
 }
@@ -72,7 +80,7 @@ function describeClock({ figures }: Plan, { windowSeconds, keepsWindow, followsO
   const unit = [dayInSeconds, 3600].find((each) => margin >= 3 * each) ?? 60;
   return margin < 60
     ? 'Do not use the current time during a backlog: the window has no room for consumer lag.'
-    : `Always using the current time is safe while consumer lag stays below ${printQuantity(Math.floor(margin / unit) * unit, 's')}, which the window has to spare after the longest known delay.`;
+    : `Always using the current time is safe while consumer lag stays below ${printQuantity(Math.floor(margin / unit) * unit, 's')}.`;
 }
 
 /** Where a cleanup gets the publish time of the oldest unacknowledged message, and when it can do without. */
@@ -86,6 +94,6 @@ export const describeProgress = (plan: Plan, keys: KeyTable): readonly string[] 
   hidesBacklog(plan.profile)
     ? ["Pass the current time. The window must cover the sender's retries."]
     : [
-        'Pass the publish time of the oldest message that any handler has yet to acknowledge. If you cannot get it for a run, pass NULL: nothing expires.',
+        'Pass the publish time of the oldest message that any handler has yet to acknowledge, so that keys outlast an outage. If you cannot get it for a run, pass NULL: nothing expires.',
         ...describeProgressSource(plan, keys),
       ];

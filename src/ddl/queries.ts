@@ -1,7 +1,7 @@
 import { comment, joinBlocks } from './comments.ts';
 import type { Dialect } from './dialect.ts';
 import { describeDedupKey, holdsMessageKeys } from './message-key.ts';
-import type { ApplicationStatement, DdlPart, DdlScript } from './script.ts';
+import { type ApplicationStatement, type DdlPart, type DdlScript, describeEpochs } from './script.ts';
 
 /** The stand-in for the user's writes. It names a table that no schema creates. */
 const isEffect = ({ name }: ApplicationStatement): boolean => name === 'effect';
@@ -80,6 +80,7 @@ export function printQueries(
     title,
     'Each query lists its parameters in the order of its placeholders.',
     ...dialect.notes.queries,
+    ...describeEpochs(parts),
     ...key,
   ]);
   return joinBlocks([head, ...blocks.values()]);

@@ -70,7 +70,7 @@ function listStatements(sql: Dialect, row: KeyTable): readonly WrittenStatement[
           ? `${sql.duplicateResult}: a duplicate, so acknowledge it too. Keep the conflict target, or a conflict on another unique index would lose the message.`
           : `${sql.duplicateResult}: look up the key. Do not use INSERT IGNORE or ON DUPLICATE KEY UPDATE: a conflict on another unique index would lose the message.`,
         describeInvalidKey(sql, row),
-        'Your own columns can raise these errors too. If you added the key to an existing table, validate it first.',
+        'Your own columns can raise these errors too. On a table that existed before, check the key before the insert.',
         ...describeKeyForms(sql, row),
       ].join(' '),
     ],

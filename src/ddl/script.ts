@@ -69,6 +69,14 @@ export function bound(
   };
 }
 
+/** Explains the parameters for times, if these parts have any that drivers must not convert. */
+export const describeEpochs = (parts: readonly DdlPart[]): readonly string[] =>
+  parts.some(({ application }) =>
+    application.some(({ parameters }) => parameters.some(({ name }) => name.endsWith('_epoch'))),
+  )
+    ? ['Times are stored in UTC. A parameter whose name ends in "epoch" takes seconds since 1970.']
+    : [];
+
 /** One part of a design in SQL: a table, what keeps it small, or a transaction. */
 export interface DdlPart {
   readonly title: string;
@@ -93,7 +101,7 @@ export interface DdlScript {
   readonly parts: readonly DdlPart[];
 }
 
-const isCompound = (statement: string): boolean => statement.includes(';');
+export const isCompound = (statement: string): boolean => statement.includes(';');
 
 /**
  * MySQL cannot roll back DDL, so a tool that does not know DELIMITER must fail before the first table. The server's

@@ -1,18 +1,18 @@
 import { InputError } from '../errors/input-error.ts';
-import type { Plan } from '../model/index.ts';
+import type { Plan, TableSpec } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { readBatchSize } from './batch/size.ts';
 import { batchEffectNote } from './batch/transaction.ts';
 import { buildClaimStatements, describeToken, scheduleClaims } from './claims.ts';
 import { comment, joinBlocks, width, wrap } from './comments.ts';
-import { describeSetup, describeShards, keysOwnRow, listSpecs, readClaimSeconds } from './design.ts';
+import { describeNewGroup, describeSetup, describeShards, keysOwnRow, listSpecs, readClaimSeconds } from './design.ts';
 import type { Dialect } from './dialect.ts';
 import { describeInvalidKey, describeKeyForms, describeDedupKey } from './message-key.ts';
 import { hidesBacklog } from './progress.ts';
 import { describeAcknowledgement, describeWait } from './replies.ts';
 import { buildResponses, findResponseColumn } from './responses.ts';
 import { buildUniqueRow } from './row-sql.ts';
-import { type KeyTable, pauseLimit, scheduleKeys } from './schedule.ts';
+import { type KeyTable, pauseLimit, scheduleKeys, type SqlTable } from './schedule.ts';
 import { type ApplicationStatement, commentOut, type DdlPart, type DdlScript } from './script.ts';
 import { createTable, findTimeColumn, layOutTable } from './table.ts';
 import { buildInboxTransaction } from './transactions.ts';
@@ -24,16 +24,32 @@ function rejectDesign({ selected }: Plan): never {
   throw new InputError([{ place: '--short', message, example: '--short --design inbox-table' }]);
 }
 
-/** The one table of the design, without the columns and indexes that the profile adds to it. */
-function layOutKeys(plan: Plan, sql: Dialect): KeyTable {
-  const [spec] = listSpecs(plan, 'consumer');
-  if (spec?.role !== 'keys' && spec?.role !== 'claims') return rejectDesign(plan);
-  const table = layOutTable(plan.profile, spec, sql.store);
+/** A table without the columns and indexes that the profile adds to it. */
+function trimTable(plan: Plan, table: SqlTable): SqlTable {
   const columns = table.layout.columns.filter(
     ({ use, name }) => use !== 'extra' || name === findResponseColumn(plan, table),
   );
   const indexes = table.layout.indexes.filter((index) => index.name === findTimeColumn(table));
-  const lean = { ...table, layout: { ...table.layout, columns, indexes } };
+  return { ...table, layout: { ...table.layout, columns, indexes } };
+}
+
+const isKeyTable = ({ role }: TableSpec): boolean => role === 'keys' || role === 'claims';
+
+/** Points to `--short` if that has the same table, and the design needs no other. */
+export function suggestShortScript(plan: Plan, [table, ...others]: readonly SqlTable[]): readonly string[] {
+  if (table === undefined || others.length > 0 || !isKeyTable(table.spec) || table.context.cleanup !== 'delete')
+    return [];
+  const { columns, indexes } = trimTable(plan, table).layout;
+  if (columns.length < table.layout.columns.length || indexes.length < table.layout.indexes.length) return [];
+  const pause = hidesBacklog(plan.profile) ? '' : ', and you can pause cleanup during a backlog';
+  return [`If only one consumer uses the table${pause}, --short is enough.`];
+}
+
+/** The one table of the design. */
+function layOutKeys(plan: Plan, sql: Dialect): KeyTable {
+  const [spec] = listSpecs(plan, 'consumer');
+  if (spec === undefined || !isKeyTable(spec)) return rejectDesign(plan);
+  const lean = trimTable(plan, layOutTable(plan.profile, spec, sql.store));
   return spec.role === 'claims' ? scheduleClaims(plan, lean) : scheduleKeys(plan, lean);
 }
 
@@ -129,6 +145,7 @@ function listRemarks(plan: Plan): readonly string[] {
     ...(listSpecs(plan, 'producer').length > 0 ? ['The outbox is in the full script.'] : []),
     ...describeSetup(plan, ['consumer']),
     ...(required.length > 0 ? [`Required: ${required.join('; ')}.`] : []),
+    ...describeNewGroup(plan),
     ...describeShards(plan),
   ];
 }

@@ -1,3 +1,5 @@
+import { readsKafka } from '../model/index.ts';
+import { choice, flag } from '../model/inputs.ts';
 import { callRoutine, type Dialect, type Routine, type RoutineSql } from './dialect.ts';
 import type { KeyTable } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
@@ -32,6 +34,20 @@ export function claimSource(
   ];
 }
 
+/** What a consumer and its source are called. The columns have Kafka's names for every broker. */
+const scopeWords = {
+  stream: { consumer: 'service', source: 'stream', alias: 'a retry stream or renamed service' },
+  kafka: { consumer: 'consumer group', source: 'topic', alias: 'a retry topic, mirror or renamed group' },
+  queue: { consumer: 'service', source: 'queue', alias: 'a retry queue or renamed service' },
+  push: { consumer: 'service', source: 'endpoint', alias: 'a renamed service or endpoint' },
+} as const;
+
+function chooseWords(keys: KeyTable | undefined): (typeof scopeWords)[keyof typeof scopeWords] {
+  if (keys === undefined || readsKafka(keys.context.profile)) return scopeWords.kafka;
+  if (choice(keys.context.profile, 'source.kind') === 'log') return scopeWords.stream;
+  return flag(keys.context.profile, 'source.pushes') === true ? scopeWords.push : scopeWords.queue;
+}
+
 function describeScope(keys: KeyTable | undefined): readonly string[] {
   if (keys === undefined) {
     return [
@@ -39,11 +55,12 @@ function describeScope(keys: KeyTable | undefined): readonly string[] {
       'To use retry topics, set --resend-delay to 10 min and producer.upstreamShare to 100%, and print the script again.',
     ];
   }
+  const { consumer, source } = chooseWords(keys);
+  const [owner, remedy] = hasHandlers(keys)
+    ? ['of a handler ', 'handler name']
+    : ['', 'schema, or set workload.handlers'];
   return [
-    `The keys ${hasHandlers(keys) ? 'of a handler ' : ''}belong to one consumer group on one topic or queue. A second group or topic is rejected, because its messages would be discarded as duplicates.`,
-    hasHandlers(keys)
-      ? 'Give each further group or topic its own handler name.'
-      : 'Install this script in another schema for each further group or topic, or set workload.handlers to add a handler name to the key.',
+    `The keys ${owner}belong to one ${consumer} on one ${source}. Another is rejected, because its messages would be discarded as duplicates. Give it its own ${remedy}.`,
   ];
 }
 
@@ -65,14 +82,13 @@ ${Object.entries(columns)
   PRIMARY KEY (${names.join(', ')}),
   UNIQUE (${hasHandlers(keys) ? 'handler, ' : ''}is_first)
 ${sql.endOfTable}`;
+  const { consumer, source, alias } = chooseWords(keys);
   const createRoutines = routines.map(sql.routine);
   const register = routines.map((routine): WrittenStatement => ({
     name: 'register',
     query: 'register_consumer',
     sql: callRoutine(sql, routine),
-    notes: [
-      'Required: run for each topic whenever a consumer starts, and stop on an error. For a queue, pass the names of the service and the queue.',
-    ],
+    notes: [`Required: run at start-up with the name of the ${consumer} and each ${source}. Stop on an error.`],
   }));
   const declare: WrittenStatement = {
     name: 'declare source',
@@ -80,7 +96,7 @@ ${sql.endOfTable}`;
     notes: [
       keys === undefined
         ? 'For operators: run once for a further topic that has its own messages.'
-        : 'For operators: run once for a source that carries the same messages to the same handler, such as a retry topic, a mirror or a renamed group. It then shares the keys.',
+        : `For operators: lets ${alias} share the keys, if it gets the same messages.`,
     ],
   };
   return {

@@ -5,6 +5,8 @@ import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { nameFlagOrKey, nameKey, writeArguments } from '../profile/input-names.ts';
 
+export const copyAdvice = 'See "Upgrade by copying" in the dedup-planner manual.';
+
 /** The input that states the window of a table. */
 export const nameWindowInput = ({ spec }: SqlTable): 'inbox.shortWindow.length' | 'inbox.window' =>
   spec.role === 'short-window' ? 'inbox.shortWindow.length' : 'inbox.window';
@@ -59,7 +61,7 @@ function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: Ro
   const differs = `installed <> ${windowSeconds}`;
   if (keys.keepsWindow !== true)
     return [read, warnIf(differs, `'The window of ${table} changes from ', installed, ' s to ${windowSeconds} s.'`)];
-  const advise = (sentence: string): string => (hasInput ? sentence : 'See docs/upgrade.md.');
+  const advise = (sentence: string): string => (hasInput ? sentence : copyAdvice);
   const needsStatedWindow = retainsDeadLetters(keys) && sql.rebuildCleanup === undefined;
   return [
     read,

@@ -4,7 +4,7 @@ import { findKeyCheck } from './message-key.ts';
 import type { KeyTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { listNames } from './table.ts';
-import { nameWindowInput, selectWindow } from './upgrade-window.ts';
+import { copyAdvice, nameWindowInput, selectWindow } from './upgrade-window.ts';
 
 const changeTables = (sql: Dialect, change: TableChange): readonly string[] =>
   sql.runOnce({
@@ -60,7 +60,9 @@ export function buildKeyChecks(sql: Dialect, keys: readonly KeyTable[]): readonl
   const parts = [
     {
       title: 'Spelling of numbers',
-      notes: ['A large number that was stored with an exponent gets the digits that a batch looks for.'],
+      notes: [
+        'A large number that was stored with an exponent gets the digits that a batch looks for. Stop consumers that bind keys as numbers until they use the new statements.',
+      ],
       upgrade: respelling.length === 0 ? [] : changeTables(sql, { body: () => respelling }),
     },
     {
@@ -137,8 +139,7 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
       failIf(
         `installed <> ${expected.length} OR matching <> installed`,
         "'The tables are missing or have another layout. '",
-        `CASE WHEN design <> '${nameExpectedDesign(keys, log)}'\n    THEN concat('Print the script with --design ', design, '. ') ELSE '' END`,
-        "'See docs/upgrade.md.'",
+        `CASE WHEN design <> '${nameExpectedDesign(keys, log)}'\n    THEN concat('Print the script with --design ', design, '.') ELSE '${copyAdvice}' END`,
       ),
       // With another length, a resend would get another partition column and pass as new.
       ...keys.flatMap((each) => {
