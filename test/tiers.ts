@@ -11,7 +11,7 @@ export const slow: readonly string[] = [
   'cli/help/{hostile-names,suggestions}',
   'cli/output/{broken-output.built,overwriting,save-profile,spared-inputs}',
   'cli/profile/{impossible-values,native-settings,short-names}',
-  'ddl/{claims,command,instructions,key-advice,outbox,pglite,printed,replacement,row,short}',
+  'ddl/{claims,command,instructions,key-advice,mergeable,outbox,pglite,printed,replacement,row,short}',
   'ddl/conformance/pglite',
   'ddl/health/alerts',
   'docs/{ci,library.built,pages.built}',
@@ -60,7 +60,7 @@ const toIntegration = (name: string): string => `test/${name}.integration.test.t
 export const independent: readonly string[] = [
   // Of the files that create the fixed DynamoDB tables, only this one may be listed.
   'ddl/conformance/{row,servers,spelling}',
-  'ddl/{claims,exactly-once,invalid-keys,libraries,queries,shapes,stated-indexes,transactions}',
+  'ddl/{claims,exactly-once,invalid-keys,libraries,online,queries,shapes,stated-indexes,transactions}',
   'ddl/{row-size,upgrade,upgrade-design,upgrade-in-place,upgrade-window}',
   'ddl/health/*',
   'ddl/kafka/operations',

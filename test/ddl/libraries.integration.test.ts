@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { libraries } from '../../src/systems/libraries.ts';
+import { folderWith } from '../cli/folder.ts';
 import { cases, readTable } from '../systems/libraries/cases.ts';
 import { run } from '../systems/libraries/run.ts';
 import { createSchema, day, hour, printTime } from './database.ts';
@@ -11,6 +12,9 @@ const toMysql = (sql: string): string =>
   sql.replaceAll(' uuid', ' char(36)').replaceAll('timestamptz', 'timestamp NULL').replaceAll('bytea', 'blob');
 
 const all = libraries.flatMap(({ id, section, table }) => (table ? { id, section, table, ...cases[id] } : []));
+
+/** Of CAP's two tables, this one is read as its outbox. NServiceBus's inbox is recognized only in its own spelling. */
+const fixedNames: Readonly<Record<string, string>> = { cap: 'published', nservicebus: 'OutboxData' };
 
 /** Creates a table like the library's, and runs the script for a retention of 7 d and batches of two rows. */
 async function install(server: Server, id: string, section: string) {
@@ -36,6 +40,36 @@ describe.each(servers)('$name', (server) => {
         : `SELECT 1 FROM information_schema.statistics WHERE table_schema = '${schema}' AND column_name = '${index}'`,
     );
     expect(rows).toHaveLength(1);
+  });
+
+  describe.each([
+    ['its own names', (name: string) => name],
+    ['snake case', (name: string) => name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase()],
+  ])('for a migration with %s and no cleanup index', (_, rename) => {
+    test.each(all)('the script of $id adds the index, and then asks for none', async ({ id, section, table }) => {
+      const quote = (name: string) => ['', name, ''].join(server.dialect === 'mysql' ? '`' : '"');
+      const tableName = fixedNames[id] ?? rename(table.name);
+      const types = {
+        [table.key]: 'varchar(40) PRIMARY KEY',
+        [table.age.column]: table.age.isEpochMillis ? 'bigint' : 'timestamp NULL',
+      };
+      const names = new Set([...table.columns.map(({ name = '' }) => name), table.age.column]);
+      const columns = [...names].map((name) => `${quote(rename(name))} ${types[name] ?? 'text'}`);
+      const create = `CREATE TABLE ${quote(tableName)} (${columns.join(', ')});\n`;
+      const print = async (sql: string) => {
+        const from = `--from ${folderWith({ 'schema.sql': sql })}${section === 'inbox' ? '' : ' --effect none'} --table ${tableName}`;
+        const { code, stdout, stderr } = await run(
+          `ddl --source sqs --throughput 1/s --library ${id} --database ${server.dialect} ${from}`,
+        );
+        expect(code, stderr).toBe(0);
+        return stdout;
+      };
+      const script = await print(create);
+      expect(script).toContain(`ON ${quote(tableName)} (${quote(rename(table.age.column))})`);
+      const connection = await (await createSchema(server)).connect();
+      for (const statement of statementsOf(create + script)) await connection.query(statement);
+      expect(await print(create + script)).not.toMatch(/Missing index|no-cleanup-index|not read/);
+    });
   });
 
   test.each(all.filter(({ job }) => job))(

@@ -264,3 +264,28 @@ test.each(mysqlServers)('$name finds a number that 26f382f stored with an expone
     expect(await session.remember(now, key)).toBe('duplicate');
   expect(await session.numbers('SELECT count(*) FROM inbox')).toEqual([4]);
 });
+
+describe.each(mysqlServers)('an upgrade that $name cannot roll back', (server) => {
+  test.each([
+    ['outbox', plans.outbox],
+    [
+      'inbox-table',
+      planPreset('payments-ledger-queue', { design: 'inbox-table', inbox: { claim: { expiry: '5 min' } } }),
+    ],
+  ] as const)('of %s is resumed after a failure at each change', async (name, plan) => {
+    const { schema, session, upgrade } = await installScript(server, '0cf7ee7', name);
+    const script = renderDdl(plan, 'mysql', { upgrade: true });
+    // These tables have no constraint to replace.
+    const changes = [...script.matchAll(/^ +(?:ALTER TABLE|CREATE INDEX)(?!.*DROP CONSTRAINT)/gm)];
+    expect(changes.length).toBeGreaterThan(2);
+    for (const { index } of changes) {
+      const failing = `${script.slice(0, index)}SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'injected';${script.slice(index)}`;
+      await expect(session.connection.runScript(failing)).rejects.toThrow('injected');
+    }
+    await upgrade(plan);
+    const fresh = await install(server, plan);
+    expect(await readCatalog(server, session, schema)).toEqual(
+      await readCatalog(server, await fresh.session(), fresh.schema),
+    );
+  });
+});

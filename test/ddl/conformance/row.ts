@@ -48,8 +48,8 @@ function createConsumer(borrow: Borrow, printed: Printed): Consumer {
 }
 
 /** The statements that the comments give for an existing table. */
-const readMigration = ({ schema }: Printed): readonly string[] =>
-  Array.from(schema.matchAll(/^-- {3}(?:ALTER|CREATE)[^;]+/gm), ([sql]) => sql.replaceAll(/^--/gm, ''));
+export const readMigration = (schema: string): readonly string[] =>
+  Array.from(schema.matchAll(/^-- {3}(?:ALTER|CREATE|SET|RESET)[^;]+/gm), ([sql]) => sql.replaceAll(/^--/gm, ''));
 
 export function describeSqlRow(name: string, dialect: DdlDialect, open: () => Promise<Borrow>): void {
   describe.each(forms)(`a unique key on ${name} with %s`, (_form, print) => {
@@ -61,7 +61,7 @@ export function describeSqlRow(name: string, dialect: DdlDialect, open: () => Pr
 
     async function migrate(existing: readonly string[], flags?: string): Promise<Consumer> {
       const [borrow, printed] = [await open(), await print(describeInsert(dialect, flags))];
-      for (const sql of [...existing, ...readMigration(printed)]) await borrow(({ query }) => query(sql));
+      for (const sql of [...existing, ...readMigration(printed.schema)]) await borrow(({ query }) => query(sql));
       return createConsumer(borrow, printed);
     }
 
@@ -76,12 +76,13 @@ export function describeSqlRow(name: string, dialect: DdlDialect, open: () => Pr
     ])('is added to a table with rows: %s', async (input, set, unset) => {
       const existing = ['CREATE TABLE your_table (amount bigint)', 'INSERT INTO your_table VALUES (1), (1)'];
       const { deliver, readBalance } = await migrate(existing, `--set ${input}`);
-      expect([await deliver(set), await deliver(set), await deliver(unset)]).toEqual([
-        'applied',
-        'duplicate',
-        'invalid',
-      ]);
-      expect(await readBalance()).toBe(3);
+      expect([await deliver(set), await deliver(set), await readBalance()]).toEqual(['applied', 'duplicate', 3]);
+      // Either the table rejects an unset key, or the script leaves that to the handler.
+      const { schema } = await print(describeInsert(dialect, `--set ${input}`));
+      const isLeft = schema
+        .replaceAll('\n-- ', ' ')
+        .includes('your handler must reject a key that is missing, empty or the nil UUID');
+      expect([isLeft, await deliver(unset)]).toEqual(dialect === 'mysql' ? [true, 'applied'] : [false, 'invalid']);
     });
   });
 }
