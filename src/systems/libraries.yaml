@@ -483,8 +483,8 @@
       - { name: last_resubmission_date, type: timestamptz }
     indexes:
       - { columns: id, kind: primary }
-      # A hash index, whose entries hold four bytes.
-      - { columns: serialized_event(4) }
+      # InnoDB has no hash index, so it gets a prefix as long as the hash.
+      - { columns: serialized_event(4), kind: hash }
       - { columns: completion_date }
     age:
       column: completion_date

@@ -53,7 +53,7 @@ function inspectUuid({ profile, table, role, rows }: Subject): Problem | undefin
   if (columns.length === 0 || findOwner(profile, role)) return undefined;
   const clustered = storeOf(profile, role).isClustered ? findClusteredIndex(table) : undefined;
   const entries = table.indexes
-    .filter((index) => index !== clustered)
+    .filter((index) => index !== clustered && index.kind !== 'hash')
     .flatMap((index) => columns.filter((column) => [...index.columns, ...(clustered?.columns ?? [])].includes(column)));
   const saving = (columns.length + entries.length) * (1 + uuidLength - 16);
   const total = rows === undefined ? '' : `, or ${printEstimate(saving * rows, 'B')} in all`;
@@ -75,7 +75,9 @@ function inspectCleanupIndex({ profile, table: { columns, indexes, arrival }, ro
     column.sqlType.isTime ||
     (column.type === 'bigint' && (isNamedLike('arrival', column) || /expir|time/i.test(column.name)));
   const leading = indexes.flatMap((index) =>
-    index.rows === 0 ? [] : (index.columns.find((column) => isTime(column) || column.values !== 'few') ?? []),
+    index.rows === 0 || index.kind === 'hash'
+      ? []
+      : (index.columns.find((column) => isTime(column) || column.values !== 'few') ?? []),
   );
   if (leading.some(isTime)) return undefined;
   const time = columns.find(({ name }) => isSameName(name, known?.age.column)) ?? arrival ?? columns.find(isTime);

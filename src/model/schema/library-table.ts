@@ -24,7 +24,7 @@ export const hasAgeColumn = ({ age }: LibraryTable, columns: readonly Fields[]):
   columns.some(({ name }) => isSameName(name, age.column));
 
 export const hasAgeIndex = ({ age }: LibraryTable, indexes: readonly Fields[]): boolean =>
-  indexes.some(({ columns }) => isSameName(columns?.split(',')[0], age.column));
+  indexes.some(({ kind, columns }) => kind !== 'hash' && isSameName(columns?.split(',')[0], age.column));
 
 /** The index on the age of a row, and its column. They come with a cleanup job of the user's, or with stated indexes. */
 export function listAdditions(

@@ -4,7 +4,7 @@ import type { SqlType } from './sql-types.ts';
 export const valuePatterns = ['sequence', 'ascending', 'random', 'few'] as const;
 export type ValuePattern = (typeof valuePatterns)[number];
 export const columnDefaults = ['generated', 'clock'] as const;
-export const indexKinds = ['primary', 'unique', 'index', 'brin'] as const;
+export const indexKinds = ['primary', 'unique', 'index', 'brin', 'hash'] as const;
 
 export interface TableColumn extends Column {
   readonly name: string;

@@ -35,8 +35,16 @@ const usuallyHasNull = (columns: readonly TableColumn[]): boolean =>
 /** A 6-byte row address in a posting list; such pages are filled to 96% instead of 90%. */
 const postingBytes = 6;
 
+/**
+ * An entry holds a 4-byte hash of any value, and so takes 20 bytes. Buckets are 55% full on average, where the formulas
+ * assume the 69% of a B-tree: 160,000 to 1,400,000 rows took 33 to 40 bytes each on PostgreSQL 15.
+ */
+const hashEntryBytes = 25;
+
 function sizeEntry(index: TableIndex): number {
-  const { columns, included, rows } = index;
+  const { kind, columns, included, rows } = index;
+  // A hash index has no entry for a NULL.
+  if (kind === 'hash') return rows * (1 - (columns[0]?.nulls ?? 0)) * hashEntryBytes;
   const isDeduplicated = findInsertOrder(columns) === 'few' && included.length === 0;
   const all = [...columns, ...included];
   return rows * (isDeduplicated ? postingBytes : indexTuple(all) + (usuallyHasNull(all) ? 8 : 0));
@@ -46,7 +54,8 @@ function sizeEntry(index: TableIndex): number {
 export const findUniqueIndex = ({ keyIndex, indexes }: Shape): TableIndex | undefined =>
   keyIndex ?? indexes.find(isUnique);
 
-const isPlainTimestamp = ({ columns: [first, ...others], included }: TableIndex): boolean =>
+const isPlainTimestamp = ({ kind, columns: [first, ...others], included }: TableIndex): boolean =>
+  kind !== 'hash' &&
   first?.type === 'timestamp' &&
   first.values === 'ascending' &&
   first.nulls !== 1 &&
@@ -60,7 +69,7 @@ export const layOutPostgres = perLayout((layout) => {
   const unique = findUniqueIndex(table);
   const secondary = table.indexes.filter((index) => index !== unique && index.kind !== 'brin');
   const others = secondary.filter((index) => !isPlainTimestamp(index));
-  const random = others.filter(({ columns }) => findInsertOrder(columns) === 'random');
+  const random = others.filter(({ kind, columns }) => kind === 'hash' || findInsertOrder(columns) === 'random');
   // The 23-byte header has room for the null bitmap of eight columns.
   const bitmap = usuallyHasNull(table.columns) ? align(23 + Math.ceil(table.columns.length / 8), 8) - 24 : 0;
   return {

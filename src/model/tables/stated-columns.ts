@@ -98,7 +98,7 @@ export function addStated(context: TableContext, { extra, existing }: StatedColu
     });
     const isNew = ![defineIndex([]), defineIndex(key), ...stated].some(({ name }) => name === renamed.name);
     // A document needs another kind of index than a B-tree.
-    const isTree = index.kind !== 'brin' && index.columns.every(({ type }) => type !== 'jsonb');
+    const isTree = !['brin', 'hash'].includes(index.kind) && index.columns.every(({ type }) => type !== 'jsonb');
     if (isNew && isTree && index !== existing?.keyIndex) stated.push(renamed);
   }
   const hasCleanupIndex = base.indexes.some(({ isForCleanup }) => isForCleanup === true);

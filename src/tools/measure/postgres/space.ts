@@ -34,6 +34,9 @@ function createIndex(table: string, index: MeasuredIndex, locator: MeasuredColum
   }
   const unique = kind === 'primary' || kind === 'unique' ? 'UNIQUE ' : '';
   const where = rows < 1 ? ` WHERE ${selectFraction(locator, rows)}` : '';
+  // A hash index has one column, and its size does not depend on the length of the values.
+  if (kind === 'hash')
+    return `CREATE INDEX ${index.name} ON ${table} USING hash (${joinNames(columns.slice(0, 1))})${where}`;
   return `CREATE ${unique}INDEX ${index.name} ON ${table} USING ${kind === 'brin' ? 'brin' : 'btree'} ${key}${where}`;
 }
 

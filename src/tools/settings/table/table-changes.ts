@@ -8,7 +8,7 @@ import {
   type TableDefinition,
 } from './definition.ts';
 import { generateName } from './postgres-names.ts';
-import { classifyDefault, classifyEngine } from './table-traits.ts';
+import { classifyDefault, classifyEngine, classifyMethod } from './table-traits.ts';
 
 /** Turns an offset in the parsed text into a place; without one, the place of the statement. */
 export type Locate = (offset?: number) => Place;
@@ -147,11 +147,12 @@ export function addConstraint(
     const elements = (constraint.exclusions ?? []).flatMap((pair) =>
       'List' in pair ? (pair.List.items?.[0] ?? []) : [],
     );
-    const assumption = 'is an exclusion constraint. It is sized as a plain B-tree, and was not read as a unique key';
+    const kind = classifyMethod(constraint.access_method);
+    const assumption = `is an exclusion constraint. It is sized as a ${kind === 'hash' ? 'hash index' : 'plain B-tree'}, and was not read as a unique key`;
     const parts = readParts(table, elements);
     addIndex(
       table,
-      { name: conname ?? '', kind: 'index', parts, assumption, place: locate(location) },
+      { name: conname ?? '', kind, parts, assumption, place: locate(location) },
       'excl',
       elements.map(labelPart),
     );
@@ -229,14 +230,14 @@ export function createIndex(table: TableDefinition, statement: IndexStmt, place:
     !unique &&
     !listWords(whereClause).some((word) => /^(?:IS_NOT_NULL|PROCESSED|[Dd]one|DONE|completed|COMPLETED)$/.test(word));
   const isApproximate =
-    !['btree', 'brin', 'foreign_key'].includes(accessMethod) ||
+    !['btree', 'foreign_key'].includes(accessMethod) ||
     (parts.every(({ prefix }) => prefix === undefined) &&
       indexParams.some((node) => 'IndexElem' in node && node.IndexElem.expr !== undefined));
   const coverage = whereClause && `is partial and assumed to hold ${isForPending ? 'almost no' : 'all'} rows`;
   const nullSafe = indexParams.filter(
     (node) => statement.nulls_not_distinct === true || listCalls(node).includes('coalesce()'),
   );
-  const plainKind = accessMethod === 'brin' ? 'brin' : 'index';
+  const plainKind = classifyMethod(accessMethod);
   const index: IndexDefinition = {
     name: idxname,
     kind: idxname === 'PRIMARY' ? 'primary' : unique ? 'unique' : plainKind,
@@ -246,7 +247,8 @@ export function createIndex(table: TableDefinition, statement: IndexStmt, place:
     predicate: whereClause && readPredicate(table, whereClause),
     equalNulls: readParts(table, nullSafe).map(({ column }) => column),
     isImplicit: accessMethod === 'foreign_key',
-    assumption: coverage ?? (isApproximate ? 'is sized as a plain B-tree on its columns' : undefined),
+    assumption:
+      coverage ?? (plainKind === 'index' && isApproximate ? 'is sized as a plain B-tree on its columns' : undefined),
     place,
   };
   addIndex(table, index, 'idx', table.store === 'postgres' ? indexParams.map(labelPart) : undefined);

@@ -1,4 +1,4 @@
-import type { ColumnDefinition, TableDefinition } from './definition.ts';
+import type { ColumnDefinition, IndexDefinition, TableDefinition } from './definition.ts';
 
 const generator = /\b(?:\w*(?:uuid|ulid|nanoid|ksuid|cuid|guid|random|snowflake)\w*|rand|nextval)\s*\(/i;
 const clock =
@@ -17,3 +17,7 @@ export const classifyEngine = (engine = ''): TableDefinition['storage'] =>
   /^(?:(?:mrg_)?myisam|merge|aria|memory|heap|csv|archive|blackhole|federated)$/i.test(engine)
     ? 'non-transactional'
     : undefined;
+
+/** The kind of a PostgreSQL index that is not unique. */
+export const classifyMethod = (method: string | undefined): IndexDefinition['kind'] =>
+  method === 'brin' || method === 'hash' ? method : 'index';

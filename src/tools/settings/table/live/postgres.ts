@@ -1,6 +1,6 @@
 import type { Query, Row } from '../../../connections/sql-connection.ts';
 import { findNamed, type IndexDefinition, type TableDefinition } from '../definition.ts';
-import { classifyDefault } from '../table-traits.ts';
+import { classifyDefault, classifyMethod } from '../table-traits.ts';
 import { type Catalog, readNumber, readText } from './catalog.ts';
 import { readPostgresStatistics } from './postgres-statistics.ts';
 
@@ -37,7 +37,7 @@ function toIndex(row: Row, { columns }: TableDefinition): IndexDefinition {
   const parts = expressions.map(findColumns);
   const predicate = readText(row, 'predicate');
   const [keys, coverage, method] = [readNumber(row, 'keys'), readNumber(row, 'coverage'), readText(row, 'method')];
-  const plainKind = method === 'brin' ? 'brin' : 'index';
+  const plainKind = classifyMethod(method);
   return {
     name: readText(row, 'name'),
     kind: row['is_primary'] === true ? 'primary' : row['is_unique'] === true ? 'unique' : plainKind,
@@ -60,7 +60,7 @@ function toIndex(row: Row, { columns }: TableDefinition): IndexDefinition {
       .flatMap(findColumns),
     rows: coverage === undefined ? undefined : Math.min(1, coverage),
     assumption:
-      row['computed'] === true || !['btree', 'brin'].includes(method)
+      plainKind === 'index' && (row['computed'] === true || method !== 'btree')
         ? 'is sized as a plain B-tree on its columns'
         : undefined,
   };
