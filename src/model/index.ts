@@ -116,7 +116,7 @@ export { postgres } from './stores/postgres.ts';
 export { media, type Store, type TableRole } from './stores/store.ts';
 export { expiringTable, findStatedLayout, partitionedTable, plainTable, statedInbox } from './tables/inbox.ts';
 export { countShards } from './tables/load-settings.ts';
-export { findWindowInput } from './tables/measured-window.ts';
+export { findWindowInput, showsCleanup } from './tables/measured-window.ts';
 export { metricOf } from './tables/metric-ids.ts';
 export { outboxCache, outboxTable } from './tables/outbox.ts';
 export { offsetsTable, sequenceDigits } from './tables/offsets.ts';

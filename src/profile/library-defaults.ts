@@ -1,5 +1,5 @@
 import type { Fault } from '../errors/input-error.ts';
-import { findStore, listDesignsNamed } from '../model/index.ts';
+import { findStore, listDesignsNamed, showsCleanup } from '../model/index.ts';
 import { inputAt, type Library, listRecords, type Origin, type Profile, type TableSection } from '../model/inputs.ts';
 import { findLibrary, libraries, recognizeTable } from '../systems/libraries.ts';
 import { nearest } from '../units/index.ts';
@@ -69,11 +69,10 @@ function listValues(library: Library, said: Layer): Readonly<Record<string, stri
   // A handler that writes to a cache still has the table in a database.
   const store = (own ?? (effect?.transactions ? effect : undefined))?.id ?? library.store;
   const typed = [...filterLayer(said, ({ origin }) => origin.kind !== 'preset').keys()];
-  // A few deletes are no cleanup, because a library may remove the key of a message that failed.
   const [deleted = 0, rows = 0] = ['deletedRows', 'rows'].map((name) =>
     Number(said.get(`inbox.measured.${name}`)?.value),
   );
-  if (deleted > rows / 10) typed.push('inbox.retention.kind');
+  if (showsCleanup(deleted, rows)) typed.push('inbox.retention.kind');
   const kept = Object.entries(defaults).filter(([path]) => !typed.some((each) => addedBy[path]?.test(each)));
   return {
     'inbox.store': store,

@@ -49,7 +49,7 @@ export const declaredTable = {
     kind: 'quantity',
     unit: 'row',
     label: 'measured deletes',
-    note: 'Rows deleted since the statistics were reset. With 0, the table may still be filling.',
+    note: 'Rows deleted since the statistics were reset. Up to 10% of the rows, the table may still be filling.',
     example: '40M',
     whole: true,
   },

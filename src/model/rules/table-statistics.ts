@@ -1,6 +1,6 @@
 import { printEstimate } from '../../units/index.ts';
 import type { Library } from '../inputs/library.ts';
-import { findWindowInput, isCleanupUnknown, judgeCleanup } from '../tables/measured-window.ts';
+import { findWindowInput, isCleanupUnknown, judgeCleanup, showsCleanup } from '../tables/measured-window.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import type { Rule } from './rule.ts';
 
@@ -60,19 +60,21 @@ export const tableStatisticsRules: readonly Rule[] = [
     id: 'table.window-measured',
     level: 'warning',
     needsConsumer: true,
-    when: 'No window is stated, so the retention of the running table is used. Unless its statistics show no deletes, this is a note.',
+    when: 'No window is stated, so the retention of the running table is used. Unless its statistics show few or no deletes, this is a note.',
     why: 'A table that is still filling, or has no cleanup, outgrows a plan that uses its present retention.',
     check: ({ profile }) => {
       const path = findWindowInput(profile);
       if (profile.inputs.get(path)?.isMeasured !== true) return undefined;
-      const hasNoDeletes = quantity(profile, 'inbox.measured.deletedRows') === 0;
-      const doubt = hasNoDeletes
-        ? ' The statistics show no deletes, so the table may still be filling, or have no cleanup.'
+      const deleted = quantity(profile, 'inbox.measured.deletedRows');
+      const hasFewDeletes =
+        deleted !== undefined && !showsCleanup(deleted, quantity(profile, 'inbox.measured.rows') ?? 0);
+      const doubt = hasFewDeletes
+        ? ` The statistics show ${deleted === 0 ? 'no deletes' : 'only {inbox.measured.deletedRows} deleted'}, so the table may still be filling, or have no cleanup.`
         : '';
       return {
-        level: hasNoDeletes ? 'warning' : 'info',
+        level: hasFewDeletes ? 'warning' : 'info',
         message: `The dedup window is taken from the table, which holds {${path}} of rows.${doubt}${describeDisk(profile)}`,
-        advice: `Set ${path} to the retention of your cleanup job, to check that the job keeps up.${hasNoDeletes ? ' If there is none, set practices.expiry to none.' : ''}`,
+        advice: `Set ${path} to the retention of your cleanup job, to check that the job keeps up.${hasFewDeletes ? ' If there is none, set practices.expiry to none.' : ''}`,
       };
     },
   },

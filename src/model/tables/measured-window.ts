@@ -16,6 +16,9 @@ export const isCleanupUnknown = (profile: Profile): boolean =>
     ['default', 'preset'].includes(profile.inputs.get(path)?.origin.kind ?? 'default'),
   );
 
+/** A few deletes are no cleanup, because a consumer may remove the key of a message that failed. */
+export const showsCleanup = (deletedRows: number, rows: number): boolean => deletedRows > rows / 10;
+
 /** Allows for the sampling error of database statistics. */
 const tolerance = 0.05;
 

@@ -102,3 +102,22 @@ test('MariaDB widths come from new rows, and a partition lasts as many days as i
   expect(value('inbox.table.columns')).toContain('body text 600 B');
   expect(value('inbox.retention.partition')).toBe(3 * day);
 });
+
+test.each([
+  ['nothing', 'false', 'warning'],
+  ['one failed message', `message_id = md5('10-7')`, 'warning'],
+  ['one message in 16', `message_id like '0%'`, 'warning'],
+  ['the expired rows', `created_at < now() - interval '7 days'`, 'info'],
+])('a measured window after deleting %s', async (_name, condition, level) => {
+  const statements = [
+    ...load('postgres', [[5000, 10, 0]]),
+    `delete from inbox where ${condition}`,
+    flush,
+    'analyze inbox',
+  ];
+  const { url, remove } = await createDecoys('postgres', {}, statements);
+  onTestFinished(remove);
+  const { plan, findings } = await planTable(url);
+  expect(plan.findings.find(({ rule }) => rule === 'table.window-measured')?.level).toBe(level);
+  expect(findings['table.window-measured']?.includes('have no cleanup')).toBe(level === 'warning');
+});
