@@ -21,6 +21,7 @@ import { loadInputs } from '../tables/load-settings.ts';
 import { overheadInputs } from '../tables/overhead.ts';
 import { retentionLimitInputs } from '../tables/retention-inputs.ts';
 import { listTableInputs } from '../tables/table-inputs.ts';
+import { cleanupIndexInputs } from '../tables/cleanup-index.ts';
 import { uncleanedInputs } from '../tables/uncleaned.ts';
 
 const commonInputs: Readonly<Record<string, DerivedInput>> = {
@@ -38,6 +39,7 @@ const commonInputs: Readonly<Record<string, DerivedInput>> = {
   ...cleanupInputs,
   ...retentionLimitInputs,
   ...uncleanedInputs,
+  ...cleanupIndexInputs,
   ...partitionInputs,
   ...overheadInputs,
   ...loadInputs,

@@ -93,6 +93,8 @@ export interface Profile {
   readonly library?: Library | undefined;
   /** A library that the profile does not name, although it declares that library's table. */
   readonly likelyLibrary?: Library | undefined;
+  /** What a fix adds to each row of the inbox, and `inbox.measured` therefore lacks. */
+  readonly addedBytesPerRow?: number;
   /** Present if `cost.service` is set. */
   readonly pricing?: Pricing;
   /** The content of `cost.prices`, so that the profile can be loaded again without the file. */

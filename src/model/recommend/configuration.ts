@@ -4,6 +4,8 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf, evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { isDefault, isOpen, isStated, type Profile, text, type Values, withValues } from '../inputs/profile.ts';
+import { addJobIndexes } from '../tables/cleanup-index.ts';
+import { usesMeasuredSize } from '../tables/row-size-basis.ts';
 import { chooseDesigns, type DesignChoice } from './choice.ts';
 import { fitToServer, shortWindowInput } from './fitting-window.ts';
 import { countPartitions, partitionInput } from './partitions.ts';
@@ -89,8 +91,19 @@ function selectDefaults(profile: Profile, values: Values): Profile {
   return selected.length === 0 ? profile : { ...profile, inputs: new Map([...profile.inputs, ...selected]) };
 }
 
-/** The profile with these values. Keys in another store have a price only if a named service or provider runs it. */
+const estimateRow = (profile: Profile): number => evaluateProfile(profile).read('inbox.leanBytesPerRow');
+
+/** The profile with these values, and with the index of a cleanup job that they add. */
 export function restate(stated: Profile, values: Values): Profile {
+  const changed = applyValues(stated, values);
+  const indexed = addJobIndexes(stated, changed);
+  if (indexed === changed || !usesMeasuredSize(changed)) return indexed;
+  const added = estimateRow(indexed) - estimateRow(changed);
+  return added > 0 ? { ...indexed, addedBytesPerRow: added } : indexed;
+}
+
+/** Keys in another store have a price only if a named service or provider runs it. */
+function applyValues(stated: Profile, values: Values): Profile {
   const profile = selectDefaults(stated, values);
   const { pricing, ...unpriced } = profile;
   const store = values['inbox.store'];

@@ -3,10 +3,9 @@ import { chosen, findOwner, quantity } from '../inputs/profile.ts';
 import { placeholder } from '../inputs/template.ts';
 import { isNamedLike } from '../schema/column-names.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
-import { isSameName } from '../schema/library-table.ts';
-import type { TableColumn } from '../schema/shape.ts';
 import { storeOf } from '../stores/index.ts';
 import { findClusteredIndex } from '../stores/mysql-layout.ts';
+import { findMissingIndex } from '../tables/cleanup-index.ts';
 import { isUncleaned } from '../tables/uncleaned.ts';
 import type { Rule } from './rule.ts';
 import { nameWithPlace, type Problem, type SchemaRule, type Subject } from './schema-rule.ts';
@@ -64,24 +63,15 @@ function inspectUuid({ profile, table, role, rows }: Subject): Problem | undefin
   };
 }
 
-function inspectCleanupIndex({ profile, table: { columns, indexes, arrival }, role }: Subject): Problem | undefined {
-  if (chosen(profile, `${role}.retention.kind`) === 'drop-partitions') return undefined;
+function inspectCleanupIndex({ profile, table, role }: Subject): Problem | undefined {
   // Many relays delete a row by its id as soon as it is published.
   if (role === 'outbox' && quantity(profile, 'outbox.rowRetention') === undefined) return undefined;
-  const known = (findOwner(profile, role) ?? profile.likelyLibrary)?.table;
   // The fix for the missing cleanup includes the index.
   if (findOwner(profile, role) && isUncleaned(profile, 'keys')) return undefined;
-  const isTime = (column: TableColumn): boolean =>
-    column.sqlType.isTime ||
-    (column.type === 'bigint' && (isNamedLike('arrival', column) || /expir|time/i.test(column.name)));
-  const leading = indexes.flatMap((index) =>
-    index.rows === 0 || index.kind === 'hash'
-      ? []
-      : (index.columns.find((column) => isTime(column) || column.values !== 'few') ?? []),
-  );
-  if (leading.some(isTime)) return undefined;
-  const time = columns.find(({ name }) => isSameName(name, known?.age.column)) ?? arrival ?? columns.find(isTime);
-  const at = (time ?? columns[0])?.at;
+  const missing = findMissingIndex(profile, role, table);
+  if (missing === undefined) return undefined;
+  const { time } = missing;
+  const at = (time ?? table.columns[0])?.at;
   return {
     at,
     message:

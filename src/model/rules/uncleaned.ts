@@ -6,8 +6,8 @@ import { inputNumber } from '../evaluation/input-values.ts';
 import { constants } from '../formula/constants.ts';
 import { lacksCleanup } from '../inputs/library.ts';
 import { choice, chosen, findOwner, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
-import { hasAgeColumn } from '../schema/library-table.ts';
 import { storeOf } from '../stores/index.ts';
+import { findJobIndex } from '../tables/cleanup-index.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { outboxTable } from '../tables/outbox.ts';
@@ -26,7 +26,15 @@ function findUncleaned(context: RuleContext, section: TableSection): TableSpec |
 
 type Proposal = Required<Pick<Found, 'fix' | 'advice'>>;
 
+function nameMissingIndex(profile: Profile, section: TableSection): string | undefined {
+  const missing = findJobIndex(profile, section);
+  if (missing === undefined) return undefined;
+  // Braces in a user's names must not become placeholders.
+  return missing.time ? `an index on ${missing.time.name.replaceAll(/[{}]/g, '')}` : 'an indexed time column';
+}
+
 function proposeOutboxCleanup({ profile }: RuleContext): Proposal {
+  const index = nameMissingIndex(profile, 'outbox');
   const retention = quantity(profile, 'outbox.rowRetention');
   return {
     fix: {
@@ -37,7 +45,7 @@ function proposeOutboxCleanup({ profile }: RuleContext): Proposal {
         chosen(profile, 'practices.expiry') === 'none' && { 'practices.expiry': 'each-key' }),
       ...(retention === undefined && { 'outbox.rowRetention': day }),
     },
-    advice: `Remove published rows after ${printQuantity(retention ?? day, 's')}, or delete each row as it is published.`,
+    advice: `Remove published rows after ${printQuantity(retention ?? day, 's')}${index === undefined ? '' : ` and add ${index}`}, or delete each row as it is published.`,
   };
 }
 
@@ -50,11 +58,11 @@ const removals = {
 function adviseRemoval(profile: Profile, table: TableSpec, age: string): string {
   const [method, library] = [cleanupOf(profile, table), findOwner(profile)];
   const removal = `${removals[method === 'never' ? 'delete' : method]} ${age}`;
-  if (library?.table === undefined) return `${removal}.`;
-  if (!lacksCleanup(library)) return `Enable the cleanup of ${library.name}.`;
-  const { columns, age: by } = library.table;
-  const index = hasAgeColumn(library.table, columns) ? `an index on ${by.column}` : 'an indexed time column';
-  return `${removal}, and ${index}; ddl prints both.`;
+  const index = nameMissingIndex(profile, 'inbox');
+  const job = index === undefined ? removal : `${removal}, and ${index}`;
+  if (library?.table === undefined) return `${job}.`;
+  if (lacksCleanup(library)) return `${job}; ddl prints ${index === undefined ? 'it' : 'both'}.`;
+  return `Enable the cleanup of ${library.name}${index === undefined ? '' : `, and add ${index}`}.`;
 }
 
 function proposeKeyCleanup(context: RuleContext, table: TableSpec): Proposal {

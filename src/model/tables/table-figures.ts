@@ -212,7 +212,7 @@ export const declareMeasuredSize = (estimate: FigureDeclaration): Declarations =
     label: 'bytes per row',
     unit: 'B/row',
     expression:
-      'table.leanBytesPerRow * capped(measured.bytesPerRow / inbox.leanBytesPerRow) + positive(measured.bytesPerRow - inbox.leanBytesPerRow)',
+      'table.leanBytesPerRow * capped((measured.bytesPerRow + measured.addedBytesPerRow) / inbox.leanBytesPerRow) + positive(measured.bytesPerRow + measured.addedBytesPerRow - inbox.leanBytesPerRow)',
     note: 'The measured size. What the rows hold beyond the estimate is kept in every other layout too.',
     source: sections.rowSize,
   },

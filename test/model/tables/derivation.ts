@@ -42,7 +42,9 @@ export function deriveTable(of: Reader, role: TableRole, { basis, model }: Sizin
   const estimate = isModelled ? modelled : longestOf(flat, basis.endsWith('columns') ? of('leastRowSize') : flat);
   const measured = of('measured.bytesPerRow');
   const isMeasured = basis.startsWith('measured');
-  const bytesPerRow = isMeasured ? correctRowSize(estimate, measured, of('inbox.leanBytesPerRow')) : estimate;
+  const bytesPerRow = isMeasured
+    ? correctRowSize(estimate, measured + of('measured.addedBytesPerRow'), of('inbox.leanBytesPerRow'))
+    : estimate;
   const bloat = read(sizes, 'heapBytesPerRow') / read(sizes, 'freshHeapBytesPerRow');
   const undeclared = firstGiven(atLeastZero(bytesPerRow - modelled) / bloat, 0);
   const size = (name: string): number => (isModelled ? read(sizes, name) + undeclared : bytesPerRow);
