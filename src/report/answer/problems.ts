@@ -25,6 +25,16 @@ function stateOther(plan: Plan, { level, message, assumptions = [] }: Finding, a
 
 const listRanked = ({ findings }: Plan): readonly Finding[] => findings.filter(({ level }) => level !== 'info');
 
+/** Logs and table statistics were collected without the fix, so they cannot contradict it. */
+const comparesObservation = (finding: Finding): boolean =>
+  isOfRule(
+    finding,
+    'observed.unexplained',
+    'inputs.rows-disagree',
+    'table.cleanup-behind',
+    'table.retention-below-window',
+  );
+
 /** The corrections that no finding proposes: one fix can expose the next problem, or need more of the same remedy. */
 function listFurtherChanges({ findings, corrected }: Plan): readonly Correction[] {
   const proposed = findings.flatMap(({ fix }) => fix?.options[0] ?? []);
@@ -61,10 +71,7 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
     return stateOther(stated, finding, isCovered ? 'The fix above covers this.' : advice);
   });
   const exposed = remaining
-    // An observation was made without the fix.
-    .filter(
-      (finding) => !isOfRule(finding, 'observed.unexplained') && ranked.every(({ rule }) => rule !== finding.rule),
-    )
+    .filter((finding) => !comparesObservation(finding) && ranked.every(({ rule }) => rule !== finding.rule))
     .map((finding): Statement => {
       // The marks are those of the stated profile, like the exit code.
       const { kind, topic, sentences } = stateOther(

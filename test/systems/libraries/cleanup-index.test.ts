@@ -80,3 +80,10 @@ describe.each(['inbox', 'outbox'] as const)('the cleanup fix for a plain %s', (s
     expect(result).toEqual({ sizeRatio: 1, requests: [1, 0], asksAgain: false });
   });
 });
+
+test.each([1, 400])('a new cleanup is not blamed for the %i d of rows that were measured before it', async (days) => {
+  const measured = `--set inbox.measured.retention=${days}d --set inbox.measured.rows=${days * 86_400}`;
+  const text = await say(`plan --source sqs --throughput 1/s --library eventuate ${measured}`);
+  expect(text).toContain('never cleaned');
+  expect(text).not.toContain('After the fix');
+});
