@@ -38,6 +38,10 @@ public class Producer {
         var members = admin.describeConsumerGroups(List.of(topic)).all().get().get(topic).members();
         return members.stream().filter(member -> !member.assignment().topicPartitions().isEmpty()).count();
       }
+      case "committed" -> {
+        var offsets = admin.listConsumerGroupOffsets(topic).partitionsToOffsetAndMetadata().get();
+        return offsets.get(new TopicPartition(topic, Integer.parseInt(args.get(0)))).offset();
+      }
       case "delete" -> admin.deleteTopics(List.of(topic)).all().get();
       case "truncate" -> admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(Long.parseLong(args.get(0))))).all().get();
       case "send" -> {

@@ -1,18 +1,7 @@
 import { expect, test } from 'vitest';
 import { deploy, type Deployment } from './deployment.ts';
+import { expectAppliedOnce, listNumbers, listPayments } from './payments.ts';
 import { patience } from './topic.ts';
-
-const listNumbers = (from: number, to: number): readonly number[] =>
-  Array.from({ length: to - from + 1 }, (_, at) => from + at);
-
-/** Payment n adds 1 to account n, so a balance is the number of times that it was applied. */
-const listPayments = (from: number, to: number, fields: object = {}): readonly string[] =>
-  listNumbers(from, to).map((account) => JSON.stringify({ id: `payment-${account}`, account, amount: 1, ...fields }));
-
-async function expectAppliedOnce({ database }: Deployment, payments: readonly number[]): Promise<void> {
-  const { rows } = await database.query('SELECT id::integer, balance::integer FROM account ORDER BY id');
-  expect(rows).toEqual(payments.map((id) => ({ id, balance: 1 })));
-}
 
 /** Waits until these partitions report that everything sent so far is processed. */
 async function waitForProgress({ database, read }: Deployment, ...partitions: readonly number[]): Promise<void> {

@@ -46,6 +46,10 @@ export class Topic {
     return Number(await this.#run('members'));
   }
 
+  async readCommitted(partition: number): Promise<number> {
+    return Number(await this.#run('committed', partition));
+  }
+
   async send(partition: number, values: readonly string[], compression = 'none'): Promise<void> {
     await this.#run('send', partition, compression, ...values);
   }
