@@ -61,7 +61,7 @@ export const describeNewGroup = ({ selected }: Plan): readonly string[] =>
     ({ id, setting = '' }) => id === 'no-silent-offset-reset' && /=(?:none|error)\b/.test(setting),
   )
     ? [
-        'Commit an offset for each partition of a new group, and for each added partition, or the consumer stops. Use Admin.alterConsumerGroupOffsets or kafka-consumer-groups.sh --reset-offsets.',
+        'The consumer stops on a partition without a committed offset. Before you start a new group, commit the first offset of each such partition with Admin.alterConsumerGroupOffsets.',
       ]
     : [];
 

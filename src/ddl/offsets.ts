@@ -133,7 +133,7 @@ function buildProgress({ bind, qualify, now }: Dialect, { log, tables }: Offsets
         sql: `UPDATE ${qualify('consumer_position')} SET consumed_until = :consumed_until\n${wherePartition(log)}\n  AND log_id = :log_id AND ${compareOffset(log, '>=')}`,
         notes: [
           "Run once the consumer's position has reached that end offset and every record before it is committed; on an idle partition, immediately. Start no other report for the partition until then.",
-          'Pass the offset of the last record delivered, or the stored offset if there was none. 0 rows: that record is not committed, or the log changed.',
+          'Pass the offset of the last record delivered, or the stored offset if there was none. 0 rows: that record is not committed, or the log changed. Call resume_partition again.',
         ],
       },
     ]),
