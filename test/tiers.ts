@@ -73,7 +73,7 @@ export const independent: readonly string[] = [
 
 /** Integration files that `.ci/run` leaves to `.ci/run --full`. The code that `ddl` prints is never among them. */
 export const fullRunOnly: readonly string[] = [
-  'examples/payments-ledger',
+  'examples/{payments-ledger,spring-kafka}',
   'project/release',
   'page/{diagrams,replan}',
   'systems/{clickhouse,kafka-streams}',

@@ -78,11 +78,15 @@ describe('the tarball, installed in a project', { timeout }, () => {
     expect(run(project, cli, 'verify', '--format', 'json')).toContain('"schema": "dedup-planner/');
   });
 
-  it('includes every file of the example consumer', () => {
-    const folder = 'examples/payments-ledger';
-    const shipped = readdirSync(join(project, 'node_modules/dedup-planner', folder));
-    expect(shipped).toEqual(expect.arrayContaining(['README.md', 'package.json', 'main.ts']));
-    expect(shipped.toSorted()).toEqual(run(join(repository, folder), 'git', 'ls-files').trim().split('\n').toSorted());
+  it.each(['payments-ledger', 'spring-kafka'])('includes every file of the example %s', (name) => {
+    const folder = `examples/${name}`;
+    const shipped = run(join(project, 'node_modules/dedup-planner', folder), 'find', '.', '-type', 'f')
+      .trim()
+      .split('\n');
+    // npm never packs a .gitignore.
+    const tracked = run(join(repository, folder), 'git', 'ls-files', ':!.gitignore').trim().split('\n');
+    expect(shipped).toContain('./README.md');
+    expect(shipped.toSorted()).toEqual(tracked.map((file) => `./${file}`).toSorted());
   });
 
   it('works as a typed library', () => {
