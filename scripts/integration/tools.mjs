@@ -21,6 +21,7 @@ const debianPackages = {
   initdb: 'postgresql',
   javac: 'default-jdk-headless',
   kcat: 'kcat',
+  mariadb: 'mariadb-client',
   'mariadb-install-db': 'mariadb-server',
   mariadbd: 'mariadb-server',
   mvn: 'maven',
@@ -43,6 +44,7 @@ const unpackedPackages = new Map([
 /** Versions are pinned because the store models and the manual name these servers, and a linter gains rules. */
 const condaPackages = new Map([
   ['actionlint', { name: 'actionlint', version: '1.7', program: 'actionlint' }],
+  ['mysql', { name: 'mysql-client', version: '9.6', program: 'mysql' }],
   ['mysqld', { name: 'mysql-server', version: '9.6', program: 'mysqld' }],
   ['mongod', { name: 'mongodb', version: '8.3', program: 'mongod' }],
   ['moto-python', { name: 'moto', version: '5.1', program: 'python' }],
@@ -52,6 +54,13 @@ const condaPackages = new Map([
 ]);
 
 const mavenArtifacts = {
+  flyway: [
+    'org.flywaydb:flyway-database-postgresql:12.4.0',
+    'org.flywaydb:flyway-mysql:12.4.0',
+    'org.postgresql:postgresql:42.7.14',
+    'com.mysql:mysql-connector-j:26.10.0',
+    'org.mariadb.jdbc:mariadb-java-client:3.5.11',
+  ],
   kafka: ['org.apache.kafka:kafka_2.13:4.2.0', 'org.slf4j:slf4j-simple:1.7.36'],
   kafkaStreams: ['org.apache.kafka:kafka-streams:4.2.0', 'org.slf4j:slf4j-simple:1.7.36'],
   spark: ['org.apache.spark:spark-sql_2.13:4.1.2'],
