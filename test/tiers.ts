@@ -62,7 +62,7 @@ export const independent: readonly string[] = [
   'ddl/conformance/{row,servers,spelling}',
   'ddl/{claims,exactly-once,invalid-keys,libraries,online,queries,shapes,stated-indexes,transactions}',
   'ddl/{row-size,upgrade,upgrade-design,upgrade-in-place,upgrade-window}',
-  'ddl/health/*',
+  'ddl/{health,tools}/*',
   'ddl/kafka/operations',
   'systems/clickhouse',
   'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
