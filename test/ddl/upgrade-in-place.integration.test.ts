@@ -32,10 +32,9 @@ const listRows = (row: (index: number) => string): string =>
 async function installScript(server: Server, release: string, name: keyof typeof plans) {
   const { schema, connect } = await createSchema(server);
   const session = new Session(await connect(), scriptOf[server.dialect](plans[name]));
-  const file =
-    release === '26f382f'
-      ? `../released/${release}/sql/${name}.${server.dialect}.sql`
-      : `released/${release}-${server.dialect}-${name}.sql`;
+  const file = ['26f382f', '58a444e'].includes(release)
+    ? `../released/${release}/sql/${name}.${server.dialect}.sql`
+    : `released/${release}-${server.dialect}-${name}.sql`;
   await session.connection.runScript(readFileSync(new URL(file, import.meta.url), 'utf8'));
   await session.run('CREATE TABLE account (id integer PRIMARY KEY, balance integer NOT NULL)');
   const upgrade = (plan: Plan = plans[name], options = {}) =>
@@ -263,6 +262,17 @@ test.each(mysqlServers)('$name finds a number that 26f382f stored with an expone
   for (const key of ['1735689600123456', '1735689600123457', '3e15'])
     expect(await session.remember(now, key)).toBe('duplicate');
   expect(await session.numbers('SELECT count(*) FROM inbox')).toEqual([4]);
+});
+
+describe.each(servers)('claims on $name', (server) => {
+  test.each(['26f382f', '58a444e'])('of %s can be completed after the upgrade', async (release) => {
+    const { session, upgrade } = await installScript(server, release, 'claim');
+    const uuid = server === postgres ? '1'.repeat(32) : Buffer.alloc(16, 1);
+    const claim = { message_key: uuid, claim_token: uuid };
+    await session.execute('claim', claim);
+    await upgrade();
+    expect((await session.execute('complete', claim)).changed).toBe(1);
+  });
 });
 
 describe.each(mysqlServers)('an upgrade that $name cannot roll back', (server) => {
