@@ -27,7 +27,7 @@ const progressSources: readonly (readonly [system: RegExp, source: string, idle?
   ],
   [
     /^jetstream/,
-    "Read ack_floor.stream_seq from the consumer's info, and take the time of the next message on its subjects. A message that always fails holds the ack floor and stops cleanup, so set max_deliver or terminate it.",
+    "Read ack_floor.stream_seq from the consumer's info, and take the time of the next message on its subjects. A message that always fails holds the ack floor and stops cleanup, so dead-letter it and then terminate it.",
     'num_pending and num_ack_pending are both 0',
   ],
   [
