@@ -42,7 +42,7 @@ describe.each(servers)('ddl --upgrade on $name, after the recommendation has cha
     ['claim', 'claim', '--source sqs --throughput 5/s --set inbox.key.type=uuid'],
   ])('stops at the tables of %s, and names a design that upgrades them', async (name, design, flags) => {
     const { upgrade } = await installReleased(name);
-    await expect(upgrade(flags)).rejects.toThrow(`Print the script with --design ${design}. See docs/upgrade.md.`);
+    await expect(upgrade(flags)).rejects.toThrow(`Print the script with --design ${design}.`);
     await expect(upgrade(`${flags} --design ${design}`)).resolves.toBeUndefined();
   });
 });
