@@ -1,6 +1,6 @@
 import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
 import type { LayoutColumn, Store, TableContext } from '../model/index.ts';
-import type { ApplicationStatement, WrittenStatement } from './script.ts';
+import type { ApplicationStatement, DdlPart, WrittenStatement } from './script.ts';
 
 /** A procedure that deletes expired rows in batches. */
 export interface Cleanup {
@@ -182,10 +182,7 @@ export interface Dialect {
   readonly insertedAt: string;
   readonly endOfTable: string;
   /** The vacuum settings that the planned size of a table with deletes assumes. */
-  readonly vacuum: (
-    table: string,
-    context: TableContext,
-  ) => { readonly clause: string; readonly notes: readonly string[] };
+  readonly vacuum: (table: string, context: TableContext) => Pick<DdlPart, 'setup' | 'notes'>;
   readonly cleanup: (cleanup: Cleanup) => string;
   /** The window in seconds that `routine_definition` of a cleanup or drop routine holds, or NULL. */
   readonly windowInRoutine: string;

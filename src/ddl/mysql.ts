@@ -134,7 +134,7 @@ export function createDialect(schema: string | undefined): Dialect {
     now: 'utc_timestamp(6)',
     insertedAt: '(utc_timestamp(6))',
     endOfTable: ') ENGINE = InnoDB',
-    vacuum: () => ({ clause: '', notes: [] }),
+    vacuum: () => ({ setup: [], notes: [] }),
     cleanup: (cleanup) => printCleanup(cleanup, qualify),
     windowInRoutine,
     deleteBatch: printDeleteBatch,

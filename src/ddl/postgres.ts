@@ -58,10 +58,12 @@ function configureVacuum(table: string, { profile, section }: TableContext): Ret
   const path = `${section}.retention.vacuumScaleFactor` as const;
   const [factor, threshold] = [quantity(profile, path), quantity(profile, `${section}.retention.vacuumThreshold`)];
   if (factor === undefined || threshold === undefined) {
-    return { clause: '', notes: [`Run VACUUM ${table} after each cleanup. The planned size assumes it.`] };
+    return { setup: [], notes: [`Run VACUUM ${table} after each cleanup. The planned size assumes it.`] };
   }
   return {
-    clause: ` WITH (autovacuum_vacuum_scale_factor = ${Number(factor.toPrecision(6))}, autovacuum_vacuum_threshold = ${threshold}, autovacuum_vacuum_cost_delay = 0)`,
+    setup: [
+      `ALTER TABLE ${table} SET (autovacuum_vacuum_scale_factor = ${Number(factor.toPrecision(6))}, autovacuum_vacuum_threshold = ${threshold},\n  autovacuum_vacuum_cost_delay = 0)`,
+    ],
     notes: ['The planned size assumes these autovacuum settings.'],
   };
 }

@@ -80,10 +80,10 @@ export function createTable(sql: Dialect, sqlTable: SqlTable): readonly string[]
   ];
   const partition = layout.columns.find(({ use }) => use === 'partition');
   const partitioning = partition === undefined ? '' : ` ${sql.partitions.clause(partition.name)}`;
-  const vacuum = context.cleanup === 'delete' ? sql.vacuum(table, context).clause : '';
   return [
-    `CREATE TABLE ${sql.qualify(table)} (\n  ${items.join(',\n  ')}\n${sql.endOfTable}${partitioning}${vacuum}`,
+    `CREATE TABLE ${sql.qualify(table)} (\n  ${items.join(',\n  ')}\n${sql.endOfTable}${partitioning}`,
     ...createIndexes(sql, sqlTable).map(({ create }) => create),
+    ...(context.cleanup === 'delete' ? sql.vacuum(table, context).setup : []),
   ];
 }
 

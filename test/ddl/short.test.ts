@@ -36,6 +36,7 @@ describe.each(['inbox-table', 'claim'])('--short --design %s', (design) => {
       expect(statementsOf(script).map((statement) => /^\w+ \w+/.exec(statement)?.[0])).toEqual([
         'CREATE TABLE',
         'CREATE INDEX',
+        ...(dialect === 'postgres' ? ['ALTER TABLE'] : []),
       ]);
     }
   });
