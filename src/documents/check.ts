@@ -110,6 +110,12 @@ export const checkSchema = documentSchema(
   {
     units,
     totals,
+    differs: v.exactOptional(
+      described(
+        flag,
+        'With --baseline: whether a budget changed, or a profile is added, removed, renamed, newly invalid or changed. Comments and formatting do not count.',
+      ),
+    ),
     changes: v.exactOptional(described(profileChanges, 'With --baseline: the profiles that differ from it.')),
     profiles: v.array(profile),
   },

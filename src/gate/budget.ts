@@ -35,6 +35,14 @@ export interface Side {
   readonly evaluate: (scope: ReadonlyMap<string, number>) => unknown;
 }
 
+/** An inequality between metrics and a constant, which is in base quantities. */
+interface FixedBound {
+  readonly subject: string;
+  readonly value: number;
+  readonly isUpper: boolean;
+  readonly isInclusive: boolean;
+}
+
 /** A budget that was read and whose dimensions come out: ready to be held against any plan. */
 export interface Budget {
   readonly expression: string;
@@ -47,7 +55,12 @@ export interface Budget {
   readonly quantities: ReadonlyMap<string, number>;
   readonly measured: Side;
   readonly rule:
-    | { readonly kind: 'comparison'; readonly limit: Side; readonly holds: Side['evaluate'] }
+    | {
+        readonly kind: 'comparison';
+        readonly limit: Side;
+        readonly holds: Side['evaluate'];
+        readonly bound: FixedBound | undefined;
+      }
     | { readonly kind: 'baseline'; readonly limit: BaselineLimit };
 }
 
@@ -115,7 +128,8 @@ function budgetsOf(
     const type = typing.typeOf(tree);
     rejectNegativeLimit({ tree, operands }, typing.quantities);
     const measured = sideOf(left, type, operands);
-    const rule = { kind: 'comparison', limit: sideOf(right, type, operands), holds: evaluator(tree) } as const;
+    const bound = findBound(tree, operands, typing.quantities);
+    const rule = { kind: 'comparison', limit: sideOf(right, type, operands), holds: evaluator(tree), bound } as const;
     const comparison = { ...shared, expression: written, figures: figuresIn(tree, operands), measured, rule };
     if (baseline === undefined) return [comparison];
     return [comparison, againstBaseline(left, { baseline, floor }, measured, shared, operands)];
@@ -124,6 +138,21 @@ function budgetsOf(
     refuse('the expression has no comparison', { expected: 'a comparison, or a limit against a baseline' });
   const measured = sideOf(tree, typing.typeOf(tree), operands);
   return [againstBaseline(tree, { baseline: baseline ?? '', floor }, measured, shared, operands)];
+}
+
+function findBound(
+  { op, args }: { readonly op: string; readonly args: readonly MathNode[] },
+  operands: ParsedExpression['operands'],
+  quantities: Budget['quantities'],
+): FixedBound | undefined {
+  const constant = args.find((side) => figuresIn(side, operands).size === 0);
+  const subject = args.find((side) => side !== constant);
+  if (constant === undefined || subject === undefined || !/^[<>]/.test(op)) return undefined;
+  const value = Number(evaluator(constant)(quantities));
+  const isUpper = op.startsWith('<') === (subject === args[0]);
+  return Number.isFinite(value)
+    ? { subject: textOf(subject, operands), value, isUpper, isInclusive: op.endsWith('=') }
+    : undefined;
 }
 
 function againstBaseline(

@@ -1,6 +1,7 @@
 import {
   chooseComparedMetric,
   type DesignSummary,
+  type InputChange,
   type PlanSnapshot,
   type ProfileChange,
   summarizeProtection,
@@ -39,13 +40,28 @@ export function compareVersions(
     ...(after && { head: summarizeDesign(after, price) }),
     ...(renamedFrom !== undefined && { renamedFrom }),
   };
-  const isSame =
-    change.status === 'changed' &&
-    renamedFrom === undefined &&
-    came.length + went.length + change.inputs.length === 0 &&
-    JSON.stringify({ ...change.base, headline: null }) === JSON.stringify({ ...change.head, headline: null });
-  return isSame ? undefined : change;
+  return change.inputs.length > 0 || affectsPlan(change) ? change : undefined;
 }
+
+const sortEntries = (input: InputChange['base']): string =>
+  JSON.stringify(
+    [input?.value ?? []]
+      .flat()
+      .map((entry) => JSON.stringify(entry, ['rule', 'reason']))
+      .toSorted(),
+  );
+
+/** Budgets are compared by their meaning elsewhere, and the order of accepted findings has none. */
+const isPlanInput = ({ path, base, head }: InputChange): boolean =>
+  path === 'accept' ? sortEntries(base) !== sortEntries(head) : path !== 'budgets';
+
+/** Whether anything but the budgets of a profile changed. */
+export const affectsPlan = ({ status, renamedFrom, findings, inputs, base, head }: ProfileChange): boolean =>
+  status !== 'changed' ||
+  renamedFrom !== undefined ||
+  findings.came.length + findings.went.length > 0 ||
+  inputs.some(isPlanInput) ||
+  JSON.stringify({ ...base, headline: null }) !== JSON.stringify({ ...head, headline: null });
 
 function summarizeDesign(
   { selected, recommendation, figures, protection, headline }: PlanSnapshot,

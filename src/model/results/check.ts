@@ -159,11 +159,23 @@ export interface FleetTotals {
   readonly budgets: Readonly<Record<BudgetOutcome, number>>;
 }
 
+/** An edit of one budget. A `replaced` one limits the same metric in a way that cannot be compared. */
+export interface BudgetChange {
+  /** A profile, or the file of `--budgets`. */
+  readonly file: string;
+  readonly kind: 'deleted' | 'weakened' | 'replaced' | 'tightened' | 'added' | 'reworded';
+  readonly base?: Pick<BudgetVerdict, 'expression' | 'level'>;
+  readonly head?: Pick<BudgetVerdict, 'expression' | 'level'>;
+}
+
 export interface Fleet {
   readonly rows: readonly FleetRow[];
   readonly totals: FleetTotals;
   /** Present with a baseline: the profiles that differ from it. */
   readonly changes?: readonly ProfileChange[];
+  readonly budgetChanges?: readonly BudgetChange[];
+  /** Present with a baseline: whether the change affects any plan or budget. */
+  readonly differs?: boolean;
 }
 
 /** The result of `diff` for two directories. */

@@ -66,12 +66,13 @@ export function renderFleetCsv({ rows }: Fleet): string {
 type ProfileDocument = CheckDocument['profiles'][number];
 
 /** A check as the JSON document that other programs read, a profile a line; ends with a line break. */
-export function renderFleetJson({ rows, totals, changes }: Fleet, { version }: ReportLayout): string {
+export function renderFleetJson({ rows, totals, differs, changes }: Fleet, { version }: ReportLayout): string {
   const head: Omit<CheckDocument, 'profiles'> = {
     schema: 'dedup-planner/check/v1',
     version,
     units: fleetFigures,
     totals,
+    ...(differs !== undefined && { differs }),
     ...(changes && { changes: changes.map(changeDocument) }),
   };
   return jsonWithLines(head, 'profiles', rows.map(profileDocument));

@@ -13,7 +13,7 @@ export interface DirectoryPair {
   readonly head: string;
 }
 
-const isInside = (path: string, directory: string): boolean =>
+export const isInside = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(directory.endsWith(sep) ? directory : directory + sep);
 
 /** The path of a file in the other directory; undefined for a file outside `from`. */
@@ -67,6 +67,10 @@ function readUnpaired(file: string, cwd: string): Pick<UnpairedProfile, 'name'> 
     throw error;
   }
 }
+
+/** Whether a file was a profile in the baseline, even an invalid one. */
+export const wasProfile = (name: string, { base, head }: DirectoryPair, cwd: string): boolean =>
+  readUnpaired(movePath(resolve(cwd, name), head, base) ?? name, cwd) !== undefined;
 
 /** The files that the operands select in the baseline and that no longer exist, under the names that they had. */
 export function listRemovedFiles({ base, head }: DirectoryPair, operands: readonly string[], io: Io): string[] {

@@ -2,6 +2,7 @@ import { readProfile, readStandardInput } from '../../../files/profile-files.ts'
 import {
   type Budget,
   type BudgetBook,
+  compareBudgets,
   compareVersions,
   type Counterpart,
   faultyRow,
@@ -11,11 +12,19 @@ import {
   judgeGate,
   type ProfileVersion,
 } from '../../../gate/index.ts';
-import { type FleetFinding, type FleetRow, type Plan, plan, type ProfileChange } from '../../../model/index.ts';
+import {
+  type BudgetChange,
+  type FleetFinding,
+  type FleetRow,
+  type Plan,
+  plan,
+  type ProfileChange,
+} from '../../../model/index.ts';
 import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import type { SettingsFinding } from '../../../tools/settings/index.ts';
 import { type BaselineSource, markInvalid, renewCounterpart } from './baseline.ts';
+import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
@@ -41,6 +50,7 @@ export interface Checker {
 export interface SubjectResult {
   readonly row: FleetRow;
   readonly change?: ProfileChange | undefined;
+  readonly budgetChanges?: readonly BudgetChange[];
 }
 
 /** Neither plan outlives the call. */
@@ -58,18 +68,35 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
     const baseline = await findCounterpart(subject, planned, checker);
     const judge = (own: readonly Budget[]): ReturnType<typeof judgeGate> =>
       judgeGate(planned, [...checker.budgets, ...own], baseline);
-    const first = judge(checker.book.ofProfile(planned.profile, text));
+    const budgets = checker.book.ofProfile(planned.profile, text);
+    const first = judge(budgets);
     // Only a broken budget is worth the search for its line.
     const judged = first.gate.worst === undefined ? first : judge(checker.book.ofProfileByLine(planned.profile, text));
     const row = fleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection);
     if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
     const renamedFrom = baseline.kind === 'plan' ? baseline.renamedFrom : undefined;
     const head = snapshotPlan(name, judged.plan, judged.protection);
-    return { row, change: compareVersions(row.profile, toVersion(baseline), head, renamedFrom) };
+    return {
+      row,
+      change: compareVersions(row.profile, toVersion(baseline), head, renamedFrom),
+      budgetChanges:
+        baseline.kind === 'plan' ? compareBudgets(row.profile, readOwnBudgets(baseline, checker) ?? [], budgets) : [],
+    };
   } catch (error) {
     if (error instanceof InputError) return { row: faultyRow(name, error.faults) };
     throw error;
   }
+}
+
+const readOwnBudgets = ({ profile }: Pick<Plan, 'profile'>, { book }: Checker): readonly Budget[] | undefined =>
+  readEarlierBudgets(() => book.ofProfile(profile, undefined));
+
+/** Whether the baseline has this subject too, and it is invalid there. */
+export function wasInvalid({ name, member }: Subject, checker: Checker): boolean {
+  const earlier = checker.earlier.get(name);
+  if (member === undefined) return (earlier?.faults ?? []).length > 0;
+  const baseline = checker.baseline.find(member.name, earlier?.variant?.layer);
+  return baseline.kind === 'plan' ? readOwnBudgets(baseline, checker) === undefined : baseline.isInvalid === true;
 }
 
 export const toVersion = (counterpart: Counterpart): ProfileVersion | undefined =>

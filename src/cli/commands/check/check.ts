@@ -1,14 +1,15 @@
 import { relative, resolve } from 'node:path';
 import { readProfile, remembering } from '../../../files/profile-files.ts';
 import { choosePolicy } from '../../../gate/fail-on.ts';
-import { BudgetBook, compareVersions, faultyRow, fleetOf } from '../../../gate/index.ts';
-import type { Fleet, FleetRow, ProfileChange } from '../../../model/index.ts';
+import { affectsPlan, BudgetBook, compareVersions, faultyRow, fleetOf } from '../../../gate/index.ts';
+import type { Fleet, FleetRow } from '../../../model/index.ts';
 import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
 import { fillRounded, present } from '../../../report/template.ts';
-import { listRemovedFiles } from './baseline-directory.ts';
+import { compareBudgetFile } from './baseline-budgets.ts';
+import { listRemovedFiles, wasProfile } from './baseline-directory.ts';
 import { type BaselineSource, openBaseline } from './baseline.ts';
 import { readBudgetArguments } from '../../gate/budgets.ts';
-import { type Checker, checkSubject, type SubjectResult, toVersion } from './check-subject.ts';
+import { type Checker, checkSubject, type SubjectResult, toVersion, wasInvalid } from './check-subject.ts';
 import { command } from '../../command.ts';
 import { budgetFlags, costFlags, gateFlag, fromFlag, readInputFlags, reportsFlags, setFlag } from '../../flags.ts';
 import type { Io } from '../../io.ts';
@@ -108,8 +109,16 @@ export const check = command({
           );
           const fleet = fleetOf([...faults.map((fault) => faultyRow(fault.place, [fault])), ...rows]);
           if (args.baseline === undefined) return fleet;
-          const changes = present(results.map(({ change }) => change));
-          return { ...fleet, changes: [...changes, ...listRemovals(args.PROFILE ?? [], checker)] };
+          const invalid = new Set(rows.filter(({ status }) => status === 'error').map(({ profile }) => profile));
+          return {
+            ...fleet,
+            ...collectChanges(
+              results,
+              subjects.filter(({ name }) => invalid.has(name)),
+              args,
+              checker,
+            ),
+          };
         },
         verdict: (fleet) => fleetVerdict(fleet, args.format),
       },
@@ -151,13 +160,34 @@ function dropPriceFiles(
   return rows.filter(({ profile }) => !priceFiles.has(profile));
 }
 
-function listRemovals(operands: readonly string[], { baseline, io }: Checker): readonly ProfileChange[] {
+function collectChanges(
+  results: readonly SubjectResult[],
+  invalid: readonly Subject[],
+  args: { readonly PROFILE?: readonly string[] | undefined; readonly budgets?: string | undefined },
+  checker: Checker,
+): Pick<Fleet, 'changes' | 'budgetChanges' | 'differs'> {
+  const { directories, find } = checker.baseline;
+  const removed = listRemovals(args.PROFILE ?? [], checker);
+  const changes = present([
+    ...results.map(({ change }) => change),
+    ...removed.map((name) => compareVersions(name, toVersion(find(name)), undefined)),
+  ]);
+  const budgetChanges = [
+    ...compareBudgetFile(args.budgets, directories, checker),
+    ...results.flatMap((result) => result.budgetChanges ?? []),
+  ];
+  const differs =
+    budgetChanges.length > 0 ||
+    changes.some(affectsPlan) ||
+    invalid.some((subject) => !wasInvalid(subject, checker)) ||
+    removed.some((name) => directories !== undefined && wasProfile(name, directories, checker.io.cwd));
+  return { changes, budgetChanges, differs };
+}
+
+function listRemovals(operands: readonly string[], { baseline, io }: Checker): readonly string[] {
   if (baseline.directories === undefined) return [];
   const renamed = new Set(baseline.renames?.values());
-  const files = listRemovedFiles(baseline.directories, operands, io).filter(
-    (name) => !renamed.has(resolve(io.cwd, name)),
-  );
-  return present(files.map((name) => compareVersions(name, toVersion(baseline.find(name)), undefined)));
+  return listRemovedFiles(baseline.directories, operands, io).filter((name) => !renamed.has(resolve(io.cwd, name)));
 }
 
 const mostSpoken = 20;

@@ -1,0 +1,44 @@
+import { existsSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { displayName } from '../../../files/profile-files.ts';
+import { type Budget, type BudgetBook, compareBudgets } from '../../../gate/index.ts';
+import type { BudgetChange } from '../../../model/index.ts';
+import { InputError } from '../../../profile/index.ts';
+import { readBudgetArguments } from '../../gate/budgets.ts';
+import type { Io } from '../../io.ts';
+import { type DirectoryPair, isInside, movePath } from './baseline-directory.ts';
+
+/** Undefined if the budgets are missing or invalid, which must not keep their repair from passing. */
+export function readEarlierBudgets(read: () => readonly Budget[]): readonly Budget[] | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** Undefined if the baseline does not mirror the directory of this file. */
+function findEarlierFile(path: string, { base, head }: DirectoryPair, cwd: string): string | undefined {
+  if (isInside(path, base) && !isInside(head, base)) return undefined;
+  // With `--baseline .base/services`, the file is usually one level up.
+  const above = movePath(path, cwd, resolve(base, relative(head, cwd)));
+  return movePath(path, head, base) ?? (existsSync(above ?? '') ? above : undefined);
+}
+
+/** Compares the file of `--budgets` with its version in the baseline directory. */
+export function compareBudgetFile(
+  file: string | undefined,
+  directories: DirectoryPair | undefined,
+  { book, budgets, io }: { readonly book: BudgetBook; readonly budgets: readonly Budget[]; readonly io: Io },
+): readonly BudgetChange[] {
+  if (file === undefined || directories === undefined) return [];
+  const path = resolve(io.cwd, file);
+  const earlier = findEarlierFile(path, directories, resolve(io.cwd));
+  if (earlier === undefined) return [];
+  return compareBudgets(
+    displayName(path, io.cwd),
+    readEarlierBudgets(() => readBudgetArguments(book, { budgets: earlier }, io)) ?? [],
+    budgets.filter(({ origin }) => origin.kind === 'file'),
+  );
+}
