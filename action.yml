@@ -17,11 +17,13 @@ inputs:
     description: A branch, tag or full commit SHA to compare with. By default, the commit that the change builds on.
   arguments:
     description: More arguments for `dedup-planner check`, one per line and without quotes, such as --cost=aws-rds.
+  working-directory:
+    description: The root of the checkout, if actions/checkout has a `path`. The other paths are relative to it.
   comment:
     description: Whether to comment on the pull request, true or false.
     default: 'true'
   comment-key:
-    description: Gates with different keys keep separate comments. By default, the value of `profiles`.
+    description: Gates with different keys keep separate comments. Set it if you call one reusable workflow several times.
   token:
     description: The token for the comment. Without write access to pull requests, the action only warns.
     default: ${{ github.token }}
@@ -51,9 +53,24 @@ runs:
       with:
         node-version: 24
         package-manager-cache: false
-    - name: Build dedup-planner
+    - name: Compute the cache key
+      id: sources
       shell: bash
-      run: bash "$GITHUB_ACTION_PATH/action/build.sh"
+      run: node "$GITHUB_ACTION_PATH/action/cache-key.mjs" >> "$GITHUB_OUTPUT"
+    - id: cache
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ runner.temp }}/dedup-planner-cache
+        key: ${{ steps.sources.outputs.key }}
+    - name: Build dedup-planner, unless it is cached
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/action/build.sh" "$RUNNER_TEMP/dedup-planner-cache"
+    # actions/cache itself saves only after a successful job, and a gate often fails.
+    - if: steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v5
+      with:
+        path: ${{ runner.temp }}/dedup-planner-cache
+        key: ${{ steps.sources.outputs.key }}
     - name: Check the profiles
       id: check
       shell: bash
@@ -64,6 +81,8 @@ runs:
         DEDUP_PLANNER_FAIL_ON: ${{ inputs.fail-on }}
         DEDUP_PLANNER_BASELINE: ${{ inputs.baseline }}
         DEDUP_PLANNER_ARGUMENTS: ${{ inputs.arguments }}
+        DEDUP_PLANNER_WORKING_DIRECTORY: ${{ inputs.working-directory }}
+        DEDUP_PLANNER_MATRIX: ${{ toJSON(matrix) }}
         DEDUP_PLANNER_COMMENT: ${{ inputs.comment }}
         DEDUP_PLANNER_COMMENT_KEY: ${{ inputs.comment-key }}
         DEDUP_PLANNER_TOKEN: ${{ inputs.token }}

@@ -1,4 +1,28 @@
+import { setTimeout } from 'node:timers/promises';
+import { EnvHttpProxyAgent, fetch, Headers } from 'undici';
 import * as v from 'valibot';
+
+const retryDelays = [1000, 2000, 4000];
+
+/** A failure that says nothing about the request or its token. */
+export class UnavailableError extends Error {}
+
+/**
+ * Starts again while the API is unavailable. A failed request may have been applied, so `run` must be idempotent.
+ * @template T
+ * @param {() => Promise<T>} run
+ */
+export async function retry(run) {
+  for (const delay of retryDelays) {
+    try {
+      return await run();
+    } catch (error) {
+      if (!(error instanceof UnavailableError)) throw error;
+      await setTimeout(delay);
+    }
+  }
+  return run();
+}
 
 /**
  * Calls the API of GitHub or GitLab. Both accept a bearer token, which fetch drops on a redirect to another host.
@@ -25,13 +49,26 @@ export async function listPages(token, url) {
 
 /** @param {string} token @param {string} method @param {string} url @param {object} [body] */
 async function send(token, method, url, body) {
+  const request = `${method} ${new URL(url).pathname}`;
   const response = await fetch(url, {
     method,
-    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json', 'user-agent': 'dedup-planner' },
+    headers: new Headers({
+      authorization: `Bearer ${token}`,
+      'content-type': 'application/json',
+      'user-agent': 'dedup-planner',
+    }),
+    // The fetch of Node.js 20 ignores http_proxy, https_proxy and no_proxy.
+    dispatcher: new EnvHttpProxyAgent(),
     signal: AbortSignal.timeout(30_000),
     ...(body && { body: JSON.stringify(body) }),
+  }).catch((/** @type {unknown} */ cause) => {
+    throw new UnavailableError(`${request} got no response`, { cause });
   });
   if (response.ok) return response;
   await response.body?.cancel();
-  throw new Error(`${method} ${new URL(url).pathname} returned ${response.status}`);
+  const { status, headers } = response;
+  // GitHub also reports a rate limit as 403.
+  const isLimited = status === 429 || headers.has('retry-after') || headers.get('x-ratelimit-remaining') === '0';
+  const message = `${request} returned ${status}`;
+  throw status >= 500 || isLimited ? new UnavailableError(message) : new Error(message);
 }

@@ -1,8 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { devNull } from 'node:os';
-import { dirname, join, relative, sep } from 'node:path';
-import { readVariable, withoutInputs } from './environment.mjs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { readInput, readVariable, withoutInputs } from './environment.mjs';
+
+export const checkoutDirectory = resolve(readInput('working-directory'));
 
 /** Hidden, so that `check` does not search it for profiles. */
 export const baselineDirectory = '.dedup-planner-base';
@@ -14,7 +16,7 @@ export class Checkout {
   /** @param {[string, string][]} credentials git settings, which are passed in the environment and never stored */
   constructor(credentials = []) {
     // In a container job, another user owns the checkout.
-    const settings = [['safe.directory', process.cwd()], ['core.hooksPath', devNull], ...credentials];
+    const settings = [['safe.directory', checkoutDirectory], ['core.hooksPath', devNull], ...credentials];
     /** @type {NodeJS.ProcessEnv} */
     const env = { ...withoutInputs, GIT_TERMINAL_PROMPT: '0', GIT_LFS_SKIP_SMUDGE: '1' };
     let count = Number(readVariable('GIT_CONFIG_COUNT'));

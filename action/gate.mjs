@@ -2,7 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { baselineDirectory } from './checkout.mjs';
+import * as v from 'valibot';
+import { retry, UnavailableError } from './api.mjs';
+import { baselineDirectory, checkoutDirectory } from './checkout.mjs';
 import { publishComment } from './comment.mjs';
 import { describeError, readInput, readLines, withoutInputs } from './environment.mjs';
 
@@ -12,7 +14,7 @@ import { describeError, readInput, readLines, withoutInputs } from './environmen
  * @property {() => void} [verifyCheckout] throws unless the checkout has the change
  * @property {() => string | Promise<string>} findBaseline
  * @property {'github' | 'text'} format of the job log
- * @property {string} reports an empty directory
+ * @property {string} reports the absolute path of an empty directory
  * @property {import('./comment.mjs').Thread | undefined} thread
  * @property {(level: 'warning' | 'error', message: string) => void} log
  */
@@ -39,12 +41,30 @@ export async function runGate(platform) {
   const report = readFileSync(file, 'utf8');
   if (thread !== undefined && /^(?:true)?$/i.test(readInput('comment'))) {
     try {
-      await publishComment(thread, readInput('comment-key') || readInput('profiles'), report);
+      const key = readInput('comment-key') || [readInput('profiles'), ...readLines('working-directory')].join('\n');
+      const comment = { key, report, isNews: affectsPlan(join(reports, 'check.json')) };
+      await retry(() => publishComment({ ...thread, step: thread.step + readInput('comment-key') }, comment));
     } catch (error) {
-      log('warning', `Could not comment: ${describeError(error)}. ${thread.advice}`);
+      const advice =
+        error instanceof UnavailableError ? 'An earlier comment may be out of date. Run the job again.' : thread.advice;
+      log('warning', `Could not comment: ${describeError(error)}. ${advice}`);
     }
   }
   return { code, report };
+}
+
+/** @param {string} file the JSON report, which is missing if the check could not run */
+function affectsPlan(file) {
+  return !existsSync(file) || !v.is(v.object({ differs: v.literal(false) }), JSON.parse(readFileSync(file, 'utf8')));
+}
+
+function enterCheckout() {
+  if (!existsSync(join(checkoutDirectory, '.git'))) {
+    throw new Error(
+      `${checkoutDirectory} is not the root of a git repository. Check it out in an earlier step, or set "working-directory" to the path of the checkout.`,
+    );
+  }
+  process.chdir(checkoutDirectory);
 }
 
 /** @param {Platform} platform */
@@ -53,7 +73,7 @@ async function checkChange({ checkout, verifyCheckout, findBaseline, format, rep
   // GitHub does not enforce `required`.
   if (profiles.length === 0) throw new Error('The input "profiles" is missing. Set it to a file or directory.');
   if (!/^(?:true|false)?$/i.test(readInput('comment'))) throw new Error('The input "comment" must be true or false.');
-  if (!existsSync('.git')) throw new Error('The workspace is not a git repository. Check it out in an earlier step.');
+  enterCheckout();
   verifyCheckout?.();
   const args = [
     ...profiles,

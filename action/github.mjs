@@ -2,7 +2,7 @@
 import { appendFileSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { callApi, listPages } from './api.mjs';
+import { callApi, listPages, retry } from './api.mjs';
 import { Checkout } from './checkout.mjs';
 import { readInput, readVariable } from './environment.mjs';
 import { runGate } from './gate.mjs';
@@ -61,15 +61,15 @@ async function findBaseline() {
  */
 async function findMergeBase(base, head) {
   const url = `${repository}/compare/${encodeURIComponent(base)}...${head}?per_page=1`;
-  const comparison = await callApi(readInput('fetch-token'), 'GET', url);
+  const comparison = await retry(() => callApi(readInput('fetch-token'), 'GET', url));
   return v.parse(v.object({ merge_base_commit: commit }), comparison).merge_base_commit.sha;
 }
 
 /**
- * @param {number} number
+ * @param {NonNullable<typeof event.pull_request>} request
  * @returns {import('./comment.mjs').Thread}
  */
-function openThread(number) {
+function openThread({ number, head }) {
   const token = readInput('token');
   const url = `${repository}/issues/${number}/comments`;
   const comments = v.array(v.object({ id: v.number(), body: v.nullish(v.string(), ''), user: v.nullish(account) }));
@@ -85,6 +85,12 @@ function openThread(number) {
     create: (body) => callApi(token, 'POST', url, { body }),
     update: (id, body) => callApi(token, 'PATCH', `${repository}/issues/comments/${id}`, { body }),
     advice: 'The report is in the job summary. A comment needs "pull-requests: write", which forks do not get.',
+    commit: head.sha,
+    run: Number(readVariable('GITHUB_RUN_ID')),
+    step: JSON.stringify([
+      ...['GITHUB_WORKFLOW', 'GITHUB_JOB', 'GITHUB_ACTION'].map(readVariable),
+      readInput('matrix'),
+    ]),
   };
 }
 
@@ -95,7 +101,7 @@ const { code, report } = await runGate({
   findBaseline,
   format: 'github',
   reports,
-  thread: event.pull_request ? openThread(event.pull_request.number) : undefined,
+  thread: event.pull_request ? openThread(event.pull_request) : undefined,
   log: (level, message) =>
     console.log(`::${level} title=dedup-planner::${message.replaceAll(/[%\r\n]/g, encodeURIComponent)}`),
 });

@@ -1,5 +1,6 @@
 // The last line of docs/ci/gitlab-ci.yml.
 import { mkdirSync, rmSync } from 'node:fs';
+import { resolve } from 'node:path';
 import * as v from 'valibot';
 import { callApi, listPages } from './api.mjs';
 import { Checkout } from './checkout.mjs';
@@ -32,11 +33,15 @@ function openThread() {
     create: (body) => callApi(token, 'POST', url, { body }),
     update: (id, body) => callApi(token, 'PUT', `${url}/${id}`, { body }),
     advice: 'DEDUP_PLANNER_TOKEN must be an access token with the scope api.',
+    // In a merged results pipeline, CI_COMMIT_SHA is a temporary merge.
+    commit: readVariable('CI_MERGE_REQUEST_SOURCE_BRANCH_SHA') || readVariable('CI_COMMIT_SHA'),
+    run: Number(readVariable('CI_PIPELINE_ID')),
+    step: readVariable('CI_JOB_NAME'),
   };
 }
 
 // Artifacts must be inside the checkout, where `check` skips hidden directories.
-const reports = '.dedup-planner-reports';
+const reports = resolve('.dedup-planner-reports');
 rmSync(reports, { recursive: true, force: true });
 mkdirSync(reports);
 const { code } = await runGate({

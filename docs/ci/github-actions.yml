@@ -1,12 +1,15 @@
 # Copy this file to .github/workflows/deduplication.yml.
-# Replace OWNER with the account that hosts dedup-planner, and `services` with your profile directory.
+# Replace OWNER with the account that hosts dedup-planner, COMMIT with the full SHA of one of its commits,
+# and `services` with your profile directory.
 name: deduplication
 
 on:
+  # A `paths` filter would skip the run after an edit is reverted, and leave its comment out of date.
   pull_request:
-    # Remove this filter if the check is required, because a skipped workflow would block the merge.
-    paths: ['services/**', 'budgets.yaml', '.github/workflows/deduplication.yml']
   merge_group:
+  # Pull requests share the cached build only if a run on the default branch has saved it.
+  push:
+    branches: [main]
 
 permissions:
   contents: read
@@ -22,7 +25,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
-      - uses: OWNER/dedup-planner@v0.4.0
+      - uses: OWNER/dedup-planner@COMMIT
         with:
           profiles: services
           budgets: budgets.yaml

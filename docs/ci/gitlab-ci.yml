@@ -1,24 +1,31 @@
-# Copy this job into .gitlab-ci.yml. Set the URL of dedup-planner, and replace `services` with your profile directory.
-# A comment needs a project access token with the scope api, kept as the masked variable DEDUP_PLANNER_TOKEN.
+# Copy this job into .gitlab-ci.yml. Set the URL of dedup-planner and the full SHA of one of its commits,
+# and replace `services` with your profile directory.
+# A comment needs an access token with the scope api, kept as the masked variable DEDUP_PLANNER_TOKEN.
+# Use a project access token or, on the free tier of GitLab.com, the personal access token of a bot account.
 deduplication:
   image: node:24
   interruptible: true
   variables:
     DEDUP_PLANNER_URL: https://HOST/OWNER/dedup-planner.git
+    DEDUP_PLANNER_COMMIT: COMMIT
     # Every input of the GitHub Action has such a variable.
     DEDUP_PLANNER_PROFILES: services
     DEDUP_PLANNER_BUDGETS: budgets.yaml
     DEDUP_PLANNER_FAIL_ON: failure
   rules:
+    # A `changes` filter would skip the job after an edit is reverted, and leave its comment out of date.
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-      changes:
-        - services/**/*
-        - budgets.yaml
-        - .gitlab-ci.yml
+  cache:
+    key: dedup-planner-$DEDUP_PLANNER_COMMIT
+    when: always
+    paths:
+      - .dedup-planner-cache/
   script:
     - planner=$(mktemp -d)
-    - git -c advice.detachedHead=false clone --quiet --depth=1 --branch v0.4.0 "$DEDUP_PLANNER_URL" "$planner"
-    - bash "$planner/action/build.sh"
+    - git init --quiet "$planner"
+    - git -C "$planner" fetch --quiet --depth=1 "$DEDUP_PLANNER_URL" "$DEDUP_PLANNER_COMMIT"
+    - git -C "$planner" checkout --quiet FETCH_HEAD
+    - bash "$planner/action/build.sh" .dedup-planner-cache
     - node "$planner/action/gitlab.mjs"
   artifacts:
     when: always

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { version } from '../../src/version.ts';
 import { action, readProjectFile, templateSteps } from './definitions.ts';
 
 test('inputs reach the shell only through environment variables', () => {
@@ -9,12 +8,12 @@ test('inputs reach the shell only through environment variables', () => {
   for (const name of Object.keys(action.inputs)) expect(variables).toContain(`\${{ inputs.${name} }}`);
 });
 
-test('the template needs only a checkout and this version of the action', () => {
-  expect(templateSteps.map(({ uses }) => uses)).toEqual(['actions/checkout@v5', `OWNER/dedup-planner@v${version}`]);
+test('the template needs only a checkout and a commit of the action', () => {
+  expect(templateSteps.map(({ uses }) => uses)).toEqual(['actions/checkout@v5', 'OWNER/dedup-planner@COMMIT']);
 });
 
-test('the manual names this version, and every input and output', () => {
+test('the manual names every input and output', () => {
   const page = readProjectFile('docs/ci.md');
-  expect(page).toContain(`OWNER/dedup-planner@v${version}`);
+  expect(page).toContain('OWNER/dedup-planner@COMMIT');
   for (const name of Object.keys({ ...action.inputs, ...action.outputs })) expect(page).toContain(`\`${name}\``);
 });

@@ -13,6 +13,7 @@ const steps = v.array(
     if: v.optional(v.string()),
     uses: v.optional(v.string()),
     env: v.optional(strings),
+    with: v.optional(v.record(v.string(), v.unknown())),
     run: v.optional(v.string()),
   }),
 );
@@ -32,13 +33,14 @@ export function readSteps(file: string, job: string): v.InferOutput<typeof steps
 }
 
 export const templateSteps = readSteps('docs/ci/github-actions.yml', 'check');
-export const templateInputs = v.parse(strings, templateSteps.at(-1)?.['with']);
+export const templateInputs = v.parse(strings, templateSteps.at(-1)?.with);
 
 export const gitlabJob = v.parse(
   v.object({
     deduplication: v.object({
       variables: strings,
       script: v.array(v.string()),
+      cache: v.object({ paths: v.strictTuple([v.string()]) }),
       artifacts: v.object({ reports: v.object({ junit: v.string() }) }),
     }),
   }),

@@ -1,8 +1,8 @@
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { publishComment } from '../../action/comment.mjs';
-import { person, personalToken } from './host.ts';
+import { bot, person, personalToken } from './host.ts';
 import { orders, Pipeline, safe, shortWindow, unsafe } from './pipeline.ts';
 
 const regression = 'A delay is no longer covered';
@@ -155,6 +155,18 @@ describe('the inputs', () => {
     expect(await pipeline.github(inputs)).toMatchObject({ code: 2, log: text, summary: text });
   });
 
+  it('name a checkout in another directory', async () => {
+    const pipeline = await Pipeline.open(unsafe);
+    renameSync(pipeline.workspace, join(pipeline.root, 'app'));
+    mkdirSync(pipeline.workspace);
+    renameSync(join(pipeline.root, 'app'), join(pipeline.workspace, 'app'));
+    expect(await pipeline.github()).toMatchObject({ code: 2, log: expect.stringContaining('"working-directory"') });
+    pipeline.run++;
+    const { log } = await pipeline.github({ 'working-directory': 'app' });
+    expect(log).toContain('::error file=services/orders.yaml,line=3');
+    expect(pipeline.comment).toContain('2 passed, 1 failed');
+  });
+
   it('need a checkout', async () => {
     const pipeline = await Pipeline.open(safe);
     rmSync(join(pipeline.workspace, '.git'), { recursive: true });
@@ -165,10 +177,48 @@ describe('the inputs', () => {
 describe('the comment', () => {
   it('is separate for each gate, and is not written again if nothing changed', async () => {
     const pipeline = await Pipeline.open(safe);
-    for (const inputs of [{}, { profiles: 'services/mail.yaml' }, { 'comment-key': 'eu -->' }, {}])
+    for (const inputs of [{}, { profiles: 'services/orders.yaml' }, { 'comment-key': 'eu -->' }, {}])
       await pipeline.github({ ...inputs, token: personalToken });
     expect(pipeline.host.comments.map(({ author }) => author)).toEqual([person, person, person]);
     expect(pipeline.host.writes).toBe(3);
+  });
+
+  it.each(['GITHUB_WORKFLOW', 'GITHUB_JOB', 'GITHUB_ACTION'])('of another %s is left alone', async (name) => {
+    const pipeline = await Pipeline.open(unsafe);
+    await pipeline.github();
+    pipeline.run++;
+    pipeline.env[name] = 'mail';
+    expect(await pipeline.github({ profiles: 'services/mail.yaml' })).toMatchObject({ code: 0 });
+    expect(pipeline.comment).toContain('1 failed');
+  });
+
+  it('of 0.4.0 is updated', async () => {
+    const pipeline = await Pipeline.open(safe);
+    // printf services | sha256sum
+    pipeline.host.comments.push({ author: bot, body: '<!-- dedup-planner ef1c4b45f2ed7632 -->\n\n1 failed' });
+    await pipeline.github();
+    expect(pipeline.comment).toContain('3 passed');
+  });
+
+  it('does not blame permissions if the API stays unavailable', async () => {
+    const pipeline = await Pipeline.open(unsafe);
+    pipeline.host.rejectWith = 503;
+    const { code, log } = await pipeline.github();
+    expect([code, log]).toEqual([1, expect.stringContaining('503. An earlier comment may be out of date')]);
+    expect(log).not.toContain('pull-requests: write');
+  });
+
+  it.each([
+    ['', true],
+    ['127.0.0.1', false],
+  ])('with no_proxy=%j, goes through http_proxy: %s', async (exceptions, isUsed) => {
+    const pipeline = await Pipeline.open(safe);
+    // With the whole history, git has nothing to fetch.
+    pipeline.checkOut('merge', '--single-branch');
+    pipeline.env = { ...pipeline.env, http_proxy: pipeline.host.url, no_proxy: exceptions };
+    await pipeline.github();
+    expect(pipeline.comment).toContain('3 passed');
+    expect(pipeline.host.tunnels > 0).toBe(isUsed);
   });
 
   it('shows an invalid profile, and then an error that stops the check', async () => {
@@ -190,9 +240,17 @@ describe('the comment', () => {
   it('is cut to the size limit', async () => {
     const bodies: string[] = [];
     const create = async (body: string): Promise<number> => bodies.push(body);
-    const thread = { listOwn: async () => [], create, update: (_id: number, body: string) => create(body), advice: '' };
-    await publishComment(thread, 'services', 'error\n'.repeat(20_000));
+    const thread = {
+      listOwn: async () => [],
+      create,
+      update: (_id: number, body: string) => create(body),
+      advice: '',
+      commit: 'abc',
+      run: 1,
+      step: '',
+    };
+    await publishComment(thread, { key: 'services', report: 'error\n'.repeat(20_000), isNews: true });
     expect(bodies[0]).toHaveLength(65_536);
-    expect(bodies[0]).toMatch(/^<!-- dedup-planner \w+ -->\n.*job log\.$/s);
+    expect(bodies[0]).toMatch(/^<!-- dedup-planner \w+ -->\n.*job log\.\n\n<sub>Checked commit abc<\/sub>$/s);
   });
 });

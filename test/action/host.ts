@@ -23,7 +23,11 @@ export class Host {
   url = '';
   /** The status of every write, if it is to fail. */
   rejectWith: number | undefined;
+  /** For each of the next writes, whether it is applied before a gateway answers 502. */
+  readonly outages: ('lost' | 'applied')[] = [];
   writes = 0;
+  /** The host is also a proxy for itself. */
+  tunnels = 0;
   readonly comments: { readonly author: typeof bot; body: string }[] = [];
   readonly #repository: string;
 
@@ -38,6 +42,11 @@ export class Host {
         .then(([status, body, headers]) =>
           response.writeHead(status, headers).end(Buffer.isBuffer(body) ? body : JSON.stringify(body)),
         );
+    });
+    server.on('connect', (_request, socket) => {
+      this.tunnels++;
+      socket.write('HTTP/1.1 200 Connection established\r\n\r\n');
+      server.emit('connection', socket);
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(() => void server.close());
@@ -72,10 +81,12 @@ export class Host {
     if (this.rejectWith !== undefined) return [this.rejectWith, {}];
     const { body } = v.parse(v.object({ body: v.string() }), JSON.parse(input));
     if (body.length > 65_536) return [422, {}];
+    const outage = this.outages.shift();
+    if (outage === 'lost') return [502, {}];
     this.writes++;
     if (edited) edited.body = body;
     else this.comments.push({ author, body });
-    return [edited ? 200 : 201, { body }];
+    return outage === 'applied' ? [502, {}] : [edited ? 200 : 201, { body }];
   }
 
   #list(url: URL, authorField: string): Answer {

@@ -1,11 +1,11 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { expect } from 'vitest';
-import { version } from '../../src/version.ts';
+import { sources } from '../../action/sources.mjs';
 import { folderWith } from '../cli/folder.ts';
 import { action, gitlabJob, projectRoot, readProjectFile, templateInputs } from './definitions.ts';
 import { gitCredentials, Host, jobToken, personalToken } from './host.ts';
@@ -45,6 +45,12 @@ export async function runShell(script: string, cwd: string, env: NodeJS.ProcessE
   return { code: child.exitCode, log };
 }
 
+function copyCache(from: string, to: string): boolean {
+  if (!existsSync(from)) return false;
+  cpSync(from, to, { recursive: true });
+  return true;
+}
+
 /**
  * A pull request from the branch `change`, and a runner for it. `main` has shrunk another service since the tag `fork`,
  * so a wrong baseline shows. The branch `merge` is the merge commit that GitHub creates.
@@ -56,9 +62,12 @@ export class Pipeline {
   });
   readonly workspace = join(this.root, 'workspace');
   readonly host = new Host(join(this.root, 'origin'));
-  actionPath = join(this.root, 'the planner');
+  readonly actionPath = join(this.root, 'the planner');
   env: NodeJS.ProcessEnv = { HOME: this.root, TMPDIR: this.root, PATH: process.env['PATH'] };
   event: { readonly name: string; readonly payload?: object } = { name: 'pull_request' };
+
+  /** Each push starts a run. */
+  run = 0;
 
   static async open(change: Files, base: Files = {}): Promise<Pipeline> {
     const pipeline = new Pipeline();
@@ -84,6 +93,7 @@ export class Pipeline {
   }
 
   push(files: Files): void {
+    this.run++;
     this.git('origin', 'switch', 'change');
     this.#commit(files);
     this.git('origin', 'switch', '--force-create', 'merge', 'main');
@@ -116,9 +126,13 @@ export class Pipeline {
       GITHUB_EVENT_PATH: join(temp, 'event'),
       GITHUB_STEP_SUMMARY: join(temp, 'summary'),
       GITHUB_OUTPUT: join(temp, 'output'),
+      GITHUB_RUN_ID: String(this.run),
       RUNNER_TEMP: temp,
     };
-    const context = new Map([['github.token', jobToken]]);
+    const context = new Map([
+      ['github.token', jobToken],
+      ['runner.temp', temp],
+    ]);
     const expand = (value: string): string =>
       value.replaceAll(/\$\{\{ (\S+) }}/g, (_, name: string) => context.get(name) ?? '');
     for (const [name, input] of Object.entries(action.inputs))
@@ -128,7 +142,12 @@ export class Pipeline {
     for (const step of action.runs.steps) {
       const [, operand, literal] = /^(\S+) != '(.*)'$/.exec(step.if ?? '') ?? [];
       if (exit.code !== 0 || (operand !== undefined && context.get(operand) === literal)) continue;
-      if (step.uses !== undefined) used.push(step.uses);
+      if (step.uses?.startsWith('actions/cache/') === true) {
+        const path = expand(String(step.with?.['path']));
+        const saved = join(this.root, 'caches', expand(String(step.with?.['key'])));
+        if (step.uses.includes('/save@')) copyCache(path, saved);
+        else context.set(`steps.${step.id}.outputs.cache-hit`, String(copyCache(saved, path)));
+      } else if (step.uses !== undefined) used.push(step.uses);
       if (step.run === undefined) continue;
       writeFileSync(env.GITHUB_OUTPUT, '');
       const own = Object.fromEntries(Object.entries(step.env ?? {}).map(([name, value]) => [name, expand(value)]));
@@ -147,27 +166,38 @@ export class Pipeline {
   /** Runs the job of docs/ci/gitlab-ci.yml. */
   async gitlab(variables: Strings = {}, branch = 'change'): Promise<Run> {
     this.checkOut(branch);
+    const cache = join(this.workspace, gitlabJob.cache.paths[0]);
+    const saved = join(this.root, 'caches/gitlab');
+    copyCache(saved, cache);
     const exit = await runShell(gitlabJob.script.join('\n'), this.workspace, {
       ...this.env,
       ...gitlabJob.variables,
       DEDUP_PLANNER_URL: pathToFileURL(this.actionPath).href,
+      DEDUP_PLANNER_COMMIT: this.git('the planner', 'rev-parse', 'HEAD'),
       DEDUP_PLANNER_TOKEN: jobToken,
+      CI_PIPELINE_ID: String(this.run),
+      CI_COMMIT_SHA: this.sha(branch),
       CI_API_V4_URL: `${this.host.url}/api/v4`,
       CI_MERGE_REQUEST_PROJECT_ID: '3',
       CI_MERGE_REQUEST_IID: '7',
       CI_MERGE_REQUEST_DIFF_BASE_SHA: this.sha('fork'),
       ...variables,
     });
+    copyCache(cache, saved);
     return { ...exit, junit: join(this.workspace, gitlabJob.artifacts.reports.junit) };
   }
 
-  /** A release that is already built. test/project/release.integration.test.ts starts from the sources. */
+  /** Commits the files in `actionPath`, from where the GitLab job fetches them. */
+  commitPlanner(): void {
+    for (const args of [['init'], ['add', '.'], ['commit', '--message', 'Release']]) this.git('the planner', ...args);
+  }
+
+  /** A release that is already built. test/project/action.integration.test.ts starts from the sources. */
   #createPlanner(): void {
     cpSync(join(projectRoot, 'action'), join(this.actionPath, 'action'), { recursive: true });
-    for (const name of ['bin', 'dist', 'node_modules'])
+    for (const name of [...sources.filter((source) => source !== 'action'), 'dist', 'node_modules'])
       symlinkSync(join(projectRoot, name), join(this.actionPath, name));
-    for (const args of [['init'], ['add', '.'], ['commit', '--message', 'Release'], ['tag', `v${version}`]])
-      this.git('the planner', ...args);
+    this.commitPlanner();
   }
 
   #createOrigin(base: Files): void {

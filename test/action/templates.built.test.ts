@@ -22,6 +22,56 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     expect(pipeline.comment).toContain('`throughput` | 400 msg/s | 420 msg/s');
   });
 
+  it('is silent while no plan differs, and updates its comment after a revert', async () => {
+    const pipeline = await Pipeline.open({ README: 'Services', 'services/orders.yaml': `# Orders\n${orders}` });
+    expect(await pipeline[platform]()).toMatchObject({ code: 0 });
+    expect(pipeline.host.comments).toEqual([]);
+    pipeline.push(unsafe);
+    await pipeline[platform]();
+    expect(pipeline.comment).toContain('1 failed');
+    pipeline.push({ 'services/orders.yaml': orders });
+    await pipeline[platform]();
+    expect(pipeline.comment).toContain('No plan differs');
+    expect(pipeline.comment).toContain(`Checked commit ${pipeline.sha('change')}`);
+  });
+
+  it('comments on a change that only removes a budget', async () => {
+    const pipeline = await Pipeline.open(
+      { 'budgets.yaml': '- writes <= 9000/s' },
+      { 'budgets.yaml': '- writes <= 9000/s\n- size <= 321 GB' },
+    );
+    await pipeline[platform]();
+    expect(pipeline.comment.split('<details>')[0]).toContain('321 GB');
+  });
+
+  it('keeps one comment after the list of profiles is edited', async () => {
+    const pipeline = await Pipeline.open(unsafe);
+    await pipeline[platform]();
+    pipeline.push({});
+    const profiles = 'services\n!services/orders.yaml';
+    await pipeline[platform]({ profiles, DEDUP_PLANNER_PROFILES: profiles });
+    expect(pipeline.comment).toContain('## Deduplication check: 2 passed\n');
+  });
+
+  it('does not overwrite the comment of a later run', async () => {
+    const pipeline = await Pipeline.open(unsafe);
+    await pipeline[platform]();
+    pipeline.push(safe);
+    pipeline.run = 0;
+    expect(await pipeline[platform]()).toMatchObject({ code: 0 });
+    expect(pipeline.comment).toContain('1 failed');
+  });
+
+  it('retries a server error without commenting twice', async () => {
+    const pipeline = await Pipeline.open(safe);
+    pipeline.host.outages.push('applied', 'lost');
+    expect((await pipeline[platform]()).log).not.toContain('Could not comment');
+    pipeline.push(unsafe);
+    await pipeline[platform]();
+    expect(pipeline.comment).toContain('1 failed');
+    expect(pipeline.host.outages).toEqual([]);
+  });
+
   it('finds its comment on the third page, and leaves copies and other workflows alone', async () => {
     const pipeline = await Pipeline.open(safe);
     await pipeline[platform]();

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { version } from '../../src/version.ts';
 import { readSteps } from '../action/definitions.ts';
-import { Pipeline, runShell, unsafe } from '../action/pipeline.ts';
+import { runShell } from '../action/pipeline.ts';
 import { folderWith } from '../cli/folder.ts';
 import { copySources, env } from './fresh-copy.ts';
 
@@ -12,15 +12,6 @@ const timeout = 900_000;
 const script = readSteps('.github/workflows/release.yml', 'package')
   .flatMap(({ run }) => (run === undefined ? [] : `(${run})`))
   .join('\n');
-
-test('the action builds itself, also with NODE_ENV=production', { timeout }, async () => {
-  const pipeline = await Pipeline.open(unsafe);
-  pipeline.actionPath = copySources(folderWith());
-  pipeline.env = { ...env, NODE_ENV: 'production' };
-  const { code, log, summary } = await pipeline.github();
-  expect(summary, log).toContain('2 passed, 1 failed');
-  expect(code).toBe(1);
-});
 
 test('the release workflow packs, installs and tests this version', { timeout }, async () => {
   const temp = folderWith();
