@@ -6,7 +6,6 @@ import { delimiter, dirname, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { startPrometheus, startSqlExporter } from '../../scripts/integration/monitoring.mjs';
 import { ServerGroup } from '../../scripts/integration/server-group.mjs';
-import { version } from '../../src/version.ts';
 import { readPage } from '../ddl/health/files.ts';
 import { postgres } from '../ddl/servers.ts';
 import { programPath, services } from '../services.ts';
@@ -96,7 +95,7 @@ export async function expectWorkingTutorial(project: string, env: NodeJS.Process
   // The cleanup has run, and must have kept the key.
   expect(shell('node handler.mjs')).toBe('duplicate\nduplicate\n');
   const workflow = '.github/workflows/dedup.yml';
-  expect(read(workflow)).toContain(`/dedup-planner@v${version}\n`);
+  expect(read(workflow)).toContain('uses: OWNER/dedup-planner@COMMIT\n');
   shell(`'${programPath('actionlint')}' ${workflow}`);
   await expectMetrics(project, read);
 }
