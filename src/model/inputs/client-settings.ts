@@ -153,9 +153,9 @@ export const clientSettings = {
   },
   'practices.unread': {
     kind: 'records',
-    fields: ['setting', 'at', 'reason', 'input'],
+    fields: ['setting', 'at', 'reason', 'input', 'default'],
     label: 'unread settings',
-    note: 'Settings, references and files that --from could not read and that can change the verdict. Setting the input of an entry settles it.',
+    note: 'Settings, references and files that --from could not read and that can change the verdict. Setting the input of an entry settles it, unless the profile only repeats the default of the entry.',
     example: '[{setting: x-expires, at: "queue.yaml:9", input: horizons.outage}]',
   },
   'practices.settingsFound': {

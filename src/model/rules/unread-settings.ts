@@ -4,11 +4,18 @@ import { listRecords } from '../schema/declared-table.ts';
 import type { Found, Rule } from './rule.ts';
 
 /** An entry of `practices.unread`. */
-export type UnreadEntry = Readonly<Partial<Record<'setting' | 'at' | 'reason' | 'input', string>>>;
+export type UnreadEntry = Readonly<Partial<Record<'setting' | 'at' | 'reason' | 'input' | 'default', string>>>;
+
+/** A written profile repeats the default that was read, which does not show that anybody checked it. */
+function isSettled({ inputs }: Profile, entry: UnreadEntry): boolean {
+  const stated = inputs.get<string>(entry.input ?? '');
+  const isCopied = entry.default !== undefined && stated?.origin.kind === 'file' && stated.written === entry.default;
+  return isTyped(stated) && !isCopied;
+}
 
 /** The entries that no value from the user settles. */
-export const listUnread = ({ inputs }: Profile): readonly UnreadEntry[] =>
-  listRecords(inputs.get('practices.unread')?.value).filter(({ input = '' }) => !isTyped(inputs.get<string>(input)));
+export const listUnread = (profile: Profile): readonly UnreadEntry[] =>
+  listRecords(profile.inputs.get('practices.unread')?.value).filter((entry) => !isSettled(profile, entry));
 
 export const listSettlingInputs = (entries: readonly UnreadEntry[]): readonly string[] => [
   ...new Set(entries.flatMap(({ input }) => input ?? [])),
@@ -28,12 +35,15 @@ export function describeUnread(entries: readonly UnreadEntry[]): Found {
   const names = entries.slice(0, mostNamed).map(nameUnread).join(', ');
   const more = rest > 0 ? ` and ${rest} more, which the settings command lists` : '';
   const reason = entries.length === 1 ? entries[0]?.reason : undefined;
-  const settle = entries.every(({ input }) => input !== undefined)
-    ? `set ${listSettlingInputs(entries).join(' and ')}`
-    : `add ${id} and a reason under accept in the profile`;
+  const accept = `add ${id} and a reason under accept in the profile`;
+  const inputs = listSettlingInputs(entries).join(' and ');
+  const settle = entries.every(({ input }) => input !== undefined) ? `set ${inputs}` : accept;
+  const advice = entries.every((entry) => entry.default !== undefined)
+    ? `Set ${inputs} to what is deployed. If the default is deployed, ${accept}.`
+    : `Check the effect on delays and acknowledgements, then ${settle}.`;
   return {
     message: sanitize(`Not read: ${names}${more}${reason === undefined ? '' : `; ${reason}`}.`),
-    advice: sanitize(`Check the effect on delays and acknowledgements, then ${settle}.`),
+    advice: sanitize(advice),
   };
 }
 

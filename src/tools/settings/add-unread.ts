@@ -11,19 +11,28 @@ interface Result {
   readonly findings: readonly SettingsFinding[];
 }
 
-function toRecord({ setting, place, reason, input }: UnreadSetting, layer: SettingsLayer): Record<string, string> {
+function toRecord(
+  { setting, place, reason, input, defaultAt }: UnreadSetting,
+  layer: SettingsLayer,
+): Record<string, string> {
+  const read = input && layer.get(input);
   return {
     setting,
     at: `${place.file}:${place.line}`,
     ...(reason !== undefined && { reason }),
     // In a written profile, a value from the files would pass for the user's answer.
-    ...(input !== undefined && !layer.has(input) && { input }),
+    ...(input !== undefined && read === undefined && { input }),
+    ...(read !== undefined && defaultAt !== undefined && { input: read.path, default: read.written }),
   };
 }
 
 /** Adds a finding for each unread setting, and the input that carries them into a plan or a profile. */
 export function addUnread<Base extends Result>(base: Base, all: readonly UnreadSetting[]): Base {
-  const unread = [...new Map(all.map((each) => [JSON.stringify([each.setting, each.place]), each])).values()];
+  const unread = [
+    ...new Map(
+      all.map((each) => [JSON.stringify([each.setting, each.place, each.defaultAt && each.input]), each]),
+    ).values(),
+  ];
   const [first] = unread;
   if (first === undefined) return base;
   const { layer } = base;

@@ -40,6 +40,7 @@ import {
   textOfFile,
 } from './syntax.ts';
 import { folderOf, TerraformScope } from './shapes/terraform-variables.ts';
+import { markOverrides } from './variables/overrides.ts';
 
 /** What the files hold, and what could not be read of them. */
 export interface Collection {
@@ -150,7 +151,12 @@ export async function collect(
   const scanned = files.map(({ name }) => name).toSorted();
   return {
     files: listFiles(parsed, sections),
-    sections,
+    sections: await markOverrides(sections, {
+      contents,
+      requested,
+      parse: (file) => readNodes(file, parsed, texts, requested),
+      isClaimed: (file, name) => scope.claims(file, name),
+    }),
     faults,
     skipped: [
       ...modules,
@@ -168,6 +174,23 @@ export async function collect(
     questions: [...included.missing.values()],
     scanned,
   };
+}
+
+/** The deployed documents of any file, or undefined if it is invalid. */
+async function readNodes(
+  file: string,
+  parsed: readonly TextDocument[],
+  texts: ReadonlyMap<string, Text>,
+  requested: readonly string[],
+): Promise<readonly Node[] | undefined> {
+  const [known, text] = [parsed.filter((each) => each.file === file), texts.get(file)];
+  try {
+    const documents = known.length > 0 || text === undefined ? known : await documentsOf(text, texts, requested);
+    return documents.flatMap(({ node, disabled }) => (disabled === undefined ? node : []));
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return undefined;
+  }
 }
 
 /** Naming the file of one environment selects that environment. */

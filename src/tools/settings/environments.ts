@@ -56,7 +56,7 @@ export const leaveOpen = (environment: string, { file, line }: Place, place: Pla
 
 /** A value without its places, to compare it with another one. */
 export const describeValue = (node: Node): string =>
-  JSON.stringify(node, (key, value: unknown) => (key === 'place' || key === 'from' ? undefined : value));
+  JSON.stringify(node, (key, value: unknown) => (['place', 'from', 'defaults'].includes(key) ? undefined : value));
 
 /** The first group is the base file without its extension, and the second the environment. */
 const fileNames: readonly RegExp[] = [

@@ -152,7 +152,9 @@ function describe(
       conflicts: mixed.conflicts,
       findings: inOrder([...misspelledFindings(unknown), ...repeatFindings(findingsOf(layer), mixed)]),
     };
-    return addUnread(variant, dropAnswered(all).flatMap(findUnread));
+    const isInEffect = ({ defaultAt }: UnreadSetting): boolean =>
+      mixed.overridden.every(({ place }) => place !== defaultAt);
+    return addUnread(variant, dropAnswered(all).flatMap(findUnread).filter(isInEffect));
   };
   const variants = together.map((all) => build(all, firstFile === undefined ? undefined : emptyLayer(firstFile)));
   const reading: SettingsReading = {

@@ -12,6 +12,7 @@ import {
   deepest,
   unresolved,
 } from './tree.ts';
+import { inheritDefaults } from './variables/defaults.ts';
 
 /** One setting as a file has it. */
 export interface Line {
@@ -25,6 +26,8 @@ export interface Line {
   readonly place: Place;
   /** Where its program would read it, when it stands where nobody does. */
   readonly belongs?: string;
+  /** A variable whose default the value uses, and where it is assigned another value. */
+  readonly override?: { readonly name: string; readonly place: Place };
 }
 
 /** A key, reference or file that can change the verdict, but is not in the plan. */
@@ -35,6 +38,8 @@ export interface UnreadSetting {
   readonly reason?: string;
   /** The input with which the user can make up for it. */
   readonly input?: SettingInput;
+  /** For an assignment of a variable: the setting that uses its default instead. */
+  readonly defaultAt?: Place;
 }
 
 /** A part of the configuration that is one thing: a queue, a client, a server. */
@@ -148,7 +153,7 @@ function linesOf(body: SettingMapping, above: readonly string[]): Found[] {
 function jsonIn(node: Node): Node {
   if (node.kind !== 'scalar' || typeof node.value !== 'string' || !/^\s*\{[\s\S]*\}\s*$/.test(node.value)) return node;
   try {
-    return plainNode(JSON.parse(node.value), node.place, 0);
+    return inheritDefaults(plainNode(JSON.parse(node.value), node.place, 0), [node]);
   } catch {
     return node;
   }

@@ -6,12 +6,25 @@ export interface Place {
   readonly line: number;
 }
 
+/** The default of a variable, which a deployment can replace. */
+export interface VariableDefault {
+  readonly kind: 'terraform' | 'environment' | 'parameter' | 'helm';
+  readonly name: string;
+  /** The keys that lead to the value, if the variable is a map or list. */
+  readonly path: readonly string[];
+  /** For comparison only: it can be a secret. */
+  readonly text: string | undefined;
+  readonly file: string;
+}
+
 export interface SettingScalar {
   readonly kind: 'scalar';
   readonly value: string | number | boolean | null;
   readonly place: Place;
   /** Where the value stands when the setting only refers to it. */
   readonly from?: Place;
+  /** The defaults that the value was computed from. */
+  readonly defaults?: readonly VariableDefault[];
 }
 
 export interface SettingList {

@@ -4,6 +4,7 @@ import { type Links, type SectionEvaluation, viewOf } from './evaluate.ts';
 import { filledBy } from './links.ts';
 import { misspelledIn } from './misspelled.ts';
 import type { Line, SettingsSection, UnreadSetting } from './section.ts';
+import { nameOnly } from './shapes/placeholders.ts';
 import { itemsOf, type Node, plain, textOf } from './tree.ts';
 
 const isEmpty = (node: Node): boolean =>
@@ -52,11 +53,39 @@ const deploymentInputs: ReadonlySet<SettingInput> = new Set([
   'practices.transactionalId',
 ]);
 
-const listUnresolved = ({ section: { kind }, questions }: SectionEvaluation): UnreadSetting[] =>
+const affectsVerdict = ({ kind }: SettingsSection, input: SettingInput): boolean =>
+  !deploymentInputs.has(input) && (kind.part !== 'store' || input === 'inbox.window');
+
+/** The inputs that a line sets, or would set with another value. */
+function listInputs(
+  line: Line,
+  { section, values, dead, isDeadLetter }: SectionEvaluation,
+  known: ReadonlySet<Node>,
+): readonly SettingInput[] {
+  const { setting, name, label, node, place } = line;
+  const read = values.filter((each) => each.place === place && each.setting === label).map(({ input }) => input);
+  if (read.length > 0 && setting !== undefined) return read;
+  if (isDeadLetter === true || dead.some((each) => each.place === place)) return [];
+  if (setting !== undefined) return [setting.modifies ?? setting.reads?.[0]?.input ?? []].flat();
+  return known.has(node) || isForeignVariable(line)
+    ? []
+    : [findAffectedInput(section.kind, name, undefined) ?? []].flat();
+}
+
+function listOverrides(evaluation: SectionEvaluation, known: ReadonlySet<Node>): UnreadSetting[] {
+  const { section } = evaluation;
+  return [...section.lines, ...(section.otherLines ?? [])].flatMap((line): UnreadSetting[] => {
+    const { override, label, place } = line;
+    const input = override && listInputs(line, evaluation, known).find((each) => affectsVerdict(section, each));
+    if (override === undefined || input === undefined) return [];
+    const reason = `it may replace the default that was used for ${label} (${place.file}:${place.line})`;
+    return [{ setting: nameOnly(override.name), place: override.place, reason, input, defaultAt: place }];
+  });
+}
+
+const listUnresolved = ({ section, questions }: SectionEvaluation): UnreadSetting[] =>
   questions.flatMap(({ setting, place, input, why, isUnread }) =>
-    isUnread !== true || deploymentInputs.has(input) || (kind.part === 'store' && input !== 'inbox.window')
-      ? []
-      : { setting, place, input, reason: why },
+    isUnread !== true || !affectsVerdict(section, input) ? [] : { setting, place, input, reason: why },
   );
 
 /** A plan takes the replay delay of a log from its retention, and no input can say that it has none. */
@@ -92,6 +121,7 @@ export function createUnreadFinder(sections: readonly SettingsSection[], links: 
       ({ input }) => evaluation.isDeadLetter !== true || input === 'horizons.replay',
     ),
     ...listUnresolved(evaluation),
+    ...listOverrides(evaluation, known),
     ...listEndlessReplays(evaluation, links),
   ];
 }

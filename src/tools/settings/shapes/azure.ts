@@ -7,11 +7,11 @@ import {
   itemsOf,
   mapping,
   type Node,
-  scalar,
   type TextDocument,
   textOf,
   unresolved,
 } from '../tree.ts';
+import { markDefault } from '../variables/defaults.ts';
 import { onlyValues } from './cloudformation.ts';
 
 const deepest = 10;
@@ -107,7 +107,7 @@ function valueIn(template: Template, node: Node, depth: number): Node {
   if (from === undefined) return unresolved('an expression that Azure evaluates at deployment', node.place);
   const given = from === 'parameters' ? template.given.get(name) : undefined;
   if (given !== undefined) {
-    return given.kind === 'scalar' ? scalar(given.value, node.place, given.from ?? given.place) : given;
+    return given.kind === 'scalar' ? { ...given, place: node.place, from: given.from ?? given.place } : given;
   }
   const found =
     from === 'variables'
@@ -115,5 +115,6 @@ function valueIn(template: Template, node: Node, depth: number): Node {
       : entriesOf(at(template.node, from, name)).findLast(({ key }) => key === 'defaultValue');
   if (found === undefined) return unresolved(`the parameter ${name} has no default`, node.place, [name]);
   const value = valueIn(template, found.value, depth + 1);
-  return value.kind === 'scalar' ? scalar(value.value, node.place, value.from ?? found.place) : value;
+  const placed = value.kind === 'scalar' ? { ...value, place: node.place, from: value.from ?? found.place } : value;
+  return from === 'parameters' ? markDefault(placed, 'parameter', name) : placed;
 }

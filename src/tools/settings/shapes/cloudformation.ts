@@ -16,6 +16,7 @@ import {
   textOf,
   unresolved,
 } from '../tree.ts';
+import { inheritDefaults, markDefault } from '../variables/defaults.ts';
 import { sectionsOfVariables } from './container-variables.ts';
 
 const deepest = 30;
@@ -74,16 +75,18 @@ export class TemplateScope {
       case 'call Sub':
         return this.#substituted(textOf(first) ?? '', second, place, depth);
       case 'call If': {
-        const condition = this.#condition(textOf(first) ?? '', depth);
+        const compared: Node[] = [];
+        const condition = this.#condition(textOf(first) ?? '', depth, compared);
         if (condition === undefined)
           return (
             findCommonValue([second, third].map((each) => each && this.resolve(each, depth + 1))) ??
             unresolved('depends on a condition that cannot be evaluated from these files', place)
           );
-        return this.resolve((condition ? second : third) ?? scalar(null, place), depth + 1);
+        return inheritDefaults(this.resolve((condition ? second : third) ?? scalar(null, place), depth + 1), compared);
       }
       case 'call FindInMap': {
-        const keys = [first, second, third].map((operand) => textOf(operand && this.resolve(operand, depth + 1)));
+        const steps = [first, second, third].map((operand) => operand && this.resolve(operand, depth + 1));
+        const keys = steps.map(textOf);
         if (keys.includes(undefined)) {
           const common = findCommonValue(listOutcomes(at(this.#template, 'Mappings'), keys));
           // A fourth argument gives the value for any other key.
@@ -95,14 +98,20 @@ export class TemplateScope {
         const table = at(this.#template, 'Mappings', ...path.slice(0, -1));
         const entry = entriesOf(table).findLast(({ key }) => key === path.at(-1));
         if (entry === undefined) return unresolved('depends on a mapping entry that is missing', place);
-        return entry.value.kind === 'scalar' ? scalar(entry.value.value, place, entry.place) : entry.value;
+        return inheritDefaults(
+          entry.value.kind === 'scalar' ? { ...entry.value, place, from: entry.place } : entry.value,
+          steps,
+        );
       }
       case 'call Join': {
         const parts = itemsOf(second).map((item) => this.resolve(item, depth + 1));
         const named = parts.find((part) => part.kind === 'resource');
         if (named !== undefined) return named;
         const open = parts.find((part) => part.kind === 'unresolved');
-        return open ?? scalar(parts.map((part) => textOf(part) ?? '').join(textOf(first) ?? ''), place);
+        return (
+          open ??
+          inheritDefaults(scalar(parts.map((part) => textOf(part) ?? '').join(textOf(first) ?? ''), place), parts)
+        );
       }
       default:
         return unresolved(`${operation.replace('call ', '')} is resolved by CloudFormation at deployment`, place);
@@ -124,7 +133,7 @@ export class TemplateScope {
       return unresolved(`the parameter ${name} comes from Parameter Store`, place, [name]);
     return depth > deepest
       ? unresolved('circular reference', place)
-      : scalar(standard.value.value, place, standard.place);
+      : markDefault({ ...standard.value, place, from: standard.place }, 'parameter', name);
   }
 
   #substituted(text: string, own: Node | undefined, place: Place, depth: number): Node {
@@ -149,30 +158,33 @@ export class TemplateScope {
     const from = values
       .map((value) => (value.kind === 'scalar' ? value.from : undefined))
       .find((origin) => origin !== undefined);
-    return scalar(whole, place, from);
+    return inheritDefaults(scalar(whole, place, from), values);
   }
 
   /** Whether a condition is known to be false. */
   isFalse(name: string): boolean {
-    return this.#condition(name, 0) === false;
+    return this.#condition(name, 0, []) === false;
   }
 
-  #condition(name: string, depth: number): boolean | undefined {
+  /** @param compared receives the values that decide the condition */
+  #condition(name: string, depth: number, compared: Node[]): boolean | undefined {
     const condition = at(this.#template, 'Conditions', name);
-    return condition === undefined || depth > deepest ? undefined : this.#holds(condition, depth + 1);
+    return condition === undefined || depth > deepest ? undefined : this.#holds(condition, depth + 1, compared);
   }
 
-  #holds(node: Node, depth: number): boolean | undefined {
+  #holds(node: Node, depth: number, compared: Node[]): boolean | undefined {
     if (depth > deepest) return undefined;
     const [only] = entriesOf(node);
     const name = node.kind === 'expression' ? node.operation.replace('call ', '') : only?.key.replace('Fn::', '');
     const operands = node.kind === 'expression' ? node.operands : itemsOf(only?.value);
-    if (name === 'Condition') return this.#condition(textOf(operands[0]) ?? '', depth);
+    if (name === 'Condition') return this.#condition(textOf(operands[0]) ?? '', depth, compared);
     if (name === 'Equals') {
-      const [left, right] = operands.map((operand) => textOf(this.resolve(operand, depth + 1)));
+      const sides = operands.map((operand) => this.resolve(operand, depth + 1));
+      compared.push(...sides);
+      const [left, right] = sides.map(textOf);
       return left === undefined || right === undefined ? undefined : left === right;
     }
-    const parts = operands.map((operand) => this.#holds(operand, depth + 1));
+    const parts = operands.map((operand) => this.#holds(operand, depth + 1, compared));
     if (name === 'Not') return parts[0] === undefined ? undefined : !parts[0];
     if (name === 'And') return parts.includes(false) ? false : parts.includes(undefined) ? undefined : true;
     if (name === 'Or') return parts.includes(true) ? true : parts.includes(undefined) ? undefined : false;

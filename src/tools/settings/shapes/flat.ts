@@ -11,10 +11,10 @@ import {
   mappings,
   type Node,
   plain,
-  scalar,
   textOf,
   unresolved,
 } from '../tree.ts';
+import { readFallback } from '../variables/defaults.ts';
 import { filled } from './placeholders.ts';
 import { type Known, nameAbove, ownName, spreadSections, identifiableKinds } from './spread.ts';
 
@@ -178,7 +178,7 @@ function withVariables(document: Node, environment: ReadonlyMap<string, SettingE
             node.place,
             [name],
           );
-        return fallback === undefined ? undefined : scalar(fallback, node.place);
+        return readFallback(name, fallback, node.place);
       },
       /:-?/,
     );

@@ -1,4 +1,5 @@
 import { at, entriesOf, LineStarts, mapping, type Node, scalar, type SettingEntry, unresolved } from '../tree.ts';
+import { markDefault } from '../variables/defaults.ts';
 
 const token = /__template_(\d+)__/;
 
@@ -43,12 +44,13 @@ export function withValues(node: Node, templates: readonly string[], values: rea
     return unresolved('a template expression that only Helm can evaluate', node.place);
   for (const root of values) {
     const entry = entriesOf(at(root, ...path.slice(0, -1))).findLast(({ key }) => key === path.at(-1));
-    if (entry?.value.kind === 'scalar') return scalar(entry.value.value, node.place, entry.place);
+    if (entry?.value.kind === 'scalar')
+      return markDefault(scalar(entry.value.value, node.place, entry.place), 'helm', path.join('.'));
     if (entry?.value.kind === 'mapping') return unresolved('a block that only Helm can insert', node.place);
     if (entry?.value.kind === 'unresolved') return { ...entry.value, place: node.place };
   }
   const fallback = /\|\s*default\s+"?([\w.-]+)"?/.exec(template)?.[1];
-  if (fallback !== undefined) return scalar(fallback, node.place);
+  if (fallback !== undefined) return markDefault(scalar(fallback, node.place), 'helm', path.join('.'));
   return unresolved(`.Values.${path.join('.')} is not set in these files`, node.place, [path.join('.')]);
 }
 

@@ -13,6 +13,7 @@ import {
   textOf,
   unresolved,
 } from '../tree.ts';
+import { readFallback } from '../variables/defaults.ts';
 import { variablesSections } from './container-variables.ts';
 import { flatSections } from './flat.ts';
 import { filled } from './placeholders.ts';
@@ -133,7 +134,7 @@ function inConfigMap(reference: Node | undefined, beside: readonly TextDocument[
   if (reference === undefined) return undefined;
   const key = textOf(at(reference, 'key'));
   const entry = entriesOf(at(findConfigMap(reference, beside), 'data')).find((each) => each.key === key);
-  return entry?.value.kind === 'scalar' ? scalar(entry.value.value, reference.place, entry.place) : undefined;
+  return entry?.value.kind === 'scalar' ? { ...entry.value, place: reference.place, from: entry.place } : undefined;
 }
 
 /** Whether a document is a Compose file. */
@@ -179,7 +180,7 @@ function shellText(node: Node, environment: ReadonlyMap<string, SettingEntry>): 
     (name, fallback) => {
       const entry = environment.get(name.replace(/[?].*$/, ''));
       if (entry?.value.kind === 'scalar' && entry.value.value !== '') return { ...entry.value, from: entry.place };
-      return fallback === undefined ? undefined : scalar(fallback, node.place);
+      return readFallback(name, fallback, node.place);
     },
     /:?-/,
   );

@@ -1,4 +1,5 @@
 import { at, itemsOf, type Node, scalar, textOf, unresolved } from '../tree.ts';
+import { markDefault } from '../variables/defaults.ts';
 import { nameOnly } from './placeholders.ts';
 
 /** `${{NAME}}` inserts a parameter without quotes. It must not be taken for a Helm action. */
@@ -31,7 +32,7 @@ function substitute(node: Node, parameters: ReadonlyMap<string, Node | undefined
   if (whole !== undefined && parameters.has(whole)) {
     const value = parameters.get(whole);
     return value?.kind === 'scalar'
-      ? scalar(value.value, node.place, value.place)
+      ? markDefault(scalar(value.value, node.place, value.place), 'parameter', whole)
       : unresolved(`the template parameter ${nameOnly(whole)} has no default`, node.place, [whole]);
   }
   const filled = text.replaceAll(/\$\{(\w+)\}/g, (placeholder, name: string) => {

@@ -1,4 +1,5 @@
 import { type Node, type Place, scalar, type SettingEntry, textOf, unresolved } from '../tree.ts';
+import { inheritDefaults, markDefault, readFallback } from '../variables/defaults.ts';
 
 const deepest = 20;
 
@@ -16,9 +17,15 @@ export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>
       const entry = values.get(name);
       if (entry?.value.kind === 'unresolved') return entry.value;
       const text = textOf(entry?.value);
-      if (entry !== undefined && text !== undefined && depth < deepest)
-        return { ...scalar(text, entry.value.place), from: entry.place };
-      return fallback === undefined ? undefined : scalar(fallback, node.place);
+      if (entry !== undefined && text !== undefined && depth < deepest) {
+        // An environment variable overrides a packaged property too.
+        return markDefault(
+          scalar(text, entry.value.place, entry.place),
+          'environment',
+          name.toUpperCase().replaceAll(/[.-]/g, '_'),
+        );
+      }
+      return readFallback(name, fallback, node.place);
     },
     /:/,
   );
@@ -35,6 +42,7 @@ export function filled(text: string, place: Place, lookUp: LookUp, separator: Re
   let rest = text;
   let from: Place | undefined;
   const missing: string[] = [];
+  const used: (Node | undefined)[] = [];
   for (let depth = 0; depth <= deepest * 2; depth += 1) {
     const found = /\$\{([^${}]*)\}/.exec(rest);
     if (found === null) break;
@@ -43,6 +51,7 @@ export function filled(text: string, place: Place, lookUp: LookUp, separator: Re
     const name = (cut === null ? inner : inner.slice(0, cut.index)).trim();
     const fallback = cut === null ? undefined : unquoted(inner.slice(cut.index + cut[0].length).trim());
     const value = lookUp(name, fallback, depth);
+    used.push(value);
     if (value === undefined || depth === deepest * 2) missing.push(name);
     if (value?.kind === 'unresolved') return { ...value, place };
     if (value !== undefined && value.kind !== 'scalar')
@@ -50,7 +59,7 @@ export function filled(text: string, place: Place, lookUp: LookUp, separator: Re
     if (value?.kind === 'scalar' && value.from !== undefined) from = value.from;
     const word = value?.kind === 'scalar' ? String(value.value) : `<${name}>`;
     if (found[0] === rest && value?.kind === 'scalar' && !/\$\{/.test(word)) {
-      return scalar(value.value, place, value.from);
+      return inheritDefaults(scalar(value.value, place, value.from), used);
     }
     rest = rest.replace(found[0], () => word);
     if (rest.length > 10_000) return unresolved('expands to a value that is too large', place);
@@ -60,7 +69,7 @@ export function filled(text: string, place: Place, lookUp: LookUp, separator: Re
   if (missing.length > 0) {
     return unresolved(`${missing.map(nameOnly).join(', ')} is not set in these files`, place, [...missing, ...pseudo]);
   }
-  return scalar(rest, place, from);
+  return inheritDefaults(scalar(rest, place, from), used);
 }
 
 const unquoted = (text: string): string => text.replace(/^'(.*)'$|^"(.*)"$/, '$1$2');

@@ -12,6 +12,7 @@ import {
   textOf,
   unresolved,
 } from '../tree.ts';
+import { inheritDefaults, markDefault } from '../variables/defaults.ts';
 import { clientOfEvent, inFile, resourceSections, TemplateScope } from './cloudformation.ts';
 import { filled, nameOnly } from './placeholders.ts';
 
@@ -25,6 +26,11 @@ const cloudFormationKeys = new Map([
 
 /** Reads a file that a configuration names, if it lies inside the folders that were given. */
 export type ReadBeside = (path: string, from: string) => Node | undefined;
+
+function markFallback(fallback: Node, variable: string): Node {
+  const [, source, name] = /^(env|opt|param):(.+)$/.exec(variable) ?? [];
+  return name === undefined ? fallback : markDefault(fallback, source === 'env' ? 'environment' : 'parameter', name);
+}
 
 /** Variables of the Serverless Framework: `${self:a.b}`, `${opt:stage, 'dev'}`, `${file(./x.yml):key}`. */
 class ServerlessScope {
@@ -66,9 +72,9 @@ class ServerlessScope {
     if (standing !== undefined && !(standing.kind === 'scalar' && standing.value === null)) return standing;
     if (fallback === undefined || /^(?:self|opt|env|param|file|ssm|cf|s3)[:(]/.test(fallback)) {
       const next = fallback === undefined ? undefined : this.#variable(fallback, undefined, place, depth + 1);
-      return next ?? unresolved(this.#why(name), place, [name]);
+      return next === undefined ? unresolved(this.#why(name), place, [name]) : markFallback(next, name);
     }
-    return scalar(fallback, place);
+    return markFallback(scalar(fallback, place), name);
   }
 
   #why(name: string): string {
@@ -114,7 +120,9 @@ class ServerlessScope {
     }
     if (here === undefined) return undefined;
     const value = this.resolve(here, depth + 1);
-    return value.kind === 'scalar' ? scalar(value.value, value.place, value.from ?? from) : value;
+    return value.kind === 'scalar'
+      ? inheritDefaults(scalar(value.value, value.place, value.from ?? from), [value])
+      : value;
   }
 }
 

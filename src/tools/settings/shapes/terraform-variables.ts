@@ -12,6 +12,7 @@ import {
   textOf,
   unresolved,
 } from '../tree.ts';
+import { inheritDefaults, markDefault } from '../variables/defaults.ts';
 import { chooseEnvironment, describeValue, findStage, leaveOpen } from '../environments.ts';
 import { ResolutionCache } from './resolution-cache.ts';
 import { calculated, template } from './terraform-operations.ts';
@@ -28,6 +29,9 @@ export class TerraformScope {
   readonly #declared = new Map<string, SettingEntry>();
   /** The calls of local modules, by the module's folder. */
   readonly #calls = new Map<string, Node[]>();
+  /** The folder of the configuration that each file of variables belongs to. */
+  readonly #owners = new Map<string, string>();
+  readonly #defaults = new ResolutionCache();
 
   readonly #requested: readonly string[];
 
@@ -44,9 +48,16 @@ export class TerraformScope {
       const above = [...configured]
         .filter((each) => folder.startsWith(each))
         .toSorted((a, b) => b.length - a.length)[0];
+      if (above !== undefined) this.#owners.set(document.file, above);
       if (above === undefined || (above === folder && isLoaded(document.file))) continue;
       this.#stages.set(above, [...(this.#stages.get(above) ?? []), document]);
     }
+  }
+
+  /** Whether a file of variables belongs to a configuration that declares the variable. */
+  claims(file: string, name: string): boolean {
+    const owner = this.#owners.get(file);
+    return owner !== undefined && this.#declared.has(`variable ${owner}${name}`);
   }
 
   /** The environments that have a file of variables. */
@@ -129,6 +140,13 @@ export class TerraformScope {
     const { operation, place } = node;
     if (operation === 'reference') return this.#reference(node.path, place, folder, depth);
     const values = node.operands.map((operand) => this.resolve(operand, folder, depth + 1));
+    // These return one of their operands, so the later ones do not affect the result.
+    const isChoice = ['conditional', 'call coalesce', 'call try'].includes(operation);
+    const deciding = values.slice(0, isChoice ? 1 : operation === 'call lookup' ? 2 : undefined);
+    return inheritDefaults(this.#apply(node, values), deciding);
+  }
+
+  #apply({ operation, place }: Expression, values: readonly Node[]): Node {
     const open = values.find((value) => value.kind === 'unresolved');
     if (operation === 'conditional') {
       const [condition, yes, no] = values;
@@ -227,7 +245,10 @@ export class TerraformScope {
     if (entry === undefined || isNull(entry.value)) {
       return unresolved(`var.${name} has no default and is not set in these files`, place, [`var.${name}`]);
     }
-    return this.#standing(this.#inside(this.resolve(entry.value, folder, depth + 1), rest, place), entry.place, place);
+    const value = this.resolve(entry.value, folder, depth + 1);
+    const marked =
+      entry === standard ? this.#defaults.resolve(value, () => markDefault(value, 'terraform', name)) : value;
+    return this.#standing(this.#inside(marked, rest, place), entry.place, place);
   }
 
   /** What Terraform loads by itself, in its order: the last one counts. */
@@ -285,7 +306,7 @@ export class TerraformScope {
   }
 
   #standing(node: Node, from: Place, place: Place): Node {
-    if (node.kind === 'scalar') return scalar(node.value, place, node.from ?? from);
+    if (node.kind === 'scalar') return { ...node, place, from: node.from ?? from };
     return node.kind === 'unresolved' ? { ...node, place } : node;
   }
 }
@@ -308,7 +329,7 @@ export function withEach(node: Node, key: string, value: Node): Node {
   if (part === 'key') return scalar(key, node.place);
   const found = at(value, ...rest.map((step) => step.replace(/^\[/, '')));
   if (found === undefined) return unresolved('each.value has no such key', node.place);
-  return found.kind === 'scalar' ? scalar(found.value, node.place, found.from ?? found.place) : found;
+  return found.kind === 'scalar' ? { ...found, place: node.place, from: found.from ?? found.place } : found;
 }
 
 export const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') + 1);

@@ -1,0 +1,165 @@
+// Finds settings that use the default of a variable although some file assigns it. Only the deployment knows whether
+// that file applies, so the assignment is reported and not used.
+import { chooseEnvironment, findEnvironment, isStageName } from '../environments.ts';
+import type { Line, SettingsSection } from '../section.ts';
+import { at, type Node, type Place, plain, textOf, type VariableDefault } from '../tree.ts';
+import { type Assignment, listAssignments, listWords, removeComments } from './assignments.ts';
+import { listDefaults } from './defaults.ts';
+import { findProject, variableKinds } from './kinds.ts';
+
+interface Repository {
+  /** The text of each file, by name. */
+  readonly contents: ReadonlyMap<string, string>;
+  /** The documents of a file, or undefined if it is invalid. */
+  readonly parse: (file: string) => Promise<readonly Node[] | undefined>;
+  readonly requested: readonly string[];
+  /** Whether a reader has already decided which module and environment a file of variables is for. */
+  readonly isClaimed: (file: string, name: string) => boolean;
+}
+
+interface Candidate {
+  readonly file: string;
+  readonly text: string;
+  /** Every directory above it. */
+  readonly folders: readonly string[];
+  readonly isInvalid: boolean;
+  readonly assignments: readonly Assignment[];
+  /** The last directory in the source of a Terragrunt unit. */
+  readonly module: string | undefined;
+}
+
+/** What every spelling of a name contains. */
+const findStem = (name: string): string => plain(name.split('.').at(-1) ?? '');
+
+async function readCandidate(file: string, text: string, { parse }: Repository): Promise<Candidate> {
+  const nodes = await parse(file);
+  const keys = (nodes ?? []).flatMap((node) => listAssignments(node));
+  const parsed = new Set(keys.map(({ name, place }) => `${name}:${place.line}`));
+  const words = listWords(text, file).filter(({ name, place }) => !parsed.has(`${name}:${place.line}`));
+  const module = file.endsWith('.hcl') ? /^[ \t]*source *= *"[^?\n]*\/([\w-]+)\/*["?]/m.exec(text)?.[1] : undefined;
+  const folders = [...file.matchAll(/\//g)].map(({ index }) => file.slice(0, index + 1));
+  return { file, text, folders, isInvalid: nodes === undefined, assignments: [...keys, ...words], module };
+}
+
+const removeRegion = (stage: string): string => stage.replace(/[-_].*/, '');
+
+/** The stage in a path. A directory that also contains the variable, such as `~/dev`, is none. */
+function findPathStage(file: string, declaring: string): string | undefined {
+  const shared = declaring.split('/');
+  const directories = file.split('/').filter((part, index) => part !== shared[index]);
+  const stage = [...directories, findEnvironment(file).name ?? ''].findLast(isStageName);
+  return stage === undefined || file === declaring ? undefined : removeRegion(stage);
+}
+
+const nameProject = (project: string): string => project.split('/').at(-2) ?? '';
+
+/** Leaves out the files of other environments, and of other projects that have a variable of the same name. */
+function listApplicable(
+  all: readonly Candidate[],
+  { kind, name, file: own }: VariableDefault,
+  stages: readonly string[],
+  { requested, isClaimed }: Repository,
+): readonly Candidate[] {
+  const others = all
+    .flatMap(({ file, text }) => (variableKinds[kind].declares(text, name, file) ? findProject(file) : []))
+    .filter((project) => !own.startsWith(project));
+  const { active, possible } = chooseEnvironment(stages, requested.filter(isStageName).map(removeRegion));
+  const [projects, modules] = [new Set(others), new Set(others.map(nameProject))];
+  const ownModule = nameProject(findProject(own));
+  return all.filter(({ file, folders, module }) => {
+    const isInOther = folders.some((folder) => projects.has(folder));
+    if (module !== ownModule && (isInOther || (module !== undefined && modules.has(module)))) return false;
+    return !isClaimed(file, name) && [undefined, ...active, ...possible].includes(findPathStage(file, own));
+  });
+}
+
+/** A value that cannot be read, such as a secret, counts as different. */
+function differs(
+  { name, value }: Assignment,
+  { kind, path, text }: VariableDefault,
+  all: readonly Assignment[],
+): boolean {
+  // The entry of the ConfigMap is compared instead.
+  if (textOf(at(value, 'configMapKeyRef', 'key')) === name && all.some(({ context }) => context === 'data'))
+    return false;
+  const leaf = path.reduce(
+    (node: Node | undefined, key) => (node?.kind === 'list' ? node.items[Number(key)] : at(node, key)),
+    (kind === 'terraform' ? undefined : at(value, 'value')) ?? value,
+  );
+  if (leaf?.kind !== 'scalar') return true;
+  const assigned = textOf(leaf)?.trim();
+  // `A: ${A:-1}` passes the variable on, with a default of its own.
+  const [, passed, fallback = text] =
+    /^\$\{?(?:env:)?(\w+)(?:(?::?-|[:,]) *['"]?([^}'"]*)['"]?)?\}?$/.exec(assigned ?? '') ?? [];
+  return assigned !== undefined && (passed === name ? fallback : assigned)?.toLowerCase() !== text?.toLowerCase();
+}
+
+/** An invalid file may assign any environment variable or Terragrunt input that it names. */
+function findMention({ file, text, isInvalid }: Candidate, { kind, name }: VariableDefault): Place[] {
+  if (!isInvalid || !(kind === 'terraform' ? file.endsWith('.hcl') : /^[A-Z\d_]+$/.test(name))) return [];
+  const index = removeComments(text)
+    .split('\n')
+    .findIndex((line) => line.split(/[^\w-]/).includes(name));
+  return index < 0 ? [] : [{ file, line: index + 1 }];
+}
+
+/** The files that mention each stem. Others are not parsed. */
+async function indexCandidates(
+  stems: readonly string[],
+  repository: Repository,
+): Promise<ReadonlyMap<string, readonly Candidate[]>> {
+  const index = new Map(stems.map((stem): [string, Candidate[]] => [stem, []]));
+  for (const [file, text] of repository.contents) {
+    const folded = text.toLowerCase().replaceAll(/[-_]/g, '');
+    let candidate: Candidate | undefined;
+    for (const [stem, found] of index) {
+      if (!folded.includes(stem)) continue;
+      candidate ??= await readCandidate(file, text, repository);
+      found.push(candidate);
+    }
+  }
+  return index;
+}
+
+const identify = ({ kind, name, file }: VariableDefault): string => `${kind} ${name} ${file}`;
+
+/** The sections, with `override` on each line whose default is assigned another value. */
+export async function markOverrides(
+  sections: readonly SettingsSection[],
+  repository: Repository,
+): Promise<readonly SettingsSection[]> {
+  const used = sections
+    .flatMap(({ lines, otherLines = [] }) => [...lines, ...otherLines])
+    .flatMap(({ node }) => listDefaults(node));
+  if (used.length === 0) return sections;
+  const candidates = await indexCandidates(
+    used.map(({ name }) => findStem(name)),
+    repository,
+  );
+  const stages = [
+    ...new Set([...repository.contents.keys()].flatMap((file) => findPathStage(file, used[0]?.file ?? '') ?? [])),
+  ];
+  const found = new Map<string, { readonly assignments: readonly Assignment[]; readonly mention: Place | undefined }>();
+  for (const [id, variable] of new Map(used.map((each) => [identify(each), each]))) {
+    const files = listApplicable(candidates.get(findStem(variable.name)) ?? [], variable, stages, repository);
+    found.set(id, {
+      assignments: files.flatMap(({ assignments }) =>
+        assignments.filter((each) => variableKinds[variable.kind].assigns(each, variable)),
+      ),
+      mention: files.flatMap((file) => findMention(file, variable))[0],
+    });
+  }
+  const mark = (line: Line): Line => {
+    for (const variable of listDefaults(line.node)) {
+      const { assignments = [], mention } = found.get(identify(variable)) ?? {};
+      const place = assignments.find((each) => differs(each, variable, assignments))?.place ?? mention;
+      if (place !== undefined) return { ...line, override: { name: variable.name, place } };
+    }
+    return line;
+  };
+  return sections.map((section) => ({
+    ...section,
+    lines: section.lines.map(mark),
+    ...(section.otherLines && { otherLines: section.otherLines.map(mark) }),
+  }));
+}
