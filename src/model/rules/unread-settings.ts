@@ -1,10 +1,14 @@
+import { parseQuantity } from '../../units/index.ts';
+import type { DesignContext } from '../designs/design.ts';
 import { isTyped, type Profile } from '../inputs/profile.ts';
 import { placeholder } from '../inputs/template.ts';
 import { listRecords } from '../schema/declared-table.ts';
 import type { Found, Rule } from './rule.ts';
 
 /** An entry of `practices.unread`. */
-export type UnreadEntry = Readonly<Partial<Record<'setting' | 'at' | 'reason' | 'input' | 'default', string>>>;
+export type UnreadEntry = Readonly<
+  Partial<Record<'setting' | 'at' | 'reason' | 'input' | 'default' | 'belowWindow', string>>
+>;
 
 /** A written profile repeats the default that was read, which does not show that anybody checked it. */
 function isSettled({ inputs }: Profile, entry: UnreadEntry): boolean {
@@ -13,9 +17,17 @@ function isSettled({ inputs }: Profile, entry: UnreadEntry): boolean {
   return isTyped(stated) && !isCopied;
 }
 
-/** The entries that no value from the user settles. */
-export const listUnread = (profile: Profile): readonly UnreadEntry[] =>
-  listRecords(profile.inputs.get('practices.unread')?.value).filter((entry) => !isSettled(profile, entry));
+function isNegligible({ value }: DesignContext, { belowWindow }: UnreadEntry): boolean {
+  if (belowWindow === undefined) return false;
+  const limit = parseQuantity(belowWindow, 's');
+  return limit.ok && (value('window.effective') ?? 0) >= limit.value;
+}
+
+/** The entries that matter for the window, and that no value from the user settles. */
+export const listUnread = (context: DesignContext): readonly UnreadEntry[] =>
+  listRecords(context.profile.inputs.get('practices.unread')?.value).filter(
+    (entry) => !isSettled(context.profile, entry) && !isNegligible(context, entry),
+  );
 
 export const listSettlingInputs = (entries: readonly UnreadEntry[]): readonly string[] => [
   ...new Set(entries.flatMap(({ input }) => input ?? [])),
@@ -52,8 +64,8 @@ export const unreadRule: Rule = {
   level: 'warning',
   when: 'A setting about retention, retries, delays, timeouts or acknowledgement was not read, or a reference or file could not be.',
   why: 'It can lengthen a delay beyond the dedup window, or lose messages, without changing the plan.',
-  check: ({ profile }) => {
-    const entries = listUnread(profile);
+  check: (context) => {
+    const entries = listUnread(context);
     return entries.length === 0 ? undefined : describeUnread(entries);
   },
 };

@@ -99,8 +99,8 @@ function requireOfTable({ profile }: DesignContext, design: Design): readonly Ne
 }
 
 /** No design is known to be safe with settings that the plan does not contain. */
-function requireSettingsRead({ profile }: DesignContext): readonly Need[] {
-  const entries = listUnread(profile);
+function requireSettingsRead(context: DesignContext): readonly Need[] {
+  const entries = listUnread(context);
   const [first, ...others] = entries;
   if (first === undefined) return [];
   const heading = { id: 'settings-read', kind: 'rule', inputs: listSettlingInputs(entries) } as const;

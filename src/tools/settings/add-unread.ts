@@ -12,7 +12,7 @@ interface Result {
 }
 
 function toRecord(
-  { setting, place, reason, input, defaultAt }: UnreadSetting,
+  { setting, place, reason, input, defaultAt, belowWindow }: UnreadSetting,
   layer: SettingsLayer,
 ): Record<string, string> {
   const read = input && layer.get(input);
@@ -20,6 +20,7 @@ function toRecord(
     setting,
     at: `${place.file}:${place.line}`,
     ...(reason !== undefined && { reason }),
+    ...(belowWindow !== undefined && { belowWindow }),
     // In a written profile, a value from the files would pass for the user's answer.
     ...(input !== undefined && read === undefined && { input }),
     ...(read !== undefined && defaultAt !== undefined && { input: read.path, default: read.written }),

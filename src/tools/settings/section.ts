@@ -40,6 +40,8 @@ export interface UnreadSetting {
   readonly input?: SettingInput;
   /** For an assignment of a variable: the setting that uses its default instead. */
   readonly defaultAt?: Place;
+  /** The dedup window from which it no longer matters, as a profile writes it. */
+  readonly belowWindow?: string;
 }
 
 /** A part of the configuration that is one thing: a queue, a client, a server. */

@@ -1,10 +1,12 @@
 import { findAffectedInput } from '../../systems/delivery-keys.ts';
 import type { SettingInput } from '../../systems/setting.ts';
+import { printQuantity } from '../../units/index.ts';
 import { type Links, type SectionEvaluation, viewOf } from './evaluate.ts';
 import { filledBy } from './links.ts';
 import { misspelledIn } from './misspelled.ts';
 import type { Line, SettingsSection, UnreadSetting } from './section.ts';
 import { nameOnly } from './shapes/placeholders.ts';
+import { findShortRetry } from './short-retries.ts';
 import { itemsOf, type Node, plain, textOf } from './tree.ts';
 
 const isEmpty = (node: Node): boolean =>
@@ -28,6 +30,20 @@ function listUnknownKeys({ kind, lines, otherLines = [] }: SettingsSection, know
     if (input === undefined || disabled.some((prefix) => name.startsWith(prefix))) return [];
     return [{ setting: name.endsWith(label) ? name : label, place, input }];
   });
+}
+
+/** A short retry schedule is one entry, however many keys it has. */
+function mergeShortRetry(
+  unread: readonly UnreadSetting[],
+  section: SettingsSection,
+  all: readonly SettingsSection[],
+): readonly UnreadSetting[] {
+  const retry = findShortRetry(section, all);
+  const own = unread.filter(({ place }) => retry?.lines.some((line) => line.place === place));
+  if (retry === undefined || own[0] === undefined) return unread;
+  const belowWindow = '1 d';
+  const reason = `its retries wait up to ${printQuantity(retry.seconds, 's')} in total, which a plan ignores if its window is at least ${belowWindow}`;
+  return [{ ...own[0], reason, belowWindow }, ...unread.filter((each) => !own.includes(each))];
 }
 
 const listMissingTargets = (section: SettingsSection, links: Links): UnreadSetting[] =>
@@ -112,7 +128,11 @@ export function createUnreadFinder(sections: readonly SettingsSection[], links: 
   const ofSections = new Map(
     sections.map((section) => [
       section,
-      [...(section.unread ?? []), ...listUnknownKeys(section, known), ...listMissingTargets(section, links)],
+      [
+        ...(section.unread ?? []),
+        ...mergeShortRetry(listUnknownKeys(section, known), section, sections),
+        ...listMissingTargets(section, links),
+      ],
     ]),
   );
   return (evaluation) => [

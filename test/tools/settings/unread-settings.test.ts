@@ -146,3 +146,27 @@ test('a key that a no-break space turns into text is reported', async () => {
     'a file:2',
   ]);
 });
+
+const [binding, retry] = ['spring.cloud.stream.bindings.a-in-0.consumer', 'spring.rabbitmq.listener.simple.retry'];
+
+test.each<[string, string, boolean]>([
+  [`${binding}.max-attempts=3\n${binding}.back-off-initial-interval=1000`, '7d', true],
+  [`${retry}.enabled=true\n${retry}.max-attempts=3\n${retry}.initial-interval=2s`, '7d', true],
+  // 1 + 2 + 4 + 8 s, and then 10 s each: 55 s and 65 s.
+  [`${binding}.maxAttempts=9`, '7d', true],
+  [`${binding}.maxAttempts=10`, '7d', false],
+  [`${retry}.enabled=true`, '1h', false],
+  [`${retry}.max-attempts=2147483647`, '7d', false],
+  [`${retry}.max-attempts=-1`, '7d', false],
+  [`${retry}.max-attempts=\${N}`, '7d', false],
+  [`${retry}.multiplier=1000\n${retry}.max-interval=1h`, '7d', false],
+  [`${binding}.max-attempts=3\nspring.cloud.stream.default.consumer.back-off-initial-interval=3600000`, '7d', false],
+])('%j under a window of %s keeps the tick: %s', async (properties, window, hasTick) => {
+  // Without any value that is read, another warning withholds the tick.
+  const read = `${properties.startsWith(binding) ? binding : 'spring.rabbitmq.listener.simple'}.concurrency=2`;
+  const { text } = await runWith(
+    { 'application.properties': `${properties}\n${read}` },
+    `${planFrom} --window ${window}`,
+  );
+  expect([text.includes('✓'), text.includes('Not read')]).toEqual([hasTick, !hasTick]);
+});

@@ -171,6 +171,7 @@ export const withoutSpring = (variables: SettingMapping): SettingMapping => ({
 const listenerKeys: Readonly<Record<string, RegExp>> = {
   'spring-rabbitmq': /^spring\.rabbitmq\.listener\./,
   'spring-kafka-consumer': /^spring\.kafka\.(?:consumer|listener|retry)\./,
+  'spring-cloud-stream': /^spring\.cloud\.stream\.default\.consumer\./,
 };
 
 function misspelled(line: Line, kind: SettingsKind): Line {
@@ -231,7 +232,7 @@ function bindingsIn(
   body: SettingMapping,
 ): readonly { readonly body: SettingMapping; readonly name: string; readonly client: string | undefined }[] {
   const own = /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.)?bindings\.([^.]+)\.consumer\./;
-  const shared = /^spring\.cloud\.stream\.(kafka|rabbit)\.binder\./;
+  const shared = /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.binder\.|default\.consumer\.(?:back|max.attempts))/;
   const names = new Set(body.entries.flatMap(({ key }) => own.exec(key)?.[2] ?? []));
   return [...names].map((name) => {
     const entries = body.entries.filter(({ key }) => shared.test(key) || own.exec(key)?.[2] === name);

@@ -1,0 +1,45 @@
+// Recognizes in-process retries that end within seconds. The plan decides whether its window makes them irrelevant.
+import { valueOf } from './measure.ts';
+import type { Line, SettingsSection } from './section.ts';
+import { plain } from './tree.ts';
+
+/** The defaults of Spring Cloud Stream's ConsumerProperties and Spring Boot's RabbitProperties. Times are in seconds. */
+const usual = { attempts: 3, first: 1, cap: 10 };
+const schedules: Readonly<Partial<Record<string, { readonly prefix: RegExp; readonly multiplier: number }>>> = {
+  'spring-cloud-stream': { prefix: /^(?:springcloudstreamdefaultconsumer)?(?:backoff|(?=maxattempts))/, multiplier: 2 },
+  'spring-rabbitmq': { prefix: /^(?:simple|direct)retry/, multiplier: 1 },
+};
+const keys = new Set(['enabled', 'maxattempts', 'maxretries', 'initialinterval', 'maxinterval', 'multiplier']);
+
+const longestSeconds = 60;
+/** Every attempt also runs the handler, for a time that the files do not give. */
+const mostAttempts = 10;
+
+/** The lines of a section's retry schedule and the sum of its delays, if that is known to be short. */
+export function findShortRetry(
+  section: SettingsSection,
+  all: readonly SettingsSection[],
+): { readonly lines: readonly Line[]; readonly seconds: number } | undefined {
+  const schedule = schedules[section.kind.id];
+  if (schedule === undefined) return undefined;
+  const findKey = ({ name }: Line): string =>
+    schedule.prefix.test(plain(name)) ? plain(name).replace(schedule.prefix, '') : '';
+  // A deployment can override part of a packaged schedule, so the largest value of each key counts.
+  const lines = all
+    .filter((other) => other === section || (other.kind === section.kind && other.isDeployed !== section.isDeployed))
+    .flatMap(({ otherLines = [] }) => otherLines)
+    .filter((line) => keys.has(findKey(line)));
+  const read = (key: string, unit: 'ms' | 'share', fallback: number): number => {
+    const values = lines.filter((line) => findKey(line) === key).map(({ node }) => Number(valueOf(node, unit)));
+    return values.length === 0 ? fallback : Math.max(...values);
+  };
+  const attempts = Math.max(read('maxattempts', 'share', usual.attempts), read('maxretries', 'share', -1) + 1);
+  if (!(attempts >= 1 && attempts <= mostAttempts)) return undefined;
+  const [first, cap] = [read('initialinterval', 'ms', usual.first), read('maxinterval', 'ms', usual.cap)];
+  const multiplier = read('multiplier', 'share', schedule.multiplier);
+  const delays = Array.from({ length: attempts - 1 }, (_, retry) =>
+    Math.max(first, Math.min(first * multiplier ** retry, cap)),
+  );
+  const seconds = delays.reduce((sum, delay) => sum + delay, 0);
+  return seconds >= 0 && seconds <= longestSeconds ? { lines, seconds } : undefined;
+}
