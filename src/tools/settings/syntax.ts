@@ -147,7 +147,7 @@ export function syntaxOf(name: string, text: string): string | undefined {
 export const readSyntax = async (syntax: string, text: string, file: string): Promise<readonly Node[]> =>
   syntaxes[syntax]?.read(text, file) ?? [];
 
-const anySeparator = (name: string): string =>
+export const anySeparator = (name: string): string =>
   name
     .split(/[^A-Za-z0-9]+/)
     .filter(Boolean)

@@ -170,3 +170,19 @@ test.each<[string, string, boolean]>([
   );
   expect([text.includes('✓'), text.includes('Not read')]).toEqual([hasTick, !hasTick]);
 });
+
+test.each<[string, string, boolean]>([
+  ['policy.json', '{"Action":["sqs:SendMessage"],"Resource":${arns}}', true],
+  ['policy.json', '{"Resource":${aws_sqs_queue.a.arn}}', true],
+  ['mock/values.json', '{"hash":"aSqS9","batchSize":1,"applicationId":2}\n{}', true],
+  ['App.config', '<configuration><add key="SqsUrl" value="a" /></configuration>', true],
+  ['a.yaml', '# max.poll.records\na: [', true],
+  ['a.json', '{"Type":"AWS::SQS::Queue",', false],
+  ['a.json', '{"Kafka":{"IsolationLevel":', false],
+  ['a.yaml', 'apiVersion: kafka.strimzi.io/v1beta2\nspec: [', false],
+  ['functions.yml', 'a:\n  events:\n    - sqs: [', false],
+  ['App.config', '<configuration><add key="max.poll.records" value="5" /></configuration>', false],
+])('the invalid %s with %j keeps the tick: %s', async (name, content, hasTick) => {
+  const { text } = await runWith({ 'c.properties': 'max.poll.records=5', [name]: content }, planFrom);
+  expect([text.includes('✓'), text.includes('Not read: a file')]).toEqual([hasTick, !hasTick]);
+});

@@ -4,9 +4,9 @@ import { globSync, isDynamicPattern } from 'tinyglobby';
 import { type Fault, InputError } from '../../../profile/index.ts';
 import { mostBytes, readSettings, type SettingsFile, type SettingsReading } from '../index.ts';
 import { addUnreadSources, describeFault } from '../add-unread.ts';
-import { holdsSettings } from '../syntax.ts';
 import { isCodeMigration } from '../table/code-migrations.ts';
 import { findTestEnvironments, leaveOut, leaveOutCopy, marksProgram, reportProgram } from './left-out.ts';
+import { couldAffectPlan } from './relevance.ts';
 import { nearest } from '../../../units/index.ts';
 import { boundedBytes } from '../../../files/bounded-bytes.ts';
 import { boundedText, displayName, noteRead, reasonOf } from '../../../files/profile-files.ts';
@@ -167,7 +167,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   const failed = unread.filter(({ place, position }) => couldConfigure.test(position?.file ?? place));
   const missed = failed
     .map((fault) => describeFault('a file', fault))
-    .filter(({ place }) => !files.some((file) => file.name === place.file && isData(file)));
+    .filter(({ place }) => !files.some((file) => file.name === place.file && !couldAffectPlan(file)));
   return {
     reading: addUnreadSources(reading, missed),
     sqlFiles,
@@ -177,12 +177,6 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
     unread: failed,
   };
 }
-
-/** A file that names no setting. Of one that is too large, only the start is known, which is enough to tell JSON data. */
-const isData = ({ name, bytes }: SettingsFile): boolean =>
-  (bytes.length <= mostBytes || name.endsWith('.json')) &&
-  !/\.tf|values/.test(name) &&
-  !holdsSettings(new TextDecoder().decode(bytes));
 
 /** `check` names a combination of a queue and a client as `orders+producer`. */
 const splitNames = (name: string): readonly string[] => name.split('+');

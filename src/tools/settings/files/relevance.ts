@@ -1,0 +1,45 @@
+// Decides whether a file that could not be parsed can change a plan. This is stricter than the test of what to parse.
+import { settingsKinds } from '../../../systems/settings-registry.ts';
+import { settingNamed } from '../section.ts';
+import { anySeparator, type SettingsFile } from '../syntax.ts';
+import { mostBytes } from '../tree.ts';
+import { removeComments } from '../variables/assignments.ts';
+import { unicodeText } from '../../../files/unicode.ts';
+
+/** They can set variables or select a profile for other files, without naming a setting. */
+const configurationNames =
+  /\.tf(?:vars)?(?:\.json)?$|(?:^|\/)(?:[^/]*values|serverless|application|bootstrap)[^/]*\.(?:ya?ml|properties)$/;
+
+const keys = settingsKinds.flatMap((kind) =>
+  (kind.identifyingKeys ?? []).map((key) => ({
+    pattern: anySeparator(key),
+    // `applicationId` and `isolationLevel` occur in all kinds of data.
+    isCommon:
+      kind.commonKeys?.includes(key) === true || (/^\w+\.\w+$/.test(key) && settingNamed(kind, key) === undefined),
+  })),
+);
+
+const declarations = new RegExp(
+  [
+    // With a dot behind it, a type is a reference, as in the `${aws_sqs_queue.a.arn}` of a policy.
+    ...settingsKinds.flatMap(({ resources = [] }) =>
+      resources.map((type) => `${type.replace(/\/.*/, '/').replaceAll('.', '\\.')}(?!\\.)`),
+    ),
+    ...keys.flatMap(({ pattern, isCommon }) => (isCommon ? [] : pattern)),
+    // Events of the Serverless Framework, RabbitMQ definitions and host.json.
+    String.raw`- (?:sqs|stream|kafka|msk):\s|\{\s*"sqs"\s*:|rabbit_version|"vhost"|"serviceBus"\s*:`,
+  ].join('|'),
+  'i',
+);
+const commonKeys = new RegExp(
+  [String.raw`\bspring[._:]`, ...keys.flatMap(({ pattern, isCommon }) => (isCommon ? pattern : []))].join('|'),
+  'i',
+);
+const brokers = /kafka|rabbit|amqp|service.?bus|mass.?transit|pub.?sub|pulsar|bindings|bootstrap.?servers/i;
+
+export function couldAffectPlan({ name, bytes }: SettingsFile): boolean {
+  // Of a file that is too large only the start is known, which is enough to tell JSON data.
+  if (configurationNames.test(name) || (bytes.length > mostBytes && !name.endsWith('.json'))) return true;
+  const text = removeComments(unicodeText(bytes) ?? new TextDecoder().decode(bytes));
+  return declarations.test(text) || (commonKeys.test(text) && brokers.test(text));
+}
