@@ -9,7 +9,7 @@ import { azureSections, isAzure } from './shapes/azure.ts';
 import { callsMessagingModule, isTerraform, reportUnreadModules, terraformSections } from './shapes/terraform.ts';
 import { isTemplate, parametersOf, templateSections } from './shapes/cloudformation.ts';
 import { countOf, nameContainers } from './identity.ts';
-import { connectionSections, mentionsBroker } from './shapes/connections.ts';
+import { connectionSections, mentionsBroker, reportUnusedKeys } from './shapes/connections.ts';
 import { applyEnvironments, findEnvironment, findStage } from './environments.ts';
 import { explainDisabled, listDisabledBlocks, withoutTemplates, withValues } from './shapes/helm.ts';
 import { Includes, type MissingInclude, supportsIncludes } from './shapes/includes.ts';
@@ -161,6 +161,7 @@ export async function collect(
     skipped: [
       ...modules,
       ...disabled,
+      ...reportUnusedKeys(documents, sections),
       ...documents.flatMap(reportDedupTables),
       ...(chosen.length > 0 ? [] : unused.map(reportOtherEnvironment)),
     ],

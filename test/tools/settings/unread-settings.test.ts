@@ -186,3 +186,20 @@ test.each<[string, string, boolean]>([
   const { text } = await runWith({ 'c.properties': 'max.poll.records=5', [name]: content }, planFrom);
   expect([text.includes('✓'), text.includes('Not read: a file')]).toEqual([hasTick, !hasTick]);
 });
+
+test.each<[string, Files]>([
+  ['executor-threads', { 'application.properties': 'spring.cloud.gcp.pubsub.subscriber.executor-threads=8' }],
+  [
+    'KAFKA_HEARTBEAT_INTERVAL_MS',
+    {
+      'a.yaml':
+        'env: [{ name: KAFKA_BROKER_LIST, value: "a:9092" }, { name: KAFKA_HEARTBEAT_INTERVAL_MS, value: "9" }]',
+    },
+  ],
+  ['KAFKA_SESSION_TIMEOUT_MS', { '.env': 'KAFKA_SESSION_TIMEOUT_MS=9\nKAFKA_PASSWORD=a' }],
+])('%s is listed as not read, without a finding', async (key, given) => {
+  expect(await readFolder(given)).toMatchObject({
+    findings: [],
+    unread: [{ line: 1, why: expect.stringContaining(key) }],
+  });
+});

@@ -1,6 +1,10 @@
+import type { Fault } from '../../../errors/input-error.ts';
+import { findAffectedInput } from '../../../systems/delivery-keys.ts';
+import { kafkaConsumerKind } from '../../../systems/kafka-consumers-settings.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
-import type { Line, SettingsSection } from '../section.ts';
+import { type Line, settingNamed, type SettingsSection } from '../section.ts';
 import { at, itemsOf, mappings, type Place, type SettingMapping, type TextDocument, textOf } from '../tree.ts';
+import { nameOnly } from './placeholders.ts';
 
 const connection = (system: string, name: string, source: 'queue' | 'log'): SettingsKind => ({
   id: `${system}-connection`,
@@ -32,7 +36,9 @@ const connections: readonly (readonly [RegExp, SettingsKind])[] = [
 
 /** A quick test of whether a file is worth parsing for connection settings. */
 export const mentionsBroker = (text: string): boolean =>
-  /rabbit.?mq|amqps?:|=sb:|pulsar[:+]|nats:\/\/|bootstrap.?servers|smallrye-/i.test(text);
+  /rabbit.?mq|amqps?:|=sb:|pulsar[:+]|nats:\/\/|bootstrap.?servers|smallrye-|kafka_\w{1,60}_ms\b|kafka_broker/i.test(
+    text,
+  );
 
 /** Identifies brokers from connection settings, unless a queue, consumer or broker was found. Addresses are not kept. */
 export function connectionSections(
@@ -84,3 +90,29 @@ const listListenerLines = ({ entries }: SettingMapping, path: readonly string[],
     const isOwn = /\.(?:listener|consumer|subscriber|subscription)\./.test(label) && findConnection(label) === kind;
     return isOwn && node.kind !== 'mapping' ? { setting: undefined, name: label, label, node, place } : [];
   });
+
+/** Names consumer keys that no reader uses, so that their file does not look irrelevant. They cost no tick. */
+export function reportUnusedKeys(
+  documents: readonly TextDocument[],
+  sections: readonly SettingsSection[],
+): readonly Fault[] {
+  const listeners = sections
+    .filter(({ kind }) => connections.some(([, each]) => each === kind))
+    // The other keys are findings.
+    .flatMap(({ kind, otherLines = [] }) =>
+      otherLines.filter(({ name, node }) => findAffectedInput(kind, name, textOf(node)) === undefined),
+    );
+  const read = new Set(sections.flatMap(({ lines }) => lines.map(({ place }) => place.file)));
+  const variables = documents
+    .filter(({ file, disabled }) => !read.has(file) && disabled === undefined)
+    .flatMap(({ node }) => [...mappings(node)].flatMap(([body, path]) => listAssignments(body, path)))
+    .flatMap(({ text, place }) => {
+      const [, label, key = ''] = /^[^=]*?\b(KAFKA_(?:CONSUMER_)?(\w+))=/.exec(text) ?? [];
+      return label === undefined || settingNamed(kafkaConsumerKind, key) === undefined ? [] : { label, place };
+    });
+  return [...listeners, ...variables].map(({ label, place }) => ({
+    place: `${place.file}:${place.line}`,
+    position: place,
+    message: `${nameOnly(label)} looks like a consumer setting, but is not used. To plan with it, set the matching input with --set`,
+  }));
+}
