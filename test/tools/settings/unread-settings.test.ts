@@ -203,3 +203,14 @@ test.each<[string, Files]>([
     unread: [{ line: 1, why: expect.stringContaining(key) }],
   });
 });
+
+test('a SQL Server project is reported at the table of its library', async () => {
+  const { unread } = await readFolder({
+    'c.properties': 'max.poll.records=5',
+    'db/Views/A.sql': 'CREATE VIEW [dbo].[A] AS SELECT 1',
+    'db/Tables/Account.sql': 'CREATE TABLE [dbo].[Account] ([Id] INT)',
+    'db/Tables/OutboxData.sql': `CREATE TABLE [dbo].[OutboxData] ([MessageId] NVARCHAR(200), [Dispatched] BIT,
+      [DispatchedAt] DATETIME, [PersistenceVersion] VARCHAR(23), [Operations] NVARCHAR(MAX))`,
+  });
+  expect(unread).toEqual([{ file: 'db/Tables/OutboxData.sql', why: expect.stringContaining('--library nservicebus') }]);
+});

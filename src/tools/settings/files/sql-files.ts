@@ -92,7 +92,10 @@ export async function readSqlFiles(
   const scripts = files.filter(({ bytes }) => bytes.length <= mostBytes).map(decode);
   const histories = await readMigrations(scripts, declarations.map(decode), dialect);
   const unread = histories.flatMap((history) => history.unread);
-  const unsupported = histories.flatMap((history) => history.unsupported ?? []);
+  const foreign = histories.flatMap((history) => history.unsupported ?? []);
+  // The other directories of a database project would bury the file that matters.
+  const withTables = foreign.filter(({ hasTable }) => hasTable);
+  const unsupported = (withTables.length > 0 ? withTables : foreign).map(({ fault }) => fault);
   const skipped = [...oversized, ...unsupported, ...unread.flatMap(({ faults }) => faults)];
   const tables = listCandidates(histories, dialect);
   const missed = oversized.filter(({ place }) =>

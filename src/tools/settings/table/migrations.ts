@@ -2,13 +2,14 @@ import { hasSqlDetails, loadModule, parseSync } from 'libpg-query';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import type { Place } from '../tree.ts';
 import type { SqlDialect, TableDefinition } from './definition.ts';
-import { dialectTitles, findDatabaseInPath, rankDialects } from './dialect.ts';
+import { findDatabaseInPath, rankDialects } from './dialect.ts';
 import { describePath, listHistories } from './histories.ts';
 import { orderMigrations, type SqlFile } from './migration-order.ts';
 import { rewriteMysql, UnclearError } from './mysql-syntax.ts';
 import { Schema } from './schema.ts';
 import { ScriptSteps, type Step } from './script-steps.ts';
 import { sqlError, type Token, UnreadError } from './statements.ts';
+import { reportUnsupported, type UnsupportedSql } from './unsupported.ts';
 
 /** SQL that could not be read. It matters only if it concerns the selected table. */
 export interface UnreadSql {
@@ -28,7 +29,7 @@ export interface History {
   readonly tables: readonly TableDefinition[];
   readonly unread: readonly UnreadSql[];
   /** Why none of its SQL was read. */
-  readonly unsupported?: Fault;
+  readonly unsupported?: UnsupportedSql;
 }
 
 /** Keywords to the parser that are ordinary names in PostgreSQL 12. */
@@ -183,8 +184,12 @@ export async function readMigrations(
     const isAlternative = isOffered && history.some(({ name }) => findDatabaseInPath(name));
     const ranking = rankDialects(history, declarations, isAlternative ? undefined : stated);
     if ('unsupported' in ranking) {
-      const message = `${ranking.unsupported} SQL is not supported, only ${Object.values(dialectTitles).join(' and ')}. Plan without this file: set --database, and --row-size or inbox.table.columns`;
-      return { path, tables: [], unread: [], unsupported: { place: ranking.file, message } };
+      return {
+        path,
+        tables: [],
+        unread: [],
+        unsupported: reportUnsupported(ranking.unsupported, ranking.file, history),
+      };
     }
     const [likeliest = 'postgres', other] = ranking.dialects;
     const first = replay(history, likeliest);
