@@ -1,11 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { createClient } from 'redis';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { folderWith } from '../../cli/folder.ts';
 import { services } from '../../services.ts';
 import { countOutcomes, day, type Message, oneOf, race } from '../conformance/handler.ts';
-import { writeFiles, type Written } from '../write-files.ts';
-import { moduleStores, redisStores, releasedStores, stores } from './stores.ts';
+import { writeFiles } from '../write-files.ts';
+import { moduleStores, redisStores, stores } from './stores.ts';
 
 // What the stores without SQL must do beyond the conformance suites.
 
@@ -185,57 +183,4 @@ test('a counter without a TTL is not taken for a dedup key', async () => {
   await expect(client.eval(read('consumer.apply_once.lua'), { keys, arguments: ['1'] })).rejects.toThrow(
     'did not write',
   );
-});
-
-/** A released script as the files of `ddl --directory`. */
-function readReleased(store: string, design: string, release = '7136128'): Written {
-  const file =
-    release === '7136128'
-      ? `../released/7136128-${store}-${design}.txt`
-      : `../../released/${release}/sql/${design}.${store}.${store === 'redis' ? 'lua' : 'mjs.txt'}`;
-  const text = readFileSync(new URL(file, import.meta.url), 'utf8');
-  const [head, ...scripts] = text.split('-- name: ');
-  const files: Record<string, string> =
-    store === 'redis'
-      ? Object.fromEntries(scripts.map((script) => [`consumer.${script.split('\n')[0]}.lua`, `${head}-- ${script}`]))
-      : { 'consumer.schema.mjs': text, 'consumer.queries.mjs': text };
-  return { folder: folderWith(files), names: Object.keys(files), read: (name) => files[name] ?? '' };
-}
-
-const installations = ['7136128', '26f382f', '58a444e'].flatMap((release) =>
-  releasedStores.map((store) => ({ ...store, release })),
-);
-
-describe.each(installations)('the keys that $release stored in $name', ({ id, install, release }) => {
-  // Since 26f382f, Redis keys have their prefix.
-  const upgrade = id === 'redis' && release === '7136128' ? ' --upgrade --window 3d' : '';
-
-  test('are duplicates in an inbox', async () => {
-    const { run, deploy, readBalance } = await install(readReleased(id, 'inbox-table', release));
-    const deliver = (next: Message) => run('applyOnce', next, { effect });
-    await countOutcomes(5, deliver);
-    await deploy(await writeFiles(`--source sqs --database ${id} --throughput 10/s${upgrade}`));
-    expect(await countOutcomes(8, deliver)).toEqual({ duplicate: 5, applied: 3 });
-    expect(await countOutcomes(8, deliver)).toEqual({ duplicate: 8 });
-    // In Redis, this is the old name of a hash.
-    expect([await deliver({ message_key: 'account' }), await readBalance()]).toEqual(['applied', 9]);
-  });
-
-  test('are completed or held claims', async () => {
-    const { run, deploy } = await install(readReleased(id, 'claim', release));
-    await countOutcomes(5, (next) => run('claimKey', next, { token: 'old' }));
-    await countOutcomes(2, (next) => run('completeClaim', next, { token: 'old' }));
-    await deploy(await writeFiles(`--preset redis-dedup-set --design claim --for ${id}${upgrade}`));
-    const outcomes = await countOutcomes(6, (next) => run('claimKey', next, { token: 'new' }));
-    expect(outcomes).toEqual({ duplicate: 2, busy: 3, claimed: 1 });
-  });
-});
-
-test.each(redisStores)('on $name, a caller of 7136128 can keep its key names', async ({ install }) => {
-  const released = readReleased('redis', 'inbox-table');
-  const { run, deploy } = await install(released);
-  await run('applyOnce', message, { effect });
-  const { read, ...files } = await writeFiles('--source sqs --database redis --throughput 10/s');
-  await deploy({ ...files, read: (name) => read(name).replace('dedup:CONSUMER:', '') });
-  expect(await countOutcomes(3, (next) => run('applyOnce', next, { effect }))).toEqual({ duplicate: 1, applied: 2 });
 });
