@@ -99,6 +99,18 @@ const profile = v.object({
   faults,
 });
 
+const budgetVersion = v.exactOptional(v.pick(budget, ['expression', 'level']));
+
+const budgetChange = v.object({
+  file: text,
+  kind: described(
+    v.picklist(['deleted', 'weakened', 'replaced', 'tightened', 'added', 'reworded']),
+    'replaced: the two limits cannot be compared. reworded: only the message changed.',
+  ),
+  base: budgetVersion,
+  head: budgetVersion,
+});
+
 /** Many profiles planned at once. */
 export const checkSchema = documentSchema(
   'check/v1',
@@ -117,6 +129,9 @@ export const checkSchema = documentSchema(
       ),
     ),
     changes: v.exactOptional(described(profileChanges, 'With --baseline: the profiles that differ from it.')),
+    budgetChanges: v.exactOptional(
+      described(v.array(budgetChange), 'With --baseline: the edited budgets of the profiles and of --budgets.'),
+    ),
     profiles: v.array(profile),
   },
 );

@@ -7,6 +7,7 @@ export { type Baseline, holds, judgeBudgets, noBaseline } from './judge.ts';
 export { judgeSnapshot } from './judge-change.ts';
 export { type Counterpart, judgeGate } from './judge-gate.ts';
 export { pairRenames, type UnpairedProfile } from './renames.ts';
+export { findCauses } from './causes.ts';
 export { compareBudgets } from './budget-changes.ts';
 export { affectsPlan, compareVersions, type ProfileVersion } from './profile-change.ts';
 export type { BudgetProblem } from './problem.ts';

@@ -46,3 +46,16 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
   const { library } = paths.includes('library') ? from : profile;
   return { ...rest, inputs, systems, library, ...(pricing && { pricing }) };
 }
+
+export const isByAuthor = ({ base, head }: InputChange): boolean =>
+  [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
+
+/** The edit that brought this one about: `window` also sets the short window, and `design` overrides a preset's parts. */
+export function findLeadingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {
+  const [window, design] = ['inbox.window', 'design'].map((path) => edits.find((each) => each.path === path));
+  if (edit.path === 'inbox.retention.kind' || edit.path === 'practices.reliesOn')
+    return isByAuthor(edit) ? undefined : design;
+  if (edit.path !== 'inbox.shortWindow.length') return undefined;
+  if (window !== undefined && isSame(window.head, edit.head)) return window;
+  return edit.head === undefined ? design : undefined;
+}

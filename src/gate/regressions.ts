@@ -24,6 +24,8 @@ interface Comparison {
   readonly protection: Protection;
   /** How it protects messages less well. The texts contain no placeholders. */
   readonly regressions: readonly Finding[];
+  /** The sentences of their advice that say what was taken from the baseline. */
+  readonly notes: readonly string[];
 }
 
 export function compareProtection(base: Protection, stated: Protection): Comparison {
@@ -38,6 +40,7 @@ export function compareProtection(base: Protection, stated: Protection): Compari
   const cause = `The baseline has the design "${before.name}", and this change needs "${after.name}". Build that first.`;
   return {
     ...asBuilt,
+    notes: [cause, ...asBuilt.notes],
     regressions: asBuilt.regressions.map((each) => ({ ...each, advice: `${cause} ${each.advice}` })),
   };
 }
@@ -45,8 +48,15 @@ export function compareProtection(base: Protection, stated: Protection): Compari
 function compareAsGiven(base: Protection, stated: Protection): Comparison {
   const deleted = listDeletedDelays(base, stated);
   const protection = assessAsBaseline(base, stated, deleted);
-  return { protection, regressions: findRegressions(base, stated, protection, deleted) };
+  return {
+    protection,
+    regressions: findRegressions(base, stated, protection, deleted),
+    notes: deleted.length === 0 ? [] : [describeDeleted(deleted)],
+  };
 }
+
+const describeDeleted = (deleted: readonly string[]): string =>
+  `The baseline's ${deleted.join(' and ')} counts until you set it again.`;
 
 function findRegressions(
   base: Protection,
@@ -84,10 +94,7 @@ function findRegressions(
     ...widened,
   ];
   const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
-    const restate =
-      deleted.length > 0 && rule !== 'baseline.weaker-guarantee'
-        ? `The baseline's ${deleted.join(' and ')} counts until you set it again. `
-        : '';
+    const restate = deleted.length > 0 && rule !== 'baseline.weaker-guarantee' ? `${describeDeleted(deleted)} ` : '';
     const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
     const advice = `${fix}${restate}If this is intended, add ${rule} and a reason under accept in the profile.`;
     const message = `${lead}: ${[...new Set(clauses)].join('; ')}.`;

@@ -74,12 +74,14 @@ export { listKnownFigures, listPublicIds } from './plan/known-figures.ts';
 export { plan, planCorrected, type PlanOptions } from './plan/plan.ts';
 export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
+export { toValues } from './capacity/cure.ts';
+export { lateDuplicateRules } from './verdict/delays.ts';
 export { listObjections, withFindings } from './verdict/verdict.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';
 export { listUnitScale } from './recommend/scale.ts';
 export { describeBatch, describeShards } from './recommend/parameters.ts';
 export { findPlainInbox, haveSameTables, listOwnTables } from './recommend/alternative.ts';
-export { configure } from './recommend/configuration.ts';
+export { configure, restate } from './recommend/configuration.ts';
 export { guarantees } from './recommend/guarantee.ts';
 export { describeTableConditions, isKept } from './recommend/review.ts';
 export type * from './results/check.ts';
@@ -93,6 +95,7 @@ export type * from './results/resources.ts';
 export type * from './results/protection.ts';
 export type * from './results/uncertainty.ts';
 export {
+  findRisk,
   isBaselineRule,
   isHarmlessNote,
   isOfRule,

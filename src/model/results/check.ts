@@ -1,5 +1,5 @@
 import type { Unit } from '../../units/index.ts';
-import type { Origin } from '../inputs/profile.ts';
+import type { Origin, ResolvedInput } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/system.ts';
 import type { ProfileChange, SnapshotAcceptance } from './diff.ts';
 import type { Level } from './finding.ts';
@@ -168,11 +168,36 @@ export interface BudgetChange {
   readonly head?: Pick<BudgetVerdict, 'expression' | 'level'>;
 }
 
+/** One edit of a fix. `restore` and `remove` undo an edit of the change. */
+export interface FixStep {
+  readonly kind: 'set' | 'restore' | 'remove';
+  readonly path: string;
+  /** Its key in a profile. */
+  readonly key: string;
+  readonly value?: ResolvedInput['value'];
+  /** The instruction, if the value comes from a native setting. */
+  readonly text?: string;
+}
+
+/** The findings that one fix removes. */
+export interface Cause {
+  readonly rules: readonly string[];
+  readonly fix: readonly FixStep[];
+  /** What the comparison took from the baseline instead of the profile. */
+  readonly notes: readonly string[];
+}
+
+/** A change with the result of its check, unless the profile was removed. */
+export interface CheckedChange extends ProfileChange {
+  readonly row?: FleetRow;
+  readonly causes?: readonly Cause[];
+}
+
 export interface Fleet {
   readonly rows: readonly FleetRow[];
   readonly totals: FleetTotals;
   /** Present with a baseline: the profiles that differ from it. */
-  readonly changes?: readonly ProfileChange[];
+  readonly changes?: readonly CheckedChange[];
   readonly budgetChanges?: readonly BudgetChange[];
   /** Present with a baseline: whether the change affects any plan or budget. */
   readonly differs?: boolean;

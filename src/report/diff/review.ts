@@ -87,7 +87,7 @@ export interface PrintedDiff extends PlanDiff {
 function summarizeDiff(diff: PrintedDiff, most: number): Section {
   const { base, head, findings, cause, full } = diff;
   const change = compareVersions(head.name, base, head);
-  const blocks = change ? reviewChange(change, undefined, most).blocks : [];
+  const blocks = change ? reviewChange(change, most).blocks : [];
   const isSame = diff.inputs.length + diff.figures.length + findings.came.length + findings.went.length === 0;
   const notes = present([
     cause &&

@@ -11,15 +11,14 @@ import {
   type ProfileChange,
   type SnapshotFinding,
 } from '../../model/index.ts';
+import { isByAuthor } from '../../gate/input-changes.ts';
 import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
 import { type Block, type Cell, isVacuous, noteHidden, plainText, type Section, type TableColumn } from '../content.ts';
 import { describeInput, isNoticeable, printChange } from '../diff/cells.ts';
-import { budgetSentence } from '../sections/budgets.ts';
-import { paragraph, present } from '../template.ts';
-import { describeAtRisk, describeGuarantee, describeUnpinned } from './guarantees.ts';
+import { paragraph } from '../template.ts';
+import { describeAtRisk, describeGuarantee } from './guarantees.ts';
 import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';
-import { markVerdict } from './verdict.ts';
 import { printBesideLabel } from '../headline.ts';
 import { negligible } from '../answer/load.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -34,27 +33,19 @@ export function listNewFailures({ findings }: ProfileChange, row: FleetRow | und
   );
 }
 
-/**
- * One section for each changed profile: those that became less safe first, then others that fail.
- * @param rows the results of `check` by profile; `diff` has none
- */
-export function reviewChanges(
-  changes: readonly ProfileChange[],
-  rows: ReadonlyMap<string, FleetRow>,
-  { profiles, remarks }: Extent,
-): Section[] {
-  const weigh = (change: ProfileChange): number => {
-    const row = rows.get(change.profile);
-    const regressed = change.findings.came.some(isRegression) ? 4 : 0;
-    return regressed + (listNewFailures(change, row).length > 0 ? 2 : 0) + (row?.passes === false ? 1 : 0);
-  };
-  const shown = changes.toSorted((one, other) => weigh(other) - weigh(one)).slice(0, profiles);
+/** Profiles that became less safe come first, then others that fail. */
+export function weighChange(change: ProfileChange, row?: FleetRow): number {
+  const regressed = change.findings.came.some(isRegression) ? 4 : 0;
+  return regressed + (listNewFailures(change, row).length > 0 ? 2 : 0) + (row?.passes === false ? 1 : 0);
+}
+
+/** One section for each changed profile of a `diff`. */
+export function reviewChanges(changes: readonly ProfileChange[], { profiles, remarks }: Extent): Section[] {
+  const shown = changes.toSorted((one, other) => weighChange(other) - weighChange(one)).slice(0, profiles);
   const hidden = noteHidden(changes.length - shown.length, 'changed profiles are not shown');
   return [
     // A saved plan can differ only in defaults of the planner, which nobody has to review.
-    ...shown
-      .map((change) => reviewChange(change, rows.get(change.profile), remarks))
-      .filter(({ blocks }) => blocks.length > 0),
+    ...shown.map((change) => reviewChange(change, remarks)).filter(({ blocks }) => blocks.length > 0),
     ...(hidden.length === 0 ? [] : [{ title: 'Other changes', blocks: hidden }]),
   ];
 }
@@ -67,20 +58,23 @@ const statusWords: Readonly<Record<ProfileChange['status'], string>> = {
   removed: ' (removed)',
 };
 
-function describeStatus({ status, renamedFrom, findings }: ProfileChange): string {
+export function describeStatus({ status, renamedFrom, findings }: ProfileChange): string {
   if (renamedFrom !== undefined) return ` (renamed from ${shorten(renamedFrom)})`;
   return findings.came.some((finding) => isOfRule(finding, 'baseline.invalid'))
     ? ' (not compared)'
     : statusWords[status];
 }
 
-export function reviewChange(change: ProfileChange, row: FleetRow | undefined, most: number): Section {
-  const { profile, status, findings, accepted, pricesChanged, base, head } = change;
-  const inputs = change.inputs.filter(({ path, isEdit }) => isEdit && (path !== 'accept' || accepted.length === 0));
-  const failures = listNewFailures(change, row);
-  const budgets = (row?.budgets ?? []).filter(({ refused }) => refused);
-  const warnings = findings.came.filter((finding) => finding.level === 'warning' && !failures.includes(finding));
-  const resolved = status === 'removed' ? [] : findings.went.filter(({ level }) => level !== 'info');
+export const listEdits = ({ inputs, accepted }: ProfileChange): readonly InputChange[] =>
+  inputs.filter(({ path, isEdit }) => isEdit && (path !== 'accept' || accepted.length === 0));
+
+/** The rows of the edits, and then those of their effects. */
+export function compareSides(
+  { base, head }: ProfileChange,
+  inputs: readonly InputChange[],
+  most: number,
+  withProtection = true,
+): Cell[][] {
   // Extending another preset changes many inputs, which must not push out what the author wrote.
   const shownInputs = inputs
     .toSorted((one, other) => Number(isByAuthor(other)) - Number(isByAuthor(one)))
@@ -89,47 +83,50 @@ export function reviewChange(change: ProfileChange, row: FleetRow | undefined, m
   const repeatsEdit = ([label, ...sides]: readonly Cell[]): boolean =>
     label === headlineDeclarations.window.label &&
     edits.some((edit) => [0, 1].every((at) => edit[at + 1] === plainText(sides[at] ?? '')));
-  const lines = [...edits, ...compareDesigns(base, head).filter((line) => !repeatsEdit(line))];
+  return [...edits, ...compareDesigns(base, head, withProtection).filter((line) => !repeatsEdit(line))];
+}
+
+export const listNotes = ({ renamedFrom, pricesChanged, base, head }: ProfileChange, hasTable: boolean): string[] => [
+  ...(renamedFrom !== undefined && !hasTable ? ['Only the path changed.'] : []),
+  ...(pricesChanged ? ['The price file changed.'] : []),
+  ...(base && head && !base.protection
+    ? ['The guarantee was not compared: this version cannot plan the inputs of the saved plan.']
+    : []),
+];
+
+export function reviewChange(change: ProfileChange, most: number): Section {
+  const { profile, status, findings, accepted } = change;
+  const inputs = listEdits(change);
+  const failures = listNewFailures(change, undefined);
+  const warnings = findings.came.filter((finding) => finding.level === 'warning' && !failures.includes(finding));
+  const resolved = status === 'removed' ? [] : findings.went.filter(({ level }) => level !== 'info');
+  const lines = compareSides(change, inputs, most);
   const notes = [
-    ...(change.renamedFrom !== undefined && lines.length === 0 ? ['Only the path changed.'] : []),
-    ...(pricesChanged ? ['The price file changed.'] : []),
+    ...listNotes(change, lines.length > 0),
     ...nameRules('New warnings', warnings),
     ...nameRules('Resolved', resolved),
-    ...(base && head && !base.protection
-      ? ['The guarantee was not compared: this version cannot plan the inputs of the saved plan.']
-      : []),
   ];
   const blocks: Block[] = [
     ...failures.slice(0, most).flatMap(showFinding),
     ...noteHidden(failures.length - most, 'new failures are not shown'),
     ...listRemarks(
-      [
-        ...budgets.map((budget) => ({ about: 'Failed budget', text: budgetSentence(budget) })),
-        ...accepted.map((entry) => ({ about: `Accepted ${entry.rule}`, text: describeEntry(entry) })),
-      ],
+      accepted.map((entry) => ({ about: `Accepted ${entry.rule}`, text: describeEntry(entry) })),
       most,
     ),
     ...(lines.length === 0 ? [] : [tabulate(lines)]),
-    ...noteHidden(inputs.length - shownInputs.length, 'changed inputs are not shown'),
-    ...(notes.length === 0 ? [] : [{ kind: 'paragraph', text: notes.join(' ') } as const]),
+    ...noteHidden(inputs.length - most, 'changed inputs are not shown'),
+    ...(notes.length === 0 ? [] : [paragraph(notes.join(' '))]),
   ];
-  const unpinned = blocks.length === 0 ? undefined : row && describeUnpinned(row);
-  return {
-    title: `${row === undefined ? '' : `${markVerdict(row)} `}${shorten(profile)}${describeStatus(change)}`,
-    blocks: [...blocks, ...present([unpinned]).map(paragraph)],
-  };
+  return { title: shorten(profile) + describeStatus(change), blocks };
 }
 
 const columns: readonly TableColumn[] = ['', 'base', 'head', 'change'].map((head) => ({ head, align: 'left' }));
 
 /** The last column is left out if no row has a change in it. */
-function tabulate(rows: readonly (readonly Cell[])[]): Block {
+export function tabulate(rows: readonly (readonly Cell[])[]): Block {
   const width = rows.some(([, , , change]) => change !== '') ? columns.length : columns.length - 1;
   return { kind: 'table', columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) };
 }
-
-const isByAuthor = ({ base, head }: InputChange): boolean =>
-  [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
 
 const compareInput = ({ path, base, head }: InputChange): Cell[] => [
   { code: nameKey(path) },
@@ -167,7 +164,7 @@ function compareFigure(base: HeadlineFigure | undefined, head: HeadlineFigure | 
 }
 
 /** Only the rows that differ. */
-export function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}): Cell[][] {
+export function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {}, withProtection = true): Cell[][] {
   const compare = (label: string, describe: (side: DesignSummary) => string | undefined): Cell[][] => {
     const [before = '–', after = '–'] = [base, head].map(describe);
     return before === after ? [] : [[label, before, after, '']];
@@ -176,8 +173,12 @@ export function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {
   const costs = [base.headlineCost, head.headlineCost].map((cost) => (cost === undefined ? '–' : printMoney(cost)));
   return [
     ...compare('design', ({ design, headline }) => (isRestructured ? headline?.design : design)),
-    ...compare('guarantee', ({ protection }) => protection && describeGuarantee(protection)),
-    ...compare('at risk', ({ protection }) => protection && describeAtRisk(protection)),
+    ...(withProtection
+      ? [
+          ...compare('guarantee', ({ protection }) => protection && describeGuarantee(protection)),
+          ...compare('at risk', ({ protection }) => protection && describeAtRisk(protection)),
+        ]
+      : []),
     ...compared
       .filter((id) => [base, head].some(({ headline }) => (headline?.[id]?.value ?? 0) >= (leastShown[id] ?? 0)))
       .flatMap((id) => compareFigure(base.headline?.[id], head.headline?.[id])),

@@ -66,14 +66,18 @@ export function renderFleetCsv({ rows }: Fleet): string {
 type ProfileDocument = CheckDocument['profiles'][number];
 
 /** A check as the JSON document that other programs read, a profile a line; ends with a line break. */
-export function renderFleetJson({ rows, totals, differs, changes }: Fleet, { version }: ReportLayout): string {
+export function renderFleetJson(
+  { rows, totals, differs, changes, budgetChanges }: Fleet,
+  { version }: ReportLayout,
+): string {
   const head: Omit<CheckDocument, 'profiles'> = {
     schema: 'dedup-planner/check/v1',
     version,
     units: fleetFigures,
     totals,
     ...(differs !== undefined && { differs }),
-    ...(changes && { changes: changes.map(changeDocument) }),
+    ...(changes && { changes: changes.map(({ row: _row, causes: _causes, ...change }) => changeDocument(change)) }),
+    ...(budgetChanges && { budgetChanges }),
   };
   return jsonWithLines(head, 'profiles', rows.map(profileDocument));
 }

@@ -17,7 +17,7 @@ function writeTitle({ base, head, changes, unchanged }: DirectoryDiff): string {
 const review = ({ changes, faults }: DirectoryDiff, extent: Extent): Section[] =>
   present([
     remarksSection('Invalid profiles', faults.map(describeFault), extent.remarks),
-    ...reviewChanges(changes, new Map(), extent),
+    ...reviewChanges(changes, extent),
   ]);
 
 export const renderChangesText = (diff: DirectoryDiff, layout: Layout): string =>

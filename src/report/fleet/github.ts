@@ -1,6 +1,9 @@
-import { type Fleet, type FleetRow, type FilePlace, isBaselineRule } from '../../model/index.ts';
+import type { Fleet, FleetFinding, FleetRow, FilePlace } from '../../model/index.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';
+import { joinSentences, plainText } from '../content.ts';
+import { listChanged } from './entries.ts';
+import type { Problem } from './problems.ts';
 import { describeEntry } from './remarks.ts';
 import { describeVerdict } from './verdict.ts';
 
@@ -17,7 +20,8 @@ interface Annotation {
  * then what fails the run, then warnings and accepted findings, since GitHub shows only the first of many.
  */
 export function renderFleetGithub(fleet: Fleet): string {
-  const annotations = fleet.rows.flatMap(annotationsOf);
+  const byRow = new Map(listChanged(fleet).map(({ row, problems }) => [row, problems]));
+  const annotations = fleet.rows.flatMap((row) => annotationsOf(row, byRow.get(row) ?? []));
   const errors = annotations.filter(({ command }) => command === 'error');
   const warnings = annotations.filter(({ command }) => command === 'warning');
   const notices = annotations.filter(({ command }) => command === 'notice');
@@ -25,8 +29,17 @@ export function renderFleetGithub(fleet: Fleet): string {
   return `${[...[...errors, ...warnings, ...notices].map(commandLine), summary].join('\n')}\n`;
 }
 
-function annotationsOf({ profile, faults, budgets, findings, accepted = [] }: FleetRow): Annotation[] {
+function annotationsOf(
+  { profile, faults, budgets, findings, accepted = [] }: FleetRow,
+  problems: readonly Problem[],
+): Annotation[] {
   const whole: FilePlace = { file: profile };
+  const annotate = ({ rule, message, place, refused }: FleetFinding): Annotation => ({
+    command: refused ? 'error' : 'warning',
+    title: `dedup-planner: ${rule}`,
+    place: place ?? whole,
+    text: message,
+  });
   return [
     ...faults.map(({ at, message, place }): Annotation => ({
       command: 'error',
@@ -40,18 +53,16 @@ function annotationsOf({ profile, faults, budgets, findings, accepted = [] }: Fl
       place: budget.place ?? whole,
       text: budgetSentence(budget),
     })),
-    ...findings.flatMap(({ rule, level, message, advice, place, refused }): Annotation[] =>
-      level === 'info'
-        ? []
-        : [
-            {
-              command: refused ? 'error' : 'warning',
-              title: `dedup-planner: ${rule}`,
-              place: place ?? whole,
-              text: isBaselineRule(rule) ? `${message} ${advice}` : message,
-            },
-          ],
+    ...problems.map(({ lead, findings: all, message, fix, waiver }) =>
+      annotate({
+        ...lead,
+        refused: all.some(({ refused }) => refused),
+        message: plainText(joinSentences([message, fix, waiver])).trim(),
+      }),
     ),
+    ...findings
+      .filter((finding) => finding.level !== 'info' && !problems.some((problem) => problem.findings.includes(finding)))
+      .map(annotate),
     ...accepted.map((entry): Annotation => ({
       command: 'notice',
       title: `dedup-planner: accept ${entry.rule}`,

@@ -1,18 +1,12 @@
-import {
-  type Fleet,
-  type FleetBudget,
-  type FleetRow,
-  isBaselineRule,
-  type Level,
-  type ProfileChange,
-} from '../../model/index.ts';
+import type { Fleet, FleetBudget, FleetRow, Level } from '../../model/index.ts';
 import { fleetStatuses, levels } from '../../model/inputs.ts';
 import { type Block, type Section, noteHidden } from '../content.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { present } from '../template.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
-import { listNewFailures, reviewChanges } from './changes.ts';
+import { mayAllowMore } from './budget-changes.ts';
+import { isMetWithNote, isNew, noChanges, reviewComparison } from './comparison.ts';
 import { guaranteesSection } from './guarantees.ts';
 import {
   describeEntry,
@@ -27,19 +21,24 @@ import {
 import { fleetTable } from './table.ts';
 import { countVerdicts, describeVerdict } from './verdict.ts';
 
-/**
- * A fleet as a report reads, whatever the format. With a baseline it starts with what changed and whatever else fails
- * the run, and the rest is reference matter.
- */
+/** A check in any format. With a baseline, one folded section has everything that the change did not cause. */
 function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
   const { rows, changes } = fleet;
+  const overview = present([guaranteesSection(rows, extent.remarks), profilesSection(fleet, extent)]);
+  if (changes !== undefined) {
+    const { main, rest } = reviewComparison(fleet, extent);
+    const blocks = [...overview, ...rest].flatMap((part): Block[] => [
+      { kind: 'heading', text: part.title },
+      ...part.blocks,
+    ]);
+    return [...main, { title: 'All profiles', blocks, reference: true }];
+  }
   const list = (title: string, remarks: readonly Remark[]): Section | undefined =>
     remarksSection(title, remarks, extent.remarks);
   const invalid = list(
     'Invalid profiles',
     rows.flatMap(({ faults }) => faults.map(describeFault)),
   );
-  const overview = [guaranteesSection(rows, extent.remarks), profilesSection(fleet, extent)];
   const details = [
     list('Accepted findings', acceptancesOf(rows, true)),
     list('Failed budgets', budgetsOf(rows, isBroken)),
@@ -49,39 +48,7 @@ function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
     list(rows.length === 1 ? 'Failures and warnings' : 'Failures', listProblems(rows)),
   ];
   const unmatched = list('Unused entries under accept', acceptancesOf(rows, false));
-  if (changes === undefined) return present([...overview, invalid, ...details, unmatched]);
-  const changed = reviewChanges(changes, new Map(rows.map((row) => [row.profile, row])), extent);
-  const unchanged: Section = {
-    title: 'Changes',
-    blocks: [{ kind: 'paragraph', text: 'No plan differs from the baseline.' }],
-  };
-  return present([
-    invalid,
-    ...changed,
-    changed.length === 0 && invalid === undefined ? unchanged : undefined,
-    list('Existing failures', listExistingFailures(rows, changes)),
-    unmatched,
-    ...present([...overview, ...details]).map((section): Section => ({
-      ...section,
-      reference: true,
-    })),
-  ]);
-}
-
-/** What fails the run and is in no section of a changed profile. It must not be folded away. */
-function listExistingFailures(rows: readonly FleetRow[], changes: readonly ProfileChange[]): Remark[] {
-  const byProfile = new Map(changes.map((change) => [change.profile, change]));
-  return rows.flatMap((row) => {
-    const change = byProfile.get(row.profile);
-    const shown = change === undefined ? [] : listNewFailures(change, row);
-    const findings = row.findings.filter(
-      ({ rule, level, refused }) => refused && !shown.some((each) => each.rule === rule && each.level === level),
-    );
-    return [
-      ...findings.map((finding) => ({ about: `${row.profile} ${finding.rule}`, text: describeFinding(finding) })),
-      ...(change === undefined ? budgetsOf([row], ({ refused }) => refused) : []),
-    ];
-  });
+  return present([...overview, invalid, ...details, unmatched]);
 }
 
 function profilesSection(fleet: Fleet, { profiles: most }: Extent): Section {
@@ -112,8 +79,6 @@ function listProblems(rows: readonly FleetRow[]): Remark[] {
   const isSingle = rows.length === 1;
   return rows.flatMap(({ profile, findings }) =>
     findings
-      // A regression leads the section of its change.
-      .filter(({ rule }) => !isBaselineRule(rule))
       .filter(({ level, refused }) => refused || level === 'failure' || (isSingle && level === 'warning'))
       .map((finding) => ({
         about: isSingle ? finding.rule : `${profile} ${finding.rule}`,
@@ -121,11 +86,6 @@ function listProblems(rows: readonly FleetRow[]): Remark[] {
       })),
   );
 }
-
-/** A budget against a baseline that does not have the profile: seen, so that a wrong folder does not pass for ever. */
-const isNew = ({ outcome }: FleetBudget): boolean => outcome === 'new';
-
-const isMetWithNote = ({ outcome, note }: FleetBudget): boolean => outcome === 'met' && note !== undefined;
 
 function budgetsOf(rows: readonly FleetRow[], which: (budget: FleetBudget) => boolean): Remark[] {
   return rows.flatMap(({ profile, budgets }) =>
@@ -181,5 +141,9 @@ export function renderFleetText(fleet: Fleet, layout: Layout): string {
 /** A fleet as GitHub-flavoured Markdown that fits into one comment, and says what it left out for it. */
 export function renderFleetMarkdown(fleet: Fleet): string {
   const count = Math.max(fleet.rows.length, fleet.changes?.length ?? 0);
-  return fitComment(`Deduplication check: ${countVerdicts(fleet)}`, count, (extent) => reviewFleet(fleet, extent));
+  const note = fleet.budgetChanges?.some(mayAllowMore) === true ? '; budget changes need review' : '';
+  const isQuiet = fleet.differs === false && fleet.rows.every(({ passes }) => passes);
+  return fitComment(`Deduplication check: ${countVerdicts(fleet)}${note}`, count, (extent) =>
+    isQuiet ? [noChanges] : reviewFleet(fleet, extent),
+  );
 }

@@ -199,7 +199,7 @@ describe('an intended regression', () => {
 
   it('leaves an entry that is reported as unused after the merge, but not without a baseline', async () => {
     const cwd = createChange(accepted, accepted);
-    expect(await readComment(cwd)).toContain('No longer matches a finding');
+    expect((await run(cwd, 'check services --baseline .base')).stdout).toContain('No longer matches a finding');
     expect((await run(cwd, 'check services')).stdout).not.toContain('No longer matches');
   });
 });

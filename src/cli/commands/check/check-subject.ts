@@ -6,6 +6,7 @@ import {
   compareVersions,
   type Counterpart,
   faultyRow,
+  findCauses,
   findingsRow,
   fleetRow,
   type FleetRowOptions,
@@ -14,11 +15,11 @@ import {
 } from '../../../gate/index.ts';
 import {
   type BudgetChange,
+  type CheckedChange,
   type FleetFinding,
   type FleetRow,
   type Plan,
   plan,
-  type ProfileChange,
 } from '../../../model/index.ts';
 import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
@@ -49,7 +50,7 @@ export interface Checker {
 
 export interface SubjectResult {
   readonly row: FleetRow;
-  readonly change?: ProfileChange | undefined;
+  readonly change?: CheckedChange | undefined;
   readonly budgetChanges?: readonly BudgetChange[];
 }
 
@@ -76,9 +77,11 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
     if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
     const renamedFrom = baseline.kind === 'plan' ? baseline.renamedFrom : undefined;
     const head = snapshotPlan(name, judged.plan, judged.protection);
+    const change = compareVersions(row.profile, toVersion(baseline), head, renamedFrom);
+    const terms = { ...checker.row, budgets: [...checker.budgets, ...budgets], baseline };
     return {
       row,
-      change: compareVersions(row.profile, toVersion(baseline), head, renamedFrom),
+      change: change && { ...change, causes: findCauses(planned, judged, terms) },
       budgetChanges:
         baseline.kind === 'plan' ? compareBudgets(row.profile, readOwnBudgets(baseline, checker) ?? [], budgets) : [],
     };

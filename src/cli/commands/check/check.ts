@@ -169,7 +169,7 @@ function collectChanges(
   const { directories, find } = checker.baseline;
   const removed = listRemovals(args.PROFILE ?? [], checker);
   const changes = present([
-    ...results.map(({ change }) => change),
+    ...results.map(({ change, row }) => change && { ...change, row }),
     ...removed.map((name) => compareVersions(name, toVersion(find(name)), undefined)),
   ]);
   const budgetChanges = [

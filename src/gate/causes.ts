@@ -1,0 +1,85 @@
+import { assessProtection, type Cause, isRegression, type Plan, plan } from '../model/index.ts';
+import type { Budget } from './budget.ts';
+import type { FleetRowOptions } from './fleet.ts';
+import { type Candidate, listCandidates } from './fix-candidates.ts';
+import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
+import { holds } from './judge.ts';
+import { compareProtection } from './regressions.ts';
+
+/** What a profile is checked against. */
+interface Terms extends FleetRowOptions {
+  readonly budgets: readonly Budget[];
+  readonly baseline: Counterpart;
+}
+
+interface Trial {
+  readonly candidate: Candidate;
+  readonly result: GateResult;
+  /** The rules whose findings it removes. */
+  readonly rules: readonly string[];
+}
+
+/** The rules and the budgets that fail, at least under `--fail-on failure`. */
+const listFailures = ({ plan: { findings }, gate }: GateResult, { policy }: Terms): readonly string[] => [
+  ...findings.filter(({ level }) => level === 'failure' || policy.findings.includes(level)).map(({ rule }) => rule),
+  ...gate.budgets
+    .filter(({ outcome, level }) => !holds(outcome) && (level === 'failure' || policy.budgets.includes(level)))
+    .map(({ expression }) => expression),
+];
+
+/** Undefined if the candidate makes something else fail. */
+function tryCandidate(candidate: Candidate, from: GateResult, terms: Terms): Trial | undefined {
+  const planned = plan(candidate.apply(from.plan.profile), { comparison: false, unused: false });
+  const result = judgeGate(planned, terms.budgets, terms.baseline);
+  const [before, after] = [listFailures(from, terms), listFailures(result, terms)];
+  if (after.some((id) => !before.includes(id))) return undefined;
+  const rules = from.plan.findings
+    .filter(({ rule, level }) => level !== 'info' && !after.includes(rule))
+    .filter(({ rule, level }) => !result.plan.findings.some((each) => each.rule === rule && each.level === level))
+    .map(({ rule }) => rule);
+  return { candidate, result, rules };
+}
+
+/** The first candidate that removes a failure which the baseline does not have. */
+function findFix(from: GateResult, terms: Terms): Trial | undefined {
+  const base = terms.baseline.kind === 'plan' ? terms.baseline : undefined;
+  const failures = listFailures(from, terms);
+  const open = from.plan.findings.filter(
+    ({ rule, level }) =>
+      failures.includes(rule) && !base?.findings.some((each) => each.rule === rule && each.level === level),
+  );
+  if (open.length === 0) return undefined;
+  // A saved plan without a protection has inputs that this version cannot plan.
+  for (const candidate of listCandidates(from.plan, base?.protection && base.profile)) {
+    const trial = tryCandidate(candidate, from, terms);
+    if (open.some(({ rule }) => trial?.rules.includes(rule))) return trial;
+  }
+  return undefined;
+}
+
+/**
+ * Groups the new failures of a profile by the fix that removes them. Each fix is checked on top of the earlier ones,
+ * against the same baseline and budgets.
+ * @param stated the plan before it was judged
+ */
+export function findCauses(stated: Plan, judged: GateResult, terms: Terms): readonly Cause[] {
+  let trials: readonly Trial[] = [];
+  for (let next = findFix(judged, terms); next !== undefined; next = findFix(next.result, terms)) {
+    // A fix that also does the work of the earlier ones replaces them.
+    const alone = trials.length === 0 ? undefined : tryCandidate(next.candidate, judged, terms);
+    const left = listFailures(next.result, terms);
+    if (alone !== undefined && listFailures(alone.result, terms).every((id) => left.includes(id)))
+      [trials, next] = [[], alone];
+    trials = [...trials, next];
+  }
+  const base = terms.baseline.kind === 'plan' ? terms.baseline.protection : undefined;
+  const regressed = trials.findLast(({ rules }) => rules.some(isRegression));
+  return trials.map((trial) => ({
+    rules: trial.rules,
+    fix: trial.candidate.steps,
+    notes:
+      base && trial === regressed
+        ? compareProtection(base, assessProtection(stated)).notes.map((note) => terms.fill(note, stated))
+        : [],
+  }));
+}

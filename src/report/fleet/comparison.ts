@@ -1,0 +1,86 @@
+import type { Fleet, FleetBudget, FleetFinding, FleetRow, SnapshotFinding } from '../../model/index.ts';
+import type { Section } from '../content.ts';
+import { isBroken } from '../sections/budgets.ts';
+import { paragraph, present } from '../template.ts';
+import { reviewBudgets } from './budget-changes.ts';
+import { listChanged, remarkOnBudget, reviewEdits } from './entries.ts';
+import { mergeRemarks, type ProfileRemark } from './groups.ts';
+import { describeEntry, describeFault, describeFinding, type Extent, remarksSection } from './remarks.ts';
+
+export const noChanges: Section = { title: '', blocks: [paragraph('No plan differs from the baseline.')] };
+
+/** A check with a baseline: what changed or fails the run, and the remaining results. Nothing is in both. */
+export function reviewComparison(
+  fleet: Fleet,
+  extent: Extent,
+): { readonly main: readonly Section[]; readonly rest: readonly Section[] } {
+  const { rows, budgetChanges = [] } = fleet;
+  const changed = listChanged(fleet);
+  const changes = new Map(changed.map(({ row, change }) => [row, change]));
+  const shown = new Set<SnapshotFinding>(
+    changed.flatMap(({ problems, warnings }) => [...problems.flatMap(({ findings }) => findings), ...warnings]),
+  );
+  const list = (title: string, read: (row: FleetRow) => readonly ProfileRemark[]): Section | undefined =>
+    remarksSection(title, mergeRemarks(rows.flatMap(read)), extent.remarks);
+  const listOthers = (row: FleetRow, refused: boolean): readonly ProfileRemark[] => [
+    ...row.findings
+      .filter((each) => each.refused === refused && each.level !== 'info' && !shown.has(each))
+      .map((each) => remarkOnFinding(row.profile, each)),
+    ...listBudgets(row, 'Failed budget', (each) => each.refused === refused && isBroken(each) && !changes.has(row)),
+  ];
+  const listAccepted = (row: FleetRow, isUsed: boolean): readonly ProfileRemark[] =>
+    (row.accepted ?? [])
+      .filter(({ finding }) => (finding !== undefined) === isUsed)
+      .filter(
+        ({ rule }) => ![...(changes.get(row)?.accepted ?? []), ...row.findings].some((each) => each.rule === rule),
+      )
+      .map((entry) => ({ profile: row.profile, key: entry.reason, about: entry.rule, text: describeEntry(entry) }));
+  // An edited budget can fail a profile that did not change.
+  const edited = new Set(budgetChanges.map(({ head }) => head?.expression));
+  const failsNewBudget = rows.some(
+    (row) => !changes.has(row) && row.budgets.some(({ refused, expression }) => refused && edited.has(expression)),
+  );
+  const news = present([
+    remarksSection(
+      'Invalid profiles',
+      rows.flatMap(({ faults }) => faults.map(describeFault)),
+      extent.remarks,
+    ),
+    reviewBudgets(budgetChanges, extent.remarks),
+    ...reviewEdits(changed, extent),
+  ]);
+  return {
+    main: present([
+      ...(news.length === 0 ? [noChanges] : news),
+      list(failsNewBudget ? 'Other failures' : 'Existing failures', (row) => listOthers(row, true)),
+      list('Unused entries under accept', (row) => (changes.has(row) ? listAccepted(row, false) : [])),
+    ]),
+    rest: present([
+      list('Other warnings', (row) => [
+        ...listOthers(row, false),
+        ...(changes.has(row) ? [] : listAccepted(row, false)),
+      ]),
+      list('Accepted findings', (row) => listAccepted(row, true)),
+      list('Budgets without a baseline', (row) => listBudgets(row, 'Budget', isNew)),
+      list('Passed budgets with notes', (row) => listBudgets(row, 'Budget', isMetWithNote)),
+    ]),
+  };
+}
+
+const remarkOnFinding = (profile: string, finding: FleetFinding): ProfileRemark => ({
+  profile,
+  key: finding.level,
+  about: finding.rule,
+  text: describeFinding(finding),
+});
+
+const listBudgets = (
+  { profile, budgets }: FleetRow,
+  label: string,
+  which: (budget: FleetBudget) => boolean,
+): readonly ProfileRemark[] => budgets.filter(which).map((budget) => remarkOnBudget(profile, label, budget));
+
+/** A budget whose baseline lacks the profile. It is listed so that a wrong directory does not pass unnoticed. */
+export const isNew = ({ outcome }: FleetBudget): boolean => outcome === 'new';
+
+export const isMetWithNote = ({ outcome, note }: FleetBudget): boolean => outcome === 'met' && note !== undefined;

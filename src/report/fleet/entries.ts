@@ -1,0 +1,197 @@
+import {
+  type CheckedChange,
+  type DesignSummary,
+  type Fleet,
+  type FleetBudget,
+  type FleetRow,
+  type InputChange,
+  type SnapshotFinding,
+} from '../../model/index.ts';
+import { findLeadingEdit } from '../../gate/input-changes.ts';
+import { nameKey } from '../../profile/input-names.ts';
+import { type Block, type Cell, joinSentences, noteHidden, plainText, type Section, type Text } from '../content.ts';
+import { describeInput, isNoticeable, printChange, printSides } from '../diff/cells.ts';
+import { budgetSentence, isBroken } from '../sections/budgets.ts';
+import { paragraph, present } from '../template.ts';
+import { compareSides, describeStatus, listEdits, listNotes, tabulate, weighChange } from './changes.ts';
+import { type Group, groupBy, listNames, mergeRemarks, type ProfileRemark } from './groups.ts';
+import { describeUnpinned } from './guarantees.ts';
+import { isLate, listProblems, type Problem } from './problems.ts';
+import { describeEntry, describeFinding, type Extent, listRemarks, shorten } from './remarks.ts';
+import { markVerdict } from './verdict.ts';
+
+/** A changed profile, with what its entry in the report says. A removed one has no row. */
+export interface Changed {
+  readonly change: CheckedChange;
+  readonly row: FleetRow | undefined;
+  readonly problems: readonly Problem[];
+  /** The new warnings that belong to no problem. */
+  readonly warnings: readonly SnapshotFinding[];
+}
+
+export function listChanged({ changes = [] }: Fleet): readonly Changed[] {
+  return changes.map((change) => {
+    const { row } = change;
+    const problems = row === undefined ? [] : listProblems(change, row);
+    const warnings = (row?.findings ?? [])
+      .filter(({ rule, level }) => level === 'warning' && change.findings.came.some((each) => each.rule === rule))
+      .filter((finding) => !problems.some(({ findings }) => findings.includes(finding)));
+    return { change, row, problems, warnings };
+  });
+}
+
+/** Budgets have their own section. */
+const listPlanEdits = (change: CheckedChange): readonly InputChange[] =>
+  listEdits(change).filter((edit, _, edits) => edit.path !== 'budgets' && findLeadingEdit(edit, edits) === undefined);
+
+/** An edit is the same if it gives the same inputs the same values, whatever they were before. */
+function identifyEdit({ change }: Changed): unknown {
+  if (change.status !== 'changed') return change.profile;
+  const edits = listPlanEdits(change).map(({ path, head }) => `${nameKey(path)}: ${describeInput(head)}`);
+  return [[...new Set(edits)].toSorted(), change.pricesChanged, change.renamedFrom === undefined];
+}
+
+/** One entry for each edit, the most severe first. */
+export function reviewEdits(changed: readonly Changed[], { profiles, remarks }: Extent): readonly Section[] {
+  const weigh = ({ change, row }: Changed): number => weighChange(change, row);
+  const entries = groupBy(
+    changed.toSorted((one, other) => weigh(other) - weigh(one)),
+    identifyEdit,
+  );
+  const hidden = noteHidden(entries.slice(profiles).flat().length, 'changed profiles are not shown');
+  return [
+    ...entries.slice(0, profiles).map((group) => reviewEdit(group, remarks)),
+    { title: 'Other changes', blocks: hidden },
+  ].filter(({ blocks }) => blocks.length > 0);
+}
+
+const mark = ({ row }: Changed): string => (row === undefined ? '' : `${markVerdict(row)} `);
+const name = ({ change }: Changed): string => shorten(change.profile) + describeStatus(change);
+
+const mostNames = 20;
+
+function reviewEdit(group: Group<Changed>, most: number): Section {
+  const [first] = group;
+  const problems = groupBy(
+    group.flatMap((each) => each.problems.map((problem) => ({ ...problem, profile: each.change.profile }))),
+    ({ quoted, message }) => [quoted, group.length === 1 && message],
+  );
+  const lines = compareGroup(group, most);
+  const body = [
+    ...problems.slice(0, most).flatMap((same) => showProblem(same, group.length, most)),
+    ...noteHidden(problems.length - most, 'new failures are not shown'),
+    ...listRemarks(mergeRemarks(group.flatMap(listOtherResults), group.length), most),
+    ...(lines.length === 0 ? [] : [tabulate(lines)]),
+    ...noteHidden(listPlanEdits(first.change).length - most, 'changed inputs are not shown'),
+    ...listNotes(first.change, lines.length > 0).map(paragraph),
+  ];
+  if (body.length === 0) return { title: '', blocks: [] };
+  if (group.length === 1) {
+    const unpinned = present([first.row && describeUnpinned(first.row)]).map(paragraph);
+    return { title: mark(first) + name(first), blocks: [...body, ...unpinned] };
+  }
+  const names = groupBy(group, mark).map((same) =>
+    paragraph(mark(same[0]) + listNames(same.map(name), Math.min(most, mostNames))),
+  );
+  const unpinned = group.flatMap(({ row }) =>
+    row?.unpinned ? { profile: row.profile, key: '', about: 'Unstated inputs', text: describeUnpinned(row) ?? '' } : [],
+  );
+  return {
+    title: `${mark(first)}${group.length.toLocaleString('en')} profiles with the same edit`,
+    blocks: [
+      ...names,
+      ...body,
+      ...(lines.length === 0
+        ? []
+        : [paragraph(`Except for totals, the table describes ${shorten(first.change.profile)}.`)]),
+      ...listRemarks(mergeRemarks(unpinned, group.length), most),
+    ],
+  };
+}
+
+/** One message for all profiles. Each fix was tested only on its own profile, so different ones are all listed. */
+function showProblem(same: Group<Problem & { readonly profile: string }>, count: number, most: number): Block[] {
+  const [{ lead, message, profile }] = same;
+  const nameAll = (some: typeof same): string =>
+    listNames(
+      some.map((each) => each.profile),
+      Math.min(most, mostNames),
+    );
+  const advise = (part: 'fix' | 'waiver'): readonly Text[] => {
+    const groups = groupBy(same, (each) => each[part]).toSorted((one, other) => one.length - other.length);
+    return groups.flatMap((some, at): Text[] => {
+      const text = some[0][part];
+      const scope = at === groups.length - 1 && some.length > 1 ? 'the others' : nameAll(some);
+      return plainText(text) === '' ? [] : [groups.length === 1 ? text : [text, ` (For ${scope})`].flat()];
+    });
+  };
+  const fixes = advise('fix');
+  const items = [...fixes.slice(0, most), ...advise('waiver').slice(0, most)].map((text) => ({ mark: '•', text }));
+  return [
+    paragraph(
+      joinSentences([
+        { strong: message, tone: lead.level },
+        ...(same.length < count ? [`Affects ${nameAll(same)}.`] : []),
+        ...(same.some((each) => each.message !== message) ? [`(Example: ${shorten(profile)})`] : []),
+      ]),
+    ),
+    ...(items.length === 0 ? [] : [{ kind: 'list', items } as const]),
+    ...noteHidden(fixes.length - most, 'fixes are not shown'),
+  ];
+}
+
+export const remarkOnBudget = (profile: string, label: string, budget: FleetBudget): ProfileRemark => ({
+  profile,
+  key: [budget.expression, budget.outcome],
+  about: budget.level === 'warning' ? `${label} (warning)` : label,
+  text: budgetSentence(budget),
+});
+
+function listOtherResults({ change, row, problems, warnings }: Changed): readonly ProfileRemark[] {
+  const { profile, accepted, status, findings } = change;
+  // A finding that gave way to a failure is not resolved.
+  const resolved = findings.went.filter(
+    ({ rule, level }) =>
+      status !== 'removed' &&
+      problems.length === 0 &&
+      level !== 'info' &&
+      !findings.came.some((each) => each.rule === rule && each.level !== 'info'),
+  );
+  return [
+    ...(row?.budgets ?? []).filter(isBroken).map((budget) => remarkOnBudget(profile, 'Failed budget', budget)),
+    ...accepted.map((entry) => ({
+      profile,
+      key: entry.reason,
+      about: `Accepted ${entry.rule}`,
+      text: describeEntry(entry),
+    })),
+    ...warnings.map((each) => ({ profile, key: '', about: `New warning ${each.rule}`, text: describeFinding(each) })),
+    ...resolved.map(({ rule, message }) => ({ profile, key: rule, about: 'Resolved', text: message })),
+  ];
+}
+
+const totals = [
+  ['total size', 'B', ({ headline }: DesignSummary) => (headline?.size?.basis ? undefined : headline?.size?.value)],
+  ['total cost per month', 'USD', ({ headlineCost }: DesignSummary) => headlineCost],
+] as const;
+
+/** The table of the first profile, and the totals that are known for all. */
+function compareGroup(group: Group<Changed>, most: number): readonly Cell[][] {
+  const [{ change, problems }] = group;
+  // The rows on the guarantee would only repeat the message about the delay.
+  const isRepeated =
+    problems.length === 1 &&
+    problems.some(({ lead }) => isLate(lead)) &&
+    change.base?.protection?.guarantee === change.head?.protection?.guarantee;
+  const lines = compareSides(change, listPlanEdits(change), most, !isRepeated);
+  if (group.length === 1) return lines;
+  const sums = totals.flatMap(([label, unit, read]): Cell[][] => {
+    const add = (side: 'base' | 'head'): number =>
+      group.reduce((sum, each) => sum + (read(each.change[side] ?? {}) ?? NaN), 0);
+    const [base, head] = [add('base'), add('head')];
+    return isNoticeable(base, head, unit)
+      ? [[label, ...printSides(base, head, unit), printChange(base, head, unit)]]
+      : [];
+  });
+  return [...lines, ...sums];
+}

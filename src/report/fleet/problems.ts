@@ -1,0 +1,120 @@
+import {
+  type Cause,
+  type CheckedChange,
+  findRisk,
+  type FixStep,
+  type FleetFinding,
+  type FleetRow,
+  isBaselineRule,
+  isOfRule,
+  isRegression,
+  lateDuplicateRules,
+} from '../../model/index.ts';
+import { type Inline, joinSentences, type Text } from '../content.ts';
+import { inputText } from '../template.ts';
+import { listNewFailures } from './changes.ts';
+import { shorten } from './remarks.ts';
+
+/** The findings of one cause, as a reviewer reads them. */
+export interface Problem {
+  readonly lead: FleetFinding;
+  readonly findings: readonly FleetFinding[];
+  readonly message: string;
+  /** The rules whose words are in the message. */
+  readonly quoted: readonly string[];
+  readonly fix: Text;
+  /** How to let it pass without a fix. */
+  readonly waiver: Text;
+}
+
+const joinWithAnd = (parts: readonly Text[]): readonly Inline[] =>
+  parts.flatMap((part, at) => [at === 0 ? [] : at === parts.length - 1 ? ' and ' : ', ', part].flat());
+
+function describeStep({ kind, path, key, value, text }: FixStep): Text {
+  if (value === undefined) return ['remove ', { code: key }];
+  if (typeof value === 'object') return ['restore ', { code: key }];
+  return (
+    text ?? ['set ', { code: key }, `${kind === 'restore' ? ' back' : ''} to ${shorten(inputText({ path, value }))}`]
+  );
+}
+
+const mostSteps = 4;
+
+const isRevert = ({ fix }: Cause): boolean => fix.some(({ kind }) => kind !== 'set');
+
+/** Traffic and delays are facts, which the author may be unable to take back. */
+const isFact = ({ kind, path }: FixStep): boolean => kind !== 'set' && /^(?:workload|horizons)\./.test(path);
+
+function describeFix(cause: Cause, failures: readonly FleetFinding[]): Text {
+  const { fix, notes } = cause;
+  const steps =
+    isRevert(cause) && fix.length > mostSteps ? ['revert the edits below'] : joinWithAnd(fix.map(describeStep));
+  const advice = fix.every(isFact)
+    ? failures.filter(({ rule }) => !isRegression(rule)).flatMap((each) => each.advice ?? [])
+    : [];
+  return joinSentences([
+    ['Fix: ', ...steps, '.'],
+    ...notes,
+    ...(advice.length === 0 ? [] : ['If you keep the new value, start with this instead:', ...new Set(advice)]),
+  ]);
+}
+
+/** Whether the message of `other` already says what this finding says. */
+function isRestated(finding: FleetFinding, other: FleetFinding): boolean {
+  if (finding === other || isOfRule(finding, 'design.unsuitable', 'design.requirement-broken')) return true;
+  if (isLate(other)) return isOfRule(finding, 'baseline.messages-at-risk', ...lateDuplicateRules);
+  return isRegression(other.rule) && (isOfRule(finding, ...lateDuplicateRules) || findRisk(finding.rule) !== undefined);
+}
+
+export const isLate = (finding: FleetFinding): boolean => isOfRule(finding, 'baseline.delay-not-covered');
+
+function describeWaiver(findings: readonly FleetFinding[], { accepted = [], selected }: FleetRow): Text {
+  const rules = [
+    ...new Set(findings.filter(({ refused, rule }) => refused || isRegression(rule)).map(({ rule }) => rule)),
+  ];
+  // Settings that were checked without a plan have no profile to accept a finding in.
+  if (rules.length === 0 || selected === undefined) return [];
+  const isSpent = accepted.some(({ rule }) => rules.includes(rule));
+  return [
+    'If this is intended, add ',
+    ...joinWithAnd(rules.map((code) => ({ code }))),
+    ' with a reason under ',
+    { code: 'accept' },
+    ' in the profile.',
+    ...(isSpent ? [' An entry that is already in the baseline does not apply, so give a new reason.'] : []),
+  ];
+}
+
+function describeCause(cause: Cause, row: FleetRow): readonly Problem[] {
+  const findings = row.findings.filter(({ rule }) => cause.rules.includes(rule));
+  const lead = findings.find(isLate) ?? findings[0];
+  if (lead === undefined) return [];
+  const failures = findings.filter(({ level }) => level === 'failure');
+  // One edit can do two kinds of damage, and nobody should accept the second unseen.
+  const shown = [lead];
+  for (const finding of isRevert(cause) ? failures : [])
+    if (!shown.some((other) => isRestated(finding, other))) shown.push(finding);
+  const message = shown.map((each) => shorten(each.message)).join(' ');
+  const quoted = shown.map(({ rule }) => rule);
+  return [
+    { lead, findings, message, quoted, fix: describeFix(cause, failures), waiver: describeWaiver(findings, row) },
+  ];
+}
+
+/** The new failures of a profile. One without a tested fix keeps the advice of its rule. */
+export function listProblems(change: CheckedChange, row: FleetRow): readonly Problem[] {
+  const grouped = (change.causes ?? []).flatMap((cause) => describeCause(cause, row));
+  const failures = listNewFailures(change, row);
+  const single = row.findings
+    .filter(({ rule, level }) => failures.some((each) => each.rule === rule && each.level === level))
+    .filter((finding) => !grouped.some(({ findings }) => findings.includes(finding)))
+    .map((lead): Problem => ({
+      lead,
+      findings: [lead],
+      quoted: [lead.rule],
+      message: shorten(lead.message),
+      fix: shorten(lead.advice ?? ''),
+      waiver: isBaselineRule(lead.rule) ? [] : describeWaiver([lead], row),
+    }));
+  return [...grouped, ...single];
+}
