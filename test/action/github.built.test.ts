@@ -155,6 +155,14 @@ describe('the inputs', () => {
     expect(await pipeline.github(inputs)).toMatchObject({ code: 2, log: text, summary: text });
   });
 
+  it('read configuration from the whole checkout, without the copy in the baseline', async () => {
+    const queue = 'resource "aws_sqs_queue" "mail" {\n  visibility_timeout_seconds = 600\n}\n';
+    const pipeline = await Pipeline.open({ 'queue.tf': queue.replace('600', '900') }, { 'queue.tf': queue });
+    const { summary } = await pipeline.github({ profiles: 'services/mail.yaml', arguments: '--from=.' });
+    expect(summary).toContain('10 min | 15 min');
+    expect(summary).not.toContain('.dedup-planner-base');
+  });
+
   it('name a checkout in another directory', async () => {
     const pipeline = await Pipeline.open(unsafe);
     renameSync(pipeline.workspace, join(pipeline.root, 'app'));

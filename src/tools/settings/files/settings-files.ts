@@ -25,10 +25,17 @@ const noSettings = new RegExp(
 /** Of files that cannot be read in a folder only these are worth a word. */
 const couldConfigure = /\.(?:properties|ya?ml|jsonc?|tf|tfvars|hcl|bicep|conf|cfg|config|env|sql)$/i;
 
-/** Copies and downloads, and the configuration of tests. */
-const neverBelow = ['node_modules', '.git', '.terraform', '.serverless', '.aws-sam', '.gradle', '.venv'].map(
-  (folder) => `**/${folder}/**`,
-);
+/** Copies and downloads, such as the baseline and the cache of the CI job, and the configuration of tests. */
+const neverBelow = [
+  'node_modules',
+  '.git',
+  '.terraform',
+  '.serverless',
+  '.aws-sam',
+  '.gradle',
+  '.venv',
+  '.dedup-planner-*',
+].map((folder) => `**/${folder}/**`);
 const copies = ['**/target/classes/**', '**/build/resources/**', '**/target/test-classes/**', '**/src/test/**'];
 
 /** Test source sets of Maven, Gradle and sbt, .NET test projects, and common fixture directories. */
