@@ -51,7 +51,7 @@ export function describeUnread(entries: readonly UnreadEntry[]): Found {
   const inputs = listSettlingInputs(entries).join(' and ');
   const settle = entries.every(({ input }) => input !== undefined) ? `set ${inputs}` : accept;
   const advice = entries.every((entry) => entry.default !== undefined)
-    ? `Set ${inputs} to what is deployed. If the default is deployed, ${accept}.`
+    ? `Set ${inputs} to what is deployed. If that is the default, confirm it with --set.`
     : `Check the effect on delays and acknowledgements, then ${settle}.`;
   return {
     message: sanitize(`Not read: ${names}${more}${reason === undefined ? '' : `; ${reason}`}.`),
