@@ -6,7 +6,7 @@ export const slow: readonly string[] = [
   'cases/verify.built',
   'cli/process.built',
   'cli/commands/{accept,answer,catalogue,cost,headline,init,init-deploys,next-step}',
-  'cli/commands/{check,check-baseline,check-evasion,check-files,check-guarantee}',
+  'cli/commands/{check,check-baseline,check-comment,check-evasion,check-files,check-guarantee}',
   'cli/commands/{sensitivity,settings,solve-cost,store-figures,sweep}',
   'cli/help/{hostile-names,suggestions}',
   'cli/output/{broken-output.built,overwriting,save-profile,spared-inputs}',
@@ -46,7 +46,7 @@ export const slow: readonly string[] = [
   'tools/measure/{errors,measure-command,row-source,tables}',
   'tools/observe/{command,counts,engines,estimate,exports,files,key-order,process.built,row-filter}',
   'tools/observe/{set-aside,stray-content}',
-  'tools/settings/{hostile,limits,native-registry,reach-the-plan,unread-settings,written-profile}',
+  'tools/settings/{hostile,limits,native-registry,reach-the-plan,unread-settings,variable-defaults,written-profile}',
   'tools/settings/table/{findings,migrations,replay}',
   'units/parse-any-text',
 ].map((name) => `test/${name}.test.ts`);

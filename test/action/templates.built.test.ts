@@ -12,7 +12,7 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     expect(readFileSync(junit, 'utf8')).toMatch(/<testsuites [^>]*failures="2" errors="0"/);
     const [open = ''] = pipeline.comment.split('<details>');
     expect(open).toMatch(
-      /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*window.not-covered.*<br>→ .*`window` \| 7 d \| 1 d.*guarantee.*size.*cost/s,
+      /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*Fix: .*window.not-covered.*`window` \| 7 d \| 1 d.*size.*cost/s,
     );
     expect(open).not.toMatch(/mail|reports/);
 
