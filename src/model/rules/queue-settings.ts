@@ -5,6 +5,7 @@ import type { SettingsRule } from './rule.ts';
 
 const shortestExactlyOnce = 60;
 const shortestConsumerTimeout = 300;
+const longestSqsRetention = 1_209_600;
 
 const isLeftOut = ({ inputs }: Profile, path: InputPath): boolean => {
   const origin = inputs.get(path)?.origin;
@@ -18,20 +19,20 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     when: "A standard dead-letter queue's retention is no longer than that of its source queue.",
     why: 'Messages keep their original enqueue time, so they can expire before anyone inspects them.',
     risk: 'no-dead-letters',
-    applies: ({ profile }) => {
+    check: ({ profile }) => {
       const kept = quantity(profile, 'source.deadLetterRetention');
       const source = quantity(profile, 'source.retention');
-      return (
-        hasTrait(profile, 'source', 'dead-letters-keep-age') &&
-        kept !== undefined &&
-        source !== undefined &&
-        kept <= source
-      );
+      if (!hasTrait(profile, 'source', 'dead-letters-keep-age')) return undefined;
+      if (kept === undefined || source === undefined || kept > source) return undefined;
+      return {
+        message: `${subjectOf(profile, 'source.deadLetterRetention')} retains dead letters for {source.deadLetterRetention} from their original enqueue time. A message can spend {source.retention} in the source queue, so it may expire on arrival.`,
+        inputs: ['source.deadLetterRetention', 'source.retention'],
+        advice:
+          source < longestSqsRetention
+            ? 'Give the dead-letter queue a longer retention than the source queue (at most 14 days).'
+            : 'Shorten the retention of the source queue to less than {source.deadLetterRetention}. A dead-letter queue cannot retain messages for more than 14 days.',
+      };
     },
-    message:
-      '{subject source.deadLetterRetention} retains dead letters for {source.deadLetterRetention} from their original enqueue time. A message can spend {source.retention} in the source queue, so it may expire on arrival.',
-    inputs: ['source.deadLetterRetention', 'source.retention'],
-    advice: 'Give the dead-letter queue a longer retention than the source queue (at most 14 days).',
   },
   {
     id: 'broker.exactly-once-short-deadline',
