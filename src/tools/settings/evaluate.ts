@@ -265,12 +265,14 @@ function byDefault(
   });
 }
 
-/** Of the names of a setting the one that the section's other names look like. */
-function spelledLike(names: readonly string[], { lines, name: own = '' }: SettingsSection): string {
-  const isSnake = lines.some(({ label }) => label.includes('_'));
+/** The name of a setting in the format of the section, or else the one that looks like its other keys. */
+function spelledLike(names: readonly string[], { lines, keyCase, name: own = '' }: SettingsSection): string {
+  const uses = (wanted: typeof keyCase, pattern: RegExp): boolean =>
+    keyCase === undefined ? lines.some(({ label }) => pattern.test(label)) : keyCase === wanted;
+  const isSnake = uses('snake', /_/);
   // A section without settings is at least named in the manner of its language.
-  const isCapital = lines.length === 0 ? /^[A-Z]/.test(own) : lines.some(({ label }) => /^[A-Z][a-z]/.test(label));
-  const isCamel = lines.some(({ label }) => /^[a-z]+[A-Z]/.test(label));
+  const isCapital = keyCase === undefined && lines.length === 0 ? /^[A-Z]/.test(own) : uses('pascal', /^[A-Z][a-z]/);
+  const isCamel = uses('camel', /^[a-z]+[A-Z]/);
   return (
     names.find((name) => isSnake && name.includes('_')) ??
     names.find((name) => isCapital && /^[A-Z][a-z]/.test(name)) ??

@@ -69,6 +69,8 @@ export interface SettingsSection {
   /** What others refer to it by, within one language of references. */
   readonly ids: readonly string[];
   readonly client?: string;
+  /** How its format spells keys, for naming one that is not set. */
+  readonly keyCase?: 'snake' | 'pascal' | 'camel' | undefined;
   /** The prefix of its keys in the file. */
   readonly prefix?: string | undefined;
   /** The container whose environment it comes from. */
@@ -83,6 +85,7 @@ export interface SectionParts {
   readonly name?: string | undefined;
   readonly ids?: readonly string[];
   readonly client?: string | undefined;
+  readonly keyCase?: SettingsSection['keyCase'];
   readonly links?: SettingsSection['links'];
   readonly place?: Place;
   /** The label of a path of keys; the last key where none is given. */
@@ -113,7 +116,7 @@ export const kindById = (id: string): SettingsKind | undefined => settingsKinds.
 
 /** A section from the mapping that holds its settings. */
 export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: SectionParts = {}): SettingsSection {
-  const { name, client, links } = parts;
+  const { name, client, keyCase, links } = parts;
   const label = parts.label ?? ((path) => bare(path.at(-1) ?? ''));
   const lines = linesOf(body, []).map(({ path, shown, node, place }): Line => {
     const inside = withoutGroup(path, kind.groups ?? []);
@@ -127,6 +130,7 @@ export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: Secti
     ids: parts.ids ?? [],
     ...(readable !== undefined && { name: readable }),
     ...(client !== undefined && { client }),
+    ...(keyCase && { keyCase }),
     ...(links && { links }),
   };
 }

@@ -248,6 +248,7 @@ export function resourceSections(
       name: entry.key,
       ids: [`${file}#${entry.key}`],
       client: kind.id,
+      keyCase: 'pascal',
       place: entry.place,
     });
     const scoped = { ...section, lines: section.lines.map((line) => ({ ...line, node: inFile(line.node, file) })) };
@@ -292,6 +293,7 @@ function eventsOf(properties: SettingMapping, entry: SettingEntry, file: string)
         name: `${entry.key} ${event.key}`,
         ids: [`${file}#${entry.key} ${event.key}`],
         client: clientOfEvent(type),
+        keyCase: 'pascal',
         links: [{ relation: 'function', id: `${file}#${entry.key}` }],
         place: event.place,
       }),

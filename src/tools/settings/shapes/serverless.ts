@@ -195,6 +195,7 @@ function functionSections(
             ids: [`${id} event ${index}`],
             name,
             client: clientOfEvent(event.key),
+            keyCase: 'camel',
             links: [{ relation: 'function', id }],
             place: event.place,
           }),

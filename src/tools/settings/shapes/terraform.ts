@@ -51,6 +51,7 @@ export function terraformSections(
               name,
               ids: [...indexed, ...ids],
               client: kind.id,
+              keyCase: 'snake',
               links,
               place: entry.place,
             }),
