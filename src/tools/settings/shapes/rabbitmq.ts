@@ -3,13 +3,24 @@ import { kindById, type SettingsSection, sectionOf, type UnreadSetting } from '.
 import { at, entriesOf, itemsOf, mapping, type Node, type SettingEntry, textOf } from '../tree.ts';
 import { type DefinedQueue, findRoutes, readVhost } from './rabbitmq-routes.ts';
 
+const definitionKeys =
+  /^(?:queues|bindings|users|operator_policies|\w*(?:permissions|parameters)|(?:rabbitmq|product)_\w+)$/;
+
+/** Applications have lists named `queues` too, with other fields or next to other settings. */
+const definesOnlyQueues = (document: Node): boolean =>
+  entriesOf(document).every(({ key }) => definitionKeys.test(key)) &&
+  itemsOf(at(document, 'queues')).some(
+    (queue) => at(queue, 'name') !== undefined && at(queue, 'arguments')?.kind === 'mapping',
+  );
+
 /** Whether a document is an export of RabbitMQ's definitions. */
 export const isDefinitions = (document: Node): boolean =>
   (at(document, 'queues')?.kind === 'list' || at(document, 'policies')?.kind === 'list') &&
   (at(document, 'policies') !== undefined ||
     at(document, 'vhosts') !== undefined ||
     at(document, 'rabbit_version') !== undefined ||
-    at(document, 'exchanges') !== undefined);
+    at(document, 'exchanges') !== undefined ||
+    definesOnlyQueues(document));
 
 /** The queues of an export, each with its arguments and with the policy that holds for it. */
 export function definitionSections(document: Node): readonly SettingsSection[] {
