@@ -25,6 +25,7 @@ import {
 import type { SettingsKind } from './setting.ts';
 import {
   kinesisKind,
+  lambdaAliasKind,
   lambdaFunctionKind,
   lambdaMappingKind,
   snsTopicKind,
@@ -52,6 +53,7 @@ export const settingsKinds: readonly SettingsKind[] = [
   sqsRedriveKind,
   lambdaMappingKind,
   lambdaFunctionKind,
+  lambdaAliasKind,
   kinesisKind,
   snsTopicKind,
   pubsubSubscriptionKind,

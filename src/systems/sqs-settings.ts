@@ -274,6 +274,16 @@ export const lambdaFunctionKind: SettingsKind = {
   ],
 };
 
+/** An event source can invoke its function through an alias or a version. */
+export const lambdaAliasKind: SettingsKind = {
+  id: 'lambda-alias',
+  name: 'Lambda alias or version',
+  system: 'sqs-standard',
+  part: 'function',
+  resources: ['aws_lambda_alias', 'AWS::Lambda::Alias', 'AWS::Lambda::Version'],
+  settings: [{ names: ['function_name', 'FunctionName'], measure: 'word', refers: 'function' }],
+};
+
 export const kinesisKind: SettingsKind = {
   id: 'kinesis-stream',
   name: 'Kinesis stream',

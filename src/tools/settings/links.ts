@@ -1,3 +1,4 @@
+import { lambdaAliasKind } from '../../systems/sqs-settings.ts';
 import { type Links, viewOf } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 import { folderOf } from './shapes/terraform-variables.ts';
@@ -20,13 +21,20 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
       return setting?.refers === undefined || to === undefined ? [] : [{ from, relation: setting.refers, to }];
     }),
   ]);
-  const byName = namedSections(sections);
+  const byName = namedSections(sections.filter(({ kind }) => kind !== lambdaAliasKind));
   // An address names a queue or topic by the name that a file gives it. A module is known only in its own folder.
-  const found = ({ from, relation, to }: Link): SettingsSection | undefined =>
+  const findTarget = ({ from, relation, to }: Link): SettingsSection | undefined =>
     byId.get(`${folderOf(from.place.file)}${to}`) ??
     byId.get(to) ??
-    byName.get(keyOf(to.split(/[:/]/).at(-1) ?? to, relation === 'function'));
+    byName.get(keyOf(readName(to, relation), relation === 'function'));
   const forward = new Map<SettingsSection, Map<string, Link>>();
+  const found = (link: Link): SettingsSection | undefined => {
+    const section = findTarget(link);
+    if (section?.kind !== lambdaAliasKind) return section;
+    const onward = forward.get(section)?.get('function');
+    const owner = onward && findTarget(onward);
+    return owner?.kind === lambdaAliasKind ? undefined : owner;
+  };
   const backward = new Map<SettingsSection, Map<string, SettingsSection[]>>();
   for (const link of links) {
     const { from, relation } = link;
@@ -65,6 +73,12 @@ function target(node: Node): string | undefined {
   const text = String(node.value);
   return /<([^>]+)>/.exec(text)?.[1] ?? text;
 }
+
+/** The name in an address. That of a function can be followed by a version or an alias. */
+const readName = (address: string, relation: string): string =>
+  (relation === 'function' ? /(?:^|:function:)([\w-]+):[\w$-]+$/.exec(address)?.[1] : undefined) ??
+  address.split(/[:/]/).at(-1) ??
+  address;
 
 /** A function often has the name of its queue. */
 const keyOf = (name: string, isFunction: boolean): string => (isFunction ? `function ${name}` : name);

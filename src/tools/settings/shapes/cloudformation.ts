@@ -246,7 +246,7 @@ export function resourceSections(
     const own = withGlobals(properties, at(document, 'Globals'), type, scope, entry);
     const section = sectionOf(kind, own, {
       name: entry.key,
-      ids: [`${file}#${entry.key}`],
+      ids: ['', ...listAliasSuffixes(own)].map((suffix) => `${file}#${entry.key}${suffix}`),
       client: kind.id,
       keyCase: 'pascal',
       place: entry.place,
@@ -254,6 +254,12 @@ export function resourceSections(
     const scoped = { ...section, lines: section.lines.map((line) => ({ ...line, node: inFile(line.node, file) })) };
     return disable([scoped, ...eventsOf(own, entry, file), ...variables], disabled);
   });
+}
+
+/** SAM generates an alias and a version, whose ids start with that of their function. */
+function listAliasSuffixes(properties: Node): readonly string[] {
+  const alias = at(properties, 'AutoPublishAlias');
+  return alias === undefined ? [] : ['.Alias', '.Version', `Alias${textOf(alias) ?? ''}`];
 }
 
 /** References hold within one template. */

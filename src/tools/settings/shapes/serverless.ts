@@ -167,6 +167,10 @@ export function serverlessSections(
   return [...resourceSections(resources, scope, file), ...functionSections(node, scope, file)];
 }
 
+/** The id by which the resources of a service refer to one of its functions. */
+const toLogicalId = (name: string): string =>
+  `${name.charAt(0).toUpperCase()}${name.slice(1)}LambdaFunction`.replaceAll('-', 'Dash').replaceAll('_', 'Underscore');
+
 function functionSections(
   node: Node,
   scope: { resolve: (node: Node) => Node },
@@ -183,7 +187,7 @@ function functionSections(
     const id = `${file}#function ${name}`;
     const events = itemsOf(at(value, 'events')).flatMap(entriesOf);
     return [
-      sectionOf(functionKind, own, { name, ids: [id], client: functionKind.id, place }),
+      sectionOf(functionKind, own, { name, ids: [id, `${file}#${toLogicalId(name)}`], client: functionKind.id, place }),
       ...events.flatMap((event, index): SettingsSection[] => {
         if (!/^(?:sqs|stream|kinesis|kafka|msk)$/.test(event.key)) return [];
         const body =
