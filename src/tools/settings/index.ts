@@ -31,6 +31,7 @@ import {
   type SettingsFinding,
   type SettingsLayer,
 } from './profile-layer.ts';
+import { joinSelected, keepJoined, suggestJoins } from './joins.ts';
 import { linksOf } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
 import { misspelledIn } from './misspelled.ts';
@@ -99,12 +100,32 @@ export async function readSettings(
   paths: readonly string[] = files.map(({ name }) => name).toSorted(),
 ): Promise<SettingsReading> {
   const collection = await collect(files, names, onRead);
-  const links = linksOf(collection.sections);
-  const evaluations = collection.sections.map((section) => withoutImpossible(evaluate(section, links)));
-  const findUnread = createUnreadFinder(collection.sections, links);
+  const declared = sortIntoParts(collection.sections, names);
+  const join = joinSelected(collection.sections, declared.parts, declared.links, names);
+  const sorted = join === undefined ? declared : sortIntoParts(join.sections, names);
+  const parts = join === undefined ? sorted.parts : keepJoined(sorted.parts, join);
+  const skipped = [
+    ...collection.skipped,
+    ...sorted.skipped,
+    ...suggestJoins(parts, sorted.links, { paths, names: names.filter((name) => !name.includes('+')) }),
+  ];
+  const sections = join?.sections ?? collection.sections;
+  return describe({ ...collection, sections, skipped }, parts, sorted, new Set(names), paths);
+}
+
+interface SortedSections {
+  readonly parts: Parts;
+  readonly links: Links;
+  readonly findUnread: UnreadFinder;
+  readonly skipped: readonly Fault[];
+}
+
+function sortIntoParts(sections: Collection['sections'], names: readonly string[]): SortedSections {
+  const links = linksOf(sections);
+  const evaluations = sections.map((section) => withoutImpossible(evaluate(section, links)));
+  const findUnread = createUnreadFinder(sections, links);
   const parts = withOwnNames(partsOf(evaluations, links, findUnread, names), links);
-  const skipped = [...collection.skipped, ...reportFailureQueues(evaluations, parts, links)];
-  return describe({ ...collection, skipped }, parts, { links, findUnread }, new Set(names), paths);
+  return { parts, links, findUnread, skipped: reportFailureQueues(evaluations, parts, links) };
 }
 
 function describe(
