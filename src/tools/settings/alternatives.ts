@@ -5,6 +5,7 @@ import type { SectionEvaluation, Links } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 import { countOf, identifySections, nameDistinctly } from './identity.ts';
 import { isDeadLetter, listPipelines, type Pipeline } from './pipelines.ts';
+import { plain } from './tree.ts';
 import type { UnreadFinder } from './unread.ts';
 
 /** One of the things between which a plan has to choose: a queue, a consumer, a producer. */
@@ -79,7 +80,16 @@ function alternativesOf(
   const isShared = ({ source }: Pipeline): boolean => links.referrers(source, 'queue').length > 1;
   const heads = groups.map((group) => (isShared(group) ? (group.consumer ?? group.source) : group.source));
   const named = [...new Set([...heads, ...groups.map(({ source }) => source)])];
-  const names = new Map(nameDistinctly(named).map((name, index) => [named[index], name]));
+  const distinct = nameDistinctly(named);
+  // Spring's keys are read in kebab case, but a user selects a binding as the file spells it.
+  const respell = (name: string): string =>
+    requested.find((each) => plain(each) === plain(name) && !each.includes('+') && !distinct.includes(each)) ?? name;
+  const names = new Map(
+    distinct.map((name, index) => [
+      named[index],
+      named[index]?.kind.id === 'spring-cloud-stream' && !requested.includes(name) ? respell(name) : name,
+    ]),
+  );
   const all = withoutNameless(
     groups.map((group, index): Alternative => ({
       part,
