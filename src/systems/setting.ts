@@ -122,7 +122,7 @@ export interface SettingsKind {
   readonly id: string;
   readonly name: string;
   /** What stays open because a resource that the section refers to is declared elsewhere. */
-  readonly asks?: (view: SectionView) => SettingQuestion | undefined;
+  readonly asks?: (view: SectionView) => readonly SettingQuestion[];
   /** The entry of the catalogue that it configures. */
   readonly system: string;
   readonly part: Part;

@@ -241,8 +241,14 @@ export const lambdaMappingKind: SettingsKind = {
   ],
   asks: (view) =>
     readsQueue(view) && view.linked('queue')?.client !== 'sqs-queue'
-      ? { input: 'source.lease', why: 'the queue was not read, so its visibility timeout is unknown' }
-      : undefined,
+      ? [
+          { input: 'source.lease', why: 'the queue was not read, so its visibility timeout is unknown' },
+          {
+            input: 'source.deadLetterRetention',
+            why: 'the queue was not read, so its dead-letter retention is unknown',
+          },
+        ]
+      : [],
   fills: (view) => {
     // A declared queue or stream identifies its own system.
     if (['sqs-queue', 'kinesis-stream'].includes(view.linked('queue')?.client ?? '')) return {};

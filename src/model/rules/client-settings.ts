@@ -5,6 +5,7 @@ import {
   flag,
   isFromSystem,
   nameOf,
+  type Profile,
   quantity,
   subjectOf,
   type ResolvedInput,
@@ -26,6 +27,27 @@ export const isConfigured = (input: ResolvedInput | undefined): boolean =>
 /** What a client of the new group protocol leaves to the broker. */
 const ofTheBroker = ['consumer.sessionTimeout', 'consumer.heartbeat', 'consumer.assignment'] as const;
 
+const isUnknown = ({ inputs }: Profile, path: string): boolean =>
+  [inputs.get('practices.unknown')?.value].flat().includes(path) && !inputs.has(path);
+
+const lacksDeadLetters = (profile: Profile): boolean =>
+  hasTrait(profile, 'source', 'lambda-queue') &&
+  isUnknown(profile, 'source.deadLetterRetention') &&
+  !profile.inputs.has('horizons.deadLetter');
+
+function adviseOnUnreadQueue(profile: Profile): string {
+  const isAssumed = isFromSystem(profile, 'source.retention');
+  const missing = new Intl.ListFormat('en-GB').format([
+    ...(profile.inputs.has('source.lease') ? [] : ['source.lease']),
+    ...(isAssumed ? ['source.retention'] : []),
+    ...(lacksDeadLetters(profile) ? ['horizons.deadLetter'] : []),
+  ]);
+  const read = hasTrait(profile, 'source', 'lambda-queue')
+    ? "read both stacks and join them with --from 'PATH#FUNCTION+QUEUE'"
+    : 'add the file that declares the queue';
+  return `Set ${missing}, or ${read}.${isAssumed ? ' Until then, the default retention is assumed.' : ''}`;
+}
+
 export const clientSettingsRules: readonly SettingsRule[] = [
   {
     id: 'settings.misspelled',
@@ -44,20 +66,23 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     id: 'lease.not-read',
     level: 'warning',
     needsConsumer: true,
-    when: 'A function reads a queue whose visibility timeout is declared elsewhere.',
-    why: 'A timeout that is too short redelivers a message while the function is still processing it.',
+    when: 'A function reads a queue whose visibility timeout or dead-letter retention is declared elsewhere.',
+    why: 'A timeout that is too short redelivers a message while the function is still processing it, and a dead letter can be redriven after its key has expired.',
     check: ({ profile }) => {
       const timeout = quantity(profile, 'consumer.functionTimeout');
       const isUnread = flag(profile, 'practices.sourceRead') === false && chosen(profile, 'source.kind') === 'queue';
-      if (!isUnread || profile.inputs.has('source.lease')) return undefined;
-      const message = 'The queue was not read, so its visibility timeout (source.lease) is unknown.';
-      const advice = isFromSystem(profile, 'source.retention')
-        ? 'Set source.lease and source.retention, or add the file that declares the queue. Until then, the default retention is assumed.'
-        : 'Set source.lease, or add the file that declares the queue.';
-      if (timeout === undefined) {
-        const isAsked = [profile.inputs.get('practices.unknown')?.value].flat().includes('source.lease');
-        return isAsked && hasTrait(profile, 'source', 'lambda-queue') ? { message, advice } : undefined;
+      if (!isUnread) return undefined;
+      const advice = adviseOnUnreadQueue(profile);
+      if (profile.inputs.has('source.lease')) {
+        const message =
+          'The queue was not read, so its dead-letter retention is unknown. A redrive may come after the dedup window.';
+        return lacksDeadLetters(profile) ? { message, advice } : undefined;
       }
+      const message = 'The queue was not read, so its visibility timeout (source.lease) is unknown.';
+      if (timeout === undefined)
+        return isUnknown(profile, 'source.lease') && hasTrait(profile, 'source', 'lambda-queue')
+          ? { message, advice }
+          : undefined;
       const least = leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0);
       return {
         message: `${message} It should be at least ${least} s for a function timeout of {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')}).`,

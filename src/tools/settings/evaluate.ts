@@ -127,8 +127,8 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
         questions.push(...whyOpen(setting, last, view));
     }
   }
-  const open = section.kind.asks?.(view);
-  if (open !== undefined) questions.push(openQuestion({ label: section.kind.name, place: section.place }, open));
+  for (const open of section.kind.asks?.(view) ?? [])
+    questions.push(openQuestion({ label: section.kind.name, place: section.place }, open));
   return { section, values, questions, dead, unlimited };
 }
 

@@ -98,7 +98,7 @@ test.each<[string, Files, string, unknown]>([
     faults: [],
     dead: [],
     conflicts: [],
-    questions: lacksQueue ? [{ input: 'source.lease' }] : [],
+    questions: lacksQueue ? [{ input: 'source.lease' }, { input: 'source.deadLetterRetention' }] : [],
   });
 });
 

@@ -40,7 +40,7 @@ test.each([
   expect(code).toBe(0);
   expect(stdout).toContain('at least 120 s');
   expect(await check({ [name]: text }, 'source.lease=10s')).toMatchObject({ code: 1 });
-  expect((await check({ [name]: text }, 'source.lease=2min')).stdout).not.toContain('lease.not-read');
+  expect((await check({ [name]: text }, 'source.lease=2min', 'redrive=4d')).stdout).not.toContain('lease.not-read');
 });
 
 test('a long outage fails only once the retention is known', async () => {
@@ -65,7 +65,7 @@ test('a failure that rests on no default still fails', async () => {
 test('an unread queue is reported for a function without a timeout', async () => {
   const files = { 'serverless.yml': serverless.replace('    timeout: 20\n', '') };
   expect((await check(files)).stdout).toContain('The queue was not read');
-  expect((await check(files, 'source.lease=2min')).stdout).not.toContain('The queue was not read');
+  expect((await check(files, 'source.lease=2min', 'redrive=4d')).stdout).not.toContain('The queue was not read');
 });
 
 test('an unresolved value does not count as read', async () => {
