@@ -112,3 +112,23 @@ test.each([
   expect(layer.get('source.retention')?.value).toBe(3600);
   expect(layer.get('source.deadLetterRetention')?.value).toBe(seconds);
 });
+
+test.each(['trxConsumer-in-0', 'trx-consumer-in-0'])('#%s selects a binding', async (name) => {
+  const text = `spring.cloud.stream.bindings.trxConsumer-in-0.consumer.concurrency=3
+spring.cloud.stream.bindings.audit-in-0.consumer.concurrency=5`;
+  const { names, layer } = await read({ 'application.properties': text }, name);
+  expect(names).toContain(name);
+  expect(layer.get('consumer.concurrency')?.value).toBe(3);
+});
+
+test.each([{}, { bindings: [] }, { rabbitmq_version: '4.1.0' }])(
+  'RabbitMQ queues stay separate next to %j',
+  async (others) => {
+    const queues = [
+      { name: 'a', arguments: { 'x-message-ttl': 60_000 } },
+      { name: 'b', arguments: { 'x-message-ttl': 5000 } },
+    ];
+    const reading = await read({ 'definitions.json': JSON.stringify({ queues, ...others }) });
+    expect(valuesOf(reading, 'source.retention')).toEqual({ a: 60, b: 5 });
+  },
+);
