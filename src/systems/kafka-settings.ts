@@ -1,6 +1,5 @@
 import {
   deadBeside,
-  number,
   plainly,
   type SectionView,
   type Setting,
@@ -148,26 +147,8 @@ export const kafkaTopicKind: SettingsKind = {
       modifies: 'horizons.replay',
       unlimited: (_value, view) => (findCompaction(view) === undefined ? undefined : 'source.retention'),
     },
-    {
-      names: ['retention.bytes'],
-      dead: findCompaction,
-      measure: 'B',
-      none: [-1],
-      reads: [
-        {
-          input: 'source.retentionBytes',
-          as: (value, view) => {
-            const partitions = number(view.value('partitions'));
-            const bytes = number(value);
-            return partitions === undefined || bytes === undefined ? undefined : bytes * partitions;
-          },
-        },
-      ],
-      asks: (_value, view) =>
-        number(view.value('partitions')) === undefined
-          ? { input: 'source.retentionBytes', why: 'applies per partition, and the partition count is not set' }
-          : undefined,
-    },
+    // Both the setting and the input are per partition.
+    { ...plainly('retention.bytes', 'B', 'source.retentionBytes'), none: [-1], dead: findCompaction },
     ...replicas,
   ],
   others: ['segment.ms', 'segment.bytes', 'max.message.bytes', 'compression.type', 'delete.retention.ms', 'flush.ms'],

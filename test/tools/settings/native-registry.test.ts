@@ -6,6 +6,7 @@ import type { Setting, SettingsKind, SettingUnit } from '../../../src/systems/se
 import { settingsKinds } from '../../../src/systems/settings-registry.ts';
 import { sourcesOf } from '../../profile/sources.ts';
 import { sampleCases } from '../../sample-cases.ts';
+import { runWith, writeTopic } from './write-files.ts';
 
 /** A bare number in each unit, and its value in seconds or bytes, worked out by hand. */
 const samples: Readonly<Partial<Record<SettingUnit, readonly [text: string, value: unknown]>>> = {
@@ -49,7 +50,6 @@ const words: Readonly<Record<string, string>> = {
 /** What a user of each kind would name, and the settings without which one says nothing. */
 function describeContext({ system, part, id }: SettingsKind, { names: [name] }: Setting): readonly string[] {
   if (name === 'maximum_retry_attempts') return ['source.system=kinesis'];
-  if (name === 'retention.bytes') return ['partitions=3', 'retention.ms=1000'];
   if (name === 'worker_prefetch_multiplier') return ['worker_concurrency=2'];
   if (name?.endsWith('.batch-size') === true) return [name.replace('batch-size', 'consumer-batch-enabled=true')];
   if (name === 'mirror.name') return ['duplicate_window=2m'];
@@ -83,4 +83,16 @@ test.each(sampleCases(cases, 5))('--set $name sets an input of $id', async ({ na
     unconverted.map(() => value),
   );
   expect(plan(profile, { comparison: false }).recommendation).toBeDefined();
+});
+
+// 3 partitions of 3.6 GB fill in 10,800 s at 1 MB/s.
+test.each([
+  '--from three.yaml',
+  '--from open.yaml --partitions 3',
+  '--set retention.bytes=3600000000 --set partitions=3',
+])('retention.bytes counts once per partition with %s', async (flags) => {
+  const config = 'config: { retention.bytes: 3600000000 }';
+  const files = { 'three.yaml': writeTopic('a', 'partitions: 3', config), 'open.yaml': writeTopic('a', config) };
+  const { text } = await runWith(files, `plan --throughput 1000/s --message-size 1kB --design inbox ${flags}`);
+  expect(text).toContain('the retention of 3 h');
 });

@@ -194,7 +194,7 @@ spec:
     values: {
       'source.partitions': [6, 6],
       'source.retention': [259_200, 9],
-      'source.retentionBytes': [6_442_450_944, 10],
+      'source.retentionBytes': [1_073_741_824, 10],
     },
   },
   {
