@@ -1,4 +1,12 @@
-import { choice, chosen, type DerivedInput, mustAgreeWith, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  chosen,
+  type DerivedInput,
+  mustAgreeWith,
+  isUnknown,
+  type Profile,
+  quantity,
+} from '../inputs/profile.ts';
 import {
   bareIntervals,
   bufferPaths,
@@ -56,7 +64,8 @@ function swept(profile: Profile, intervals: readonly number[]): readonly number[
 
 function deadLetterRetention(profile: Profile): number {
   const isKnownKind = chosen(profile, 'source.deadLetterAge') !== undefined;
-  const ofSource = isKnownKind ? quantity(profile, 'source.retention') : undefined;
+  const isUnread = isUnknown(profile, 'source.deadLetterRetention');
+  const ofSource = isKnownKind && !isUnread ? quantity(profile, 'source.retention') : undefined;
   return quantity(profile, 'source.deadLetterRetention') ?? ofSource ?? Number.NaN;
 }
 

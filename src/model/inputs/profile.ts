@@ -257,3 +257,7 @@ export function memoize<Result>(
     return last.result;
   };
 }
+
+/** Whether the configuration files leave an input open, and nothing else sets it. */
+export const isUnknown = ({ inputs }: Profile, path: string): boolean =>
+  [inputs.get('practices.unknown')?.value].flat().includes(path) && !inputs.has(path);

@@ -4,6 +4,7 @@ import {
   chosen,
   flag,
   isFromSystem,
+  isUnknown,
   nameOf,
   type Profile,
   quantity,
@@ -26,9 +27,6 @@ export const isConfigured = (input: ResolvedInput | undefined): boolean =>
 
 /** What a client of the new group protocol leaves to the broker. */
 const ofTheBroker = ['consumer.sessionTimeout', 'consumer.heartbeat', 'consumer.assignment'] as const;
-
-const isUnknown = ({ inputs }: Profile, path: string): boolean =>
-  [inputs.get('practices.unknown')?.value].flat().includes(path) && !inputs.has(path);
 
 const lacksDeadLetters = (profile: Profile): boolean =>
   hasTrait(profile, 'source', 'lambda-queue') &&

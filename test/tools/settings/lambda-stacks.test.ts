@@ -125,6 +125,7 @@ test('an unread queue gets no tick while its dead letters are unknown', async ()
   const { text } = await runWith(stacks, planWorker);
   expect(text).toContain('dead-letter retention is unknown');
   expect(text).not.toContain('✓');
+  expect(text).not.toContain('redrive after 4 d');
 });
 
 test.each(['--redrive none', '--set source.deadLetterRetention=5d'])('%s settles the dead letters', async (flags) => {
