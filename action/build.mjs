@@ -1,8 +1,9 @@
 // Takes the built CLI from the cache directory, if there is one, or else builds it and stores it there.
 import { execFileSync, execSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import manifest from '../package.json' with { type: 'json' };
 import { withoutInputs } from './environment.mjs';
 import { buildPackages, hashSources, root, runtimePackages, sources } from './sources.mjs';
 
@@ -20,8 +21,7 @@ function copy(paths, from, to) {
 
 /** Without the test tools and database drivers. The lock file still decides the versions and checksums. */
 function reduceManifest() {
-  /** @type {Record<'dependencies' | 'devDependencies' | 'peerDependencies', Record<string, string>>} */
-  const { dependencies, devDependencies, ...rest } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const { dependencies, devDependencies, ...rest } = manifest;
   const needed = Object.entries(devDependencies).filter(([name]) =>
     [...buildPackages, ...runtimePackages].includes(name),
   );

@@ -259,5 +259,5 @@ export function memoize<Result>(
 }
 
 /** Whether the configuration files leave an input open, and nothing else sets it. */
-export const isUnknown = ({ inputs }: Profile, path: string): boolean =>
-  [inputs.get('practices.unknown')?.value].flat().includes(path) && !inputs.has(path);
+export const isUnknown = (profile: Profile, path: string): boolean =>
+  [profile.inputs.get('practices.unknown')?.value].flat().includes(path) && !profile.inputs.has(path);
