@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 
 /** The first major version of each action that runs on Node.js 24. GitHub has retired Node.js 20. */
 const firstSupported: Readonly<Record<string, number>> = {
+  'actions/cache/restore': 5,
+  'actions/cache/save': 5,
   'actions/checkout': 5,
   'actions/setup-node': 5,
   'actions/upload-artifact': 6,
