@@ -152,3 +152,11 @@ test.each(['settings . --write p.yaml', `${planFrom} -o p.yaml`])('the warning s
   expect(stdout).toContain('env/prod.tfvars:1');
   expect(stdout).not.toContain('✓');
 });
+
+test.each(['5 d', '6 d', '4 d 12 h'])('a deployed retention of %s replaces the default entirely', async (retention) => {
+  const flags = `--window 7d --set source.deadLetterRetention=${retention.replaceAll(' ', '')} --fail-on warning`;
+  expect(await runWith(overridden, `${planFrom} ${flags}`)).toMatchObject({
+    code: 0,
+    text: expect.stringContaining(`redrive after ${retention}`),
+  });
+});
