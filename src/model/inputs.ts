@@ -22,7 +22,7 @@ export {
   type TextInput,
 } from './inputs/input.ts';
 export { lacksCleanup, type Library, type LibraryTable } from './inputs/library.ts';
-export { listPlaceholders, lowerFirst, placeholder, sentenceCase } from './inputs/template.ts';
+export { listPlaceholders, joinWords, lowerFirst, placeholder, sentenceCase } from './inputs/template.ts';
 export { describeSetting, findNativeSetting } from './inputs/setting-names.ts';
 export {
   type BillingModel,

@@ -1,4 +1,5 @@
 import { printEstimate } from '../../units/index.ts';
+import { joinWords } from '../inputs/template.ts';
 import { constants } from '../formula/constants.ts';
 import type { InputPath, QuantityPath } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
@@ -227,4 +228,4 @@ export const nameBriefly = ({ words }: InputDelay): string => words.brief ?? wor
 
 /** One limit for several delays that add up. */
 export const describeJointLimit = (joint: readonly InputDelay[], seconds: number): string =>
-  `Together, ${new Intl.ListFormat('en-GB').format(joint.map(nameBriefly))} delay a duplicate by at most ${printEstimate(seconds, 's')}`;
+  `Together, ${joinWords(joint.map(nameBriefly))} delay a duplicate by at most ${printEstimate(seconds, 's')}`;

@@ -9,5 +9,9 @@ export const listPlaceholders = (template: string): readonly string[] => [
 /** Words at the beginning of a sentence. */
 export const sentenceCase = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
+/** "a, b and c". Loading the locale data for Intl.ListFormat would add 4% to the time of a plan. */
+export const joinWords = (words: readonly string[]): string =>
+  (words.length > 2 ? [words.slice(0, -1).join(', '), ...words.slice(-1)] : words).join(' and ');
+
 /** A sentence as the continuation of another. */
 export const lowerFirst = (sentence: string): string => sentence.charAt(0).toLowerCase() + sentence.slice(1);

@@ -1,4 +1,5 @@
 import { leaseOverFunction } from '../capacity/deadlines.ts';
+import { joinWords } from '../inputs/template.ts';
 import {
   applies,
   chosen,
@@ -35,7 +36,7 @@ const lacksDeadLetters = (profile: Profile): boolean =>
 
 function adviseOnUnreadQueue(profile: Profile): string {
   const isAssumed = isFromSystem(profile, 'source.retention');
-  const missing = new Intl.ListFormat('en-GB').format([
+  const missing = joinWords([
     ...(profile.inputs.has('source.lease') ? [] : ['source.lease']),
     ...(isAssumed ? ['source.retention'] : []),
     ...(lacksDeadLetters(profile) ? ['horizons.deadLetter'] : []),

@@ -1,5 +1,5 @@
 import type { Plan } from '../../model/index.ts';
-import { sentenceCase } from '../../model/inputs.ts';
+import { sentenceCase, joinWords } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { Amount, Cell, Inline, Section, Table, Text } from '../content.ts';
 import { listCauses } from '../sections/duplicates.ts';
@@ -101,7 +101,7 @@ const describeEach = ({ count, per, flag }: Interruption, isAlone: boolean): Tex
 
 function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefined, most = Infinity): string {
   const names = unknownCauses.filter(({ figure }) => figure !== except?.figure).map(({ words }) => words);
-  return names.length > most ? 'causes of unknown rate' : new Intl.ListFormat('en-GB').format(names);
+  return names.length > most ? 'causes of unknown rate' : joinWords(names);
 }
 
 /** Duplicates per day by cause: a table or, for one cause, an unknown rate of interruptions or in brief, a line. */

@@ -15,7 +15,7 @@ import {
   usesWindow,
   usualShortHours,
 } from '../../model/index.ts';
-import { findOwner, hasTrait, isOpen, isStated, isTyped } from '../../model/inputs.ts';
+import { findOwner, hasTrait, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
 import { boundsMerge } from './sizes.ts';
@@ -183,5 +183,5 @@ export function describeCovered({ profile, horizons }: Plan, design: Design): st
     .map((delay) => `${nameBriefly(delay)} ({${delay.input}})`);
   return covered.length === 0 || publishesOnly(profile) || ignoresDuplicates(design)
     ? undefined
-    : `The design covers your ${new Intl.ListFormat('en-GB').format(covered)}.`;
+    : `The design covers your ${joinWords(covered)}.`;
 }

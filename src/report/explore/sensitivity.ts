@@ -1,4 +1,5 @@
 import type { SensitivityDocument } from '../../documents/sweep.ts';
+import { joinWords } from '../../model/inputs.ts';
 import type { FigureSensitivity, Influence, Sensitivity } from '../../model/explore.ts';
 import { printPercent, printQuantity } from '../../units/index.ts';
 import {
@@ -79,7 +80,7 @@ function describeCauses(influences: readonly Influence[]): string {
   const rest = others.filter(({ total }) => total >= notable * sum).slice(0, 2);
   if (rest.length === 0) return `, ${others.length === 0 ? '' : 'mostly '}due to ${inputsText(first)}.`;
   const shares = [first, ...rest].map((each) => `${inputsText(each)} (${printPercent(each.total / sum)})`);
-  return `. The variance comes from ${new Intl.ListFormat('en-GB').format(shares)}.`;
+  return `. The variance comes from ${joinWords(shares)}.`;
 }
 
 /** A sentence or two for each headline figure, and what else the ranges can change. */
