@@ -31,8 +31,8 @@ export const buildPackages = [
   'yargs',
 ];
 
-/** The parsers that the CLI does not bundle, and what the scripts in this directory import. None has native code. */
-export const runtimePackages = ['libpg-query', 'undici', 'valibot', 'web-tree-sitter'];
+/** The unbundled parsers with their dependencies, and the imports of these scripts. None has native code. */
+export const runtimePackages = ['@pgsql/types', 'libpg-query', 'undici', 'valibot', 'web-tree-sitter'];
 
 /** Identifies a build. A branch or tag can move, and GitHub downloads an action without its commit id. */
 export function hashSources() {
