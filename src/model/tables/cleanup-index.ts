@@ -1,3 +1,4 @@
+import { lacksCleanup } from '../inputs/library.ts';
 import { chosen, type DerivedInput, findOwner, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
 import { isNamedLike } from '../schema/column-names.ts';
 import { type Fields, findDeclaredTable, listRecords } from '../schema/declared-table.ts';
@@ -25,9 +26,13 @@ export function findMissingIndex(
   const leading = indexes
     .filter(({ kind, rows }) => kind !== 'hash' && rows > 0)
     .flatMap((index) => index.columns.find((column) => isTime(column) || column.values !== 'few') ?? []);
-  if (leading.some(isTime)) return undefined;
-  const known = (findOwner(profile, section) ?? profile.likelyLibrary)?.table;
-  return { time: columns.find(({ name }) => isSameName(name, known?.age.column)) ?? arrival ?? columns.find(isTime) };
+  const owner = findOwner(profile, section);
+  const known = (owner ?? profile.likelyLibrary)?.table;
+  const age = columns.find(({ name }) => isSameName(name, known?.age.column));
+  // A library's own cleanup filters on one column, whereas the user's job can use any time.
+  const isPrescribed = age !== undefined && owner !== undefined && !lacksCleanup(owner);
+  if (isPrescribed ? leading.includes(age) : leading.some(isTime)) return undefined;
+  return { time: age ?? arrival ?? columns.find(isTime) };
 }
 
 /** The index that comes with a new cleanup job. The advice and the corrected plan both read it here. */

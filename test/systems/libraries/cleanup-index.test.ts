@@ -46,6 +46,18 @@ describe.each(libraries.flatMap(({ id, section, table }) => (table ? { id, secti
       });
     });
 
+    test("accepts an index on another time only for a job of the user's", async () => {
+      const columns = table.columns.map(({ name, type }) => `"${name}" ${type}`).join(', ');
+      const other = `create table ${table.name} (${columns}, audited_at timestamptz not null, primary key ("${table.key}"));
+        create index on ${table.name} (audited_at)`;
+      const stated = await planTable(
+        { 'a.sql': other },
+        [`library=${id}`, 'practices.expiry=each-key'],
+        [`${section}=${table.name}`],
+      );
+      expect(lacksIndex(stated.plan)).toBe(!cases[id]?.job);
+    });
+
     test('leaves no index to add without --from', async () => {
       const text = await say(
         `plan --source sqs --throughput 50/s --library ${id} --set ${problem[0] ?? uncleaned[section]}`,
