@@ -151,3 +151,17 @@ it('shortens the commit interval of Kafka Streams with the fix, so that it fits 
   });
   expect(corrected).toMatchObject({ changes: [{ value: 'exactly-once' }], failures: [] });
 });
+
+it.each([
+  ['--source kafka --set producer.system=kafkajs', 'idempotent'],
+  ['--source kafkajs', 'idempotent'],
+  ['--source kafkajs --set producer.system=librdkafka', 'enable.idempotence'],
+  ['--source kafkajs --set producer.system=kafka', 'enable.idempotence'],
+  ['--source kafka', 'enable.idempotence'],
+])('%s is told to set %s, which then gives a tick', async (clients, name) => {
+  const line = `plan ${clients} --database postgres --throughput 2000/s --resend-delay none --width 200 --set`;
+  const run = async (setting: string) => (await runInMemory([...line.split(' '), setting])).stdout;
+  expect(await run('producer.idempotent=false')).toContain(`Set ${name}=true`);
+  expect(await run(`${name}=false`)).toContain(`Set ${name}=true`);
+  expect(await run(`${name}=true`)).toContain('✓');
+});

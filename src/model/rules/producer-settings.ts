@@ -23,6 +23,11 @@ function isDisabledByAcks(profile: Profile): boolean {
 
 const hasWeakAcks = (profile: Profile): boolean => ['leader', 'none'].includes(chosen(profile, 'practices.acks') ?? '');
 
+/** The consumer's client stands for the producer's only if that is not named. */
+function nameIdempotence({ systems }: Profile): string {
+  return (systems?.producer ?? systems?.source)?.settings?.['producer.idempotent']?.name ?? 'enable.idempotence';
+}
+
 export const producerSettingsRules: readonly SettingsRule[] = [
   {
     id: 'producer.idempotence-lost-silently',
@@ -63,7 +68,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
         message: `${idempotent.origin.kind === 'setting' ? subjectOf(profile, 'producer.idempotent') : 'Producer idempotence'} is ${isDefault ? 'not set and defaults to off in this client' : 'off'}, so any send that times out may be stored twice.`,
         inputs: ['producer.idempotent'],
         fix: { 'producer.idempotent': true },
-        advice: 'Set enable.idempotence=true, with at most five requests in flight.',
+        advice: `Set ${nameIdempotence(profile)}=true, with at most five requests in flight.`,
       };
     },
   },

@@ -705,6 +705,7 @@ systems:
       consumer.offsetReset: { name: fromBeginning, values: { earliest: true, latest: false } }
       practices.progress: { name: autoCommit, values: { after-effect: false, auto-commit: true } }
       consumer.sessionTimeout: { name: sessionTimeout, unit: ms, maximum: 1800 }
+      producer.idempotent: { name: idempotent, values: { true: true, false: false } }
     requires:
       - id: rethrow-errors
         role: source

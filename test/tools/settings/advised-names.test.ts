@@ -36,7 +36,8 @@ test.each(advised)(
   '$name of $id as $role can be pasted into --set',
   async ({ id, role, path, name, unit, values = {} }) => {
     const [word] = Object.entries(values);
-    const [text, value] = word ? [word[1], word[0]] : sample(path, unit);
+    const isSwitch = word?.[0] === 'true' || word?.[0] === 'false';
+    const [text, value] = word ? [word[1], isSwitch ? word[0] === 'true' : word[0]] : sample(path, unit);
     const { inputs } = await load(`${role}.system=${id}`, `${name}=${text}`);
     // A function on a stream gets one fetch as its batch.
     const target = name === 'BatchSize' && !id.startsWith('sqs') ? 'consumer.fetch' : path;
