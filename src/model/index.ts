@@ -6,7 +6,7 @@ export { statesDatabase } from './capacity/machines.ts';
 export { declareBill } from './cost/billing-figures.ts';
 export { chooseComparedMetric, chooseHeadline, headlineMetric, listUsualMetrics } from './cost/headline.ts';
 export { findInstance } from './inputs/prices.ts';
-export { findServiceFor } from './cost/services.ts';
+export { excludesStore, findServiceFor } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';
 export {
   findDelay,

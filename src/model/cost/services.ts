@@ -1,4 +1,4 @@
-import type { Service } from '../inputs/prices.ts';
+import type { Pricing, Service } from '../inputs/prices.ts';
 import { findStore } from '../stores/index.ts';
 
 export function runsStore({ stores }: Service, store: string): boolean {
@@ -10,3 +10,8 @@ export function runsStore({ stores }: Service, store: string): boolean {
 export const findServiceFor = (services: readonly Service[], store: string): Service | undefined =>
   services.find(({ stores }) => stores.includes(store) && store === 'valkey') ??
   services.find((service) => runsStore(service, store));
+
+/** Whether the profile names a service or provider that would be rejected once the keys move to this store. */
+export const excludesStore = (pricing: Pricing | undefined, store: string): boolean =>
+  pricing !== undefined &&
+  findServiceFor([pricing.service, ...(pricing.family ?? []), ...pricing.compared], store) === undefined;

@@ -92,6 +92,8 @@ export interface Service {
 export interface Pricing {
   /** The service that the `cost.*` metrics describe. */
   readonly service: Service;
+  /** The named service and those that extend it, such as the same database service with another engine. */
+  readonly family?: readonly Service[];
   /** Every service of the provider, if a provider was named. */
   readonly compared: readonly Service[];
   /** The provider's other ways to bill the same store, such as provisioned instead of on demand. */

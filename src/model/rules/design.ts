@@ -1,3 +1,4 @@
+import { excludesStore } from '../cost/services.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { reliesOn } from '../designs/choices.ts';
 import { offered } from '../designs/condition.ts';
@@ -18,6 +19,15 @@ function lackedCleanup(profile: Profile): string | undefined {
   const cleanup = choice(profile, 'inbox.retention.kind');
   if (cleanup === 'drop-partitions' && !timePartitions) return 'time partitions';
   return cleanup === 'ttl' && ttl === undefined ? 'TTL' : undefined;
+}
+
+/** A preset, a library or a priced service can also select the store, so there may be no value to remove. */
+function adviseMovingKeys(profile: Profile): string {
+  const effect = findStore(text(profile, 'effect.system'));
+  const advice = `Write the dedup key in the same transaction as your data, and set inbox.store to ${effect?.id ?? 'that database'}.`;
+  return effect !== undefined && excludesStore(profile.pricing, effect.id)
+    ? `${advice} Remove cost.service, or set it to a service that runs ${effect.name}.`
+    : advice;
 }
 
 /** Whether the effect's own database could commit a key with the effect. */
@@ -148,7 +158,7 @@ export const designRules: readonly Rule[] = [
         inputs: ['inbox.store', 'effect.system'],
         ...(isAvoidable && effect && { fix: { 'inbox.store': effect.id } }),
         advice: isAvoidable
-          ? 'Write the dedup key in the same transaction as your data, and remove inbox.store.'
+          ? adviseMovingKeys(profile)
           : 'Write the keys in the same database and transaction as the effect, or make the effect idempotent. Otherwise claim each key and complete it afterwards.',
       };
     },

@@ -52,7 +52,7 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
   const service = matching ?? ofOutbox ?? first;
   checkInstance(merged.get('cost.existing.instance'), service);
   return {
-    pricing: { service, compared, otherModes: listOtherModes(service, catalog), place: named.place },
+    pricing: { service, family, compared, otherModes: listOtherModes(service, catalog), place: named.place },
     ...(priceFile && { priceFile }),
     ...(matching === undefined && { store: defaultStoreOf(service) }),
   };

@@ -1,6 +1,7 @@
 import {
   type Correction,
   designOf,
+  excludesStore,
   type Finding,
   findStore,
   isKept,
@@ -48,6 +49,14 @@ function writeFlag({ input, value }: Correction, typed: string | undefined, prof
   return writeArguments(input, text, profile);
 }
 
+/** The next run would reject a priced service that does not run the new store. */
+function describeDroppedCost({ inputs, pricing }: Profile, corrections: readonly Correction[]): string {
+  const store = corrections.find(({ input }) => input === 'inbox.store');
+  if (store === undefined || !excludesStore(pricing, String(store.value))) return '';
+  const origin = inputs.get('cost.service')?.origin;
+  return `, and without ${origin?.kind === 'flag' ? origin.flag : 'the cost setting of your profile'}`;
+}
+
 /** The flags that tell the planner of a fix, or how to accept a problem that no input removes. */
 function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly Inline[] {
   const { inputs } = profile;
@@ -67,7 +76,8 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly
   const replaced = [...new Set(present(typed))];
   // A setting under the broker's own name would not be recognized as the same input.
   const old = replaced.every((flag) => code.includes(flag)) ? 'your value' : replaced.join(' and ');
-  return ['Next: apply the fix and plan again with ', { code }, replaced.length > 0 ? ` in place of ${old}. ` : '. '];
+  const instead = replaced.length > 0 ? ` in place of ${old}` : '';
+  return ['Next: apply the fix and plan again with ', { code }, `${instead}${describeDroppedCost(profile, option)}. `];
 }
 
 /** The flag that names a store, if `ddl` would ask for one. */

@@ -337,7 +337,7 @@ describe('below the worst problem', () => {
 
   test('the recommendation follows the fix of a warning too', async () => {
     const { text } = await run(`plan ${worst} --throughput 8/s --set inbox.store=redis`);
-    expect(text).toContain('remove --store');
+    expect(text).toContain('set --store to postgres');
     expect(text).not.toContain('maxmemory-policy');
   });
 

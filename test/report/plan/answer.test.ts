@@ -257,7 +257,7 @@ describe('the summary of a profile with a problem', () => {
   it('does not recommend what the fix removes', () => {
     const text = prose(`${queue}inbox: {store: redis}`);
     expect(text).toMatch(
-      /remove --store\. → Recommended: inbox table Insert a dedup key into an inbox table in the same transaction/,
+      /set --store to postgres\. → Recommended: inbox table Insert a dedup key into an inbox table in the same transaction/,
     );
     expect(prose(priced(`${queue}inbox: {store: redis}`))).not.toContain('ElastiCache');
   });
