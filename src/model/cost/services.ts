@@ -11,7 +11,10 @@ export const findServiceFor = (services: readonly Service[], store: string): Ser
   services.find(({ stores }) => stores.includes(store) && store === 'valkey') ??
   services.find((service) => runsStore(service, store));
 
+/** The service that prices the keys once they move to this store, among those that the profile names. */
+export const findPricedService = ({ service, family = [], compared }: Pricing, store: string): Service | undefined =>
+  runsStore(service, store) ? service : findServiceFor([...family, ...compared], store);
+
 /** Whether the profile names a service or provider that would be rejected once the keys move to this store. */
 export const excludesStore = (pricing: Pricing | undefined, store: string): boolean =>
-  pricing !== undefined &&
-  findServiceFor([pricing.service, ...(pricing.family ?? []), ...pricing.compared], store) === undefined;
+  pricing !== undefined && findPricedService(pricing, store) === undefined;

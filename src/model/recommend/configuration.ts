@@ -1,4 +1,4 @@
-import { findServiceFor, runsStore } from '../cost/services.ts';
+import { findPricedService, runsStore } from '../cost/services.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf, evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
@@ -107,9 +107,8 @@ function applyValues(stated: Profile, values: Values): Profile {
   const profile = selectDefaults(stated, values);
   const { pricing, ...unpriced } = profile;
   const store = values['inbox.store'];
-  if (typeof store !== 'string' || pricing === undefined || runsStore(pricing.service, store))
-    return withValues(profile, values);
-  const service = findServiceFor(pricing.compared, store);
+  if (typeof store !== 'string' || pricing === undefined) return withValues(profile, values);
+  const service = findPricedService(pricing, store);
   return service === undefined
     ? withValues(unpriced, { ...values, 'cost.service': undefined })
     : withValues({ ...profile, pricing: { ...pricing, service } }, values);
