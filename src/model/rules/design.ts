@@ -21,13 +21,20 @@ function lackedCleanup(profile: Profile): string | undefined {
   return cleanup === 'ttl' && ttl === undefined ? 'TTL' : undefined;
 }
 
-/** A preset, a library or a priced service can also select the store, so there may be no value to remove. */
+/**
+ * A preset, a library or a priced service can also select the store, so there may be no value to remove. The advice is
+ * one sentence, because the summary prints no more than that below a worse problem.
+ */
 function adviseMovingKeys(profile: Profile): string {
+  const { pricing } = profile;
   const effect = findStore(text(profile, 'effect.system'));
-  const advice = `Write the dedup key in the same transaction as your data, and set inbox.store to ${effect?.id ?? 'that database'}.`;
-  return effect !== undefined && excludesStore(profile.pricing, effect.id)
-    ? `${advice} Remove cost.service, or set it to a service that runs ${effect.name}.`
-    : advice;
+  const write = 'Write the dedup key in the same transaction as your data';
+  const move = `set inbox.store to ${effect?.id ?? 'that database'}`;
+  // A whole provider probably runs a database that the profile does not name.
+  const losesPrice = effect === undefined ? pricing?.compared.length === 0 : excludesStore(pricing, effect.id);
+  return losesPrice
+    ? `${write}, ${move}, and remove cost.service or set it to a service that runs ${effect?.name ?? 'the database'}.`
+    : `${write}, and ${move}.`;
 }
 
 /** Whether the effect's own database could commit a key with the effect. */
