@@ -50,12 +50,21 @@ const naming = (role: 'source' | 'effect', rest: Given): Given[] =>
       ['20/s', '2000/s'].map((rate) => ({ ...rest, [`${role}.system`]: id, 'workload.throughput': rate })),
     );
 
+/** A test takes one group, which keeps it far below the timeout. */
+const groupSize = 100;
+const randomGroups = Array.from({ length: byEffort(1, 4) }, (_, group) => firstSeed + group * groupSize).map(
+  (first): [string, Given[]] => [
+    `${groupSize} random services from seed ${first}`,
+    Array.from({ length: groupSize }, (_, at) => drawService(first + at).given),
+  ],
+);
+
 const groups = Object.entries({
   'every design': Object.values(healthy),
   'every source': naming('source', { 'effect.system': 'postgres' }),
   'every database and provider, from a log': naming('effect', { 'source.system': 'kafka' }),
   'every database and provider, from a queue': naming('effect', { 'source.system': 'sqs-standard' }),
-  'random services': Array.from({ length: byEffort(100, 400) }, (_, at) => drawService(firstSeed + at).given),
+  ...Object.fromEntries(randomGroups),
 });
 
 it.each(groups)('stating what the summary advises or assumes keeps its tick: %s', (_name, services) => {
