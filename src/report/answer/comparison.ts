@@ -122,6 +122,14 @@ function explainWrites(compared: readonly ComparedDesign[]): string | undefined 
     : undefined;
 }
 
+/** The cost line names only the service after the fix, which can move the keys away from another one. */
+function nameFormerService(plan: Plan, compared: readonly ComparedDesign[]): string | undefined {
+  const former = compared.find((row) => row.plan !== plan && row.figures.cost !== undefined)?.plan.cost?.serviceName;
+  return former === undefined || former === plan.cost?.serviceName
+    ? undefined
+    : `The price before the fix is for ${former}.`;
+}
+
 function describeToday({ profile, figures }: Plan): string | undefined {
   const rows = quantity(profile, 'inbox.measured.rows') ?? quantity(profile, 'inbox.rowsToday');
   const bytes = quantity(profile, 'inbox.measured.bytes') ?? figures.get('inbox.bytesToday')?.value;
@@ -161,7 +169,7 @@ export function tabulateDesigns(
       ...explainRows(plan, outboxes.length === 0 ? tables : [...tables, outboxTable], isFull).map((note) =>
         plan === stated || isAllFixed ? note : `With the fix, ${lowerFirst(note)}`,
       ),
-      plan.cost === undefined ? explainWrites(compared) : undefined,
+      plan.cost === undefined ? explainWrites(compared) : nameFormerService(plan, compared),
       growing && describeKeysOnly(stated, plan, growing),
     ]),
   };

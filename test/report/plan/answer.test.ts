@@ -259,7 +259,10 @@ describe('the summary of a profile with a problem', () => {
     expect(text).toMatch(
       /set --store to postgres\. → Recommended: inbox table Insert a dedup key into an inbox table in the same transaction/,
     );
-    expect(prose(priced(`${queue}inbox: {store: redis}`))).not.toContain('ElastiCache');
+    // The stated row has a price, so its service is named once, as the one before the fix.
+    const withPrices = prose(priced(`${queue}inbox: {store: redis}`));
+    expect(withPrices).toContain('The price before the fix is for Amazon ElastiCache for Redis.');
+    expect(withPrices.match(/ElastiCache/g)).toHaveLength(1);
   });
 
   it.each(['stored-offsets', 'at-least-once'])('has only the size of the inbox that replaces %s', (design) => {

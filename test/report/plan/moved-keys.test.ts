@@ -48,3 +48,22 @@ test.each([
   expect(text).toContain('set --store to that database');
   expect(text.includes('remove --cost')).toBe(isRejected);
 });
+
+test.each([
+  ['--database mysql --store redis --cost gcp', 'Memorystore'],
+  ['--database postgres --store dynamodb --cost aws', 'DynamoDB'],
+  ['--database dynamodb --store redis --cost aws', 'ElastiCache'],
+  ['--database mysql --store postgres --cost aws-rds', 'RDS for PostgreSQL'],
+])('with %s, the price before the fix is attributed to %s', async (flags, service) => {
+  const text = await say(`plan --source sqs --throughput 20/s ${flags}`);
+  expect(text).toMatch(new RegExp(`The price before the fix is for [^.]*${service}`));
+});
+
+test.each(['--cost aws-rds --window 1h --redrive 3d', '--cost aws-elasticache'])(
+  'with %s, the table has no second service to name',
+  async (flags) => {
+    const text = await say(`plan --source sqs --throughput 20/s --database mysql ${flags}`);
+    expect(text).toContain('as stated:');
+    expect(text).not.toContain('price before the fix');
+  },
+);
