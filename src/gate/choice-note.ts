@@ -2,7 +2,8 @@ import { type BudgetVerdict, once, plan, type Plan } from '../model/index.ts';
 import { isDuration, withValues } from '../model/inputs.ts';
 import { listChoices, type Pin } from '../profile/pins.ts';
 import { printEstimate } from '../units/index.ts';
-import { dependsOnDesign, type Figures, readFigures } from './results.ts';
+import { dependsOnDesign } from './figure-scope.ts';
+import { type Figures, readFigures } from './results.ts';
 import { nameKey } from '../profile/input-names.ts';
 
 const readChosen = ({ decisions }: Plan, path: string): number =>

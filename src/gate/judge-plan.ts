@@ -5,16 +5,14 @@ import {
   findKeyPlace,
   findUnselectedTable,
   type Gate,
-  isHeadlineId,
-  lacksRowRetention,
   type Plan,
-  readResults,
 } from '../model/index.ts';
 import { printSignificant } from '../units/index.ts';
 import type { Budget } from './budget.ts';
 import { prepareChoiceNote } from './choice-note.ts';
 import { type Baseline, holds, judgeBudgets, noBaseline } from './judge.ts';
-import { dependsOnDesign, type Figures, readFigures } from './results.ts';
+import { dependsOnDesign, describeScope } from './figure-scope.ts';
+import { type Figures, readFigures } from './results.ts';
 import { nameFlagOrKey } from '../profile/input-names.ts';
 
 /** Gives a frequency to about three percentage points, and is quick enough for a fleet. */
@@ -31,9 +29,9 @@ export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Base
     const notes = [
       describeUnselected(plan, verdict),
       describeRange(budgets[index], verdict, sampled),
-      describeBasis(plan, verdict),
+      ...(verdict.outcome === 'unknown' ? [] : verdict.figures.flatMap((id) => describeScope(plan, id, ids))),
       describeOpenCauses(plan, verdict),
-      describeOwnKeys(plan, verdict),
+      describeKeyLoad(plan, verdict),
       describeChoices(verdict),
     ].filter(Boolean);
     return notes.length === 0 ? verdict : { ...verdict, note: notes.join('. ') };
@@ -51,13 +49,6 @@ function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | un
   return undefined;
 }
 
-function describeBasis(plan: Plan, { figures }: BudgetVerdict): string | undefined {
-  return figures.filter(isHeadlineId).flatMap((id) => {
-    const basis = readResults(plan)[id]?.basis;
-    return basis === undefined ? [] : `In this plan, ${id} is counted ${basis}`;
-  })[0];
-}
-
 function describeOpenCauses({ unknownCauses, profile }: Plan, { outcome, figures }: BudgetVerdict): string | undefined {
   const names = new Set(unknownCauses.flatMap(({ inputs }) => inputs).map((path) => nameFlagOrKey(path, profile)));
   return outcome === 'unknown' && figures.includes('duplicates') && names.size > 0
@@ -66,15 +57,13 @@ function describeOpenCauses({ unknownCauses, profile }: Plan, { outcome, figures
 }
 
 /** How to get a decision for a design that keeps its keys outside any table of ours. */
-function describeOwnKeys(plan: Plan, verdict: BudgetVerdict): string | undefined {
+function describeKeyLoad(plan: Plan, verdict: BudgetVerdict): string | undefined {
   const { profile, assessment } = plan;
   const design = designOf(assessment);
-  if (holds(verdict.outcome) || verdict.limit === undefined || verdict.baseline !== undefined) return undefined;
-  const own = verdict.figures.filter(dependsOnDesign).flatMap((id) => readFigures(plan).get(id) ?? []);
-  if (lacksRowRetention(profile, design) && own.some(({ grows }) => grows))
-    return 'Each key stays in your own row, so set inbox.rowRetention to how long you keep those rows';
-  return verdict.outcome === 'unknown' && own.some(({ bound }) => bound) && findKeyPlace(profile, design)
-    ? `The load of writing the keys is not estimated for this design, so limit ${design.hasUniqueRow ? 'cost.storage or ' : ''}provision.dataBytes instead`
+  if (verdict.outcome !== 'unknown' || verdict.limit === undefined) return undefined;
+  const isPartial = verdict.figures.filter(dependsOnDesign).some((id) => readFigures(plan).get(id)?.bound);
+  return isPartial && findKeyPlace(profile, design)
+    ? `The load of writing the keys is not estimated for this design, so limit ${design.hasUniqueRow ? 'cost or ' : ''}size instead`
     : undefined;
 }
 

@@ -3,30 +3,36 @@ import {
   type HeadlineFigures,
   type HeadlineId,
   isHeadlineId,
-  isOfSelectedDesign,
   type Plan,
   readResults,
 } from '../model/index.ts';
+import { measuresOwnKeys } from './figure-scope.ts';
 
 /** What a budget looks at: the figures of a plan, by id. */
 export type Figures = Pick<ReadonlyMap<string, Pick<Figure, 'value' | 'bound' | 'without' | 'grows'>>, 'get'>;
 
-/** Adds the figures of the summary under their short names. A size per 30 days has no upper bound. */
+/** Adds the figures of the summary under their short names. */
 export function withResults(figures: Figures, results: HeadlineFigures = {}): Figures {
   return {
     get: (id) => {
       const result = isHeadlineId(id) ? results[id] : undefined;
       if (result === undefined) return figures.get(id);
       const without = result.metrics.flatMap((metric) => figures.get(metric)?.without ?? []);
-      return { ...result, without, ...(result.basis === 'per 30 d' && { bound: 'at-least', grows: true }) };
+      return { ...result, without };
     },
   };
 }
 
-export const readFigures = (plan: Plan): Figures => withResults(plan.figures, readResults(plan));
-
-/** Duplicates are counted before any design removes them. */
-export const dependsOnDesign = (id: string): boolean => isOfSelectedDesign(id) && id !== 'duplicates';
+/** Keys in the user's own rows are meant to stay, so a budget takes their size and price as they are, and not as a lower bound. */
+export function readFigures(plan: Plan): Figures {
+  const figures = withResults(plan.figures, readResults(plan));
+  return {
+    get: (id) => {
+      const figure = figures.get(id);
+      return figure && measuresOwnKeys(plan, id) ? { value: figure.value } : figure;
+    },
+  };
+}
 
 /** The metrics behind these ids. */
 export const listMetrics = (plan: Plan, ids: readonly string[]): readonly string[] =>
@@ -40,7 +46,7 @@ export const requirements: Readonly<Record<HeadlineId, string>> = {
   duplicates: 'no cause has a known rate',
   window: 'it needs a design that keeps keys for a known time',
   rows: needsTable,
-  size: `${needsTable}. For keys in your own rows, limit provision.dataBytes`,
+  size: 'it needs a throughput',
   disk: `${needsTable}, in a store whose disk you provision`,
   ram: 'it needs a throughput and an in-memory store, such as Redis',
   writes: needsTable,

@@ -37,7 +37,7 @@ export {
   nameBeside,
 } from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
-export { findKeyPlace, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
+export { findKeyPlace, keepsKeysInOwnRows, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
 export { readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';
 export { evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';

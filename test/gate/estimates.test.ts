@@ -25,12 +25,15 @@ const log = { 'source.system': 'kafka', 'effect.system': 'postgres', 'source.par
 
 describe('a key in the inserted row', () => {
   test.each(['postgres', 'mysql', 'sqlserver', 'mongodb', 'dynamodb', 'clickhouse', 'bigquery'])(
-    'has no bound in %s until the rows have a retention',
+    'is counted in %s for one year, or for the retention of the rows',
     async (system) => {
       const given = { ...insert, 'effect.system': system, 'inbox.key.length': '36 B' };
       const limits = ['provision.dataBytes <= 1 GB', 'provision.dataBytes <= 10 TB'];
-      const unbounded = { outcome: 'broken', note: expect.stringContaining('set inbox.rowRetention') };
-      expect(await judge(given, ...limits)).toMatchObject([unbounded, unbounded]);
+      const note = expect.stringContaining('the keys of one year');
+      expect(await judge(given, ...limits)).toMatchObject([
+        { outcome: 'broken', note },
+        { outcome: 'met', note },
+      ]);
       const [small, large] = await judge({ ...given, 'inbox.rowRetention': '30 d' }, ...limits);
       expect([small?.outcome, large?.outcome]).toEqual(['broken', 'met']);
       // 648 million keys of 36 B. An index entry adds 15 B, in pages that are 69% full.
@@ -39,7 +42,7 @@ describe('a key in the inserted row', () => {
     },
   );
 
-  test('has a price for its storage, which is a lower bound of its cost', async () => {
+  test('has a price for its storage, but none for its load', async () => {
     const given = { ...insert, 'inbox.rowRetention': '30 d', 'cost.service': 'aws-rds' };
     const verdicts = await judge(
       given,
@@ -48,8 +51,9 @@ describe('a key in the inserted row', () => {
       'provision.addedVcpus < 9',
       'cost.storage <= 99 USD',
     );
-    expect(verdicts.map(({ outcome }) => outcome)).toEqual(['broken', 'unknown', 'unknown', 'met']);
-    expect(verdicts[1]?.note).toContain('limit cost.storage');
+    expect(verdicts.map(({ outcome }) => outcome)).toEqual(['broken', 'met', 'unknown', 'met']);
+    expect(verdicts[1]?.note).toContain('but not writing them');
+    expect(verdicts[2]?.note).toContain('limit cost or size instead');
     // 61.7 GB plus 20% on two nodes, at $0.115 per GiB.
     expect(verdicts[3]?.measured?.value).toBeCloseTo(((61.7e9 * 1.2 * 2) / 2 ** 30) * 0.115, 1);
   });

@@ -19,8 +19,11 @@ export function findKeyPlace(profile: Profile, design: Design): KeyPlace | undef
   return hasShortWindow(design) ? 'state-store' : undefined;
 }
 
-/** Keys in the user's own rows last as long as those do. */
-export function lacksRowRetention(profile: Profile, design: Design): boolean {
+export function keepsKeysInOwnRows(profile: Profile, design: Design): boolean {
   const place = findKeyPlace(profile, design);
-  return place !== undefined && place !== 'state-store' && !profile.inputs.has('inbox.rowRetention');
+  return place !== undefined && place !== 'state-store';
 }
+
+/** Keys in the user's own rows last as long as those do. */
+export const lacksRowRetention = (profile: Profile, design: Design): boolean =>
+  keepsKeysInOwnRows(profile, design) && !profile.inputs.has('inbox.rowRetention');

@@ -1,8 +1,8 @@
-import { isNegligible } from '../../units/index.ts';
+import { isNegligible, SECONDS } from '../../units/index.ts';
 import { nameChoice } from '../designs/choices.ts';
 import type { Design } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
-import { findKeyPlace } from '../designs/key-place.ts';
+import { findKeyPlace, keepsKeysInOwnRows, lacksRowRetention } from '../designs/key-place.ts';
 import { chosen } from '../inputs/profile.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import {
@@ -20,7 +20,7 @@ import { headlineDeclarations, measureHeadline, type Source } from './headline.t
 
 const ofState: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'writes', 'vcpus', 'iops'];
 
-/** The headline, and as numbers what a report says in words: that a design stores nothing, and the price of a unique key. */
+/** The headline, and as numbers what a report says in words: that a design stores nothing, and the size and price of keys in the user's rows. */
 export function measureResults(source: Source, design: Design): HeadlineFigures {
   const { design: _name, ...results } = measureHeadline(source, design);
   const add = (id: HeadlineId, figure: Omit<HeadlineFigure, 'label' | 'unit'>): void => {
@@ -29,10 +29,19 @@ export function measureResults(source: Source, design: Design): HeadlineFigures 
   };
   if (design.tables.length === 0 && findKeyPlace(source.profile, design) === undefined)
     for (const id of ofState) add(id, { value: 0, metrics: [] });
+  const data = source.figures.get('provision.dataBytes');
+  if (results.size === undefined && data !== undefined && keepsKeysInOwnRows(source.profile, design)) {
+    const isYearly = lacksRowRetention(source.profile, design);
+    add('size', {
+      value: isYearly ? (data.value * 30 * SECONDS.day) / SECONDS.year : data.value,
+      metrics: ['provision.dataBytes'],
+      ...(isYearly && { basis: 'per 30 d' }),
+    });
+  }
   const value = design.hasUniqueRow && source.figures.get('cost.storage')?.value;
   // The price of the writes is missing, unless the store charges nothing more for them.
   const { bound } = source.figures.get('cost.monthly') ?? {};
-  const { grows } = source.figures.get('provision.dataBytes') ?? {};
+  const grows = data?.grows;
   if (typeof value === 'number')
     add('cost', {
       value,

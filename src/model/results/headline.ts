@@ -20,7 +20,7 @@ export type HeadlineId = (typeof headlineIds)[number];
 export const isHeadlineId = (id: string): id is HeadlineId => headlineIds.some((each) => each === id);
 
 export interface HeadlineFigure extends Pick<Figure, 'label' | 'unit' | 'value' | 'bound' | 'grows'> {
-  /** The metrics or inputs whose sum it is. */
+  /** The metrics or inputs whose sum it is, or from which it is scaled to its basis. */
   readonly metrics: readonly string[];
   /** What the value refers to, if the total is unknown. */
   readonly basis?: 'per partition' | 'per 30 d';

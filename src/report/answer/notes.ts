@@ -77,8 +77,8 @@ function describeBudgets({ budgets }: Gate): readonly Text[] {
   if (budgets.length === 0) return [];
   const text = broken === undefined ? `✓ ${budgets.length} passed` : `✗ ${budgetSentence(broken)}`;
   const more = others.length === 0 ? '' : `; ${others.length} more failed`;
-  const note = broken === undefined ? budgets.find((budget) => budget.note !== undefined)?.note : undefined;
-  return [present([text + more, note]).join('. ')];
+  const notes = broken === undefined ? budgets.map(({ note }) => note) : [];
+  return [present([text + more, ...new Set(notes)]).join('. ')];
 }
 
 /** How sure the recommendation is, and how far the metrics reach that a review asks for first. */

@@ -13,6 +13,7 @@ import {
   outboxTable,
   type Plan,
   publishesOnly,
+  readResults,
   toFigure,
   usesOutbox,
 } from '../../model/index.ts';
@@ -49,15 +50,12 @@ function describeFootprint({ name, figures: { rows, size } }: Footprint, withNam
 
 /** The keys alone, in rows whose layout is unknown. Only the selected design has this metric. */
 function describeBareKeys(plan: Plan, design: Design): readonly Text[] {
-  if (design.key !== plan.assessment.key || !plan.figures.has('provision.dataBytes')) return [];
-  const growth = plan.figures.has('warehouse.monthBytes')
-    ? '{warehouse.monthBytes} to your table every 30 days'
-    : '{provision.dataBytes} to your rows each year';
-  const size = lacksRowRetention(plan.profile, design)
-    ? growth
-    : '{provision.dataBytes} to the rows of {inbox.rowRetention}';
+  const { size } = readResults(plan);
+  if (design.key !== plan.assessment.key || size === undefined) return [];
+  const place = size.basis === undefined ? 'the rows of {inbox.rowRetention}' : 'your table every 30 days';
   const length = printEstimate(inputNumber(plan.profile, 'uniqueKey.length'), 'B');
-  return [templateText(`Before compression, a key of ${length} adds ${size}.`, plan)];
+  const added = printEstimate(size.value, 'B');
+  return [templateText(`Before compression, a key of ${length} adds ${added} to ${place}.`, plan)];
 }
 
 /** Whether the design writes with a MERGE that one window bounds. */

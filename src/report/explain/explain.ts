@@ -1,6 +1,6 @@
 import type { ExplainDocument } from '../../documents/explain.ts';
 import { inputAt } from '../../model/inputs.ts';
-import { isHeadlineId, type Plan, readHeadline } from '../../model/index.ts';
+import { isHeadlineId, type Plan, readResults } from '../../model/index.ts';
 import { searchNames } from '../../profile/search.ts';
 import { amountOf, type Cell, piecesOf, type TableColumn, type Text, withExactAmounts } from '../content.ts';
 import type { Step } from './calculation.ts';
@@ -72,7 +72,7 @@ export function renderExplanation(plan: Plan, name: string, layout: Layout, full
 }
 
 function listSummed(plan: Plan, id: string): readonly string[] {
-  return isHeadlineId(id) ? (readHeadline(plan)[id]?.metrics ?? []) : [];
+  return isHeadlineId(id) ? (readResults(plan)[id]?.metrics ?? []) : [];
 }
 
 function renderInput(plan: Plan, path: string, layout: Layout, full: boolean): string | undefined {

@@ -7,6 +7,7 @@ import {
   type Plan,
   planCorrected,
   readHeadline,
+  readResults,
   type SheetFigure,
   simplify,
 } from '../../model/index.ts';
@@ -103,6 +104,14 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
       : [`With the fix: ${plainText(printHeadline(fixed))}.`];
   const head = { label, value, subject: design };
   if (figure === undefined) {
+    const result = readResults(plan)[id];
+    const [metric] = result?.metrics ?? [];
+    const origin = metric === undefined ? undefined : drawWhiteboard(plan, metric);
+    if (result && origin) {
+      const period = result.basis === undefined ? '' : ', which counts one year';
+      const note = `This counts only the keys in your own rows. It follows from ${metric}${period}.`;
+      return { ...origin, ...head, value: plainText(printHeadline(result)), notes: [note, ...fix] };
+    }
     const total = id === 'duplicates' ? drawWhiteboard(plan, 'duplicates.total') : undefined;
     return {
       ...head,
