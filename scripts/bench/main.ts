@@ -42,12 +42,12 @@ function milliseconds(args: readonly string[]): number {
 }
 
 /**
- * A command against the cold start of a plan, in pairs.
+ * A Node.js process against the cold start of a plan, in pairs.
  */
 function inColdStarts(what: string, args: readonly string[], limit: number, pairs: number): void {
   const ratios = Array.from({ length: pairs }, () => {
     const start = milliseconds([starter, ...planning]);
-    return milliseconds([starter, ...args]) / start;
+    return milliseconds(args) / start;
   });
   const ratio = median(ratios);
   rows.push({ what, measured: `${ratio.toFixed(2)} cold starts`, target: `below ${limit}`, reached: ratio < limit });
@@ -71,7 +71,7 @@ function settingsOfRepository() {
       writeFileSync(join(part, index % 100 === 0 ? `${index}-${name}` : name), text);
     }
     const what = 'settings of a repository of 5,000 files, 50 of them telling';
-    inColdStarts(what, ['settings', folder, '--format', 'json'], 5, 5);
+    inColdStarts(what, [starter, 'settings', folder, '--format', 'json'], 5, 5);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -191,7 +191,16 @@ function memory() {
   });
 }
 
-inColdStarts('a priced plan', [...planning, '--cost', 'aws-rds'], 1.2, 9);
+const libraryScript = `import { loadProfile, plan, renderText } from './dist/index.js';
+console.log(renderText(plan(loadProfile({ preset: '${preset}' }))));`;
+
+inColdStarts('a priced plan', [starter, ...planning, '--cost', 'aws-rds'], 1.2, 9);
+inColdStarts(
+  'a script that imports the library and prints a plan',
+  ['--input-type=module', '--eval', libraryScript],
+  1.5,
+  9,
+);
 settingsOfRepository();
 growth();
 growthOfSamples();

@@ -5,7 +5,7 @@ import { programTree } from '../profile/given-tree.ts';
 import { formerUnits, migratePath } from '../profile/migration.ts';
 import { readValue } from '../profile/value.ts';
 import { isUnit } from './dimension.ts';
-import { canBeNegative } from './sign.ts';
+import { canBeNegative } from './signed-figures.ts';
 
 /** A difference of two equal numbers can come out slightly below zero. */
 const roundingError = 1e-6;

@@ -1,11 +1,7 @@
 import { isOperatorNode, isSymbolNode, type MathNode } from 'mathjs/number';
 import { type ParsedExpression, textOf } from './expression.ts';
 import { refuse } from './problem.ts';
-
-/** Differences between two alternatives. Every other metric is a size, count, rate, duration or ratio. */
-const signedFigures: ReadonlySet<string> = new Set(['integerKey.saved', 'integerKey.savedPerRow']);
-
-export const canBeNegative = (figureId: string): boolean => signedFigures.has(figureId);
+import { canBeNegative } from './signed-figures.ts';
 
 /** Rejects a comparison of a negative constant with something that is never negative: no plan could change its result. */
 export function rejectNegativeLimit(

@@ -4,8 +4,7 @@ import { build } from 'esbuild';
 import { expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 
-// The checkout also has the development dependencies, so no other test here would miss one.
-test('the built library and CLI import only packages that an installation has', async () => {
+async function readModules() {
   const { metafile } = await build({
     entryPoints: ['dist/index.js', 'dist/bundle/cli.js', 'dist/bundle/drill-consumer.js'],
     absWorkingDir: fileURLToPath(new URL('../..', import.meta.url)),
@@ -19,11 +18,25 @@ test('the built library and CLI import only packages that an installation has', 
     write: false,
     logLevel: 'error',
   });
-  const imported = Object.values(metafile.inputs)
+  return metafile.inputs;
+}
+
+// The checkout also has the development dependencies, so no other test here would miss one.
+test('the built library and CLI import only packages that an installation has', async () => {
+  const imported = Object.values(await readModules())
     .flatMap(({ imports }) => imports)
     .filter(({ external = false, path }) => external && !isBuiltin(path))
     .flatMap(({ path }) => /^(?:@[\w.-]+\/)?\w[\w.-]*/.exec(path) ?? []);
   const declared = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
   expect(imported).toContain('valibot');
   expect(imported.filter((name) => !declared.includes(name))).toEqual([]);
+});
+
+test('importing the library does not load mathjs, which only budgets need', async () => {
+  const modules = await readModules();
+  const loaded = new Set(['dist/index.js']);
+  for (const module of loaded)
+    for (const { kind, path } of modules[module]?.imports ?? []) if (kind !== 'dynamic-import') loaded.add(path);
+  expect(loaded).toContain('valibot');
+  expect([...loaded].filter((path) => path.startsWith('mathjs'))).toEqual([]);
 });
