@@ -1,4 +1,4 @@
-import { assessProtection, type Cause, isRegression, type Plan, plan } from '../model/index.ts';
+import { assessProtection, type Cause, isRegression, plan, type Plan, unprinted } from '../model/index.ts';
 import type { Budget } from './budget.ts';
 import type { FleetRowOptions } from './fleet.ts';
 import { type Candidate, listCandidates } from './fix-candidates.ts';
@@ -29,7 +29,7 @@ const listFailures = ({ plan: { findings }, gate }: GateResult, { policy }: Term
 
 /** Undefined if the candidate makes something else fail. */
 function tryCandidate(candidate: Candidate, from: GateResult, terms: Terms): Trial | undefined {
-  const planned = plan(candidate.apply(from.plan.profile), { comparison: false, unused: false });
+  const planned = plan(candidate.apply(from.plan.profile), unprinted);
   const result = judgeGate(planned, terms.budgets, terms.baseline);
   const [before, after] = [listFailures(from, terms), listFailures(result, terms)];
   if (after.some((id) => !before.includes(id))) return undefined;

@@ -1,4 +1,4 @@
-import { type BudgetVerdict, once, plan, type Plan } from '../model/index.ts';
+import { type BudgetVerdict, once, plan, type Plan, unprinted } from '../model/index.ts';
 import { isDuration, withValues } from '../model/inputs.ts';
 import { listChoices, type Pin } from '../profile/pins.ts';
 import { printEstimate } from '../units/index.ts';
@@ -12,7 +12,7 @@ const readChosen = ({ decisions }: Plan, path: string): number =>
 /** The metrics with a much smaller value in place of a chosen one, because a bill changes only in steps. */
 function planWithout(planned: Plan, { path }: Pin): Figures {
   const other = withValues(planned.profile, { [path]: isDuration(path) ? readChosen(planned, path) / 10 : 1 });
-  return readFigures(plan(other, { comparison: false, unused: false }));
+  return readFigures(plan(other, unprinted));
 }
 
 /**

@@ -1,5 +1,14 @@
 import { type Constraint, selectWindowSubject, type Solution, solve, type SolvedPoint } from '../model/explore.ts';
-import { designOf, isHeadlineId, plan, type Plan, readResults, summarize, usesWindow } from '../model/index.ts';
+import {
+  designOf,
+  isHeadlineId,
+  plan,
+  type Plan,
+  readResults,
+  summarize,
+  unprinted,
+  usesWindow,
+} from '../model/index.ts';
 import { type Profile, withValues } from '../model/inputs.ts';
 import { shortenPaths } from '../profile/input-names.ts';
 import { listPathsSet } from '../profile/short-values.ts';
@@ -28,7 +37,7 @@ export function solveKey(stated: Profile, key: string, constraint: Constraint): 
 /** The plans at the ends of the solution, or else the plan as stated. */
 function planEnds(points: readonly SolvedPoint[], profile: Profile, paths: readonly string[]): readonly Plan[] {
   const ends = points.map(({ value }) => withValues(profile, Object.fromEntries(paths.map((path) => [path, value]))));
-  return (ends.length === 0 ? [profile] : ends).map((each) => plan(each, { comparison: false, unused: false }));
+  return (ends.length === 0 ? [profile] : ends).map((each) => plan(each, unprinted));
 }
 
 function explainResults(

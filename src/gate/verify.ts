@@ -1,6 +1,6 @@
 import type { ReferenceCase, ReferenceRun } from '../documents/reference-case.ts';
 import type { Verification, VerificationCheck } from '../documents/verify.ts';
-import { plan, type Plan } from '../model/index.ts';
+import { plan, type Plan, unprinted } from '../model/index.ts';
 import { loadProfile, type ProfileSources } from '../profile/index.ts';
 import { version } from '../version.ts';
 
@@ -24,7 +24,7 @@ export function verifyCases(references: readonly ReferenceCase[], sources: Profi
 
 export function planRun(given: ReferenceRun['given'], sources: ProfileSources): Plan {
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
-  return plan(loadProfile({ flags }, sources), { comparison: false, unused: false });
+  return plan(loadProfile({ flags }, sources), unprinted);
 }
 
 export function checkPlan(planned: Plan, run: ReferenceRun, tolerance: number): Check[] {

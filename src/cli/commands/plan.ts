@@ -70,7 +70,7 @@ export const plan = command({
         compute: ({ profile, sampling, judge, forms }) => {
           const { full = false } = args;
           const details = full || forms.some((form) => form !== 'text' && form !== 'markdown');
-          const planned = withUncertainty(planOf(profile, { details }), sampling);
+          const planned = withUncertainty(planOf(profile, { details, trials: details }), sampling);
           return { ...(judge?.(planned) ?? { plan: planned, gate: undefined }), full, ownFlags: listOwnFlags(args) };
         },
         verdict: ({ plan: planned, gate }) => planVerdict(listObjections(planned.verdict), gate, args['fail-on']),

@@ -1,4 +1,4 @@
-import { listUsualMetrics, plan } from '../../model/index.ts';
+import { listUsualMetrics, plan, unprinted } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { analyzeHeadline, drawsOf, sensitivityOf } from '../../model/explore.ts';
 import { InputError } from '../../profile/index.ts';
@@ -51,7 +51,7 @@ export const sensitivity = command({
         compute: ({ profile, sampling, forms, asked }) => {
           if (asked === undefined && !forms.includes('json'))
             return analyzeHeadline(
-              plan(profile, { comparison: false, unused: false }),
+              plan(profile, unprinted),
               args.samples === undefined ? { ...sampling, samples: headlineSamples } : sampling,
             );
           const figures = sensitivityOf(profile, asked ?? usualFigures(profile), sampling);

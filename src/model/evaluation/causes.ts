@@ -11,6 +11,7 @@ import { inputAt } from '../inputs/index.ts';
 import { applies, choice, type Profile, quantity } from '../inputs/profile.ts';
 import type { MissingInput, UnknownCause } from '../results/plan.ts';
 import type { Evaluation, FigureReader } from './evaluation.ts';
+import { once } from './once.ts';
 
 /** A cause of duplicates; its metrics are `duplicates.<id>` and, at the worst, `duplicates.<id>Worst`. */
 export interface Cause {
@@ -241,6 +242,7 @@ function isNeeded(input: string, profile: Profile, read: FigureReader): boolean 
 type Outcome = Pick<MissingInput, 'changes' | 'decides'>;
 
 /**
+ * Each trial decides again, so it runs only when its outcome is read.
  * @param sizing the inputs that size the tables of the recommended and the selected design
  * @param decides whether another design would be recommended with these metrics
  */
@@ -259,17 +261,28 @@ export function missingInputs(
     );
     return { changes, decides: decides(tried) };
   };
-  const outcomes = new Map<string, Outcome>();
+  const outcomes = new Map<string, () => Outcome>();
   return Object.entries(wanted).flatMap(([input, { readOff }]): readonly MissingInput[] => {
     const cause = ofCauses.get(input);
     const isWanted = cause !== undefined || sizing.includes(input) || isNeeded(input, profile, read);
     if (!isWanted || profile.inputs.has(input) || !applies(profile, input)) return [];
     // A cause has a rate only if all its inputs are set, so they share one trial.
     const paths = cause?.inputs ?? [input];
-    const outcome = outcomes.get(paths.join()) ?? tryInputs(paths);
+    const outcome = outcomes.get(paths.join()) ?? once(() => tryInputs(paths));
     outcomes.set(paths.join(), outcome);
     const label = inputAt(input)?.label ?? input;
-    const changes = [...(cause ? [cause.figure] : []), ...outcome.changes];
-    return [{ input, label, readOff, changes, decides: outcome.decides }];
+    return [
+      {
+        input,
+        label,
+        readOff,
+        get changes() {
+          return [...(cause ? [cause.figure] : []), ...outcome().changes];
+        },
+        get decides() {
+          return outcome().decides;
+        },
+      },
+    ];
   });
 }

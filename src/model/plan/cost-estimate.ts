@@ -21,7 +21,7 @@ import {
   type PriceSource,
   type Unpriced,
 } from '../results/cost.ts';
-import { once } from './once.ts';
+import { once } from '../evaluation/once.ts';
 import { lacksKeyLoad } from './partial.ts';
 import { compareServices, findSaving } from './savings.ts';
 

@@ -43,7 +43,7 @@ import { assessDesign } from './assessment.ts';
 import { estimateCost } from './cost-estimate.ts';
 import { markGrowing } from './growing.ts';
 import { recommendOnQueue } from './on-queue.ts';
-import { once } from './once.ts';
+import { once } from '../evaluation/once.ts';
 import { markPartialLoad, markPartialSums } from './partial.ts';
 import { listDroppedInputs, selectProducerFigures } from './producer.ts';
 import { planProvisioning } from './provisioning.ts';
@@ -59,13 +59,18 @@ export interface PlanOptions {
   readonly details?: boolean;
   /** Whether to look for stated inputs that the plan ignores, which can take as long as the rest. Default: true. */
   readonly unused?: boolean;
+  /** Whether the note on missing inputs says which of them could change the recommendation. Default: true. */
+  readonly trials?: boolean;
 }
+
+/** For a plan that is not printed, of which only the metrics, the design and the problems are read. */
+export const unprinted: PlanOptions = { comparison: false, unused: false, trials: false };
 
 const mostFlipPoints = 8;
 
 /**
  * Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan.
- * `recommendation.flipPoints` and `cost.services` are computed when they are first read.
+ * `recommendation.flipPoints`, `cost.services` and the outcomes under `missing` are computed when they are first read.
  */
 export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const { comparison = true, flipPoints = mostFlipPoints } = options;
@@ -108,6 +113,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     read: evaluation.read,
     horizons,
     missing,
+    trials: options.trials ?? true,
     unused,
     choice: () => choice,
   };
@@ -172,7 +178,7 @@ export function planCorrected({ profile, corrected }: Plan, details = false): Pl
   if (corrected === undefined) return undefined;
   const planned =
     (details ? undefined : correctedPlans.get(corrected)) ??
-    plan(restate(profile, toValues(corrected.changes)), { details, unused: false });
+    plan(restate(profile, toValues(corrected.changes)), { details, unused: false, trials: false });
   if (!details) correctedPlans.set(corrected, planned);
   return planned;
 }

@@ -4,7 +4,7 @@ import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
 import { isKept } from '../recommend/review.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Verdict } from '../results/verdict.ts';
-import { plan } from './plan.ts';
+import { plan, unprinted } from './plan.ts';
 
 const isManageable = ({ profile, figures, recommendation }: Plan): boolean =>
   isInboxEnough({ profile, value: (id) => figures.get<string>(id)?.value, assumed: [] }, designOf(recommendation));
@@ -18,7 +18,7 @@ export function hasSimplerInbox(planned: Plan): boolean {
 /** Whether to offer such an inbox. Planning with it must add no failure or warning. */
 export function allowsSimplerInbox(planned: Plan): boolean {
   if (planned.review !== undefined || !isManageable(planned)) return false;
-  const other = plan(withValues(planned.profile, { design: 'inbox-table' }), { comparison: false, unused: false });
+  const other = plan(withValues(planned.profile, { design: 'inbox-table' }), unprinted);
   return (
     hasSimplerInbox(other) &&
     other.findings.every(

@@ -43,6 +43,13 @@ const findLargest = ({ read }: RuleContext, side: 0 | 1): string | undefined =>
     .filter((id) => read(id) > 0)
     .toSorted((one, other) => Math.sign(read(other) - read(one)) || 0)[0];
 
+function describeDeciding(missing: RuleContext['missing']): string {
+  const deciding = missing.filter(({ decides }) => decides).map(({ label }) => label);
+  return deciding.length === 0
+    ? 'the recommendation does not depend on them'
+    : `the recommendation depends on: ${listed(deciding)}`;
+}
+
 const nameCause = (id: string): string => labelOf(id).replace(/, worst$/, '');
 
 const atLeastOnce = 'An at-least-once broker can also redeliver acknowledged messages, which no setting prevents.';
@@ -216,7 +223,7 @@ export const inputRules: readonly Rule[] = [
     level: 'info',
     when: 'An input needed to estimate duplicates or storage is missing.',
     why: 'A missing input is unknown, not zero, so totals that omit it are lower bounds.',
-    check: ({ profile, value, missing }) => {
+    check: ({ profile, value, missing, trials }) => {
       // Missing delays affect the window and not the totals, and have their own findings.
       const open = missing.filter(({ input }) => !input.startsWith('horizons.'));
       if (open.length === 0) return undefined;
@@ -225,13 +232,8 @@ export const inputRules: readonly Rule[] = [
         open[0]?.input === 'workload.throughput' &&
         value('inbox.impliedThroughput') !== undefined &&
         !isDefault(profile, 'inbox.window');
-      const deciding = missing.filter(({ decides }) => decides).map(({ label }) => label);
-      const hangs =
-        deciding.length === 0
-          ? 'the recommendation does not depend on them'
-          : `the recommendation depends on: ${listed(deciding)}`;
       return {
-        message: `Missing inputs: ${listed(open.map(({ label }) => label))}. The estimates omit them, and ${hangs}.`,
+        message: `Missing inputs: ${listed(open.map(({ label }) => label))}. The estimates omit them${trials ? `, and ${describeDeciding(missing)}` : ''}.`,
         advice: `Set ${open.slice(0, mostListed).map(howToGive).join('; ')}.${counted ? ' The measured row count implies {inbox.impliedThroughput}.' : ''}`,
       };
     },

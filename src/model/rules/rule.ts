@@ -18,6 +18,8 @@ export interface RuleContext extends DesignContext {
   readonly read: FigureReader;
   /** The most important first. */
   readonly missing: readonly MissingInput[];
+  /** Whether to read the outcome of trying each missing input. */
+  readonly trials?: boolean;
   readonly unused?: readonly UnusedInput[];
   /** A function, so that a sweep decides only where a rule asks. */
   readonly choice: () => DesignChoice;

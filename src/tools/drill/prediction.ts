@@ -1,4 +1,4 @@
-import { plan } from '../../model/index.ts';
+import { plan, unprinted } from '../../model/index.ts';
 import { loadProfile, type ProfileSources, type ProfileValues } from '../../profile/index.ts';
 import type { Expectation } from './causes.ts';
 import type { Outcome, Scenario } from './scenario.ts';
@@ -74,6 +74,6 @@ export function predictRepeats(
 ): number | undefined {
   if (figure === 'nothing') return 0;
   const profile = loadProfile({ values: describeRun(figure, scenario, outcome) }, noSources);
-  const value = plan(profile, { comparison: false, unused: false }).figures.get(figure)?.value;
+  const value = plan(profile, unprinted).figures.get(figure)?.value;
   return value === undefined ? undefined : value + extra;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { check, loadProfile, plan, type Plan } from '../../../src/index.ts';
 import { designOf, hasShortWindow, usesWindow } from '../../../src/model/index.ts';
-import { once } from '../../../src/model/plan/once.ts';
+import { once } from '../../../src/model/evaluation/once.ts';
 import { replan } from '../../../src/page/replan.ts';
 import { loadProfile as load, noSources } from '../../../src/profile/index.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';

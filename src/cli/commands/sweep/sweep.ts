@@ -13,7 +13,7 @@ import { figureList } from '../../parsing/numbers.ts';
 import { profileOf } from '../../profile/profile-arguments.ts';
 import { report } from '../../skeleton.ts';
 import { axesOf, roundAxes, variedInputs } from './sweep-axes.ts';
-import { isHeadlineId, plan, type Plan } from '../../../model/index.ts';
+import { isHeadlineId, plan, type Plan, unprinted } from '../../../model/index.ts';
 import type { Profile, Values } from '../../../model/inputs.ts';
 import { remembering } from '../../../files/profile-files.ts';
 import { type Io } from '../../io.ts';
@@ -123,7 +123,7 @@ function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (at: r
     const flags = axes.flatMap((axis, index) =>
       listVaried(axis).map((path) => ({ flag: '--vary', path, text: printExact(at[index] ?? 0, axis.unit) })),
     );
-    return plan(loadProfile({ base, flags }, sources), { comparison: false, unused: false });
+    return plan(loadProfile({ base, flags }, sources), unprinted);
   };
 }
 
