@@ -68,7 +68,9 @@ describe.each(releases)('release %s', (release) => {
   test.each(readdirSync(join(cwd, 'plans')))('an unchanged profile passes against the saved %s', async (name) => {
     const saved = read(`plans/${name}`);
     const service = v.parse(pricedBy, JSON.parse(saved)).profile.inputs['cost.service']?.written;
-    const text = `${read(`profiles/${name.replace('.json', '.yaml')}`)}${service === undefined ? '' : `cost: { service: ${service} }\n`}`;
+    const profile = read(`profiles/${name.replace('.json', '.yaml')}`);
+    const text =
+      service === undefined || /^cost:/m.test(profile) ? profile : `${profile}cost: { service: ${service} }\n`;
     const head = plan(loadProfile({ text }));
     const budgets = [...listKeys(saved).metrics]
       .filter((id) => publicIds.has(id) && head.figures.has(id))

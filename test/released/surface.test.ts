@@ -16,10 +16,12 @@ import { fromFragment } from '../../src/page/link.ts';
 import { replan } from '../../src/page/replan.ts';
 import { profileJsonSchema } from '../../src/profile/json-schema.ts';
 import { HEADINGS, sections } from '../../src/profile/keys.ts';
-import { migratePath } from '../../src/profile/migration.ts';
+import { findShortName, readSourceKind, resolveKey } from '../../src/profile/short-names.ts';
 import { runInMemory } from '../cli/program.ts';
 import { listFields } from './keys.ts';
 import { locateRelease, releases } from './releases.ts';
+import { folderWith } from '../cli/folder.ts';
+import { allowRounding } from '../allow-rounding.ts';
 
 const names = v.array(v.string());
 const surfaceSchema = v.object({
@@ -62,7 +64,7 @@ describe.each(releases)('release %s', (release) => {
   test('exports, profile keys, rule ids and metric ids still exist', () => {
     expect({
       exports: surface.exports.filter((name) => !(name in library)),
-      keys: surface.keys.filter((key) => !isHeading(key) && !sections.has(key) && !inputAt(migratePath(key))),
+      keys: surface.keys.filter((key) => !isHeading(key) && !sections.has(key) && !inputAt(resolveKey(key))),
       rules: surface.rules.filter((id) => !ruleCatalogue.some((rule) => rule.id === id)),
       figures: surface.figures.filter((id) => !publicIds.has(id)),
     }).toEqual({ exports: [], keys: [], rules: [], figures: [] });
@@ -83,11 +85,14 @@ describe.each(releases)('release %s', (release) => {
     const text = read(`profiles/${name}`);
     const document: unknown = parse(text);
     expect(validateProfile(document), ajv.errorsText(validateProfile.errors)).toBe(true);
-    const { inputs } = library.loadProfile({ file: join(cwd, 'profiles', name) });
+    const profile = library.loadProfile({ file: join(cwd, 'profiles', name) });
     const paths = listKeys(document)
       .filter((key) => !isHeading(key))
-      .map((key) => (sections.has(key) ? `${key}.columns` : migratePath(key)));
-    expect(paths.filter((path) => inputs.get(path)?.origin.kind !== 'file')).toEqual([]);
+      .map((key) => (key === 'window' && /^window: forever/m.test(text) ? 'practices.expiry' : key))
+      .map((key) =>
+        sections.has(key) && !findShortName(key) ? `${key}.columns` : resolveKey(key, readSourceKind(profile)),
+      );
+    expect(paths.filter((path) => profile.inputs.get(path)?.origin.kind !== 'file')).toEqual([]);
   });
 
   test('check plans every profile and warns at most once', async () => {
@@ -112,7 +117,7 @@ describe.each(releases)('release %s', (release) => {
     const { code, stdout } = await runInMemory(['diff', `plans/${name}`, profile, '--format', 'json'], { cwd });
     expect(code).toBe(0);
     const { inputs } = v.parse(v.object({ inputs: v.array(v.object({ path: v.string() })) }), JSON.parse(stdout));
-    const stated = listKeys(parse(read(profile))).flatMap((key) => [key, migratePath(key)]);
+    const stated = listKeys(parse(read(profile))).flatMap((key) => [key, resolveKey(key)]);
     expect(inputs.filter(({ path }) => stated.includes(path))).toEqual([]);
   });
 
@@ -165,6 +170,35 @@ test.each(['26f382f', '58a444e'])('the budget and price files of %s give their r
   expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
 });
 
+describe('the files of 35b5c4e', () => {
+  const cwd = locateRelease('35b5c4e');
+  const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
+  const run = (line: string) => runInMemory(['plan', ...line.split(' '), '--json'], { cwd });
+
+  test('give the results of their headline budgets and prices', async () => {
+    const profile = 'profiles/short-queue.yaml';
+    const gated = await run(`${profile} --budgets budgets.yaml --baseline plans/short-queue.json --key-size 60B`);
+    expect(gated.code).toBe(0);
+    expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(2);
+    expect((await run(`${profile} --prices prices.yaml --cost own-postgres-reserved`)).stdout).toContain(
+      'example rate card',
+    );
+  });
+
+  const summaries = v.parse(v.record(v.string(), v.looseObject({})), JSON.parse(read('summaries.json'), allowRounding));
+
+  test.each(Object.entries(summaries))('keep the JSON summary of %s', async (name, summary) => {
+    expect(JSON.parse((await run(`profiles/${name}`)).stdout)).toMatchObject({ summary });
+  });
+
+  test.each(['notes/design.md', 'notes/check.md'])('let a report replace %s, unless it was edited', async (file) => {
+    const folder = folderWith({ 'same.md': read(file), 'edited.md': read(file).replace('Deduplication', 'Our') });
+    const command = file.includes('check') ? ['check', 'preset:telemetry'] : ['plan', '--preset=telemetry'];
+    const write = async (name: string) => (await runInMemory([...command, '-o', name], { cwd: folder })).code;
+    expect([await write('same.md'), await write('edited.md')]).toEqual([0, 2]);
+  });
+});
+
 test('the accepted growth of 58a444e passes against its baseline', async () => {
   const line = 'check profiles/accepted-growth.yaml --baseline profiles/batched-inbox.yaml';
   expect(await runInMemory(line.split(' '), { cwd: locateRelease('58a444e') })).toMatchObject({
@@ -175,7 +209,7 @@ test('the accepted growth of 58a444e passes against its baseline', async () => {
 
 const linksSchema = v.array(v.object({ profile: v.string(), fragment: v.string(), shows: names }));
 
-test.each(['7136128', '26f382f', '58a444e'])('the page links of %s show their plans', (release) => {
+test.each(['7136128', '26f382f', '58a444e', '35b5c4e'])('the page links of %s show their plans', (release) => {
   const cwd = locateRelease(release);
   const links = v.parse(linksSchema, JSON.parse(readFileSync(join(cwd, 'links.json'), 'utf8')));
   for (const { profile: file, fragment, shows } of links) {

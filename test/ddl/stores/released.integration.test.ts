@@ -31,7 +31,7 @@ function readReleased(store: string, design: string, release = '7136128'): Writt
   return { folder: folderWith(files), names: Object.keys(files), read: (name) => files[name] ?? '' };
 }
 
-const installations = ['7136128', '26f382f', '58a444e'].flatMap((release) =>
+const installations = ['7136128', '26f382f', '58a444e', '35b5c4e'].flatMap((release) =>
   releasedStores.map((store) => ({ ...store, release })),
 );
 
@@ -89,14 +89,14 @@ test.each(installations.filter(({ id }) => id !== 'redis'))(
   },
 );
 
-const importUniqueKey = async (store: string) => ({
-  released: await importFiles(readReleased(store, 'unique-key', '58a444e')),
+const importUniqueKey = async (store: string, release: string) => ({
+  released: await importFiles(readReleased(store, 'unique-key', release)),
   current: await importFiles(await writeFiles(describeInsert(store))),
 });
 
-describe('the unique keys that 58a444e stored', () => {
+describe.each(['58a444e', '35b5c4e'])('the unique keys that %s stored', (release) => {
   test('are duplicates in MongoDB', async () => {
-    const { released, current } = await importUniqueKey('mongodb');
+    const { released, current } = await importUniqueKey('mongodb', release);
     const { db } = openScratchDatabase(new MongoClient(services.mongodb));
     const insert = (count: number, code: typeof current) =>
       countOutcomes(count, async (next) => String(await call(code['insertRow'], db, next, {})));
@@ -106,7 +106,7 @@ describe('the unique keys that 58a444e stored', () => {
   });
 
   test('are duplicates in DynamoDB on moto', async () => {
-    const { released, current } = await importUniqueKey('dynamodb');
+    const { released, current } = await importUniqueKey('dynamodb', release);
     await createTable(released['createTable']);
     await send('PutItem', call(released['insertRow'], message, {}));
     await expect(send('PutItem', call(current['insertRow'], message, {}))).rejects.toThrow('ConditionalCheckFailed');
