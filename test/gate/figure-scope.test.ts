@@ -39,7 +39,7 @@ describe.each([
   test('have that size in the summary and in explain', () => {
     const planned = planOf({ ...insert, database });
     for (const text of [renderText(planned), explain(planned, 'size')])
-      expect(text.replaceAll(/\s+/g, ' ')).toContain(`${((30 * perDay) / 1e9).toFixed(1)} GB`);
+      expect(text?.replaceAll(/\s+/g, ' ')).toContain(`${((30 * perDay) / 1e9).toFixed(1)} GB`);
   });
 });
 
