@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { publishComment } from '../../action/comment.mjs';
 import { bot, person, personalToken } from './host.ts';
 import { orders, Pipeline, safe, shortWindow, unsafe } from './pipeline.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const regression = 'A delay is no longer covered';
 
@@ -75,20 +76,23 @@ describe('the baseline', () => {
     expect((await pipeline.github()).summary).toContain(regression);
   });
 
-  it.each([{}, { baseline: 'main' }])('is not compared with itself on pull_request_target, with %j', async (inputs) => {
-    const pipeline = await Pipeline.open(unsafe);
-    pipeline.event = { name: 'pull_request_target' };
-    pipeline.checkOut('main');
-    const { code, summary } = await pipeline.github(inputs);
-    expect([code, summary]).toEqual([2, expect.stringContaining('not this pull request')]);
-    expect(summary).not.toContain('baseline');
-    for (const advised of ['change', 'merge']) {
-      pipeline.checkOut(advised);
-      expect(await pipeline.github(inputs)).toMatchObject({ code: 1, summary: expect.stringContaining(regression) });
-    }
-  });
+  it.each(sampleCases([{}, { baseline: 'main' }], 2))(
+    'is not compared with itself on pull_request_target, with %j',
+    async (inputs) => {
+      const pipeline = await Pipeline.open(unsafe);
+      pipeline.event = { name: 'pull_request_target' };
+      pipeline.checkOut('main');
+      const { code, summary } = await pipeline.github(inputs);
+      expect([code, summary]).toEqual([2, expect.stringContaining('not this pull request')]);
+      expect(summary).not.toContain('baseline');
+      for (const advised of ['change', 'merge']) {
+        pipeline.checkOut(advised);
+        expect(await pipeline.github(inputs)).toMatchObject({ code: 1, summary: expect.stringContaining(regression) });
+      }
+    },
+  );
 
-  it.each([{}, { baseline: 'main' }])(
+  it.each(sampleCases([{ baseline: 'main' }, {}], 2))(
     'is compared with commits that the job adds to the change, with %j',
     async (inputs) => {
       const pipeline = await Pipeline.open(unsafe);
@@ -191,14 +195,17 @@ describe('the comment', () => {
     expect(pipeline.host.writes).toBe(3);
   });
 
-  it.each(['GITHUB_WORKFLOW', 'GITHUB_JOB', 'GITHUB_ACTION'])('of another %s is left alone', async (name) => {
-    const pipeline = await Pipeline.open(unsafe);
-    await pipeline.github();
-    pipeline.run++;
-    pipeline.env[name] = 'mail';
-    expect(await pipeline.github({ profiles: 'services/mail.yaml' })).toMatchObject({ code: 0 });
-    expect(pipeline.comment).toContain('1 failed');
-  });
+  it.each(sampleCases(['GITHUB_WORKFLOW', 'GITHUB_JOB', 'GITHUB_ACTION'], 3))(
+    'of another %s is left alone',
+    async (name) => {
+      const pipeline = await Pipeline.open(unsafe);
+      await pipeline.github();
+      pipeline.run++;
+      pipeline.env[name] = 'mail';
+      expect(await pipeline.github({ profiles: 'services/mail.yaml' })).toMatchObject({ code: 0 });
+      expect(pipeline.comment).toContain('1 failed');
+    },
+  );
 
   it('of 0.4.0 is updated', async () => {
     const pipeline = await Pipeline.open(safe);

@@ -27,6 +27,9 @@ const services = {
   'budgets.yaml': /```yaml\n( *- expression.*?) *```/s.exec(readProjectFile('docs/ci.md'))?.[1] ?? '',
 };
 
+/** Each pipeline has its own TMPDIR, in which Node.js would compile the same scripts again. */
+const compileCache = join(projectRoot, 'node_modules/.cache/action-tests');
+
 interface Exit {
   readonly code: number | null;
   readonly log: string;
@@ -63,7 +66,12 @@ export class Pipeline {
   readonly workspace = join(this.root, 'workspace');
   readonly host = new Host(join(this.root, 'origin'));
   readonly actionPath = join(this.root, 'the planner');
-  env: NodeJS.ProcessEnv = { HOME: this.root, TMPDIR: this.root, PATH: process.env['PATH'] };
+  env: NodeJS.ProcessEnv = {
+    HOME: this.root,
+    TMPDIR: this.root,
+    PATH: process.env['PATH'],
+    NODE_COMPILE_CACHE: compileCache,
+  };
   event: { readonly name: string; readonly payload?: object } = { name: 'pull_request' };
 
   /** Each push starts a run. */

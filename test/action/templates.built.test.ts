@@ -2,8 +2,14 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { bot, person } from './host.ts';
 import { orders, Pipeline, safe, unsafe } from './pipeline.ts';
+import { takeTurns } from '../sample-cases.ts';
 
-describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
+const platforms = ['github', 'gitlab'] as const;
+
+describe.each(platforms)('the %s template', (platform) => {
+  // For the code that both platforms share.
+  const shared = takeTurns(platform, platforms);
+
   it('fails a window that is too short, and updates its comment once that is fixed', async () => {
     const pipeline = await Pipeline.open(unsafe);
     const { code, log, junit } = await pipeline[platform]();
@@ -22,7 +28,7 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     expect(pipeline.comment).toContain('`throughput` | 400 msg/s | 420 msg/s');
   });
 
-  it('is silent while no plan differs, and updates its comment after a revert', async () => {
+  shared('is silent while no plan differs, and updates its comment after a revert', async () => {
     const pipeline = await Pipeline.open({ README: 'Services', 'services/orders.yaml': `# Orders\n${orders}` });
     expect(await pipeline[platform]()).toMatchObject({ code: 0 });
     expect(pipeline.host.comments).toEqual([]);
@@ -35,7 +41,7 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     expect(pipeline.comment).toContain(`Checked commit ${pipeline.sha('change')}`);
   });
 
-  it('comments on a change that only removes a budget', async () => {
+  shared('comments on a change that only removes a budget', async () => {
     const pipeline = await Pipeline.open(
       { 'budgets.yaml': '- writes <= 9000/s' },
       { 'budgets.yaml': '- writes <= 9000/s\n- size <= 321 GB' },
@@ -44,7 +50,7 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     expect(pipeline.comment.split('<details>')[0]).toContain('321 GB');
   });
 
-  it('keeps one comment after the list of profiles is edited', async () => {
+  shared('keeps one comment after the list of profiles is edited', async () => {
     const pipeline = await Pipeline.open(unsafe);
     await pipeline[platform]();
     pipeline.push({});
@@ -53,7 +59,7 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     expect(pipeline.comment).toContain('## Deduplication check: 2 passed\n');
   });
 
-  it('does not overwrite the comment of a later run', async () => {
+  shared('does not overwrite the comment of a later run', async () => {
     const pipeline = await Pipeline.open(unsafe);
     await pipeline[platform]();
     pipeline.push(safe);
@@ -62,7 +68,7 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     expect(pipeline.comment).toContain('1 failed');
   });
 
-  it('retries a server error without commenting twice', async () => {
+  shared('retries a server error without commenting twice', async () => {
     const pipeline = await Pipeline.open(safe);
     pipeline.host.outages.push('applied', 'lost');
     expect((await pipeline[platform]()).log).not.toContain('Could not comment');
@@ -89,7 +95,7 @@ describe.each(['github', 'gitlab'] as const)('the %s template', (platform) => {
     expect(comments.toSpliced(200, 1)).toEqual(others);
   });
 
-  it.each([
+  shared.each([
     [0, safe],
     [1, unsafe],
   ])('warns without write permission, and keeps exit code %i', async (code, change) => {

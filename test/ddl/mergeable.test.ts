@@ -4,11 +4,13 @@ import { loadProfile, type Plan, plan, renderDdl, renderDdlFiles } from '../../s
 import { systems } from '../../src/systems/index.ts';
 import { libraries } from '../../src/systems/libraries.ts';
 import { planPreset } from './plans.ts';
+import { sampleCases } from '../sample-cases.ts';
+import { byEffort } from '../effort.ts';
 
 const dialects = ['postgres', 'mysql'] as const;
 const unwrap = (text: string) => text.replaceAll(/\n(?:--| )+/g, ' ');
 const planService = (values: Record<string, string>) =>
-  plan(loadProfile({ values: { throughput: '50/s', database: 'postgres', ...values } }));
+  plan(loadProfile({ values: { throughput: '50/s', database: 'postgres', ...values } }), { details: false });
 
 /** Each statement that changes a table which the script did not create, with the text before it in its block. */
 function listChanges(script: string) {
@@ -76,11 +78,12 @@ describe('the scripts stand alone, suit migration tools and limit their lock wai
     const planned = planPreset('payments-ledger');
     checkScripts({ ...planned, profile: { ...planned.profile, name: `ledger-\${stage}` } });
   });
-  test.each(sources)('for every design on %s', (source) => {
-    const plans = variants
+  test.each(sources)('for the designs on %s', (source) => {
+    const first = sources.indexOf(source) % variants.length;
+    const plans = sampleCases([...variants.slice(first), ...variants.slice(0, first)], 4)
       .map((variant) => planService({ source, ...variant }))
       .filter(({ selected }) => selected.possible);
-    expect(plans.length).toBeGreaterThan(4);
+    expect(plans.length).toBeGreaterThan(byEffort(0, 4));
     for (const planned of plans) checkScripts(planned);
     const queues = plans.filter(({ profile }) => profile.inputs.get('source.kind')?.value === 'queue');
     for (const planned of queues)

@@ -17,6 +17,8 @@ import { findSystem, systemIds } from '../../src/systems/index.ts';
 import { libraries } from '../../src/systems/libraries.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
+import { combine, rotateCases, sampleCases } from '../sample-cases.ts';
+import { byEffort } from '../effort.ts';
 
 const planOf = (values: ProfileValues) => plan(loadProfile({ values }));
 const judge = async (values: ProfileValues, budget: string) =>
@@ -34,16 +36,28 @@ const example = {
 const queue = { source: 'sqs', database: 'postgres', throughput: 250, cost: 'aws-rds' };
 const named = (role: 'source' | 'effect') => systemIds.filter((id) => findSystem(id)?.roles.includes(role));
 
-const services: { preset?: string; values?: ProfileValues }[] = [
-  ...presetNames().map((preset) => ({ preset })),
-  ...[
-    ...inputs.design.choices.flatMap((design) => ['kafka', 'sqs'].map((source) => ({ ...queue, source, design }))),
-    ...inputs['effect.kind'].choices.map((effect) => ({ ...queue, effect })),
+/** A sample names a source and a database at once. Without a price, each of these combinations is valid. */
+const systems = byEffort<readonly ProfileValues[]>(
+  rotateCases(combine(named('source'), named('effect'))).map(([source, database]) => ({ source, database })),
+  [
     ...named('source').map((source) => ({ ...queue, source })),
     ...named('effect').map((database) => ({ source: 'kafka', database })),
+  ],
+);
+
+const services: { preset?: string; values?: ProfileValues }[] = [
+  ...sampleCases(presetNames(), 4).map((preset) => ({ preset })),
+  ...[
+    ...rotateCases(combine(inputs.design.choices, ['kafka', 'sqs'])).map(([design, source]) => ({
+      ...queue,
+      source,
+      design,
+    })),
+    ...inputs['effect.kind'].choices.map((effect) => ({ ...queue, effect })),
+    ...systems,
     // The planner assumes partitions for these.
     ...['mongodb', 'sqlserver'].map((database) => ({ source: 'kafka', database, 'effect.transactionTime': '10ms' })),
-    ...libraries.map(({ id }) => ({ source: 'sqs', library: id })),
+    ...sampleCases(libraries, 3).map(({ id }) => ({ source: 'sqs', library: id })),
   ].map((values) => ({ values })),
 ];
 
@@ -176,7 +190,7 @@ test('sweep shows every figure that is asked for, in that order', async () => {
   expect(stdout).toMatch(/IOPS +rows +size +disk +writes\/s +window +vCPUs\n +10 msg\/s .* 6,048,000 /);
 });
 
-test.each(['cost <= 400 USD', 'writes <= 30000/s', 'size <= 2 TB'])(
+test.each(sampleCases(['size <= 2 TB', 'cost <= 400 USD', 'writes <= 30000/s'], 3))(
   'a plan at the rate that solve finds for %s has its figure',
   async (budget) => {
     const values = {

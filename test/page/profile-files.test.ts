@@ -9,6 +9,7 @@ import { replan } from '../../src/page/replan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { folderWith } from '../cli/folder.ts';
 import type { Given } from '../model/given.ts';
+import { combine, rotateCases } from '../sample-cases.ts';
 
 function loadFiles(files: Readonly<Record<string, string>>): Profile {
   const cwd = folderWith(files);
@@ -30,7 +31,7 @@ const summarize = ({ profile, figures, recommendation, findings, decisions, acce
 /** The result in the page, and that of its download. */
 function planBoth(profile: Profile, changes: Given): { shown: unknown; downloaded: unknown; text: string } {
   const planned = replan(
-    { profile, sampling: undefined, markdown: undefined },
+    { profile, sampling: { samples: 100, seed: 1 }, markdown: undefined },
     { changes: new Map(Object.entries(changes)) },
   );
   if (!planned.ok) throw new Error(planned.faults[0]?.message);
@@ -49,7 +50,7 @@ const edits: readonly Given[] = [
   { 'inbox.window': '', 'workload.peakFactor': '', 'source.retention': '14 d' },
 ];
 
-it.each(presetNames().flatMap((preset) => edits.map((changes) => [preset, changes] as const)))(
+it.each(rotateCases(combine(presetNames(), edits)))(
   'the download of %s with %j plans as the page does',
   (preset, changes) => {
     const { shown, downloaded } = planBoth(loadPreset(preset), changes);

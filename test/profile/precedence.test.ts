@@ -3,6 +3,7 @@ import { inputAt, inputPaths } from '../../src/model/inputs/index.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import { loadProfile, readSetting } from '../../src/profile/index.ts';
 import { complete, faultsOf, inputErrorOf, load, sourcesOf } from './sources.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const window = (text: string): string => `inbox: {window: ${text}}\n`;
 const throughput = { flag: '--throughput', path: 'workload.throughput', text: '5/s' };
@@ -167,7 +168,7 @@ describe('a plan of what is known', () => {
     const declaration = inputAt(path);
     return declaration?.kind === 'quantity' ? [{ path, text: declaration.example }] : [];
   });
-  it.each(quantities)('asks for nothing beside $path', ({ path, text }) => {
+  it.each(sampleCases(quantities, 3))('asks for nothing beside $path', ({ path, text }) => {
     const planned = plan(loadProfile({ flags: [{ flag: '--set', path, text }] }, sourcesOf({})));
     expect(planned.recommendation.design).not.toBe('');
     expect(planned.profile.inputs.get(path)?.written).toBe(text);

@@ -11,6 +11,7 @@ import { convertSettings } from '../../src/tools/settings/native/convert.ts';
 import { runInMemory } from '../cli/program.ts';
 import { listProblems, planQuickly } from '../model/soundness/matrix.ts';
 import { listServices, type Service } from './services.ts';
+import { rotateCases } from '../sample-cases.ts';
 
 /** The settings tables serve a whole family. These defaults are those of some of its members only. */
 const owners: readonly (readonly [RegExp, RegExp])[] = [
@@ -77,16 +78,27 @@ function listNewRisks(base: Plan, service: Service, values: Service) {
     .map(({ rule }) => `${JSON.stringify({ ...service, ...values })}: ${rule}`);
 }
 
+const services = rotateCases(
+  systems.flatMap((system) =>
+    system.roles.flatMap((role) =>
+      listServices(system, role).map((service, variant) => ({ system, role, service, variant })),
+    ),
+  ),
+  ({ system, role, variant }) => [`${system.id} ${role}`, `${role} ${variant}`],
+);
+
 describe.each(systems.flatMap((system) => system.roles.map((role) => ({ id: system.id, role, system }))))(
   '$id as $role',
   ({ id, role, system }) => {
     it('has no new risk when a default is repeated', () => {
-      const found = listServices(system, role).flatMap((service) => {
+      const own = services.filter((each) => each.system === system && each.role === role);
+      const found = own.flatMap(({ service }) => {
         const base = planQuickly(service);
         return [...listFilled(base, id), ...readSettings(system, role, service)].flatMap((values) =>
           listNewRisks(base, service, values),
         );
       });
+      expect(own).not.toEqual([]);
       expect(found.join('\n')).toBe('');
     });
 

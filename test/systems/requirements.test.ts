@@ -5,6 +5,8 @@ import { libraries } from '../../src/systems/libraries.ts';
 import { runInMemory } from '../cli/program.ts';
 import { listProblems, planQuickly } from '../model/soundness/matrix.ts';
 import { listServices, type Service } from './services.ts';
+import { combine, rotateCases } from '../sample-cases.ts';
+import { once } from '../../src/model/index.ts';
 
 /** The output as one line, without comment marks and Markdown escapes. */
 async function print(command: string, service: Service) {
@@ -24,6 +26,8 @@ async function expectEverywhere(service: Service, text: string, setting?: string
 const entries = systems.flatMap((system) =>
   (system.requires ?? []).map((entry) => ({ ...entry, id: `${system.id}.${entry.id}`, system })),
 );
+/** The systems of a family share their texts. */
+const printed = rotateCases(entries, ({ text }) => [text]);
 const findState = (service: Service, id: string) =>
   planQuickly(service).verdict.requirements.find((each) => each.id === id);
 
@@ -34,20 +38,23 @@ describe.each(entries)('$id', ({ id, system, role = 'source', fact, text, settin
     design,
     resendDelay: 'none',
   }));
-  const findService = () =>
-    [...usual, { ...usual[1], 'source.system': 'kafka' }, ...stated].find((each) => findState(each, id)) ?? {};
+  const findService = once(
+    () => [...usual, { ...usual[1], 'source.system': 'kafka' }, ...stated].find((each) => findState(each, id)) ?? {},
+  );
 
   it('is short, and rests on a source', () => {
     expect(text.length).toBeLessThanOrEqual(170);
     expect(system.facts.filter((each) => each.id === fact && !isAssumption(each))).toHaveLength(1);
   });
 
-  it('is open without a finding, and is in the summary, the checklist and the code', async () => {
-    const service = findService();
-    expect(findState(service, id)).toMatchObject({ state: 'open' });
-    expect(findState(service, id)).not.toHaveProperty('rule');
-    await expectEverywhere(service, text, setting);
+  it('is open without a finding', () => {
+    const state = findState(findService(), id);
+    expect(state).toMatchObject({ state: 'open' });
+    expect(state).not.toHaveProperty('rule');
   });
+
+  if (printed.some((each) => each.id === id))
+    it('is in the summary, the checklist and the code', () => expectEverywhere(findService(), text, setting));
 
   if (setting !== undefined)
     it('has a setting that --set accepts', async () => {
@@ -106,12 +113,18 @@ it.each(entries.filter(({ skipsFailures }) => skipsFailures))(
 
 const inRole = (role: 'source' | 'effect') => systems.filter(({ roles }) => roles.includes(role));
 
+/** Each database meets a log and a queue, and each source occurs. */
+const routes = rotateCases(combine(inRole('effect'), inRole('source')), ([{ id }, source]) => [
+  `${id} ${source.defaults.source?.some(({ value }) => value === 'queue')}`,
+  source,
+]);
+
 it.each(inRole('effect'))('$id is recommended only designs that it can run', ({ id, designs }) => {
   // Claims and reconciliation ask nothing of a system that a handler calls.
   const allowed = new Set([...designs, 'at-least-once', ...(id === 'druid' ? [] : ['claim'])]);
-  const recommended = inRole('source').map(
-    (source) => planQuickly({ source: source.id, database: id, throughput: '2000/s' }).recommendation.design,
-  );
+  const recommended = routes
+    .filter(([database]) => database.id === id)
+    .map(([, source]) => planQuickly({ source: source.id, database: id, throughput: '2000/s' }).recommendation.design);
   expect(recommended.filter((design) => !allowed.has(design))).toEqual([]);
 });
 

@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import { type CheckDocument, checkSchema } from '../../../src/documents/check.ts';
 import { folderWith } from '../folder.ts';
 import { type Outcome, runInMemory } from '../program.ts';
+import { combine, rotateCases } from '../../sample-cases.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -87,9 +88,11 @@ const redis = 'extends: redis-dedup-set, window: 30 d';
 
 describe('a cause', () => {
   it.each<readonly [string, string, number]>([
-    ...[sqs, rabbit, kafka, calls, redis].flatMap((base) =>
-      ['design: at-least-once', 'resend-delay: 40 d', 'outage: 40 d', 'producer.keyLifetime: 1 s'].map(
-        (edit) => [edit, base, 1] as const,
+    ...rotateCases(
+      combine(
+        ['design: at-least-once', 'resend-delay: 40 d', 'outage: 40 d', 'producer.keyLifetime: 1 s'],
+        [sqs, rabbit, kafka, calls, redis],
+        [1],
       ),
     ),
     ...[sqs, rabbit, kafka, redis].map((base) => ['window: 1 min', base, 1] as const),

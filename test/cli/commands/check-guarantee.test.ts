@@ -7,6 +7,7 @@ import { type CheckDocument, checkSchema } from '../../../src/documents/check.ts
 import { check, diff, loadProfile, plan, renderJson } from '../../../src/index.ts';
 import { folderWith } from '../folder.ts';
 import { type Outcome, runInMemory } from '../program.ts';
+import { rotateCases } from '../../sample-cases.ts';
 
 /** 400 msg/s into PostgreSQL; 10 crashes a day with 250 unacknowledged messages; dead letters wait for 3 d. */
 const rabbit = 'extends: rabbitmq-to-postgres\n';
@@ -159,7 +160,12 @@ describe('a plan saved by an earlier release', () => {
     /plans.+json$/.test(name),
   );
 
-  it.each(saved)('%s passes its own profile and fails a weaker one', async (name) => {
+  it.each(
+    rotateCases(
+      saved.map((name) => ({ name })),
+      ({ name }) => name.split('/'),
+    ),
+  )('$name passes its own profile and fails a weaker one', async ({ name }) => {
     const line = `check ${name.replace('plans', 'profiles').replace('json', 'yaml')} --baseline ${name}`;
     expect(await listRegressions(released, line)).toEqual([]);
     expect(await listRegressions(released, `${line} --set design=at-most-once`)).toEqual([weaker]);

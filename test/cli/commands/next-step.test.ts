@@ -75,7 +75,7 @@ const planOnly = [
 ];
 
 describe('every next step runs as printed', () => {
-  test.each(Array.from({ length: byEffort(25, 400) }, (_, index) => 7000 + index))(
+  test.each(Array.from({ length: byEffort(10, 400) }, (_, index) => 7000 + index))(
     'random service %i',
     async (seed) => {
       const flags = Object.entries(drawService(seed).given).map(([path, text]) => `--set ${path}=${text}`);

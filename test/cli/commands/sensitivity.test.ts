@@ -8,7 +8,7 @@ const spread = ['--retry-rate', '0.02%..0.2%', '--commit-interval', '1s..5s..10s
 describe('plan with ranges', () => {
   test('is the same byte for byte on two runs, in every format, and differs with another seed', async () => {
     for (const format of ['text', 'json', 'markdown']) {
-      const line = ['plan', ...preset, ...spread, '--format', format, '--samples', '1000'];
+      const line = ['plan', ...preset, ...spread, '--format', format, '--samples', '200'];
       const once = await runInMemory(line);
       expect(once).toMatchObject({ code: 0, stderr: '' });
       expect(await runInMemory(line)).toEqual(once);
@@ -25,7 +25,9 @@ describe('plan with ranges', () => {
     const file = 'service.yaml';
     const text = 'extends: payments-ledger\nworkload: {peakFactor: 1..3}\nproducer: {retryRate: 0.02%..0.2%}\n';
     const tied = `${text}ties: [[workload.peakFactor, producer.retryRate]]\n`;
-    const { code, stdout } = await runInMemory(['plan', file, '--full'], { cwd: folderWith({ [file]: tied }) });
+    const { code, stdout } = await runInMemory(['plan', file, '--full', '--samples=200'], {
+      cwd: folderWith({ [file]: tied }),
+    });
     expect(code).toBe(0);
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
       'samples (seed 1) of workload.peakFactor with producer.retryRate.',

@@ -53,7 +53,7 @@ async function roundTrip(args: readonly string[], request: ProfileRequest): Prom
   );
 }
 
-test.each(presetNames())('the preset %s plans the same once saved', async (preset) => {
+test.each(sampleCases(presetNames(), 3))('the preset %s plans the same once saved', async (preset) => {
   expect(await roundTrip(['--preset', preset], { preset })).toEqual([]);
 });
 

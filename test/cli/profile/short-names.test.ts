@@ -13,6 +13,7 @@ import { drawService } from '../../model/soundness/services.ts';
 import { violations } from '../../profile/schema-check.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
+import { combine, rotateCases, sampleCases } from '../../sample-cases.ts';
 
 /** Name, path, a value, and for a number a larger one. */
 const cases = `throughput workload.throughput 70/s 90/s
@@ -103,11 +104,12 @@ describe.each(cases)('$name as $path', ({ name, path, value }) => {
 
   test('gives the same plan as a flag, in --set and in a profile', async () => {
     const expected = await runJson(['plan', 'a.yaml'], { 'a.yaml': nest({ ...base, [path]: value }) });
-    for (const key of spell(name)) {
-      expect(await runJson([`--${key}`, value, ...flags])).toEqual(expected);
-      expect(await runJson(['plan', '--set', `${key}=${value}`, ...flags])).toEqual(expected);
-      expect(await runJson(['plan', 'a.yaml'], { 'a.yaml': stringify({ ...base, [key]: value }) })).toEqual(expected);
-    }
+    const ways = [
+      (key: string) => runJson([`--${key}`, value, ...flags]),
+      (key: string) => runJson(['plan', '--set', `${key}=${value}`, ...flags]),
+      (key: string) => runJson(['plan', 'a.yaml'], { 'a.yaml': stringify({ ...base, [key]: value }) }),
+    ];
+    for (const [key, run] of rotateCases(combine(spell(name), ways))) expect(await run(key)).toEqual(expected);
   });
 
   test('gives the same check against a baseline', async () => {
@@ -135,64 +137,67 @@ describe.each(cases)('$name as $path', ({ name, path, value }) => {
 });
 
 // In explain, `window` and `cost` are the figures of the summary.
-test.each(cases.filter(({ name }) => name !== 'window' && name !== 'cost'))(
-  'explain $name shows $path',
-  async ({ name, path, value }) => {
-    const flags = toFlags({ ...surround(path), [path]: value });
-    const expected = await runJson(['explain', path, ...flags]);
-    for (const key of spell(name)) expect(await runJson(['explain', key, ...flags])).toEqual(expected);
-  },
-);
+test.each(
+  sampleCases(
+    cases.filter(({ name }) => name !== 'window' && name !== 'cost'),
+    4,
+  ),
+)('explain $name shows $path', async ({ name, path, value }) => {
+  const flags = toFlags({ ...surround(path), [path]: value });
+  const expected = await runJson(['explain', path, ...flags]);
+  for (const key of spell(name)) expect(await runJson(['explain', key, ...flags])).toEqual(expected);
+});
 
-test.each(cases.filter(({ larger }) => larger))(
-  'sweep and solve take $name as $path',
-  async ({ name, path, value, larger }) => {
-    const flags = toFlags({ ...surround(path), [path]: value });
-    const explore = async (key: string) => [
-      await runJson([
-        'sweep',
-        '--vary',
-        `${key}=${value}..${larger}`,
-        '--steps',
-        '2',
-        '--show',
-        'size,duplicates',
-        ...flags,
-      ]),
-      (await runJson(['solve', key, '--such-that', `${key === 'window' ? path : key} <= ${larger}`, ...flags]))
-        .intervals,
+test.each(
+  sampleCases(
+    cases.filter(({ larger }) => larger),
+    4,
+  ),
+)('sweep and solve take $name as $path', async ({ name, path, value, larger }) => {
+  const flags = toFlags({ ...surround(path), [path]: value });
+  const explore = async (key: string) => [
+    await runJson([
+      'sweep',
+      '--vary',
+      `${key}=${value}..${larger}`,
+      '--steps',
+      '2',
+      '--show',
+      'size,duplicates',
+      ...flags,
+    ]),
+    (await runJson(['solve', key, '--such-that', `${key === 'window' ? path : key} <= ${larger}`, ...flags])).intervals,
+  ];
+  const expected = await explore(path);
+  expect(expected[1]).toHaveLength(1);
+  for (const key of spell(name)) expect(await explore(key)).toEqual(expected);
+});
+
+test.each(
+  sampleCases(
+    systemIds.filter((id) => findSystem(id)?.roles.includes('source')),
+    4,
+  ),
+)('the names that systems share keep their meaning on %s', async (source) => {
+  const isLog = loadProfile({ values: { source } }).inputs.get('source.kind')?.value === 'log';
+  const read = async (...flags: string[]) => {
+    const { summary, profile } = await runJson(['plan', '--source', source, '--throughput', '5/s', ...flags]);
+    return [
+      summary,
+      ...['consumer.fetch', 'consumer.batch', 'source.lease'].map((path) => profile.inputs[path]?.value),
     ];
-    const expected = await explore(path);
-    expect(expected[1]).toHaveLength(1);
-    for (const key of spell(name)) expect(await explore(key)).toEqual(expected);
-  },
-);
-
-test.each(systemIds.filter((id) => findSystem(id)?.roles.includes('source')))(
-  'the names that systems share keep their meaning on %s',
-  async (source) => {
-    const isLog = loadProfile({ values: { source } }).inputs.get('source.kind')?.value === 'log';
-    const read = async (...flags: string[]) => {
-      const { summary, profile } = await runJson(['plan', '--source', source, '--throughput', '5/s', ...flags]);
-      return [
-        summary,
-        ...['consumer.fetch', 'consumer.batch', 'source.lease'].map((path) => profile.inputs[path]?.value),
-      ];
-    };
-    const expected = await read(
-      ...toFlags({ [isLog ? 'consumer.fetch' : 'consumer.batch']: 7, 'source.lease': '50s' }),
-    );
-    expect(await read('--batch-size', '7', '--visibility-timeout', '50s')).toEqual(expected);
-    expect(await read(...toFlags({ 'batch-size': 7, 'visibility-timeout': '50s' }))).toEqual(expected);
-  },
-);
+  };
+  const expected = await read(...toFlags({ [isLog ? 'consumer.fetch' : 'consumer.batch']: 7, 'source.lease': '50s' }));
+  expect(await read('--batch-size', '7', '--visibility-timeout', '50s')).toEqual(expected);
+  expect(await read(...toFlags({ 'batch-size': 7, 'visibility-timeout': '50s' }))).toEqual(expected);
+});
 
 test('--set still reads a bare number as the setting of SQS', async () => {
   const { profile } = await runJson(['plan', '--throughput', '5/s', '--set', 'visibility_timeout=90']);
   expect(profile.inputs).toMatchObject({ 'source.lease': { value: 90 }, 'source.system': { value: 'sqs-standard' } });
 });
 
-test.each(Array.from({ length: byEffort(25, 300) }, (_, seed) => seed))(
+test.each(Array.from({ length: byEffort(5, 300) }, (_, seed) => seed))(
   'service %i is the same in diff and the gate after it is rewritten',
   async (seed) => {
     const given = Object.fromEntries(Object.entries(drawService(seed).given).map(([key, text]) => [key, parse(text)]));

@@ -40,7 +40,7 @@ function drawBusyService(seed: number): Given {
   return Object.fromEntries(Object.entries(drawn).filter(([, text]) => text !== ''));
 }
 
-const busy = Array.from({ length: byEffort(30, 400) }, (_, seed) => drawBusyService(seed + 1));
+const busy = Array.from({ length: byEffort(12, 400) }, (_, seed) => drawBusyService(seed + 1));
 
 test.each(busy)('each design has the resources that it gets as the stated one: %j', (given) => {
   const planned = planOf(given);

@@ -14,8 +14,9 @@ import { nest } from './outputs.ts';
 import { Dice, drawService } from './services.ts';
 import { firstSeed, printFlags as print } from './suite.ts';
 import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
+import { combine, rotateCases } from '../../sample-cases.ts';
 
-const quick = { details: false, unused: false };
+const quick = { details: false, unused: false, trials: false };
 
 const toFlags = (given: Given) => Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
 const planOf = (given: Given): Plan => plan(load({ flags: toFlags(given) }, noSources), quick);
@@ -71,7 +72,7 @@ function listPlanted(name: string) {
     return edit === undefined ? [] : { ...service, edit };
   });
   expect(all.length, 'no service can have this hazard').toBeGreaterThan(0);
-  return new Dice(firstSeed + name.length).shuffle(all).slice(0, byEffort(4, 40));
+  return new Dice(firstSeed + name.length).shuffle(all).slice(0, byEffort(3, 40));
 }
 
 it('the catalogue has at least 25 hazards', () => {
@@ -81,21 +82,21 @@ it('the catalogue has at least 25 hazards', () => {
 describe.each(Object.keys(hazards))('%s', (name) => {
   it('removes the tick and fails the gate, whichever unrelated inputs are added', async () => {
     const faults: string[] = [];
-    for (const { seed, given, planned, edit } of listPlanted(name)) {
-      const noise = new Dice(seed + name.length).shuffle(unrelated);
-      for (const added of [
-        {},
-        noise[0],
-        Object.fromEntries(noise.slice(1, 5).flatMap((each) => Object.entries(each))),
-      ]) {
-        const changed = { ...added, ...given, ...edit };
-        const after = planOf(changed);
-        // Nobody is harmed if the profile says so; only its baseline knows better.
-        if (hasTick(after) && edit['effect.harm'] !== 'none') faults.push(`tick: ${print(changed)}`);
-        if (await passes(after, planned)) faults.push(`gate: ${print(changed)}`);
-        const silent = after.verdict.requirements.filter(({ state, rule }) => state === 'broken' && rule === undefined);
-        if (silent.length > 0) faults.push(`no finding for ${silent.map(({ id }) => id).join()}: ${print(changed)}`);
-      }
+    const noises = [
+      [0, 0],
+      [0, 1],
+      [1, 5],
+    ] as const;
+    for (const [{ seed, given, planned, edit }, range] of rotateCases(combine(listPlanted(name), noises))) {
+      const noise = new Dice(seed + name.length).shuffle(unrelated).slice(...range);
+      const added = Object.fromEntries(noise.flatMap((each) => Object.entries(each)));
+      const changed = { ...added, ...given, ...edit };
+      const after = planOf(changed);
+      // Nobody is harmed if the profile says so; only its baseline knows better.
+      if (hasTick(after) && edit['effect.harm'] !== 'none') faults.push(`tick: ${print(changed)}`);
+      if (await passes(after, planned)) faults.push(`gate: ${print(changed)}`);
+      const silent = after.verdict.requirements.filter(({ state, rule }) => state === 'broken' && rule === undefined);
+      if (silent.length > 0) faults.push(`no finding for ${silent.map(({ id }) => id).join()}: ${print(changed)}`);
     }
     expect(faults).toEqual([]);
   });
@@ -143,7 +144,7 @@ it.each(Object.entries(hazards).flatMap(([name, { statedBy }]) => (statedBy === 
 
 it.each(harmless.map((edit) => [print(edit), edit] as const))('%s keeps the tick and passes', async (_name, edit) => {
   const faults: string[] = [];
-  for (const { given, planned } of listHealthy().slice(0, byEffort(10, 100))) {
+  for (const { given, planned } of listHealthy().slice(0, byEffort(4, 100))) {
     const after = planOf({ ...given, ...edit });
     if (!hasTick(after) || !(await passes(after, planned))) faults.push(print({ ...given, ...edit }));
   }

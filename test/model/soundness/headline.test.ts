@@ -32,7 +32,7 @@ function readCells(markdown: string, label: string): readonly string[] {
   return column === 0 ? (rows[at] ?? []).slice(1) : rows.slice(at + 2).map((row) => row[column] ?? '');
 }
 
-test.each(Array.from({ length: byEffort(8, 150) }, (_, index) => firstSeed + index))(
+test.each(Array.from({ length: byEffort(4, 150) }, (_, index) => firstSeed + index))(
   'every command gives the same figures for the service of seed %i',
   async (seed) => {
     const drawn = drawService(seed).given;

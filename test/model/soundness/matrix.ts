@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { compareProtection } from '../../../src/gate/regressions.ts';
 import { InputError, loadProfile } from '../../../src/index.ts';
 import { toValues } from '../../../src/model/capacity/cure.ts';
-import { assessProtection, designOf, type Plan, plan } from '../../../src/model/index.ts';
+import { assessProtection, designOf, type Plan, plan, unprinted } from '../../../src/model/index.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
 import type { InputDeclaration } from '../../../src/model/inputs/input.ts';
 import { applies } from '../../../src/model/inputs/profile.ts';
@@ -13,9 +13,9 @@ import { findRisk } from '../../../src/model/rules/catalogue.ts';
 import type { Given } from '../given.ts';
 import { companions, exemptions } from './exemptions.ts';
 import { healthy } from './healthy.ts';
+import { rotateCases } from '../../sample-cases.ts';
 
-const quick = { comparison: false, unused: false };
-export const planQuickly = (values: Given): Plan => plan(loadProfile({ values }), quick);
+export const planQuickly = (values: Given): Plan => plan(loadProfile({ values }), unprinted);
 
 export const listProblems = ({ findings }: Plan) => findings.filter(({ level }) => level !== 'info');
 const fails = ({ findings }: Plan) => findings.some(({ level }) => level === 'failure');
@@ -27,7 +27,7 @@ export const rateVerdict = (planned: Plan) =>
   Number(!planned.verdict.safe) + Number(listProblems(planned).length > 0) + Number(fails(planned));
 
 const planWith = ({ profile }: Plan, changes: Parameters<typeof toValues>[0]) =>
-  plan(restate(profile, toValues(changes)), quick);
+  plan(restate(profile, toValues(changes)), unprinted);
 
 /** An outbox turns lost events into duplicates. Where no design removes those, reconciliation can still find them. */
 const tradesLossForDuplicates = ({ recommendation }: Plan, rule: string) =>
@@ -66,31 +66,49 @@ const namesDesign = /^(?:practices\.reliesOn|inbox\.retention\.kind)$/;
 /** These describe another service: one with an outbox and its resends, or with a table that grows. */
 const addsDuty = /^outbox\.|^practices\.(?:publishes|expiry=none|streamsGuarantee=removed)/;
 
-function tryValues(service: Given) {
+/** The designs on which each input is tried. Its values stay together, because a test compares them. */
+const listTrials = once(() => {
+  const trials = Object.entries(healthy).flatMap(([key, service]) => {
+    const { profile } = planQuickly(service);
+    const paths = new Set(allValues.map(({ path }) => path).filter((path) => applies(profile, path)));
+    return [...paths].map((path) => ({ key, path }));
+  });
+  const rotated = rotateCases(trials);
+  const perFamily = rotateCases(trials, ({ key, path }) => [key, `${designOf({ key }).id} ${path}`]);
+  return { rotated, perFamily };
+});
+
+/** Unless the run is exhaustive, an unsafe value is tried on one design of each family, and the others in rotation. */
+function selectValues(key: string) {
+  const { rotated, perFamily } = listTrials();
+  return allValues.filter(({ path, isUnsafe }) =>
+    [...rotated, ...(isUnsafe ? perFamily : [])].some((trial) => trial.key === key && trial.path === path),
+  );
+}
+
+function tryValues(key: string, service: Given) {
   const base = planQuickly(service);
-  const cells = allValues
-    .filter(({ path }) => applies(base.profile, path))
-    .flatMap((each) => {
-      const given = { ...service, ...companions[each.name], [each.path]: each.value };
-      try {
-        const planned = planQuickly(given);
-        const added = listProblems(planned).filter(({ rule }) => listProblems(base).every((old) => old.rule !== rule));
-        return [{ ...each, given, planned, added, regressions: listRegressions(base, planned) }];
-      } catch (error) {
-        if (error instanceof InputError && namesDesign.test(each.path)) return [];
-        throw error;
-      }
-    });
+  const cells = selectValues(key).flatMap((each) => {
+    const given = { ...service, ...companions[each.name], [each.path]: each.value };
+    try {
+      const planned = planQuickly(given);
+      const added = listProblems(planned).filter(({ rule }) => listProblems(base).every((old) => old.rule !== rule));
+      return [{ ...each, given, planned, added, regressions: listRegressions(base, planned) }];
+    } catch (error) {
+      if (error instanceof InputError && namesDesign.test(each.path)) return [];
+      throw error;
+    }
+  });
   return { base, cells };
 }
 
 /** Tests one half of the designs. Each half is a file, so that they run in parallel. */
 export function testMatrix(half: 0 | 1): void {
   describe.each(Object.entries(healthy).filter((_, at) => at % 2 === half))('%s', (key, service) => {
-    let matrix = once(() => tryValues(service));
+    let matrix = once(() => tryValues(key, service));
     // The plans of all designs would take gigabytes.
     afterAll(() => {
-      matrix = once(() => tryValues(service));
+      matrix = once(() => tryValues(key, service));
     });
     type Cell = ReturnType<typeof tryValues>['cells'][number];
     const list = (isWrong: (cell: Cell) => boolean) =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { designOf, type Plan, plan } from '../../../src/model/index.ts';
+import { designOf, type Plan, plan, unprinted } from '../../../src/model/index.ts';
 import type { Values } from '../../../src/model/inputs/profile.ts';
 import { withUsedDefaults } from '../../../src/model/plan/used-inputs.ts';
 import { restate } from '../../../src/model/recommend/configuration.ts';
@@ -12,6 +12,7 @@ import { healthy } from './healthy.ts';
 import { listHarmfulFixes, listProblems, planQuickly } from './matrix.ts';
 import { drawService } from './services.ts';
 import { firstSeed, printFlags } from './suite.ts';
+import { combine, rotateCases } from '../../sample-cases.ts';
 
 /** What a reader of "Configure" would state. */
 const settings: Readonly<Record<string, readonly Values[]>> = {
@@ -44,14 +45,15 @@ const listAssumed = (planned: Plan): readonly Values[] =>
     });
 
 const naming = (role: 'source' | 'effect', rest: Given): Given[] =>
-  systems
-    .filter(({ roles }) => roles.includes(role))
-    .flatMap(({ id }) =>
-      ['20/s', '2000/s'].map((rate) => ({ ...rest, [`${role}.system`]: id, 'workload.throughput': rate })),
-    );
+  rotateCases(
+    combine(
+      systems.filter(({ roles }) => roles.includes(role)),
+      ['20/s', '2000/s'],
+    ),
+  ).map(([{ id }, rate]) => ({ ...rest, [`${role}.system`]: id, 'workload.throughput': rate }));
 
 /** A test takes one group, which keeps it far below the timeout. */
-const groupSize = 100;
+const groupSize = byEffort(30, 100);
 const randomGroups = Array.from({ length: byEffort(1, 4) }, (_, group) => firstSeed + group * groupSize).map(
   (first): [string, Given[]] => [
     `${groupSize} random services from seed ${first}`,
@@ -80,7 +82,7 @@ it.each(groups)('stating what the summary advises or assumes keeps its tick: %s'
       restate(planQuickly({ ...given, ...pins }).profile, all),
     ];
     return profiles.flatMap((profile, at) => {
-      const after = plan(profile, { comparison: false, unused: false });
+      const after = plan(profile, unprinted);
       return after.verdict.safe
         ? []
         : `${listProblems(after)[0]?.rule} after ${JSON.stringify(singles[at] ?? all)}: ${printFlags(given)}`;
@@ -97,8 +99,8 @@ it.each(groups)('no printed fix lets more messages be lost or repeated: %s', (_n
     { design: 'provider-key' },
     { design: 'inbox-table', 'inbox.window': '1min' },
   ];
-  const faults = services
-    .flatMap((given) => mistakes.map((mistake) => ({ ...given, ...mistake })))
+  const faults = rotateCases(combine(services, mistakes))
+    .map(([given, mistake]) => ({ ...given, ...mistake }))
     .flatMap((given) => listHarmfulFixes(planQuickly(given)).map((fault) => `${fault} ${printFlags(given)}`));
   expect(faults).toEqual([]);
 });

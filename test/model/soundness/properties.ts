@@ -5,7 +5,7 @@ import { profileSources } from '../../../src/files/profile-files.ts';
 import { type Plan, plan, renderDdl, renderJson, renderMarkdown, renderText } from '../../../src/index.ts';
 import { chooseHeadline } from '../../../src/model/cost/headline.ts';
 import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
-import { designOf, evaluateProfile } from '../../../src/model/index.ts';
+import { designOf, evaluateProfile, unprinted } from '../../../src/model/index.ts';
 import { estimateCost } from '../../../src/model/plan/cost-estimate.ts';
 import { configure } from '../../../src/model/recommend/configuration.ts';
 import { countShards } from '../../../src/model/tables/load-settings.ts';
@@ -27,7 +27,7 @@ const load = (given: Given) =>
 
 export const planFully = (given: Given): Plan => plan(load(given));
 
-const planOf = (given: Given): Plan => plan(load(given), { comparison: false, unused: false });
+const planOf = (given: Given): Plan => plan(load(given), unprinted);
 
 /** Undefined if the input is rejected. */
 function attempt<Result>(compute: () => Result): Result | undefined {

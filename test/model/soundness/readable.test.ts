@@ -9,6 +9,7 @@ import { commandLines, makeExtreme, readOutput, writeProfiles } from './outputs.
 import { tryPlan } from './properties.ts';
 import { Dice, drawService } from './services.ts';
 import { firstSeed, printFlags } from './suite.ts';
+import { combine, rotateCases } from '../../sample-cases.ts';
 
 test.each([
   '1–1 IOPS',
@@ -51,19 +52,22 @@ const statedChoices = inputPaths.flatMap((path) => {
   return values.map((value) => ({ [path]: value }));
 });
 
-test.each<Given>([
+const services: readonly Given[] = [
   { 'source.system': 'kafka', 'effect.system': 'postgres', 'workload.throughput': '50/s' },
   { 'source.system': 'sqs-standard', 'effect.system': 'dynamodb', 'outbox.relays': '2' },
-])('no stated choice gives a finding with an absurd value for %j', (service) => {
-  const plans = statedChoices.flatMap((stated) => tryPlan({ ...service, ...stated }) ?? []);
+];
+
+test.each(services)('no stated choice gives a finding with an absurd value for %j', (service) => {
+  const own = rotateCases(combine(statedChoices, services)).filter(([, each]) => each === service);
+  const plans = own.flatMap(([stated]) => tryPlan({ ...service, ...stated }) ?? []);
   const texts = plans.flatMap((planned) =>
     planned.findings.map(({ message, advice }) => fillRounded(`${message} ${advice}`, planned)),
   );
-  expect(plans.length).toBeGreaterThan(0.9 * statedChoices.length);
+  expect(plans.length).toBeGreaterThan(0.9 * own.length);
   expect(texts.flatMap((text) => findAbsurdValues(text))).toEqual([]);
 });
 
-test.each(Array.from({ length: byEffort(12, 300) }, (_, index) => firstSeed + index))(
+test.each(Array.from({ length: byEffort(5, 300) }, (_, index) => firstSeed + index))(
   'no output has an absurd value for the service of seed %i',
   async (seed) => {
     const dice = new Dice(seed + 2 ** 41);

@@ -14,8 +14,9 @@ export const firstSeed = Number(process.env['TEST_SEED'] ?? 1) * 1_000_000;
 const properties = { ...answerProperties, ...countProperties, ...diagnosisProperties, ...verdictProperties };
 
 /** A test takes one group, which keeps it far below the timeout. */
-const groupSize = 50;
-const groupsPerHalf = byEffort(1, 20);
+const groupSize = byEffort(25, 50);
+/** The same services find nothing new, so only a run that draws its own takes 2,000 instead of 500. */
+const groupsPerHalf = byEffort(1, process.env['TEST_SEED'] === undefined ? 5 : 20);
 
 export const printFlags = (given: object): string =>
   Object.entries(given)

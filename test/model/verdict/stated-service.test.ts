@@ -3,6 +3,7 @@ import { systems } from '../../../src/systems/index.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { listRegressions, planQuickly, rateVerdict } from '../soundness/matrix.ts';
+import { combine, rotateCases } from '../../sample-cases.ts';
 
 const kafka = '--source kafka --database postgres --throughput 30/s';
 const rabbit = '--source rabbitmq --database postgres --throughput 10/s';
@@ -16,24 +17,29 @@ const providers = systems
   .filter(({ defaults }) => defaults.effect?.some(({ value }) => value === 'external-call'))
   .filter(({ designs }) => designs.includes('external-idempotency-key'));
 
+const routes = rotateCases(combine(providers, ['sqs', 'kafka', 'rabbitmq', 'pubsub', 'service-bus']));
+
 describe.each(providers.map(({ id }) => id))('calls to %s', (database) => {
-  it.each(['sqs', 'kafka', 'rabbitmq', 'pubsub', 'service-bus'])('need their key after %s', (source) => {
-    const service = { source, database, throughput: '1/s' };
-    const planFor = (design: string) => planQuickly({ ...service, design });
-    const [none, claim, key] = [planFor('none'), planFor('claim'), planFor('provider-key')];
-    expect(planQuickly(service).recommendation.instruction).toContain('Send a stable idempotency key');
-    expect([none.assessment.key, none.findings[0]?.level, none.findings[0]?.fix?.options[0]?.[0]?.value]).toEqual([
-      'atLeastOnce',
-      'failure',
-      'provider-key',
-    ]);
-    expect(key.findings.filter(({ level }) => level !== 'info')).toEqual([]);
-    for (const weaker of [none, claim]) {
-      expect(rateVerdict(weaker)).toBeGreaterThan(rateVerdict(key));
-      expect(listRegressions(key, weaker)).not.toEqual([]);
-      expect(listRegressions(weaker, key)).toEqual([]);
-    }
-  });
+  it.each(routes.filter(([{ id }]) => id === database).map(([, source]) => source))(
+    'need their key after %s',
+    (source) => {
+      const service = { source, database, throughput: '1/s' };
+      const planFor = (design: string) => planQuickly({ ...service, design });
+      const [none, claim, key] = [planFor('none'), planFor('claim'), planFor('provider-key')];
+      expect(planQuickly(service).recommendation.instruction).toContain('Send a stable idempotency key');
+      expect([none.assessment.key, none.findings[0]?.level, none.findings[0]?.fix?.options[0]?.[0]?.value]).toEqual([
+        'atLeastOnce',
+        'failure',
+        'provider-key',
+      ]);
+      expect(key.findings.filter(({ level }) => level !== 'info')).toEqual([]);
+      for (const weaker of [none, claim]) {
+        expect(rateVerdict(weaker)).toBeGreaterThan(rateVerdict(key));
+        expect(listRegressions(key, weaker)).not.toEqual([]);
+        expect(listRegressions(weaker, key)).toEqual([]);
+      }
+    },
+  );
 });
 
 it.each([

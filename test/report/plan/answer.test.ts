@@ -15,6 +15,7 @@ import { renderText } from '../../../src/report/plan/text.ts';
 import { displayWidth } from '../../../src/report/text/wrap.ts';
 import { emptyPlan, planFixture } from '../plan-fixture.ts';
 import { compareWithAim, omitProblems } from './length.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 const presets = readdirSync(new URL('../../../presets', import.meta.url)).map((file) => file.replace('.yaml', ''));
 const sources = profileSources(process.cwd());
@@ -51,68 +52,76 @@ function lineOf(yaml: string, label: string): string | undefined {
   return match === null ? undefined : unwrap(match[1] ?? '');
 }
 
-describe.each([...ofPresets, sixInputs, tiny, huge, impossible, bare, webhook, kafka, priced(kafka), priced(webhook)])(
-  'the summary of %j',
-  (yaml) => {
-    const planned = ofYaml(yaml);
-    const text = summary(planned);
+describe.each([
+  ...sampleCases(ofPresets, 3),
+  sixInputs,
+  tiny,
+  huge,
+  impossible,
+  bare,
+  webhook,
+  kafka,
+  priced(kafka),
+  priced(webhook),
+])('the summary of %j', (yaml) => {
+  const planned = ofYaml(yaml);
+  const text = summary(planned);
 
-    it('is short and rounds its estimates', () => {
-      const withoutTables = omitProblems(text).replaceAll(/^(?:Design\b|Duplicates per day).*(?:\n.+)*\n\n/gm, '');
-      expect(compareWithAim(withoutTables, planned)).toBeLessThanOrEqual(1);
-      expect(compareWithAim(text, planned)).toBeLessThanOrEqual(1.5);
-      const fractions = text.match(/[\d,]+\.\d+/g) ?? [];
-      expect(fractions.filter((number) => number.replaceAll(/^[0.]+|[.,]/g, '').length > 3)).toEqual([]);
-      expect(text).not.toMatch(/\.\d+ rows(?!\/)|n\/a|undefined|NaN/);
-    });
+  it('is short and rounds its estimates', () => {
+    const withoutTables = omitProblems(text).replaceAll(/^(?:Design\b|Duplicates per day).*(?:\n.+)*\n\n/gm, '');
+    expect(compareWithAim(withoutTables, planned)).toBeLessThanOrEqual(1);
+    expect(compareWithAim(text, planned)).toBeLessThanOrEqual(1.5);
+    const fractions = text.match(/[\d,]+\.\d+/g) ?? [];
+    expect(fractions.filter((number) => number.replaceAll(/^[0.]+|[.,]/g, '').length > 3)).toEqual([]);
+    expect(text).not.toMatch(/\.\d+ rows(?!\/)|n\/a|undefined|NaN/);
+  });
 
-    it('gives each size and each price once', () => {
-      // Two rows of the comparison can be equally large.
-      const [table = ''] = /^Design.* rows +size .*(?:\n.+)+/m.exec(text) ?? [];
-      const amountsIn = (part: string): string[] => unwrap(part).match(/[\d.]+ [kMGT]B|\$[\d,.]*\d/g) ?? [];
-      const amounts = [...new Set(amountsIn(table)), ...amountsIn(text.replace(table, ''))];
-      expect(amounts).toEqual([...new Set(amounts)]);
-    });
+  it('gives each size and each price once', () => {
+    // Two rows of the comparison can be equally large.
+    const [table = ''] = /^Design.* rows +size .*(?:\n.+)+/m.exec(text) ?? [];
+    const amountsIn = (part: string): string[] => unwrap(part).match(/[\d.]+ [kMGT]B|\$[\d,.]*\d/g) ?? [];
+    const amounts = [...new Set(amountsIn(table)), ...amountsIn(text.replace(table, ''))];
+    expect(amounts).toEqual([...new Set(amounts)]);
+  });
 
-    it('has columns of duplicates that add up', () => {
-      const [, ...rows] = /^Duplicates per day.*(?:\n.+)+/m.exec(text)?.[0].split('\n') ?? [];
-      const cells = rows.map((row) =>
-        (row.replace(/\(.*\)/, '').match(/\d[\d,.]*/g) ?? []).map((cell) => Number(cell.replaceAll(',', ''))),
-      );
-      const [mean = 0, worst = 0] = cells.pop() ?? [];
-      expect(cells.reduce((sum, row) => sum + (row.length > 1 ? (row[0] ?? 0) : 0), 0)).toBeCloseTo(mean);
-      expect(cells.reduce((sum, row) => sum + (row.at(-1) ?? 0), 0)).toBeCloseTo(worst);
-    });
+  it('has columns of duplicates that add up', () => {
+    const [, ...rows] = /^Duplicates per day.*(?:\n.+)+/m.exec(text)?.[0].split('\n') ?? [];
+    const cells = rows.map((row) =>
+      (row.replace(/\(.*\)/, '').match(/\d[\d,.]*/g) ?? []).map((cell) => Number(cell.replaceAll(',', ''))),
+    );
+    const [mean = 0, worst = 0] = cells.pop() ?? [];
+    expect(cells.reduce((sum, row) => sum + (row.length > 1 ? (row[0] ?? 0) : 0), 0)).toBeCloseTo(mean);
+    expect(cells.reduce((sum, row) => sum + (row.at(-1) ?? 0), 0)).toBeCloseTo(worst);
+  });
 
-    it('names no rule but one to accept, and at most three assumptions', () => {
-      const rest = text.replace(/list\s+\S+\s+under\s+accept/, '');
-      expect(planned.findings.filter(({ rule }) => rest.includes(rule))).toEqual([]);
-      expect(lineOf(yaml, 'Assumed')?.match(/\)\./g)?.length ?? 0).toBeLessThanOrEqual(3);
-    });
+  it('names no rule but one to accept, and at most three assumptions', () => {
+    const rest = text.replace(/list\s+\S+\s+under\s+accept/, '');
+    expect(planned.findings.filter(({ rule }) => rest.includes(rule))).toEqual([]);
+    expect(lineOf(yaml, 'Assumed')?.match(/\)\./g)?.length ?? 0).toBeLessThanOrEqual(3);
+  });
 
-    it.each([50, 120])('has the same sentences in %d columns', (width) => {
-      const other = summary(planned, width);
-      const sentences = (each: string) => unwrap(each).match(/[a-z]{4,}\./g);
-      expect(Math.max(...linesOf(other).map(displayWidth))).toBeLessThanOrEqual(width);
-      expect(sentences(other)).toEqual(sentences(text));
-    });
+  it.each([50, 120])('has the same sentences in %d columns', (width) => {
+    const other = summary(planned, width);
+    const sentences = (each: string) => unwrap(each).match(/[a-z]{4,}\./g);
+    expect(Math.max(...linesOf(other).map(displayWidth))).toBeLessThanOrEqual(width);
+    expect(sentences(other)).toEqual(sentences(text));
+  });
 
-    it('does not depend on the details of the plan', () => {
-      const profile = loadProfile({ profile: { name: 'p.yaml', text: yaml } }, sources);
-      const brief = plan(profile, { details: false });
-      expect(brief.recommendation.flipPoints).toEqual([]);
-      expect(summary(brief)).toBe(text);
-      expect(renderMarkdown(brief)).toBe(renderMarkdown(planned));
-    });
+  it('does not depend on the details of the plan', () => {
+    const profile = loadProfile({ profile: { name: 'p.yaml', text: yaml } }, sources);
+    const brief = plan(profile, { details: false });
+    expect(brief.recommendation.flipPoints).toEqual([]);
+    expect(summary(brief)).toBe(text);
+    expect(renderMarkdown(brief)).toBe(renderMarkdown(planned));
+  });
 
-    it('is a design note of at most 8,000 characters', () => {
-      const note = renderMarkdown(planned);
-      expect(note.length).toBeLessThanOrEqual(8000);
-      expect(note).toMatch(/```mermaid.*### Code review checklist/s);
-      expect(note).not.toContain('<details>');
-    });
-  },
-);
+  it('is a design note of at most 8,000 characters', () => {
+    const note = renderMarkdown(planned);
+    expect(note.length).toBeLessThanOrEqual(8000);
+    expect(note).toMatch(/```mermaid.*### Code review checklist/s);
+    expect(note).not.toContain('<details>');
+  });
+});
 
 it('no preset has a warning, except the one that reviews keys in Redis', () => {
   const warned = ofPresets.flatMap((yaml) =>

@@ -10,13 +10,15 @@ import { printEstimate } from '../../../src/units/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import type { Given } from '../../model/given.ts';
 import { countOwnLines } from './length.ts';
+import { combine, rotateCases, selectPairs } from '../../sample-cases.ts';
 
 const planWith = (values: Given) => plan(loadProfile({ values }), { details: false });
 const unwrap = (text: string): string => text.replaceAll(/\s+/g, ' ');
 const say = (values: Given): string => unwrap(renderText(planWith(values), { width: 120 }));
 const kafka = { source: 'kafka', database: 'postgres' };
 
-describe.each<Given>([{}, kafka, { source: 'kinesis', database: 'mysql' }])('six numbers with %j', (named) => {
+describe('six numbers', () => {
+  const services: readonly Given[] = [{}, kafka, { source: 'kinesis', database: 'mysql' }];
   const windows = [
     ['1 h', 3600],
     ['6 h', 21_600],
@@ -24,9 +26,9 @@ describe.each<Given>([{}, kafka, { source: 'kinesis', database: 'mysql' }])('six
     ['7 d', 604_800],
     ['30 d', 2_592_000],
   ] as const;
-  const grid = [1, 10, 200, 3000, 20_000, 100_000].flatMap((rate) => windows.map((each) => [rate, ...each] as const));
+  const grid = selectPairs(combine(services, [1, 10, 200, 3000, 20_000, 100_000], windows));
 
-  it.each(grid)('show the inbox and the offsets at %d msg/s and %s', (rate, window, seconds) => {
+  it.each(grid)('show the inbox and the offsets with %j at %d msg/s and %j', (named, rate, [window, seconds]) => {
     const planned = planWith({
       ...named,
       throughput: `${rate}/s`,
@@ -62,8 +64,10 @@ const ordinary = systems.flatMap(({ id, roles }) => [
   ...(roles.includes('effect') ? [{ ...kafka, database: id }] : []),
 ]);
 
-describe.each(ordinary)('the summary of %j', (named) => {
-  it.each(['20/s', '3000/s'])('names its design first, gives reasons and has no boilerplate at %s', (throughput) => {
+describe('the summary', () => {
+  const services = rotateCases(combine(ordinary, ['20/s', '3000/s']));
+
+  it.each(services)('of %j at %s names its design first, gives reasons and has no boilerplate', (named, throughput) => {
     const planned = planWith({ ...named, throughput });
     // A problem names the input that solves it, whether or not that has a flag.
     const text = renderText(planned)
@@ -78,24 +82,24 @@ describe.each(ordinary)('the summary of %j', (named) => {
     expect(note.split('### Assumptions')[0]).not.toContain('Safe if');
   });
 
-  it('sizes a stated window, however short', () => {
+  it.each(ordinary)('of %j sizes a stated window, however short', (named) => {
     const rows = summarizeComparison(planWith({ ...named, throughput: '20/s', window: '1 min' }));
     expect(rows).toContainEqual(expect.objectContaining({ window: 60, rows: 1200 }));
     expect(rows.filter(({ recommended }) => recommended)).toHaveLength(1);
   });
 });
 
-describe.each<Given>([
-  { ...kafka, throughput: '9000/s' },
-  { source: 'kinesis', database: 'dynamodb' },
-  { source: 'sqs', effect: 'external-call', store: 'dynamodb' },
-  { source: 'sqs', database: 'stripe', store: 'dynamodb', redrive: 'none' },
-  { source: 'rabbitmq', effect: 'external-call', store: 'redis' },
-])('a table has the size that it has as the stated design: %j', (named) => {
-  const service = { throughput: '80/s', ...named };
+describe('a table has the size that it has as the stated design', () => {
+  const services: readonly Given[] = [
+    { ...kafka, throughput: '9000/s' },
+    { source: 'kinesis', database: 'dynamodb' },
+    { source: 'sqs', effect: 'external-call', store: 'dynamodb' },
+    { source: 'sqs', database: 'stripe', store: 'dynamodb', redrive: 'none' },
+    { source: 'rabbitmq', effect: 'external-call', store: 'redis' },
+  ];
 
-  it.each(inputs.design.choices)('next to %s', (design) => {
-    const pairs = compareDesigns(planWith({ ...service, design })).flatMap((row) => {
+  it.each(rotateCases(combine(services, inputs.design.choices)))('for %j next to %s', (named, design) => {
+    const pairs = compareDesigns(planWith({ throughput: '80/s', ...named, design })).flatMap((row) => {
       const stated = plan(withValues(row.plan.profile, { design: nameChoice(row.design) }), {
         comparison: false,
         unused: false,

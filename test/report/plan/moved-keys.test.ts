@@ -1,30 +1,36 @@
 import { describe, expect, test } from 'vitest';
 import { buildCatalog } from '../../../src/profile/prices/catalog.ts';
 import { run, say } from '../../systems/libraries/run.ts';
+import { combine, rotateCases } from '../../sample-cases.ts';
 
 const priced = buildCatalog(undefined).flatMap(({ id, provider, stores: [store] }) => [
   `${id} ${store}`,
   `${provider} ${store}`,
 ]);
 
-describe.each(['postgres', 'mysql', 'mongodb'])('the advice to move the keys to %s', (database) => {
+const databases = ['postgres', 'mysql', 'mongodb'];
+const moves = rotateCases(
+  combine(databases, [...new Set(priced)]).filter(([database, pair]) => !pair.endsWith(` ${database}`)),
+);
+
+describe.each(databases)('the advice to move the keys to %s', (database) => {
   const service = `plan --source sqs --throughput 20/s --database ${database}`;
-  const elsewhere = [...new Set(priced)].map((pair) => pair.split(' ')).filter(([, store]) => store !== database);
+  const elsewhere = moves.filter(([target]) => target === database).map(([, pair]) => pair.split(' '));
 
-  test.each(elsewhere)('drops --cost %s for %s only if it would be rejected', async (cost, store) => {
-    const text = await say(`${service} --cost ${cost} --store ${store}`);
-    const { code } = await run(`${service} --cost ${cost} --store ${database}`);
-    expect(text).toContain(`plan again with --store ${database}`);
-    expect([text.includes('remove --cost'), text.includes('and without --cost')]).toEqual([code === 2, code === 2]);
-  });
-
-  test.each(elsewhere)('prices the recommendation with --cost %s for %s as the next run does', async (cost, store) => {
-    const before = await run(`${service} --cost ${cost} --store ${store} --format json`);
-    const after = await run(`${service} --cost ${cost} --store ${database} --format json`);
-    const { corrected }: { corrected: { after: { usageMonthly?: number } } } = JSON.parse(before.stdout);
-    const next: { summary: { cost: number } } | undefined = after.code === 2 ? undefined : JSON.parse(after.stdout);
-    expect(corrected.after.usageMonthly).toBe(next?.summary.cost);
-  });
+  test.each(elsewhere)(
+    'with --cost %s for %s has the price of the next run, or drops that flag',
+    async (cost, store) => {
+      const text = await say(`${service} --cost ${cost} --store ${store}`);
+      const before = await run(`${service} --cost ${cost} --store ${store} --format json`);
+      const after = await run(`${service} --cost ${cost} --store ${database} --format json`);
+      const isRejected = after.code === 2;
+      expect(text).toContain(`plan again with --store ${database}`);
+      expect([text.includes('remove --cost'), text.includes('and without --cost')]).toEqual([isRejected, isRejected]);
+      const { corrected }: { corrected: { after: { usageMonthly?: number } } } = JSON.parse(before.stdout);
+      const next: { summary: { cost: number } } | undefined = isRejected ? undefined : JSON.parse(after.stdout);
+      expect(corrected.after.usageMonthly).toBe(next?.summary.cost);
+    },
+  );
 
   test('is printed whole below a worse problem', async () => {
     const text = await say(`${service} --cost aws-elasticache --window 1h --redrive 3d`);

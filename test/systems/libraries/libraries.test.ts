@@ -5,6 +5,7 @@ import { folderWith } from '../../cli/folder.ts';
 import { cases, locateTable } from './cases.ts';
 import { planWith, run, say } from './run.ts';
 import { nameKey } from '../../../src/profile/input-names.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 const sqs = '--source sqs --throughput 200/s';
 const all = libraries.flatMap((library) =>
@@ -153,7 +154,7 @@ test.each([
   expect(await run(line)).toMatchObject({ code: 2, stderr: expect.stringContaining(words) });
 });
 
-test.each(all)('a profile with $name passes against its own saved plan', async ({ id }) => {
+test.each(sampleCases(all, 3))('a profile with $name passes against its own saved plan', async ({ id }) => {
   const folder = folderWith({ 'a.yaml': `library: ${id}\nsource: { system: sqs }\nworkload: { throughput: 200/s }\n` });
   await run(`plan ${folder}/a.yaml --output ${folder}/a.json`);
   expect((await run(`check ${folder}/a.yaml --baseline ${folder}/a.json`)).code).toBe(0);

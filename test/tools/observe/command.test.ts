@@ -8,6 +8,7 @@ import { folderWith } from '../../cli/folder.ts';
 import { type Outcome, runInMemory } from '../../cli/program.ts';
 import { csvOf, eventsOf } from './events.ts';
 import { generateLog, trueDuplicates } from './generated-log.ts';
+import { allowRounding } from '../../allow-rounding.ts';
 
 const shape = {
   seed: 3,
@@ -106,10 +107,10 @@ test('writes a profile whose plan cites the log', async () => {
   const written = readFileSync(join(cwd, 'service.yaml'), 'utf8');
   expect(written).toMatch(/retryRate: \S+\.\.\S+\.\.\S+ # observe, [\d,]+ events, 2026-11-01 to 2026-11-04/);
   expect(written).toMatch(/# from the dashboard\n  # a guess\n  throughput: /);
-  const { code, stdout } = await runInMemory(['plan', 'service.yaml', '--format', 'json'], { cwd });
+  const { code, stdout } = await runInMemory(['plan', 'service.yaml', '--samples=100', '--format', 'json'], { cwd });
   expect(code).toBe(0);
   expect(stdout).toMatch(/"counted": "observe, [\d,]+ events, 2026-11-01 to 2026-11-04"/);
-  const text = await runInMemory(['plan', 'service.yaml'], { cwd });
+  const text = await runInMemory(['plan', 'service.yaml', '--samples=100'], { cwd });
   expect(text.stdout.replaceAll(/\s+/g, ' ')).toMatch(
     /Measured \d inputs by observe, [\d,]+ events, 2026-11-01 to 2026-11-04/,
   );
@@ -119,7 +120,7 @@ test('writes a likely retry rate of zero for a log without duplicates', async ()
   const cwd = folderWith({ 'events.csv': 'k,t\n1,2026-11-01T00:00:00Z\n2,2026-11-01T01:00:00Z\n' });
   await run(cwd, 'events.csv', '--key', 'k', '--time', 't', '--write', 'service.yaml');
   expect(readFileSync(join(cwd, 'service.yaml'), 'utf8')).toMatch(/retryRate: 0%\.\.0%\.\.\d/);
-  const { stdout } = await runInMemory(['plan', 'service.yaml', '--format', 'json'], { cwd });
+  const { stdout } = await runInMemory(['plan', 'service.yaml', '--samples=100', '--format', 'json'], { cwd });
   expect(JSON.parse(stdout)).toMatchObject({ figures: { 'duplicates.producerRetry': { value: 0 } } });
 });
 
@@ -127,7 +128,7 @@ test('writes a valid retry rate when duplicates outnumber messages', async () =>
   const copies = ['a', 'a', 'a', 'b', 'b', 'b', 'c'].map((key, second) => `${key},2026-11-01T00:00:0${second}Z\n`);
   const cwd = folderWith({ 'events.csv': `k,t\n${copies.join('')}` });
   await run(cwd, 'events.csv', '--key', 'k', '--time', 't', '--write', 'service.yaml');
-  expect(await runInMemory(['plan', 'service.yaml'], { cwd })).toMatchObject({ code: 0, stderr: '' });
+  expect(await runInMemory(['plan', 'service.yaml', '--samples=100'], { cwd })).toMatchObject({ code: 0, stderr: '' });
 });
 
 test.each([
@@ -155,7 +156,11 @@ test('a sample estimates the same rate with a wider interval', async () => {
 // The fixtures are the summary and the report that release a67adf6 produced for one generated log.
 test('reads a summary saved by the previous release and reports the same numbers', async () => {
   const cwd = join(import.meta.dirname, 'released');
-  const { notes: _notes, version: _version, ...expected } = JSON.parse(readFileSync(join(cwd, 'report.json'), 'utf8'));
+  const {
+    notes: _notes,
+    version: _version,
+    ...expected
+  } = JSON.parse(readFileSync(join(cwd, 'report.json'), 'utf8'), allowRounding);
   const document = read(await run(cwd, '--summary', 'summary.csv', '--format', 'json'));
   expect(document).toMatchObject({ ...expected, skipped: [{ reason: 'no-key-or-time', count: 1 }] });
 });

@@ -329,7 +329,7 @@ function changesAPlan(path: string): boolean {
 
 const filled = [...new Set(filling.map(([, input]) => input))].toSorted();
 
-test.each(sampleCases(filled, 8))('%s changes what a plan says', (path) => {
+test.each(sampleCases(filled, 16))('%s changes what a plan says', (path) => {
   expect(changesAPlan(path)).toBe(true);
 });
 
