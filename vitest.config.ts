@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { isExhaustive } from './test/effort.ts';
 import { recordFileTimes } from './test/file-times.ts';
-import { fullRunOnly, independent, slow } from './test/tiers.ts';
+import { fullRunOnly, independent, installing, slow } from './test/tiers.ts';
 
 /** `.ci/run` collects JSON reports to count the tests of all tiers. */
 const report = process.env['TEST_REPORT'];
@@ -11,10 +11,10 @@ const report = process.env['TEST_REPORT'];
 const built = 'test/**/*.built.test.ts';
 const integration = 'test/**/*.integration.test.ts';
 const build = 'test/build-when-stale.ts';
+const devPackages = 'test/install-dev-packages.ts';
+const tools = 'test/install-tools.ts';
 
-// Importing the model takes longer than most test files, and it is pure, so files share it.
 const withoutServers = {
-  isolate: false,
   // In `.ci/run` these tests yield the CPU to the integration tests.
   testTimeout: 300_000,
   // Optimizing the WebAssembly of PGlite takes more CPU time than it saves in tests this short.
@@ -23,9 +23,10 @@ const withoutServers = {
 
 const leftOut = isExhaustive ? [] : fullRunOnly;
 
-const isLong = ({ moduleId }: TestSpecification): number => Number(moduleId.includes('/test/model/soundness/'));
+const isLong = ({ moduleId }: TestSpecification): number =>
+  Number(/\/test\/(?:model\/soundness|action|ddl\/health)\//.test(moduleId));
 
-/** Without earlier timings the smallest files run last, and those of the random services take the longest. */
+/** Without earlier timings the smallest files run last, although these take the longest. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     // oxlint-disable-next-line unicorn/no-array-sort -- This is the method of the sequencer, not that of an array.
@@ -45,6 +46,8 @@ export default defineConfig({
     // These limits catch a hang. They do not measure speed.
     testTimeout: 120_000,
     hookTimeout: 120_000,
+    // Importing the model takes longer than most test files, and it is pure, so files share it.
+    isolate: false,
     maxWorkers: '100%',
     sequence: { sequencer: LongestFirst },
     // Transforming the sources again would take a tenth of every run.
@@ -64,14 +67,26 @@ export default defineConfig({
         extends: true,
         test: { ...withoutServers, name: 'built', include: [built], exclude: [...slow], globalSetup: build },
       },
-      { extends: true, test: { ...withoutServers, name: 'slow', include: [...slow], globalSetup: build } },
+      {
+        extends: true,
+        test: { ...withoutServers, name: 'slow', include: [...slow], globalSetup: [build, devPackages] },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'integration-package',
+          include: [...installing],
+          exclude: [...leftOut],
+          globalSetup: [build, tools],
+        },
+      },
       {
         extends: true,
         test: {
           name: 'integration-parallel',
           include: [...independent],
           exclude: [...leftOut],
-          globalSetup: build,
+          globalSetup: [build, tools],
           // The files share one set of servers, with its connection limits and its disk.
           maxWorkers: Math.min(availableParallelism(), 4),
           sequence: { groupOrder: 1 },
@@ -82,8 +97,8 @@ export default defineConfig({
         test: {
           name: 'integration-serial',
           include: [integration],
-          exclude: [...independent, ...leftOut],
-          globalSetup: build,
+          exclude: [...independent, ...installing, ...leftOut],
+          globalSetup: [build, tools],
           fileParallelism: false,
           sequence: { groupOrder: 2 },
         },

@@ -1,9 +1,10 @@
 // Usage: node scripts/with-servers.mjs COMMAND [ARGUMENT...]
 // Installs and starts the test servers on loopback, runs the command with their addresses in TEST_* variables, and
 // stops them. With a shell as the command, the servers stay up for repeated test runs.
-// TEST_SERVERS=postgres,redis starts only these.
+// TEST_SERVERS=postgres,redis installs and starts only these.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import './install-dev-packages.mjs';
 import { createCertificate, startKafka, startNats, startRabbitmq } from './integration/brokers.mjs';
 import { startMongodb, startMoto, startMysql, startPostgres, startRedis } from './integration/databases.mjs';
 import { ServerGroup } from './integration/server-group.mjs';
@@ -18,40 +19,58 @@ if (command === undefined) throw new Error('Usage: node scripts/with-servers.mjs
 const nameUrls = (urls) =>
   Object.fromEntries(Object.entries(urls).map(([name, url]) => [`TEST_${name.toUpperCase()}_URL`, url]));
 
-/** @type {Record<string, () => Promise<Variables>>} */
+/** No test crashes a server, so a commit need not wait for its log. */
+const unsynced = ['--innodb-flush-log-at-trx-commit=0', '--sync-binlog=0'];
+
+/** @type {Record<string, { tools: string[], start: () => Promise<Variables> }>} */
 const servers = {
-  postgres: async () => nameUrls(await startPostgres(group)),
-  kafka: async () => {
-    const { kafka, kafkaTls, kafkaSasl } = await startKafka(group, tls);
-    return { ...nameUrls({ kafka }), TEST_KAFKA_TLS: kafkaTls, TEST_KAFKA_SASL: kafkaSasl };
+  postgres: { tools: ['postgres', 'pgbouncer'], start: async () => nameUrls(await startPostgres(group)) },
+  kafka: {
+    tools: ['kafka'],
+    start: async () => {
+      const { kafka, kafkaTls, kafkaSasl } = await startKafka(group, tls);
+      return { ...nameUrls({ kafka }), TEST_KAFKA_TLS: kafkaTls, TEST_KAFKA_SASL: kafkaSasl };
+    },
   },
-  mysql: async () => nameUrls({ mysql: await startMysql(group, 'mysqld') }),
-  mariadb: async () => nameUrls({ mariadb: await startMysql(group, 'mariadbd') }),
-  binlog: async () => nameUrls({ binlog: await startMysql(group, 'mariadbd', '--log-bin') }),
-  redis: async () => nameUrls({ redis: await startRedis(group, 'redis-server') }),
-  redis8: async () => nameUrls({ redis8: await startRedis(group, 'redis8-server') }),
-  valkey: async () => nameUrls({ valkey: await startRedis(group, 'valkey-server') }),
-  rabbitmq: async () => nameUrls({ rabbitmq: await startRabbitmq(group) }),
-  nats: async () => nameUrls({ nats: await startNats(group) }),
-  mongodb: async () => nameUrls({ mongodb: await startMongodb(group) }),
-  moto: async () => nameUrls({ moto: await startMoto(group) }),
+  mysql: { tools: ['mysqld'], start: async () => nameUrls({ mysql: await startMysql(group, 'mysqld', ...unsynced) }) },
+  mariadb: {
+    tools: ['mariadbd'],
+    start: async () => nameUrls({ mariadb: await startMysql(group, 'mariadbd', ...unsynced) }),
+  },
+  binlog: {
+    tools: ['mariadbd'],
+    start: async () => nameUrls({ binlog: await startMysql(group, 'mariadbd', '--log-bin') }),
+  },
+  redis: { tools: ['redis-server'], start: async () => nameUrls({ redis: await startRedis(group, 'redis-server') }) },
+  redis8: {
+    tools: ['redis8-server'],
+    start: async () => nameUrls({ redis8: await startRedis(group, 'redis8-server') }),
+  },
+  valkey: {
+    tools: ['valkey-server'],
+    start: async () => nameUrls({ valkey: await startRedis(group, 'valkey-server') }),
+  },
+  rabbitmq: { tools: ['rabbitmq-server'], start: async () => nameUrls({ rabbitmq: await startRabbitmq(group) }) },
+  nats: { tools: ['nats-server'], start: async () => nameUrls({ nats: await startNats(group) }) },
+  mongodb: { tools: ['mongod'], start: async () => nameUrls({ mongodb: await startMongodb(group) }) },
+  moto: { tools: ['moto-python'], start: async () => nameUrls({ moto: await startMoto(group) }) },
 };
 
 const names = process.env['TEST_SERVERS']?.split(',').filter((name) => name !== 'none') ?? Object.keys(servers);
-const starters = names.map((name) => {
-  const start = servers[name];
-  if (start === undefined)
+const wanted = names.map((name) => {
+  const server = servers[name];
+  if (server === undefined)
     throw new Error(`TEST_SERVERS: unknown server "${name}". Use none, or some of ${Object.keys(servers).join(', ')}.`);
-  return start;
+  return server;
 });
 
-installTools();
+installTools(['openssl', ...wanted.flatMap(({ tools }) => tools)]);
 const group = new ServerGroup();
 process.once('exit', () => group.stop());
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(1));
 
 const tls = await createCertificate(group);
-const addresses = await Promise.all(starters.map((start) => start()));
+const addresses = await Promise.all(wanted.map(({ start }) => start()));
 const env = {
   ...process.env,
   ...Object.fromEntries(addresses.flatMap((variables) => Object.entries(variables))),

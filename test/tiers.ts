@@ -35,7 +35,7 @@ export const slow: readonly string[] = [
   'model/verdict/stated-service',
   'page/{controls,profile-files}',
   'profile/{any-text,hostile-text,precedence,presets}',
-  'project/{build-steps,dependencies.built}',
+  'project/{build-steps,dependencies.built,engines}',
   'released/{choices,migration,promises,surface,verdicts}',
   'report/diagram/diagram',
   'report/explain/whiteboard',
@@ -68,8 +68,11 @@ export const independent: readonly string[] = [
   'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
   'page/*',
   'tools/settings/table/replay',
-  'project/*',
+  'project/{extending,workflows}',
 ].map(toIntegration);
+
+/** Integration files that install the package. `.ci/run` gives them the oldest supported Node.js. */
+export const installing: readonly string[] = [toIntegration('project/{action,install,release}')];
 
 /** Integration files that `.ci/run` leaves to `.ci/run --full`. The code that `ddl` prints is never among them. */
 export const fullRunOnly: readonly string[] = [

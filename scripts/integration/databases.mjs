@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
-import { MongoClient } from 'mongodb';
 import { unprivileged } from './server-group.mjs';
 
 /** @typedef {import('./server-group.mjs').ServerGroup} ServerGroup */
@@ -72,6 +71,8 @@ export async function startMongodb(group) {
   const storage = [`--dbpath=${group.createFolder('mongodb')}`, '--wiredTigerCacheSizeGB=0.25'];
   const options = ['--replSet=test', '--setParameter=ttlMonitorSleepSecs=1'];
   await group.start('mongod', [...listener, ...storage, ...options], /Waiting for connections/);
+  // A static import would be resolved before the caller has installed the driver.
+  const { MongoClient } = await import('mongodb');
   const client = new MongoClient(`mongodb://127.0.0.1:${port}/?directConnection=true`);
   await client
     .db('admin')

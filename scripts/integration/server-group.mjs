@@ -1,8 +1,19 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, chownSync, closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  closeSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  statfsSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
+import { freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { programPath } from './tools.mjs';
@@ -15,16 +26,29 @@ const startTimeout = 300_000;
 /** PostgreSQL and PgBouncer refuse to run as root. */
 export const unprivileged = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : {};
 
+const memoryFolder = '/dev/shm';
+/** For the data of a full run, and for the processes beside it. */
+const neededBytes = 8e9;
+
+/** In memory, a server's syncs cost nothing. A container has only 64 MB there by default. */
+function findDataFolder() {
+  if (!existsSync(memoryFolder)) return tmpdir();
+  const { bavail, bsize } = statfsSync(memoryFolder);
+  return Math.min(bavail * bsize, freemem()) >= neededBytes ? memoryFolder : tmpdir();
+}
+
 /** Server processes with their ports and temporary data, removed together. */
 export class ServerGroup {
-  #root = mkdtempSync(join(tmpdir(), 'dedup-servers-'));
+  #root;
   /** @type {Set<import('node:child_process').ChildProcess>} */
   #running = new Set();
   #started = 0;
   // Below the ephemeral range, so that no outgoing connection takes a port before its server binds it.
   #nextPort = 21_000 + (process.pid % 100) * 40;
 
-  constructor() {
+  /** @param {{ onDisk?: boolean }} options A measurement of I/O needs a real disk. */
+  constructor({ onDisk = false } = {}) {
+    this.#root = mkdtempSync(join(onDisk ? tmpdir() : findDataFolder(), 'dedup-servers-'));
     chmodSync(this.#root, 0o755);
   }
 

@@ -92,7 +92,7 @@ function findProgram(name) {
 /** @param {string} name */
 export function programPath(name) {
   const path = findProgram(name);
-  if (path === undefined) throw new Error(`${name} is not installed. Run npm run test:integration.`);
+  if (path === undefined) throw new Error(`${name} is not installed. List it for this test in test/install-tools.ts.`);
   return path;
 }
 
@@ -101,21 +101,29 @@ export function classPath(name) {
   return readFileSync(join(mavenFolder(mavenArtifacts[name]), 'classpath'), 'utf8').trim();
 }
 
-/** Installs whatever is missing. */
-export function installTools() {
-  installDebianPackages();
-  unpackDebianPackages();
+/**
+ * Installs those of the tools that are missing.
+ * @param {readonly string[]} tools programs, keys of `mavenArtifacts`, or `chdb`
+ */
+export function installTools(tools) {
+  const libraries = Object.entries(mavenArtifacts).filter(([name]) => tools.includes(name));
+  const programs = [...tools, ...(libraries.length > 0 ? ['javac', 'mvn'] : [])];
+  /** @param {string} program */
+  const isMissing = (program) => programs.includes(program) && findProgram(program) === undefined;
+  installDebianPackages(isMissing);
+  unpackDebianPackages(isMissing);
   for (const [program, { name, version }] of condaPackages) {
-    if (findProgram(program) !== undefined) continue;
+    if (!isMissing(program)) continue;
     if (findProgram('micromamba') === undefined) throw new Error(`Install micromamba, which provides ${name}.`);
     run('micromamba', ['create', '-q', '-y', '-p', join(cache, name), '-c', 'conda-forge', `${name}=${version}`]);
   }
-  Object.values(mavenArtifacts).forEach(resolveArtifacts);
-  installChdb();
+  for (const [, artifacts] of libraries) resolveArtifacts(artifacts);
+  if (tools.includes('chdb')) installChdb();
 }
 
-function installDebianPackages() {
-  const missing = Object.entries(debianPackages).flatMap(([program, name]) => (findProgram(program) ? [] : [name]));
+/** @param {(program: string) => boolean} isMissing */
+function installDebianPackages(isMissing) {
+  const missing = Object.entries(debianPackages).flatMap(([program, name]) => (isMissing(program) ? [name] : []));
   if (missing.length === 0) return;
   const packages = [...new Set(missing)];
   if (process.getuid?.() !== 0) throw new Error(`Run first: sudo apt-get install ${packages.join(' ')}`);
@@ -123,8 +131,9 @@ function installDebianPackages() {
   run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...packages]);
 }
 
-function unpackDebianPackages() {
-  const missing = new Set([...unpackedPackages].flatMap(([program, name]) => (findProgram(program) ? [] : [name])));
+/** @param {(program: string) => boolean} isMissing */
+function unpackDebianPackages(isMissing) {
+  const missing = new Set([...unpackedPackages].flatMap(([program, name]) => (isMissing(program) ? [name] : [])));
   if (missing.size > 0 && process.getuid?.() === 0) run('apt-get', ['update', '-qq']);
   mkdirSync(cache, { recursive: true });
   for (const name of missing) {

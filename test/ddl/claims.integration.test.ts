@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import type { DdlScript } from '../../src/ddl/script.ts';
 import { readSqlBlock } from '../docs/sql-block.ts';
 import { install, printTime, scriptOf } from './database.ts';
 import { errorCode } from './error-code.ts';
 import { planClaims } from './plans.ts';
-import { type Row, servers } from './servers.ts';
+import { type Row, servers, testOn } from './servers.ts';
 import { Session } from './session.ts';
 
 const week = 7 * 86_400;
@@ -31,6 +31,8 @@ async function cleanAndCount(session: Session): Promise<number | undefined> {
 }
 
 describe.each(servers)('claims in $name', (server) => {
+  const it = testOn(server);
+
   /** One attempt at a message, as the comments of the script prescribe it. */
   function attempt(session: Session, key: Row = { message_key: 'order-1' }) {
     // The test driver passes only text: 16 characters fill binary(16), and 32 digits are a UUID.
@@ -54,7 +56,7 @@ describe.each(servers)('claims in $name', (server) => {
     };
   }
 
-  test('a claim is held until it expires, is released or is completed', async () => {
+  it('a claim is held until it expires, is released or is completed', async () => {
     const session = await (await install(server, planClaims())).session();
     const [first, second, third] = [attempt(session), attempt(session), attempt(session)];
     expect([await first.start(), await second.start()]).toEqual(['claimed', 'held']);
@@ -69,7 +71,7 @@ describe.each(servers)('claims in $name', (server) => {
     expect(await attempt(session).start()).toBe('complete');
   });
 
-  test('of concurrent workers, one claims a key and one takes it over', async () => {
+  it('of concurrent workers, one claims a key and one takes it over', async () => {
     const database = await install(server, planClaims());
     const admin = await database.session();
     const sessions = await Promise.all(Array.from({ length: 8 }, database.session));
@@ -97,17 +99,17 @@ describe.each(servers)('claims in $name', (server) => {
       return { changed, third: await attempt(session).start(), successorCompletes: await successor.complete() };
     }
 
-    test('changes nothing', async () => {
+    it('changes nothing', async () => {
       expect(await stall((script) => script)).toEqual(fenced);
     });
 
-    test('succeeds without the token condition', async () => {
+    it('succeeds without the token condition', async () => {
       const third = action === 'complete' ? 'complete' : 'claimed';
       expect(await stall(removeFence)).toMatchObject({ changed: true, third });
     });
   });
 
-  test('the time zone of a session does not expire a claim', async () => {
+  it('the time zone of a session does not expire a claim', async () => {
     const database = await install(server, planClaims());
     const [west, east] = [await database.session(), await database.session()];
     const setZone = (zone: string): string =>
@@ -117,7 +119,7 @@ describe.each(servers)('claims in $name', (server) => {
     expect([await attempt(west).start(), await attempt(east).start()]).toEqual(['claimed', 'held']);
   });
 
-  test('cleanup deletes completed and abandoned claims after the window', async () => {
+  it('cleanup deletes completed and abandoned claims after the window', async () => {
     const session = await (await install(server, planClaims())).session();
     const [done, abandoned] = [attempt(session), attempt(session, { message_key: 'order-2' })];
     await done.start();
@@ -129,14 +131,14 @@ describe.each(servers)('claims in $name', (server) => {
     expect([await cleanAndCount(session), await abandoned.complete()]).toEqual([0, false]);
   });
 
-  test('cleanup keeps a held claim even if the window is shorter than its expiry', async () => {
+  it('cleanup keeps a held claim even if the window is shorter than its expiry', async () => {
     const session = await (await install(server, planClaims({}, { window: '1 min' }))).session();
     await attempt(session).start();
     await age(session, 240);
     expect(await cleanAndCount(session)).toBe(1);
   });
 
-  test('a plan for Redis with handlers and a composite key gets a claim per handler and key', async () => {
+  it('a plan for Redis with handlers and a composite key gets a claim per handler and key', async () => {
     const plan = planClaims(
       { workload: { throughput: '10/s', handlers: 2 } },
       { store: 'redis', key: { columns: [{ type: 'int' }, { type: 'text' }] }, columns: [{ type: 'bigint' }] },
@@ -153,7 +155,7 @@ describe.each(servers)('claims in $name', (server) => {
     expect(await cleanAndCount(session)).toBe(4);
   });
 
-  test('the keys of an inbox are copied as the manual says', async () => {
+  it('the keys of an inbox are copied as the manual says', async () => {
     const session = await (await install(server, planClaims())).session();
     await session.run('CREATE TABLE inbox (message_key varchar(30))');
     await session.run("INSERT INTO inbox VALUES ('order-1')");

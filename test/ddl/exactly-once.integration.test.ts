@@ -1,9 +1,9 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { day, hour, install } from './database.ts';
 import { type Crash, Pipeline, window } from './pipeline.ts';
 import { logPlan, queuePlan } from './plans.ts';
-import { servers } from './servers.ts';
+import { servers, testOn } from './servers.ts';
 
 interface Step {
   readonly run: (pipeline: Pipeline) => Promise<void> | void;
@@ -72,7 +72,9 @@ const planOffsets = (retention: string) =>
   });
 
 describe.each(servers)('each message is applied once or is older than the watermark on $name', (server) => {
-  test.each([
+  const it = testOn(server);
+
+  it.each([
     ['inbox table', () => planInbox({ kind: 'delete' }), 4, []],
     [
       'time-partitioned inbox',

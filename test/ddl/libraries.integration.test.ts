@@ -1,12 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { libraries } from '../../src/systems/libraries.ts';
 import { folderWith } from '../cli/folder.ts';
 import { cases, readTable } from '../systems/libraries/cases.ts';
 import { run } from '../systems/libraries/run.ts';
 import { createSchema, day, hour, printTime } from './database.ts';
-import { type Server, servers } from './servers.ts';
+import { type Server, servers, testOn } from './servers.ts';
 import { statementsOf } from './statements-of.ts';
+import { combine, selectPairs } from '../sample-cases.ts';
 
 const toMysql = (sql: string): string =>
   sql.replaceAll(' uuid', ' char(36)').replaceAll('timestamptz', 'timestamp NULL').replaceAll('bytea', 'blob');
@@ -31,8 +32,16 @@ async function install(server: Server, id: string, section: string) {
   return { schema, connection, script };
 }
 
+const spellings = Object.entries({
+  'its own names': (name: string) => name,
+  'snake case': (name: string) => name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase(),
+});
+const migrations = selectPairs(combine(['postgres', 'mysql'], spellings, all));
+
 describe.each(servers)('$name', (server) => {
-  test.each(all.filter(({ index }) => index))('adds the index that $id lacks', async ({ id, section, index }) => {
+  const it = testOn(server);
+
+  it.each(all.filter(({ index }) => index))('adds the index that $id lacks', async ({ id, section, index }) => {
     const { schema, connection } = await install(server, id, section);
     const { rows } = await connection.query(
       server.dialect === 'postgres'
@@ -42,11 +51,12 @@ describe.each(servers)('$name', (server) => {
     expect(rows).toHaveLength(1);
   });
 
-  describe.each([
-    ['its own names', (name: string) => name],
-    ['snake case', (name: string) => name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase()],
-  ])('for a migration with %s and no cleanup index', (_, rename) => {
-    test.each(all)('the script of $id adds the index, and then asks for none', async ({ id, section, table }) => {
+  describe.each(spellings)('for a migration with %s and no cleanup index', (_, rename) => {
+    const own = migrations.flatMap(([dialect, [, each], library]) =>
+      dialect === server.dialect && each === rename ? library : [],
+    );
+
+    it.each(own)('the script of $id adds the index, and then asks for none', async ({ id, section, table }) => {
       const quote = (name: string) => ['', name, ''].join(server.dialect === 'mysql' ? '`' : '"');
       const tableName = fixedNames[id] ?? rename(table.name);
       const types = {
@@ -72,7 +82,7 @@ describe.each(servers)('$name', (server) => {
     });
   });
 
-  test.each(all.filter(({ job }) => job))(
+  it.each(all.filter(({ job }) => job))(
     'deletes only the old rows of $id, in batches',
     async ({ id, section, table, job }) => {
       const { connection, script } = await install(server, id, section);

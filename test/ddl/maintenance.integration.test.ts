@@ -4,7 +4,7 @@ import { services } from '../services.ts';
 import { createSchema, day, hour, install, printTime, scriptOf } from './database.ts';
 import { logPlan, queuePlan } from './plans.ts';
 import { errorCode } from './error-code.ts';
-import { connectPostgres, mysqlServers, postgres, servers } from './servers.ts';
+import { connectPostgres, mysqlServers, postgres, servers, testOn } from './servers.ts';
 import { Session } from './session.ts';
 
 const hourly = queuePlan({ window: '2 h', retention: { kind: 'drop-partitions', partition: '1 h' } });
@@ -13,9 +13,10 @@ const [past, later] = ['2020-03-10 12:00:00', '2020-03-11 12:00:00'];
 const countKeys = 'SELECT count(*) FROM inbox';
 
 describe.each(servers)('partition maintenance on $name', (server) => {
+  const it = testOn(server);
   const lockTimeout = server.dialect === 'postgres' ? '55P03' : '1205';
 
-  test('rejects nothing after a late start, an outage or a stopped scheduler', async () => {
+  it('rejects nothing after a late start, an outage or a stopped scheduler', async () => {
     const session = await (await install(server, hourly)).session();
     await session.dropPartitions(fromNow(-7 * day));
     await session.makePartitions(fromNow(9 * hour));
@@ -25,7 +26,7 @@ describe.each(servers)('partition maintenance on $name', (server) => {
     }
   });
 
-  test('never recreates a dropped partition, even from an older snapshot', async () => {
+  it('never recreates a dropped partition, even from an older snapshot', async () => {
     const database = await install(server, hourly);
     const [session, stale] = [await database.session(), await database.session()];
     await session.handle(past, 'a');
@@ -37,7 +38,7 @@ describe.each(servers)('partition maintenance on $name', (server) => {
     expect(await session.handle(past, 'a')).toBe('expired');
   });
 
-  test('keeps live keys when progress is unknown or in the future', async () => {
+  it('keeps live keys when progress is unknown or in the future', async () => {
     const session = await (await install(server, hourly)).session();
     const now = fromNow(0);
     for (const time of [past, now]) await session.handle(time, time);
@@ -47,7 +48,7 @@ describe.each(servers)('partition maintenance on $name', (server) => {
     expect(await session.handle(now, now)).toBe('duplicate');
   });
 
-  test('times out behind a reader, leaves no session state, and completes on the next run', async () => {
+  it('times out behind a reader, leaves no session state, and completes on the next run', async () => {
     const database = await install(server, hourly);
     const [session, reader] = [await database.session(), await database.session()];
     const settings =
@@ -65,7 +66,7 @@ describe.each(servers)('partition maintenance on $name', (server) => {
     expect(await session.handle(past, 'a')).toBe('expired');
   });
 
-  test('applies a key once while consumers race with the creation and the drop of its partition', async () => {
+  it('applies a key once while consumers race with the creation and the drop of its partition', async () => {
     const database = await install(server, hourly);
     const scheduler = await database.session();
     const consumers = await Promise.all([1, 2, 3].map(() => database.session()));
@@ -88,7 +89,7 @@ describe.each(servers)('partition maintenance on $name', (server) => {
     expect(await database.balance()).toBe(100);
   });
 
-  test.each([
+  it.each([
     ['partitioned', hourly],
     ['plain', queuePlan({ retention: { kind: 'delete' } })],
   ])('acts on its own %s inbox when called from the schema of another', async (_, plan) => {

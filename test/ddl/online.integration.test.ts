@@ -7,7 +7,7 @@ import { run } from '../systems/libraries/run.ts';
 import { nilUuid } from './conformance/handler.ts';
 import { describeInsert, readMigration } from './conformance/row.ts';
 import { createSchema } from './database.ts';
-import { type Connection, mariadb, mysqlServers, postgres, type Server, servers } from './servers.ts';
+import { type Connection, mariadb, mysqlServers, postgres, type Server, servers, testOn } from './servers.ts';
 import { statementsOf } from './statements-of.ts';
 
 interface Migration {
@@ -117,26 +117,25 @@ function keepWriting(write: () => Promise<unknown>): () => Promise<number> {
 }
 
 describe.each(servers)('on $name', (server) => {
-  test.each([uniqueKey, library, claims, constraint, offsets])(
-    '$name gives way to a long reader',
-    async (migration) => {
-      const { connect, insert, count, migrate, readTimeout } = await prepare(server, migration, 2);
-      const [reader, writer, timeout] = [await connect(), await connect(), await readTimeout()];
-      await reader.query('BEGIN');
-      await reader.query(`SELECT count(*) FROM ${migration.table}`);
+  const it = testOn(server);
 
-      // Without a timeout, neither the migration nor the writer behind it would return while the reader is open.
-      const stopWriting = keepWriting(() => insert(writer));
-      await expect(migrate()).rejects.toThrow(/lock (?:wait )?timeout/i);
-      const written = await stopWriting();
+  it.each([uniqueKey, library, claims, constraint, offsets])('$name gives way to a long reader', async (migration) => {
+    const { connect, insert, count, migrate, readTimeout } = await prepare(server, migration, 2);
+    const [reader, writer, timeout] = [await connect(), await connect(), await readTimeout()];
+    await reader.query('BEGIN');
+    await reader.query(`SELECT count(*) FROM ${migration.table}`);
 
-      await reader.query('COMMIT');
-      await migrate();
-      expect([await count(), await readTimeout()]).toEqual([100 + written, timeout]);
-    },
-  );
+    // Without a timeout, neither the migration nor the writer behind it would return while the reader is open.
+    const stopWriting = keepWriting(() => insert(writer));
+    await expect(migrate()).rejects.toThrow(/lock (?:wait )?timeout/i);
+    const written = await stopWriting();
 
-  test.each([uniqueKey, library, claims, spelling])(
+    await reader.query('COMMIT');
+    await migrate();
+    expect([await count(), await readTimeout()]).toEqual([100 + written, timeout]);
+  });
+
+  it.each([uniqueKey, library, claims, spelling])(
     '$name does not copy 100,000 rows or fail a writer',
     async (migration) => {
       const { connect, insert, count, migrate, readFileId } = await prepare(server, migration, 5);

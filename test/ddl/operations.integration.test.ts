@@ -4,7 +4,7 @@ import { createSubscription } from '../tools/connections/subscriber.ts';
 import { isListedAsInvalid } from './conformance/sql.ts';
 import { day, hour, install, printTime } from './database.ts';
 import { logPlan, queuePlan, unnumberedPlan } from './plans.ts';
-import { postgres, servers } from './servers.ts';
+import { postgres, servers, testOn } from './servers.ts';
 
 const plain = queuePlan({ retention: { kind: 'delete' } });
 const partitioned = queuePlan();
@@ -13,7 +13,9 @@ const ago = (milliseconds: number): string => printTime(now - milliseconds);
 const keys = Array.from({ length: 10 }, (_, index) => `order-${index}`);
 
 describe.each(servers)('an inbox table on $name', (server) => {
-  test.each([3, 8])('detects redeliveries in reverse order after an outage of %i days', async (days) => {
+  const it = testOn(server);
+
+  it.each([3, 8])('detects redeliveries in reverse order after an outage of %i days', async (days) => {
     const session = await (await install(server, plain)).session();
     for (const key of keys) await session.handle(ago(0), key);
     await session.run(`UPDATE inbox SET received_at = '${ago(days * day)}'`);
@@ -23,14 +25,14 @@ describe.each(servers)('an inbox table on $name', (server) => {
     expect(await session.numbers('SELECT count(*) FROM inbox')).toEqual([days > 7 ? 0 : 10]);
   });
 
-  test('applies a key once among four concurrent consumers', async () => {
+  it('applies a key once among four concurrent consumers', async () => {
     const database = await install(server, plain);
     const sessions = await Promise.all([1, 2, 3, 4].map(database.session));
     for (const key of keys) await Promise.all(sessions.map((session) => session.handle(ago(0), key)));
     expect(await database.balance()).toBe(100);
   });
 
-  test('gives the scope to one of four groups that start at once', async () => {
+  it('gives the scope to one of four groups that start at once', async () => {
     const sessions = await Promise.all([1, 2, 3, 4].map((await install(server, plain)).session));
     const results = await Promise.allSettled(
       sessions.map((session, index) => session.execute('register', { consumer_group: `group-${index}` })),
@@ -40,7 +42,9 @@ describe.each(servers)('an inbox table on $name', (server) => {
 });
 
 describe.each(servers)('a time-partitioned inbox on $name', (server) => {
-  test('detects duplicates between sessions in different time zones', async () => {
+  const it = testOn(server);
+
+  it('detects duplicates between sessions in different time zones', async () => {
     const database = await install(server, partitioned);
     const [utc, tokyo] = [await database.session(), await database.session()];
     await tokyo.run(server === postgres ? "SET timezone = 'Asia/Tokyo'" : "SET time_zone = '+09:00'");
@@ -57,7 +61,7 @@ describe.each(servers)('a time-partitioned inbox on $name', (server) => {
     expect(await utc.numbers('SELECT count(*) FROM inbox')).toEqual([24]);
   });
 
-  test('applies a backlog of 20 days, and a week without new partitions', async () => {
+  it('applies a backlog of 20 days, and a week without new partitions', async () => {
     const session = await (await install(server, partitioned)).session();
     for (let age = 20; age >= -7; age -= 3) {
       await session.dropPartitions(ago(age * day));
@@ -66,7 +70,7 @@ describe.each(servers)('a time-partitioned inbox on $name', (server) => {
     }
   });
 
-  test('applies an expired event once with the time of its review', async () => {
+  it('applies an expired event once with the time of its review', async () => {
     const session = await (await install(server, partitioned)).session();
     await session.ensure(ago(10 * day));
     await session.dropPartitions(ago(0));
@@ -75,7 +79,7 @@ describe.each(servers)('a time-partitioned inbox on $name', (server) => {
     expect(results).toEqual(['expired', 'applied', 'duplicate', 'expired']);
   });
 
-  test('reports a NULL event time as invalid', async () => {
+  it('reports a NULL event time as invalid', async () => {
     const session = await (await install(server, partitioned)).session();
     const outcome = await session
       .remember(null, 'a')
@@ -87,7 +91,9 @@ describe.each(servers)('a time-partitioned inbox on $name', (server) => {
 });
 
 describe.each(servers)('stored positions on $name', (server) => {
-  test('hold Kinesis sequence numbers and compare them exactly', async () => {
+  const it = testOn(server);
+
+  it('hold Kinesis sequence numbers and compare them exactly', async () => {
     const session = await (await install(server, unnumberedPlan())).session();
     const resume = async () => String((await session.rows('resume'))[0]?.['applied_offset']);
     await session.execute('start', { offset: '' });
@@ -104,7 +110,7 @@ describe.each(servers)('stored positions on $name', (server) => {
     expect((await session.execute('progress', { consumed_until: '9999-01-01', offset: previous })).changed).toBe(1);
   });
 
-  test('never pass a record that finishes out of order', async () => {
+  it('never pass a record that finishes out of order', async () => {
     const session = await (await install(server, logPlan())).session();
     await session.execute('start', { offset: -1 });
     const accepted = [];
@@ -112,7 +118,7 @@ describe.each(servers)('stored positions on $name', (server) => {
     expect(accepted).toEqual([false, true, false, false]);
   });
 
-  test.each([null, ''])('reject the log id %j', async (logId) => {
+  it.each([null, ''])('reject the log id %j', async (logId) => {
     const session = await (await install(server, logPlan())).session();
     await expect(session.execute('start', { offset: -1, log_id: logId })).rejects.toThrow(/log id is empty/);
     await session.execute('start', { offset: -1 });

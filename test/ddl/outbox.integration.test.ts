@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { renderDdl } from '../../src/ddl/index.ts';
 import type { ProfileValues } from '../../src/profile/given-tree.ts';
 import { type Database, install } from './database.ts';
-import { servers } from './servers.ts';
+import { servers, testOn } from './servers.ts';
 import type { Session } from './session.ts';
 import { planOf } from './plans.ts';
 
@@ -18,6 +18,7 @@ const planned = (outbox: ProfileValues) =>
   });
 
 describe.each(servers)('the outbox on $name', (server) => {
+  const it = testOn(server);
   const opened = (outbox: ProfileValues = {}): Promise<Database> => install(server, planned(outbox));
   const write = async (session: Session, ids: readonly string[]): Promise<void> => {
     for (const id of ids) await session.rows('write event', { event_id: id, payload: `payload of ${id}` });
@@ -33,7 +34,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     await session.commit();
   };
 
-  test.each(['update', 'delete'])('gives two relays different events, and each event once: %s', async (how) => {
+  it.each(['update', 'delete'])('gives two relays different events, and each event once: %s', async (how) => {
     const database = await opened({ mark: how, claim: 'skip-locked' });
     const [one, other] = [await database.session(), await database.session()];
     await write(one, ['a', 'b', 'c', 'd', 'e']);
@@ -48,7 +49,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     expect(await claimed(one)).toEqual(['e']);
   });
 
-  test.each(['update', 'delete'])('relays the rows of one INSERT in order, with topic and key: %s', async (how) => {
+  it.each(['update', 'delete'])('relays the rows of one INSERT in order, with topic and key: %s', async (how) => {
     const session = await (await opened({ mark: how, batch: '10 msg' })).session();
     const rows = ['c', 'a', 'b'].map((id) => `('${id}', 'orders', 'order-1', 'payload')`);
     await session.run(`INSERT INTO outbox (event_id, topic, record_key, payload) VALUES ${rows.join()}`);
@@ -56,7 +57,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     expect((await session.rows('claim events'))[0]).toMatchObject({ topic: 'orders', record_key: 'order-1' });
   });
 
-  test.each([
+  it.each([
     ['finishes', ['c', 'd']],
     ['dies', ['a', 'b']],
   ])('makes a second relay wait until the first %s', async (outcome, next) => {
@@ -71,7 +72,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     expect(await waiting).toEqual(next);
   });
 
-  test.each(['update', 'delete'])('lets a writer commit while the relay holds the last events: %s', async (how) => {
+  it.each(['update', 'delete'])('lets a writer commit while the relay holds the last events: %s', async (how) => {
     const database = await opened({ mark: how });
     const [relay, writer] = [await database.session(), await database.session()];
     await write(writer, ['a']);
@@ -82,7 +83,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     expect(await claimed(relay)).toEqual(['b']);
   });
 
-  test('gives a session lock to one relay at a time', async () => {
+  it('gives a session lock to one relay at a time', async () => {
     const database = await opened({ claim: 'session-lock', relays: 2 });
     const [active, standby] = [await database.session(), await database.session()];
     const lock = async (session: Session) => Number((await session.rows('lock outbox'))[0]?.['is_active']);
@@ -93,7 +94,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     expect(await claimed(standby)).toEqual(['a']);
   });
 
-  test.each([
+  it.each([
     [1, []],
     [3, ['c']],
   ])('keeps a lease until it expires, with %i relays', async (relays, meanwhile) => {
@@ -112,7 +113,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     expect(await findFree()).toEqual(['a', 'b']);
   });
 
-  test('gives the events of a relay that died to the next one', async () => {
+  it('gives the events of a relay that died to the next one', async () => {
     const database = await opened();
     const [dying, next] = [await database.session(), await database.session()];
     await write(next, ['a', 'b', 'c']);
@@ -127,7 +128,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     return ids;
   };
 
-  test('keeps what waits and what is young, and deletes what was published long ago', async () => {
+  it('keeps what waits and what is young, and deletes what was published long ago', async () => {
     const database = await opened({ rowRetention: '1 h' });
     const session = await database.session();
     await write(session, ['old', 'young', 'waiting']);
@@ -139,7 +140,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     expect(await claimed(session)).toEqual(['waiting']);
   });
 
-  test('has neither mark nor relay where a connector reads the log', async () => {
+  it('has neither mark nor relay where a connector reads the log', async () => {
     const plan = planned({ flushInterval: '60 s' });
     await opened({ flushInterval: '60 s' });
     expect(renderDdl(plan, server.dialect)).not.toMatch(/published_at|SKIP LOCKED.*\n.*mark/);

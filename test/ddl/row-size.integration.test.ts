@@ -1,7 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { loadProfile, plan, renderDdl } from '../../src/index.ts';
 import { createSchema } from './database.ts';
-import { servers } from './servers.ts';
+import { servers, testOn } from './servers.ts';
 
 const rows = 200_000;
 
@@ -14,9 +14,10 @@ const keys = [
 ] as const;
 
 describe.each(servers)('uniqueKey.bytesPerRow on $name', (server) => {
+  const it = testOn(server);
   const isPostgres = server.dialect === 'postgres';
 
-  test.each(keys)('is within 25%% of what the key %j adds to a table', async (key, postgresKey, mysqlKey) => {
+  it.each(keys)('is within 25%% of what the key %j adds to a table', async (key, postgresKey, mysqlKey) => {
     const effect = { system: server.dialect, kind: 'append' };
     const planned = plan(loadProfile({ values: { workload: { throughput: '5/s' }, effect, inbox: { key } } }));
     const { query, runScript } = await (await createSchema(server)).connect();

@@ -1,8 +1,10 @@
 import { createConnection } from 'mysql2/promise';
 import { Client } from 'pg';
+import type { TestAPI } from 'vitest';
 import type { DdlDialect } from '../../src/ddl/index.ts';
 import { services } from '../services.ts';
 import { statementsOf } from './statements-of.ts';
+import { combine, rotateCases, takeTurns } from '../sample-cases.ts';
 
 export type Row = Readonly<Record<string, unknown>>;
 
@@ -94,3 +96,17 @@ export const mysqlServers: readonly Server[] = [
   mariadb,
 ];
 export const servers: readonly Server[] = [postgres, ...mysqlServers];
+
+/** The `test` of a suite that runs on each server. MySQL and MariaDB get the same SQL, so they take its cases in turns. */
+export const testOn = ({ name }: Pick<Server, 'name'>): TestAPI =>
+  takeTurns(
+    name,
+    mysqlServers.map((each) => each.name),
+  );
+
+/** Each variant in each dialect, and at least one on each server. */
+export const spreadOverServers = <Variant>(variants: readonly Variant[]): readonly [Server, Variant][] =>
+  rotateCases(combine(servers, variants), ([server, variant]) => [
+    server,
+    `${server.dialect} ${variants.indexOf(variant)}`,
+  ]);

@@ -1,15 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { install } from './database.ts';
-import { mysqlServers, servers } from './servers.ts';
+import { mysqlServers, servers, testOn } from './servers.ts';
 import { planOf, queuePlan, unnumberedPlan } from './plans.ts';
 
 // Every other form of the printed SQL, on real servers.
 
 describe.each(servers)('$name', (server) => {
+  const it = testOn(server);
   const values = (count: number): string =>
     Array.from({ length: count }, (_, index) => `('key-${index}', '2026-03-01 00:00:00')`).join(', ');
 
-  test('deletes rows older than the window, and only those, in as many batches as it takes', async () => {
+  it('deletes rows older than the window, and only those, in as many batches as it takes', async () => {
     const retention = { kind: 'delete', interval: '1 min', batch: '30' };
     const session = await (await install(server, queuePlan({ retention }, {}, { throughput: '10 msg/s' }))).session();
     // 600 rows expire per minute: 20 batches of 30, and 40 are allowed.
@@ -21,7 +22,7 @@ describe.each(servers)('$name', (server) => {
     expect(await session.numbers('SELECT count(*) FROM inbox')).toEqual([1]);
   });
 
-  test('makes and drops partitions of several days', async () => {
+  it('makes and drops partitions of several days', async () => {
     const retention = { kind: 'drop-partitions', partition: '3 d' };
     const session = await (await install(server, queuePlan({ retention }))).session();
     await session.makePartitions('2026-03-10 12:00:00');
@@ -36,7 +37,7 @@ describe.each(servers)('$name', (server) => {
     expect(await session.remember('2026-03-10', 'key')).toBe('duplicate');
   });
 
-  test('makes and drops partitions of an hour', async () => {
+  it('makes and drops partitions of an hour', async () => {
     const retention = { kind: 'drop-partitions', partition: '1 h' };
     const session = await (await install(server, queuePlan({ window: '6 h', retention }))).session();
     await session.makePartitions('2026-03-10 12:30:00');
@@ -49,7 +50,7 @@ describe.each(servers)('$name', (server) => {
     expect(await session.remember('2026-03-10 12:00:00', 'key')).toBe('duplicate');
   });
 
-  test('cuts the time of an event down to its partition, however the clock of a retry stands', async () => {
+  it('cuts the time of an event down to its partition, however the clock of a retry stands', async () => {
     const retention = { kind: 'drop-partitions', partition: '90 s' };
     const session = await (await install(server, queuePlan({ window: '10 min', retention }))).session();
     await session.makePartitions('2026-03-10 12:00:00');
@@ -74,7 +75,7 @@ describe.each(servers)('$name', (server) => {
     expect(await session.remember('2026-03-10 11:49:29', 'older')).toBe('no-partition');
   });
 
-  test.each(['drop-partitions', 'delete'])(
+  it.each(['drop-partitions', 'delete'])(
     'expires the keys of retries and resends after their own windows: %s',
     async (retention) => {
       const plan = unnumberedPlan({ inbox: { shortWindow: { retention } } });
@@ -107,7 +108,7 @@ describe.each(servers)('$name', (server) => {
     },
   );
 
-  test('keeps the first result of a provider call until it expires', async () => {
+  it('keeps the first result of a provider call until it expires', async () => {
     const effect = { kind: 'external-call', harm: 'financial', transactional: false, idempotencyKeyWindow: '24 h' };
     const session = await (
       await install(server, planOf({ source: { kind: 'queue' }, effect }), { qualified: true })
@@ -125,7 +126,7 @@ describe.each(servers)('$name', (server) => {
     expect(await session.numbers('SELECT count(*) FROM provider_call')).toEqual([2]);
   });
 
-  test('keeps the newest version of an entity', async () => {
+  it('keeps the newest version of an entity', async () => {
     const effect = { kind: 'absolute', harm: 'financial', transactional: true };
     const session = await (
       await install(server, planOf({ source: { kind: 'queue' }, effect }), { qualified: true })
@@ -134,7 +135,7 @@ describe.each(servers)('$name', (server) => {
     expect(await session.numbers('SELECT state FROM entity_state')).toEqual([3]);
   });
 
-  test.each([
+  it.each([
     [{}, 36],
     [{}, 255],
     [{ length: '20 B' }, 64],

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { renderDdl } from '../../src/ddl/index.ts';
 import { type Database, install } from './database.ts';
 import { logPlan, queuePlan } from './plans.ts';
-import { mariadb, postgres, servers } from './servers.ts';
+import { mariadb, postgres, servers, testOn } from './servers.ts';
 import type { Session } from './session.ts';
 
 /** A consumer of partition 0 from its assignment on, as the script says that one behaves. */
@@ -58,6 +58,8 @@ const now = '2026-03-10 12:00:00';
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 describe.each(servers)('the time-partitioned inbox on $name', (server) => {
+  const it = testOn(server);
+
   let database: Database;
   let session: Session;
   const plan = queuePlan();
@@ -68,7 +70,7 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     await session.ensure(now);
   });
 
-  test('gives a redelivery inside the window no second effect, also the day after', async () => {
+  it('gives a redelivery inside the window no second effect, also the day after', async () => {
     expect(await session.handle('2026-03-10', 'payment-1')).toBe('applied');
     expect(await session.handle('2026-03-10', 'payment-1')).toBe('duplicate');
     // The day after the partitions have moved on; the event still carries its own date.
@@ -78,12 +80,12 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  test('keeps messages apart whose keys differ in case or in a space at the end', async () => {
+  it('keeps messages apart whose keys differ in case or in a space at the end', async () => {
     for (const key of ['a', 'A', 'a ', 'ä']) expect(await session.handle('2026-03-10', key)).toBe('applied');
     expect(await database.balance()).toBe(40);
   });
 
-  test('gives two consumers at once one effect, when the first was only slow', async () => {
+  it('gives two consumers at once one effect, when the first was only slow', async () => {
     const second = await database.session();
     await session.begin();
     expect(await session.remember('2026-03-10', 'payment-2')).toBe('new');
@@ -96,7 +98,7 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  test('gives two consumers at once one effect, when the first is gone for good', async () => {
+  it('gives two consumers at once one effect, when the first is gone for good', async () => {
     const paused = await database.session();
     await paused.begin();
     expect(await paused.remember('2026-03-10', 'payment-3')).toBe('new');
@@ -109,7 +111,7 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  test('leaves no effect after a crash before the commit, and one after the redelivery', async () => {
+  it('leaves no effect after a crash before the commit, and one after the redelivery', async () => {
     const crashing = await database.session();
     await crashing.begin();
     await crashing.remember('2026-03-10', 'payment-4');
@@ -120,7 +122,7 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  test('answers a key whose partition was dropped with an error, and not with a second effect', async () => {
+  it('answers a key whose partition was dropped with an error, and not with a second effect', async () => {
     expect(await session.handle('2026-03-10', 'payment-5')).toBe('applied');
     await session.makePartitions('2026-03-19 12:00:00');
     await session.dropPartitions('2026-03-19 12:00:00');
@@ -129,7 +131,7 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  test('keeps a partition for as long as its last event may be redelivered', async () => {
+  it('keeps a partition for as long as its last event may be redelivered', async () => {
     expect(await session.handle('2026-03-10', 'payment-6')).toBe('applied');
     await session.dropPartitions('2026-03-17 23:59:59');
     expect(await session.handle('2026-03-10', 'payment-6')).toBe('duplicate');
@@ -137,19 +139,21 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await session.handle('2026-03-10', 'payment-6')).toBe('expired');
   });
 
-  test('takes an event whose clock is a day ahead', async () => {
+  it('takes an event whose clock is a day ahead', async () => {
     expect(await session.handle('2026-03-12', 'payment-7')).toBe('applied');
   });
 });
 
 describe.each(servers)('the naive forms in $name', (server) => {
+  const it = testOn(server);
+
   let database: Database;
 
   beforeEach(async () => {
     database = await install(server, logPlan());
   });
 
-  test('fail by reading before the insert: two consumers at once both find nothing', async () => {
+  it('fail by reading before the insert: two consumers at once both find nothing', async () => {
     const [first, second] = [await database.session(), await database.session()];
     await first.run('CREATE TABLE naive (message_key varchar(30) NOT NULL)');
     for (const session of [first, second]) {
@@ -164,7 +168,7 @@ describe.each(servers)('the naive forms in $name', (server) => {
     expect(await database.balance()).toBe(20);
   });
 
-  test('fail with received_at in the key: the same key is accepted again a moment later', async () => {
+  it('fail with received_at in the key: the same key is accepted again a moment later', async () => {
     const session = await database.session();
     const stamp =
       server.dialect === 'postgres'
@@ -181,6 +185,8 @@ describe.each(servers)('the naive forms in $name', (server) => {
 });
 
 describe.each(servers)('stored offsets on $name', (server) => {
+  const it = testOn(server);
+
   let database: Database;
   const plan = logPlan();
   const owner = async (): Promise<Owner> => assigned(await database.session());
@@ -194,7 +200,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     for (const offset of [-1, 5]) await session.execute('start', { offset });
   });
 
-  test('applies each offset once, over the holes between them', async () => {
+  it('applies each offset once, over the holes between them', async () => {
     const { session, deliver } = await owner();
     expect(await deliver(0, 'a')).toBe('applied');
     expect(await deliver(1, 'b')).toBe('applied');
@@ -205,7 +211,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(30);
   });
 
-  test('moves past a key that upstream sent again, without a second effect', async () => {
+  it('moves past a key that upstream sent again, without a second effect', async () => {
     const { session, deliver } = await owner();
     await deliver(0, 'a');
     expect(await deliver(1, 'a')).toBe('duplicate');
@@ -213,7 +219,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  test('applies a record that is tried again', async () => {
+  it('applies a record that is tried again', async () => {
     const { deliver } = await owner();
     await deliver(0, 'a');
     expect(await deliver(1, 'b', 'fails')).toBe('failed');
@@ -223,7 +229,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(30);
   });
 
-  test('stops a consumer that goes on after a record that failed', async () => {
+  it('stops a consumer that goes on after a record that failed', async () => {
     const { session, deliver } = await owner();
     await deliver(0, 'a');
     expect(await deliver(1, 'b', 'fails')).toBe('failed');
@@ -242,7 +248,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(40);
   });
 
-  test('moves past a record that is skipped on purpose, and files it', async () => {
+  it('moves past a record that is skipped on purpose, and files it', async () => {
     const { session, deliver, skip } = await owner();
     await deliver(0, 'a');
     expect(await deliver(1, 'b', 'fails')).toBe('failed');
@@ -257,7 +263,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await session.numbers('SELECT record_offset FROM dead_record')).toEqual([1]);
   });
 
-  test('applies nothing of a replay from below the position, sought past or not', async () => {
+  it('applies nothing of a replay from below the position, sought past or not', async () => {
     const first = await owner();
     for (const offset of [0, 1, 2, 3]) await first.deliver(offset, `key-${offset}`);
     // The same keys are long forgotten: only the position stands against the replay.
@@ -274,7 +280,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await third.deliver(4, 'key-4')).toBe('applied');
   });
 
-  test('lets an owner that was replaced write nothing', async () => {
+  it('lets an owner that was replaced write nothing', async () => {
     const stale = await owner();
     expect(await stale.deliver(0, 'a')).toBe('applied');
     const current = await owner();
@@ -287,7 +293,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(40);
   });
 
-  test('lets one of two owners at once apply a record', async () => {
+  it('lets one of two owners at once apply a record', async () => {
     const [one, other] = [await owner(), await owner()];
     await one.session.begin();
     expect(await one.session.advance(0, -1)).toBe(true);
@@ -300,7 +306,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  test('loses nothing and doubles nothing over failures, holes, replays and replaced owners', async () => {
+  it('loses nothing and doubles nothing over failures, holes, replays and replaced owners', async () => {
     const offsets = Array.from({ length: 30 }, (_, index) => index * 3 + (index % 3));
     // A broker hands out in order from where a group stands; after an assignment that may be below the position.
     const [one, other] = [

@@ -6,7 +6,7 @@ import { readSqlBlock } from '../docs/sql-block.ts';
 import { nilUuid } from './conformance/handler.ts';
 import { createSchema, hour, install, printTime, scriptOf } from './database.ts';
 import { planPreset } from './plans.ts';
-import { mysqlServers, postgres, type Server, servers } from './servers.ts';
+import { mysqlServers, postgres, type Server, servers, testOn } from './servers.ts';
 import { Session } from './session.ts';
 
 // With a stated window, an upgrade gives the routines of a new installation. upgrade-window has the other cases.
@@ -32,7 +32,7 @@ const listRows = (row: (index: number) => string): string =>
 async function installScript(server: Server, release: string, name: keyof typeof plans) {
   const { schema, connect } = await createSchema(server);
   const session = new Session(await connect(), scriptOf[server.dialect](plans[name]));
-  const file = ['26f382f', '58a444e'].includes(release)
+  const file = ['26f382f', '58a444e', '35b5c4e'].includes(release)
     ? `../released/${release}/sql/${name}.${server.dialect}.sql`
     : `released/${release}-${server.dialect}-${name}.sql`;
   await session.connection.runScript(readFileSync(new URL(file, import.meta.url), 'utf8'));
@@ -66,9 +66,10 @@ async function readCatalog(server: Server, { connection }: Session, schema: stri
 }
 
 describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
+  const it = testOn(server);
   const installReleased = (name: keyof typeof plans) => installScript(server, '0cf7ee7', name);
 
-  test.each(['inbox-table', 'time-partitioned-inbox'] as const)(
+  it.each(['inbox-table', 'time-partitioned-inbox'] as const)(
     'with claims, the keys of %s count as completed',
     async (design) => {
       const { session: old, upgrade } = await installReleased(design);
@@ -87,7 +88,7 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
     },
   );
 
-  test.each(['offsets', 'outbox', 'inbox-table', 'time-partitioned-inbox'] as const)(
+  it.each(['offsets', 'outbox', 'inbox-table', 'time-partitioned-inbox'] as const)(
     'gives %s the objects of a new installation and keeps its keys',
     async (name) => {
       const { schema, session, upgrade } = await installReleased(name);
@@ -108,7 +109,7 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
     },
   );
 
-  test('keeps offsets and dead letters, and binds the offsets to a log once', async () => {
+  it('keeps offsets and dead letters, and binds the offsets to a log once', async () => {
     const { schema, session, upgrade } = await installReleased('offsets');
     await session.run(`INSERT INTO consumer_position VALUES ('ledger', 'payments', 0, 41, '${now}', '${now}')`);
     await session.run(`INSERT INTO dead_record VALUES ('ledger', 'payments', 0, 7, 'failed', '${now}')`);
@@ -120,7 +121,7 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
     expect((await session.execute('redrive', { log_id: '', record_offset: 7 })).changed).toBe(1);
   });
 
-  test('relays waiting events in their order, before new ones', async () => {
+  it('relays waiting events in their order, before new ones', async () => {
     const { session, upgrade } = await installReleased('outbox');
     const event = (index: number) =>
       `'event-${index}', '${printTime(Date.now() - index * hour)}', 'payload', ${index < 3 ? 'NULL' : `'${now}'`}`;
@@ -134,7 +135,7 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
     expect(await session.numbers('SELECT count(*) FROM outbox')).toEqual([1001]);
   });
 
-  test.each([
+  it.each([
     ['offsets', plans['inbox-table'], /another layout/],
     ['offsets', planPreset('payments-ledger', { workload: { handlers: 2 } }), /another layout/],
     ['offsets', kinesis, /another layout/],
@@ -157,6 +158,7 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
 });
 
 describe.each(servers)('ddl --upgrade from 7136128 on $name', (server) => {
+  const it = testOn(server);
   const toUuid = (digits: string): string => (server === postgres ? `'${digits}'` : `x'${digits}'`);
   const nil = toUuid('0'.repeat(32));
   const [plain, partitioned] = [
@@ -167,7 +169,7 @@ describe.each(servers)('ddl --upgrade from 7136128 on $name', (server) => {
   const inUuid = (index: number): string => toUuid(String(index).padStart(32, '0'));
 
   // The first of the 1,000 keys is the empty one that the release accepted.
-  test.each([
+  it.each([
     ['offsets', 'inbox', 'message_key', inText, plain],
     ['outbox', 'inbox', 'message_key', inText, plain],
     ['inbox-table', 'inbox', 'message_key', inText, plain],
@@ -192,7 +194,7 @@ describe.each(servers)('ddl --upgrade from 7136128 on $name', (server) => {
     await expect(insert(`(${printKey(7)}, ${value})`)).rejects.toThrow(/duplicate/i);
   });
 
-  test('keeps offsets, their log and waiting events', async () => {
+  it('keeps offsets, their log and waiting events', async () => {
     const { session, upgrade } = await installScript(server, '7136128', 'outbox');
     await session.execute('start', { offset: 41 });
     for (const event_id of ['b', 'a']) await session.execute('write event', { event_id, payload: 'payload' });
@@ -201,14 +203,14 @@ describe.each(servers)('ddl --upgrade from 7136128 on $name', (server) => {
     expect((await session.rows('claim events')).map((row) => String(row['event_id']))).toEqual(['b', 'a']);
   });
 
-  test('creates a partition that also rejects an empty key', async () => {
+  it('creates a partition that also rejects an empty key', async () => {
     const { session, upgrade } = await installScript(server, '7136128', 'time-partitioned-inbox');
     await upgrade();
     expect(await session.handle('2100-01-01 00:00:00', 'new')).toBe('applied');
     await expect(session.handle('2100-01-01 00:00:00', '')).rejects.toThrow('inbox_key_is_set');
   });
 
-  test('accepts the tables of Kinesis', async () => {
+  it('accepts the tables of Kinesis', async () => {
     const session = await (await install(server, kinesis)).session();
     await session.execute('start', { offset: '4'.repeat(56) });
     await session.connection.runScript(renderDdl(kinesis, server.dialect, { upgrade: true }));
@@ -217,7 +219,9 @@ describe.each(servers)('ddl --upgrade from 7136128 on $name', (server) => {
 });
 
 describe.each(servers)('ddl --upgrade from 26f382f on $name', (server) => {
-  test.each([
+  const it = testOn(server);
+
+  it.each([
     ['offsets', 'inbox'],
     ['outbox', 'inbox'],
     ['inbox-table', 'inbox'],
@@ -243,7 +247,7 @@ describe.each(servers)('ddl --upgrade from 26f382f on $name', (server) => {
   });
 
   // On MySQL, a second replacement would copy the table again.
-  test('leaves a current constraint alone', async () => {
+  it('leaves a current constraint alone', async () => {
     const { session, upgrade } = await installScript(server, '26f382f', 'inbox-table');
     await session.run('ALTER TABLE inbox DROP CONSTRAINT inbox_key_is_set');
     await session.run(
@@ -265,7 +269,9 @@ test.each(mysqlServers)('$name finds a number that 26f382f stored with an expone
 });
 
 describe.each(servers)('claims on $name', (server) => {
-  test.each(['26f382f', '58a444e'])('of %s can be completed after the upgrade', async (release) => {
+  const it = testOn(server);
+
+  it.each(['26f382f', '58a444e', '35b5c4e'])('of %s can be completed after the upgrade', async (release) => {
     const { session, upgrade } = await installScript(server, release, 'claim');
     const uuid = server === postgres ? '1'.repeat(32) : Buffer.alloc(16, 1);
     const claim = { message_key: uuid, claim_token: uuid };

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { loadProfile, type Plan, plan, type ProfileValues, renderDdl } from '../../src/index.ts';
 import { createSchema, day, hour, install, minute, printTime, scriptOf } from './database.ts';
 import { planPreset, unnumberedPlan } from './plans.ts';
-import { postgres, type Server, servers } from './servers.ts';
+import { postgres, type Server, servers, testOn } from './servers.ts';
 import { Session } from './session.ts';
 
 const planService = (source: string, values: ProfileValues): Plan =>
@@ -72,9 +72,10 @@ const designs: readonly (readonly [name: string, table: string, values: ProfileV
 ];
 
 describe.each(servers)('ddl --upgrade on $name', (server) => {
+  const it = testOn(server);
   const assumed = 'released/7136128-DIALECT-assumed-window.sql';
 
-  test('keeps the 1 d that 0.2.0 assumed, so that resends after 1 h are duplicates', async () => {
+  it('keeps the 1 d that 0.2.0 assumed, so that resends after 1 h are duplicates', async () => {
     const { session } = await installScript(server, assumed, planOffsets());
     const keys = Array.from({ length: 100 }, (_, index) => `key-${index}`);
     const rows = keys.map((key) => `('${key}', '${printTime(Date.now() - hour)}')`);
@@ -89,7 +90,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     ]);
   });
 
-  test.each([
+  it.each([
     ['7136128', 'released/7136128-DIALECT-offsets.sql'],
     ['26f382f', '../released/26f382f/sql/offsets.DIALECT.sql'],
   ])('does not lengthen the 12 min of %s until a window is stated', async (_release, file) => {
@@ -115,7 +116,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
         inbox: { store: 'postgres', retention: { partition: '1 d' }, ...(window !== undefined && { window }) },
       });
 
-    test.each([
+    it.each([
       ['3 d', 30 * hour],
       ['30 d', 10 * day],
     ])('keeps %s, and takes a stated window', async (window, oldest) => {
@@ -129,7 +130,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     });
   });
 
-  test('keeps both windows of a design with two tables', async () => {
+  it('keeps both windows of a design with two tables', async () => {
     const session = await (await install(server, unnumberedPlan())).session();
     const longer = { producer: { upstreamHorizon: '2 d', upstreamShare: '10%' }, horizons: { producerRetry: '1 h' } };
     await upgrade(server, session, unnumberedPlan(longer));
@@ -145,7 +146,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     return String(rows[0]?.['body']);
   }
 
-  test('names the window of time partitions that have another length', async () => {
+  it('names the window of time partitions that have another length', async () => {
     const planWith = (shortWindow: ProfileValues): Plan =>
       planOffsets({ inbox: { shortWindow: { retention: 'drop-partitions', ...shortWindow } } });
     const session = await (await install(server, planWith({ length: '1 d' }))).session();
@@ -154,7 +155,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     expect(session.connection.warnings).toEqual([]);
   });
 
-  test.each([
+  it.each([
     ['another unit', "'720 seconds'", "'2 days'", '720 SECOND', '2 DAY'],
     [
       'a further term',
@@ -173,7 +174,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     expect(await session.remember(null, '')).toBe('new');
   });
 
-  test('stops for a table of --short, whose window is in the job of its user', async () => {
+  it('stops for a table of --short, whose window is in the job of its user', async () => {
     const inbox = planService('rabbitmq', { design: 'inbox-table' });
     const { session } = await installScript(server, '../released/26f382f/sql/short-inbox.DIALECT.sql', inbox);
     await expect(upgrade(server, session, inbox)).rejects.toThrow('Set window to the installed window');
@@ -181,7 +182,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     expect(await findOldestKept(session)).toBe(30 * hour);
   });
 
-  test.each([false, true])(
+  it.each([false, true])(
     'gives the cleanup of 0.1.0 its dead letters and keeps its 10 min (qualified: %s)',
     async (isQualified) => {
       const ledger = planPreset('payments-ledger');
@@ -201,8 +202,8 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     },
   );
 
-  describe.each(['26f382f', '58a444e'])('from %s', (release) => {
-    test.each([
+  describe.each(['26f382f', '58a444e', '35b5c4e'])('from %s', (release) => {
+    it.each([
       ['offsets', 'inbox', planPreset('payments-ledger')],
       ['outbox', 'inbox', planPreset('outbox-to-broker')],
       ['inbox-table', 'inbox', planPreset('payments-ledger-queue', { design: 'inbox-table' })],

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import type { Plan } from '../../src/model/results/plan.ts';
 import { readSqlBlock } from '../docs/sql-block.ts';
 import { createSchema, day, hour, install, minute, printTime } from './database.ts';
 import { logPlan, queuePlan } from './plans.ts';
-import { servers } from './servers.ts';
+import { servers, testOn } from './servers.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
@@ -13,6 +13,8 @@ const readUpgrade = (heading: string): string => readSqlBlock('upgrade.md', head
 const noon = Date.parse('2020-03-10T12:00:00Z');
 
 describe.each(servers)('the documented upgrade on $name', (server) => {
+  const it = testOn(server);
+
   describe.each([
     ['dcaf93a', hour],
     ['a67adf6', minute],
@@ -31,7 +33,7 @@ describe.each(servers)('the documented upgrade on $name', (server) => {
       return database.session();
     }
 
-    test('keeps offsets and keys, including a key that was stored twice', async () => {
+    it('keeps offsets and keys, including a key that was stored twice', async () => {
       const session = await upgrade(
         'log',
         [
@@ -50,7 +52,7 @@ describe.each(servers)('the documented upgrade on $name', (server) => {
       expect(await session.handle(printTime(noon - day), 'new')).toBe('applied');
     });
 
-    test.each([
+    it.each([
       ['event_date', 'queue', day, Date.parse('2020-03-03T00:00:00Z')],
       ['event_slot', 'log', slot, noon - Math.max(slot, 10 * minute)],
     ])('keeps partitions by %s and starts the watermark at the oldest', async (column, source, length, oldest) => {

@@ -8,7 +8,7 @@ import { runInMemory } from '../cli/program.ts';
 import { createSchema } from '../ddl/database.ts';
 import { type Connection, postgres } from '../ddl/servers.ts';
 import { programPath, services } from '../services.ts';
-import { broker, patience, Topic } from './topic.ts';
+import { broker, patience, startProducer, Topic } from './topic.ts';
 
 const run = promisify(execFile);
 const scratch = mkdtempSync(join(tmpdir(), 'dedup-planner-example-'));
@@ -26,6 +26,7 @@ beforeAll(async () => {
   await runInMemory(['ddl', '--preset', 'payments-ledger', '--directory', 'dedup'], { cwd });
 }, 600_000);
 
+startProducer();
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 interface Instance {

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { afterAll, onTestFailed, onTestFinished } from 'vitest';
 import { type Connection, connectPostgres, postgres } from '../ddl/servers.ts';
 import { services } from '../services.ts';
-import { broker, Topic } from './topic.ts';
+import { broker, startProducer, Topic } from './topic.ts';
 
 export const run = promisify(execFile);
 const original = new URL('../../examples/spring-kafka/', import.meta.url);
@@ -18,6 +18,7 @@ const [, buildCommands, startCommand] = [...readme.matchAll(/```sh\n(.*?)```/gs)
 const scratch = mkdtempSync(join(tmpdir(), 'dedup-planner-spring-'));
 mkdirSync(join(scratch, 'node_modules/.bin'), { recursive: true });
 symlinkSync(new URL('../../bin/dedup-planner.js', import.meta.url), join(scratch, 'node_modules/.bin/dedup-planner'));
+startProducer();
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 export interface Build {

@@ -6,12 +6,18 @@ import { services } from '../services.ts';
 export const broker = new URL(services.kafka).host;
 export const patience = { timeout: 60_000, interval: 100 };
 
-const java = startJava(new URL('Producer.java', import.meta.url).href, [broker]);
-const replies = createInterface({ input: java.child.stdout })[Symbol.asyncIterator]();
-afterAll(() => {
-  java.child.stdin.end();
-  return java.exited;
-});
+let java: ReturnType<typeof startJava>;
+let replies: AsyncIterator<string>;
+
+/** Starts the producer for the current test file. Files share this module, so loading it must not do that. */
+export function startProducer(): void {
+  java = startJava(new URL('Producer.java', import.meta.url).href, [broker]);
+  replies = createInterface({ input: java.child.stdout })[Symbol.asyncIterator]();
+  afterAll(() => {
+    java.child.stdin.end();
+    return java.exited;
+  });
+}
 
 /** A real topic, written by the Java producer. Its consumer group has the same name. */
 export class Topic {

@@ -1,12 +1,12 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { version } from '../../src/version.ts';
 import { expectWorkingTutorial, installAsInTutorial } from '../docs/tutorial.ts';
-import { isExhaustive } from '../effort.ts';
+import { byEffort, isExhaustive } from '../effort.ts';
 import { copySources, env, root } from './fresh-copy.ts';
 
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'dedup-planner-install-')));
@@ -53,6 +53,9 @@ beforeAll(() => {
   const identity = ['-c', 'user.name=test', '-c', 'user.email=test@example.com'];
   run(repository, 'git', ...identity, 'commit', '--quiet', '--no-gpg-sign', '--message', 'Snapshot');
   symlinkSync(join(root, 'node_modules'), join(repository, 'node_modules'));
+  // With these, the build skips what is up to date. An exhaustive run packs the bare sources, as a release does.
+  for (const built of byEffort(['dist', 'src/generated'], []))
+    cpSync(join(root, built), join(repository, built), { recursive: true });
   run(repository, 'npm', 'pack', '--pack-destination', scratch);
 }, timeout);
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { folderWith } from '../cli/folder.ts';
-import { fullRunOnly, independent, slow } from '../tiers.ts';
+import { fullRunOnly, independent, installing, slow } from '../tiers.ts';
 
 const cwd = join(import.meta.dirname, '../..');
 
@@ -20,7 +20,7 @@ function expand(pattern: string): readonly string[] {
 }
 
 test('every name in the lists of the tiers is a file', () => {
-  const patterns = [...slow, ...independent, ...fullRunOnly].flatMap(expand);
+  const patterns = [...slow, ...independent, ...installing, ...fullRunOnly].flatMap(expand);
   expect(patterns.filter((pattern) => globSync(pattern, { cwd }).length === 0)).toEqual([]);
 });
 

@@ -43,6 +43,7 @@ test('actionlint accepts the steps of the action', () => {
 
 test.each([
   ['the build script of the action', readProjectFile('action/build.sh')],
+  ['.ci/run', readProjectFile('.ci/run')],
   ['the GitLab job', gitlabJob.script.join('\n')],
 ])('shellcheck accepts %s', (_name, input) => {
   expect(spawnSync(programPath('shellcheck'), ['--shell=bash', '-'], { input, encoding: 'utf8' })).toMatchObject(clean);

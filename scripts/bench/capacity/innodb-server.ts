@@ -4,6 +4,7 @@ import { type Connection, createConnection, createPool, type Pool } from 'mysql2
 import * as v from 'valibot';
 import { startMysql } from '../../integration/databases.mjs';
 import { ServerGroup } from '../../integration/server-group.mjs';
+import { installTools } from '../../integration/tools.mjs';
 import type { Load, Product } from './innodb-plan.ts';
 import type { Setting } from './innodb-points.ts';
 
@@ -98,7 +99,8 @@ function startPurge(pool: Pool, product: Product): void {
 
 /** Starts a private server whose cache and redo log can be resized, and removes it after `work`. */
 export async function withInnodb(product: Product, work: (server: InnodbServer) => Promise<void>): Promise<void> {
-  const group = new ServerGroup();
+  installTools([products[product].program]);
+  const group = new ServerGroup({ onDisk: true });
   const stop = (): void => group.stop();
   process.once('exit', stop);
   try {

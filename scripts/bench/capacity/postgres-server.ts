@@ -16,7 +16,7 @@ export async function withPostgres<T>(
   settings: Readonly<Record<string, string>>,
   work: (server: PostgresServer) => Promise<T>,
 ): Promise<T> {
-  const group = new ServerGroup();
+  const group = new ServerGroup({ onDisk: true });
   const stop = (): void => group.stop();
   process.once('exit', stop);
   try {

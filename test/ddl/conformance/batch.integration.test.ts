@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { errorCode } from '../error-code.ts';
 import { planOf } from '../plans.ts';
-import { mysqlServers, postgres, type Server, servers } from '../servers.ts';
+import { mysqlServers, postgres, type Server, servers, testOn } from '../servers.ts';
 import { type BatchDatabase, type Delivery, installBatches } from './batch-consumer.ts';
 import {
   deliver,
@@ -22,10 +22,12 @@ const describeServer = (server: Server): BatchDatabase => ({ ...server, open: ()
 /** Long enough for another connection to reach the locks of an open transaction. */
 const wait = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 300));
 
-for (const server of servers) describeBatches(describeServer(server));
+for (const server of servers) describeBatches(describeServer(server), testOn(server));
 
 describe.each(servers.map(describeServer))('concurrent batches on $name', (database) => {
-  test.each([inbox, partitioned])('apply each key once in any order, without a deadlock: %s', async (flags) => {
+  const it = testOn(database);
+
+  it.each([inbox, partitioned])('apply each key once in any order, without a deadlock: %s', async (flags) => {
     const { run, listEffects } = await installBatches(database, flags);
     // On MySQL, the loser of a race gets 1062. Any other error, such as a deadlock, fails the test.
     const handle = (batch: readonly Delivery[]): Promise<unknown> =>
@@ -40,7 +42,7 @@ describe.each(servers.map(describeServer))('concurrent batches on $name', (datab
     expect(await listEffects()).toEqual(range(0, 9999));
   });
 
-  test.each([
+  it.each([
     ['commits', [1, 2, 13]],
     ['rolls back', [11, 13]],
   ])('wait for an overlapping batch that %s', async (ending, effects) => {
@@ -56,7 +58,7 @@ describe.each(servers.map(describeServer))('concurrent batches on $name', (datab
     expect(await listEffects()).toEqual(effects);
   });
 
-  test.each([offsets, shortWindow])('fence the one that waited for the offset: %s', async (flags) => {
+  it.each([offsets, shortWindow])('fence the one that waited for the offset: %s', async (flags) => {
     const { run, resume, listEffects } = await installLog(database, flags);
     let successor: Promise<unknown> | undefined;
     await run(readRecords(0, 4), [span(0, 4)], async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, type TestAPI } from 'vitest';
 import { errorCode } from '../error-code.ts';
 import { type BatchDatabase, type Delivery, installBatches, now, type Span } from './batch-consumer.ts';
 import { day, unsetKeys } from './handler.ts';
@@ -27,8 +27,8 @@ export const span = (first: number, last: number, previous = first - 1): Span =>
   offset: last,
 });
 
-function describeKeys(database: BatchDatabase, flags: string): void {
-  test('applies the first message with each key, whatever the batch boundaries', async () => {
+function describeKeys(it: TestAPI, database: BatchDatabase, flags: string): void {
+  it('applies the first message with each key, whatever the batch boundaries', async () => {
     const { run, listEffects } = await installBatches(database, flags);
     expect(await run(deliver(1, 'c', 'a', 'c', 'b', 'a', 'c'))).toEqual([1, 2, 4]);
     expect(await run(deliver(7, 'b', 'e', 'b', 'd', 'e'))).toEqual([8, 10]);
@@ -36,7 +36,7 @@ function describeKeys(database: BatchDatabase, flags: string): void {
     expect(await listEffects()).toEqual([1, 2, 4, 8, 10]);
   });
 
-  test('keeps similar keys apart, and stores them as the insert for one message does', async () => {
+  it('keeps similar keys apart, and stores them as the insert for one message does', async () => {
     const { run, runSingly } = await installBatches(database, flags);
     const keys = ['a', 'A', 'a ', ' ', 'ä', '😀', '😁', 'null', 'NULL', '"', '\\', "'", '{a,b}', '\n', '07', '7'];
     expect(await run(deliver(1, ...keys))).toEqual(range(1, keys.length));
@@ -44,7 +44,7 @@ function describeKeys(database: BatchDatabase, flags: string): void {
     expect(await run(deliver(40, ...keys, 'single-😀', 7))).toEqual([]);
   });
 
-  test('stores nothing of a failed batch, and the retry isolates the failing messages', async () => {
+  it('stores nothing of a failed batch, and the retry isolates the failing messages', async () => {
     const { run, runSingly, listEffects } = await installBatches(database, flags);
     const failing = [...deliver(1, 'a', 'a'), ...deliver(-1, 'b'), ...deliver(3, 'c')];
     await expect(run(failing)).rejects.toThrow(/constraint/i);
@@ -58,34 +58,34 @@ function describeKeys(database: BatchDatabase, flags: string): void {
   });
 }
 
-function describeKeyTypes(database: BatchDatabase): void {
-  test.each(unsetKeys)('never takes an unset key for a duplicate: %s', async (_type, flags, set, unset) => {
+function describeKeyTypes(it: TestAPI, database: BatchDatabase): void {
+  it.each(unsetKeys)('never takes an unset key for a duplicate: %s', async (_type, flags, set, unset) => {
     const { run, listEffects } = await installBatches(database, `${inbox} ${flags}`);
     expect(await run([1, 2].map((id) => ({ ...set, id })))).toEqual([1]);
     await expect(run([3, 4].map((id) => ({ ...unset, id })))).rejects.toThrow(/constraint|null/i);
     expect([await run([{ ...set, id: 5 }]), await listEffects()]).toEqual([[], [1]]);
   });
 
-  test('compares integers exactly', async () => {
+  it('compares integers exactly', async () => {
     const { run } = await installBatches(database, `${inbox} --set inbox.key.type=bigint`);
     expect(await run(deliver(1, '9007199254740992', 7, '7'))).toEqual([1, 2]);
     expect(await run(deliver(4, '9007199254740993', '9007199254740992', '9007199254740994'))).toEqual([4, 6]);
     await expect(run(deliver(7, '7x'))).rejects.toThrow(/integer|bigint|truncated/i);
   });
 
-  test('compares long keys in full', async () => {
+  it('compares long keys in full', async () => {
     const { run } = await installBatches(database, `${inbox} --set inbox.key.type=text --set inbox.key.length=1000B`);
     const long = 'k'.repeat(1999);
     expect(await run(deliver(1, `${long}a`, `${long}b`, `${long}a`))).toEqual([1, 2]);
   });
 
-  test('keeps the keys of handlers apart', async () => {
+  it('keeps the keys of handlers apart', async () => {
     const { run } = await installBatches(database, `${inbox} --set workload.handlers=2`);
     const runHandler = (handler: string) => run([1, 2].map((id) => ({ id, handler, message_key: 'a' })));
     expect([await runHandler('mail'), await runHandler('bill'), await runHandler('mail')]).toEqual([[1], [1], []]);
   });
 
-  test.each(['1d', '1h'])('writes to several partitions of %s, and fails if one is missing', async (length) => {
+  it.each(['1d', '1h'])('writes to several partitions of %s, and fails if one is missing', async (length) => {
     const { run, listEffects } = await installBatches(
       database,
       `${partitioned} --set inbox.retention.partition=${length}`,
@@ -113,8 +113,8 @@ export async function installLog(database: BatchDatabase, flags: string) {
   return { ...consumer, resume };
 }
 
-function describeOffsets(database: BatchDatabase, flags: string): void {
-  test('applies each record once when a batch straddles the stored offset', async () => {
+function describeOffsets(it: TestAPI, database: BatchDatabase, flags: string): void {
+  it('applies each record once when a batch straddles the stored offset', async () => {
     const { run, resume, listEffects } = await installLog(database, flags);
     await run(readRecords(0, 4), [span(0, 4)]);
     expect(await run(readRecords(3, 8), [span(3, 8)])).toBe('fenced');
@@ -125,7 +125,7 @@ function describeOffsets(database: BatchDatabase, flags: string): void {
     expect([await listEffects(), await resume()]).toEqual([range(0, 8), 8]);
   });
 
-  test('fences a zombie, a skipped batch and another log, but accepts a gap', async () => {
+  it('fences a zombie, a skipped batch and another log, but accepts a gap', async () => {
     const { run, listEffects } = await installLog(database, flags);
     await run(readRecords(0, 2), [span(0, 2)]);
     expect(await run(readRecords(0, 5), [span(0, 5)])).toBe('fenced');
@@ -135,7 +135,7 @@ function describeOffsets(database: BatchDatabase, flags: string): void {
     expect(await listEffects()).toEqual([0, 1, 2, 10, 11]);
   });
 
-  test('moves the offsets of all partitions of a batch, or none', async () => {
+  it('moves the offsets of all partitions of a batch, or none', async () => {
     const { run, resume, listEffects } = await installLog(database, flags);
     const spans = (previous: number): readonly Span[] => [span(0, 1), { ...span(0, 2, previous), partition_number: 1 }];
     expect(await run(readRecords(1, 5), spans(-2))).toBe('fenced');
@@ -145,8 +145,8 @@ function describeOffsets(database: BatchDatabase, flags: string): void {
   });
 }
 
-function describeShortWindow(database: BatchDatabase): void {
-  test('skips resends, and advances the offset past them', async () => {
+function describeShortWindow(it: TestAPI, database: BatchDatabase): void {
+  it('skips resends, and advances the offset past them', async () => {
     const { run, resume, listEffects } = await installLog(database, shortWindow);
     await run(deliver(0, 'a', 'b', 'a'), [span(0, 2)]);
     await run(deliver(3, 'b', 'c', 'c'), [span(3, 5)]);
@@ -154,7 +154,7 @@ function describeShortWindow(database: BatchDatabase): void {
     expect([await listEffects(), await resume()]).toEqual([[0, 1, 4], 7]);
   });
 
-  test('fills both tables, and compares sequence numbers by value', async () => {
+  it('fills both tables, and compares sequence numbers by value', async () => {
     const { run, execute } = await installBatches(database, kinesis);
     await execute('add_partition', { offset: '' });
     const mix = (first: number): readonly Delivery[] =>
@@ -166,11 +166,11 @@ function describeShortWindow(database: BatchDatabase): void {
 }
 
 /** What the printed batch transaction must do in every SQL database. */
-export function describeBatches(database: BatchDatabase): void {
+export function describeBatches(database: BatchDatabase, it: TestAPI = test): void {
   describe(`a batch on ${database.name}`, () => {
-    describe.each([inbox, `${inbox} --short`, partitioned])('%s', (flags) => describeKeys(database, flags));
-    describe('keys', () => describeKeyTypes(database));
-    describe.each([offsets, shortWindow])('%s', (flags) => describeOffsets(database, flags));
-    describe('a dedup table', () => describeShortWindow(database));
+    describe.each([inbox, `${inbox} --short`, partitioned])('%s', (flags) => describeKeys(it, database, flags));
+    describe('keys', () => describeKeyTypes(it, database));
+    describe.each([offsets, shortWindow])('%s', (flags) => describeOffsets(it, database, flags));
+    describe('a dedup table', () => describeShortWindow(it, database));
   });
 }

@@ -2,7 +2,7 @@ import { MongoClient } from 'mongodb';
 import { MongoClient as MongoClient5 } from 'mongodb5';
 import { describe, test } from 'vitest';
 import { services } from '../../services.ts';
-import { servers } from '../servers.ts';
+import { spreadOverServers } from '../servers.ts';
 import { createTable, send } from '../stores/dynamodb.ts';
 import { call, deadLetter, importFiles } from '../stores/store.ts';
 import { writeFiles } from '../write-files.ts';
@@ -10,8 +10,10 @@ import type { Consumer } from './deliveries.ts';
 import { openPool } from './pool.ts';
 import { checkOtherIndex, describeInsert, describeSqlRow, testRow } from './row.ts';
 import { openScratchDatabase } from '../stores/mongodb.ts';
+import { forms } from './sql.ts';
 
-for (const server of servers) describeSqlRow(server.name, server.dialect, () => openPool(server));
+for (const [server, form] of spreadOverServers(forms))
+  describeSqlRow(server.name, server.dialect, () => openPool(server), [form]);
 
 describe.each([
   [7, MongoClient],

@@ -51,8 +51,8 @@ function createConsumer(borrow: Borrow, printed: Printed): Consumer {
 export const readMigration = (schema: string): readonly string[] =>
   Array.from(schema.matchAll(/^-- {3}(?:ALTER|CREATE|SET|RESET)[^;]+/gm), ([sql]) => sql.replaceAll(/^--/gm, ''));
 
-export function describeSqlRow(name: string, dialect: DdlDialect, open: () => Promise<Borrow>): void {
-  describe.each(forms)(`a unique key on ${name} with %s`, (_form, print) => {
+export function describeSqlRow(name: string, dialect: DdlDialect, open: () => Promise<Borrow>, selected = forms): void {
+  describe.each(selected)(`a unique key on ${name} with %s`, (_form, print) => {
     testRow(async (flags) => {
       const [borrow, printed] = [await open(), await print(describeInsert(dialect, flags))];
       await borrow(({ runScript }) => runScript(printed.schema));

@@ -1,14 +1,16 @@
-import { servers } from '../servers.ts';
+import { spreadOverServers } from '../servers.ts';
 import { stores } from '../stores/stores.ts';
 import { writeFiles } from '../write-files.ts';
 import { describeClaims } from './claims.ts';
 import type { Subject } from './handler.ts';
 import { describeInbox } from './inbox.ts';
 import { openPool } from './pool.ts';
-import { defineSql } from './sql.ts';
+import { defineSql, forms } from './sql.ts';
 
 const subjects: readonly Subject[] = [
-  ...servers.flatMap((server) => defineSql(server.name, server.dialect, () => openPool(server))),
+  ...spreadOverServers(forms).flatMap(([server, form]) =>
+    defineSql(server.name, server.dialect, () => openPool(server), [form]),
+  ),
   ...stores.map(({ name, id, install }) => ({
     name,
     id,

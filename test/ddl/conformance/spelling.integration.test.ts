@@ -1,11 +1,12 @@
 // Every statement of a design stores and finds the same key for the same message.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { postgres, type Server, servers } from '../servers.ts';
+import { postgres, type Server, servers, testOn } from '../servers.ts';
 import { installBatches, now } from './batch-consumer.ts';
 import { deliver, inbox, installLog, partitioned, range, shortWindow } from './batch.ts';
 import { openPool } from './pool.ts';
 import { printFiles } from './sql.ts';
+import { combine, selectPairs } from '../../sample-cases.ts';
 
 const describeServer = (server: Server) => ({ ...server, open: () => openPool(server) });
 
@@ -48,7 +49,12 @@ const keys: Readonly<Record<string, (server: Server) => readonly Forms[]>> = {
     }),
 };
 
+const cases = selectPairs(
+  combine(['postgres', 'mysql'], Object.keys(keys), [inbox, `${inbox} --short`, partitioned, shortWindow]),
+);
+
 describe.each(servers)('on $name', (server) => {
+  const it = testOn(server);
   const database = describeServer(server);
 
   describe.each(Object.entries(keys))('a key of type %s', (type, listKeys) => {
@@ -58,7 +64,11 @@ describe.each(servers)('on $name', (server) => {
       batch: [...all, ...batch],
     }));
 
-    test.each([inbox, `${inbox} --short`, partitioned, shortWindow])('is applied once by %s', async (flags) => {
+    const designs = cases.flatMap(([dialect, each, flags]) =>
+      dialect === server.dialect && each === type ? flags : [],
+    );
+
+    it.each(designs)('is applied once by %s', async (flags) => {
       const { run, runSingly, listEffects } = await installBatches(database, `${flags} ${key}`);
       for (const [id, { single, batch }] of messages.entries()) {
         const runBatch = () => run(batch.map((message_key) => ({ id, message_key })));
@@ -72,7 +82,7 @@ describe.each(servers)('on $name', (server) => {
       expect(await listEffects()).toEqual(range(0, messages.length - 1));
     });
 
-    test('is the same in a dead letter, and in its redrive', async () => {
+    it('is the same in a dead letter, and in its redrive', async () => {
       const { run, runSingly, execute, borrow } = await installLog(database, `${shortWindow} ${key}`);
       await run(deliver(1, ...messages.map(({ batch }) => batch[0])));
       const forms = messages.flatMap(({ single }) => single);
@@ -86,7 +96,7 @@ describe.each(servers)('on $name', (server) => {
       );
     });
 
-    test('is found by every statement of a claim', async () => {
+    it('is found by every statement of a claim', async () => {
       const { execute, borrow } = await installBatches(database, `--source sqs --design claim ${key}`);
       const claim_token = '1'.repeat(server === postgres ? 32 : 16);
       for (const { single } of messages) {
@@ -100,12 +110,12 @@ describe.each(servers)('on $name', (server) => {
     });
   });
 
-  test('16 zero bytes are not a key', async () => {
+  it('16 zero bytes are not a key', async () => {
     const { runSingly } = await installBatches(database, `${inbox} --set inbox.key.type=bytes`);
     expect(await runSingly(deliver(1, Buffer.alloc(16), Buffer.alloc(1)))).toEqual(['invalid', 'applied']);
   });
 
-  test.each(['ab', 'z'.repeat(32), 'ab'.repeat(17)])(
+  it.each(['ab', 'z'.repeat(32), 'ab'.repeat(17)])(
     'the UUID %s fails a batch, and then only its message',
     async (bad) => {
       const { run, runSingly } = await installBatches(database, `${inbox} --set inbox.key.type=uuid`);
@@ -115,7 +125,7 @@ describe.each(servers)('on $name', (server) => {
     },
   );
 
-  test('an event time gives one key in every time zone', async () => {
+  it('an event time gives one key in every time zone', async () => {
     const { run, runSingly, borrow } = await installBatches(database, partitioned);
     const time = new Date(`${now.toISOString().slice(0, 10)}T02:00:00Z`);
     const message = [{ id: 1, message_key: 'a', time }];

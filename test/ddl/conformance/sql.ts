@@ -146,8 +146,13 @@ async function createHandler(dialect: DdlDialect, borrow: Borrow, { schema, quer
 export const forms = Object.entries({ 'named queries': printFiles, 'the short script': printShort });
 
 /** The named queries and the short script on one database. `open` provides an empty schema. */
-export const defineSql = (name: string, dialect: DdlDialect, open: () => Promise<Borrow>): readonly Subject[] =>
-  forms.map(([form, print]) => ({
+export const defineSql = (
+  name: string,
+  dialect: DdlDialect,
+  open: () => Promise<Borrow>,
+  selected = forms,
+): readonly Subject[] =>
+  selected.map(([form, print]) => ({
     name: `${name} with ${form}`,
     id: dialect,
     install: async (flags) => createHandler(dialect, await open(), await print(flags)),

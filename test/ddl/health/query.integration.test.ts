@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { createSchema } from '../database.ts';
-import { type Connection, servers } from '../servers.ts';
+import { type Connection, servers, testOn } from '../servers.ts';
 import { writeFiles } from '../write-files.ts';
 import { readHealthQuery } from './files.ts';
 
@@ -33,6 +33,7 @@ const readCounters = {
 const findAge = (timestamp = Number.NaN): number => Date.now() / 1000 - timestamp;
 
 describe.each(servers)('the health query on $name', (server) => {
+  const it = testOn(server);
   const isPostgres = server.dialect === 'postgres';
   const ago = (seconds: string | number): string =>
     isPostgres ? `now() - (${seconds}) * interval '1 second'` : `utc_timestamp(6) - INTERVAL (${seconds}) SECOND`;
@@ -69,7 +70,7 @@ describe.each(servers)('the health query on $name', (server) => {
   const expectAge = (age: unknown, seconds: number) =>
     expect(age).toSatisfy((value) => value >= seconds - 1 && value < seconds + 120);
 
-  test.each([
+  it.each([
     ['--preset payments-ledger', 'consumer'],
     ['--preset sqs-to-postgres', 'consumer'],
     ['--preset pubsub-to-payment-api', 'consumer'],
@@ -90,7 +91,7 @@ describe.each(servers)('the health query on $name', (server) => {
     expectAge(findAge(health[`${side}_checked_timestamp_seconds`]), 0);
   });
 
-  test('gives the progress, and the oldest key that is no dead letter', async () => {
+  it('gives the progress, and the oldest key that is no dead letter', async () => {
     const { run, readHealth, fill, countRead, expectNoScan } = await install('--preset payments-ledger');
     await fill('inbox', `(message_key, received_at) SELECT concat('key-', n), ${ago('n')}`);
     await run(`INSERT INTO inbox (message_key, received_at) VALUES ('dead', ${ago(900_000)})`);
@@ -108,7 +109,7 @@ describe.each(servers)('the health query on $name', (server) => {
     expect((await readHealth())['progress_age_seconds']).toBeGreaterThan(1e9);
   });
 
-  test('counts the claims that have just outlasted their expiry and a redelivery', async () => {
+  it('counts the claims that have just outlasted their expiry and a redelivery', async () => {
     const { run, readHealth, fill, expectNoScan } = await install(
       `${queue} --design claim --set inbox.claim.expiry=10min`,
     );
@@ -123,7 +124,7 @@ describe.each(servers)('the health query on $name', (server) => {
     await expectNoScan();
   });
 
-  test('gives the age of the first waiting event, and the inserts', async () => {
+  it('gives the age of the first waiting event, and the inserts', async () => {
     const { readHealth, fill, expectNoScan } = await install(
       '--preset outbox-to-broker --set outbox.key.type=text',
       'producer',
@@ -139,7 +140,7 @@ describe.each(servers)('the health query on $name', (server) => {
     await expectNoScan();
   });
 
-  test('measures the inserts', async () => {
+  it('measures the inserts', async () => {
     const { readHealth, fill } = await install(`${queue} --design inbox-table`);
     // 100 rows/s, from 250 s ago to 250 s ahead.
     await fill('inbox', `(message_key, received_at) SELECT concat('key-', n), ${ago('n / 100.0 - 250')}`);
@@ -147,7 +148,7 @@ describe.each(servers)('the health query on $name', (server) => {
     await expect.poll(async () => (await readHealth())[column], { timeout: 60_000 }).toBeCloseTo(expected, 0);
   });
 
-  test.each([
+  it.each([
     ['1d', 86_400, 'event_date'],
     ['1h', 3600, 'event_slot'],
   ])('reads partitions of %s from the catalog', async (length, seconds, column) => {

@@ -4,6 +4,7 @@ import { runInMemory } from '../../cli/program.ts';
 import { writeFiles } from '../write-files.ts';
 import { evaluate } from './promtool.ts';
 import { days, type Service, simulate, step } from './week.ts';
+import { combine, rotateCases, sampleCases } from '../../sample-cases.ts';
 
 const [hour, day] = [3600, 86_400];
 const figures = v.object({ figures: v.record(v.string(), v.looseObject({ value: v.unknown() })) });
@@ -38,14 +39,17 @@ const offsets = '--source kafka --database postgres --design stored-offsets';
 const inbox = '--source sqs --database postgres --design inbox-table';
 const partitioned = '--source sqs --database postgres --design time-partitioned-inbox';
 
-describe.each(Object.entries(days))('in weeks with weekends, the stated peak and %s', (_name, shape) => {
-  test.each([
+describe('in weeks with weekends and the stated peak', () => {
+  const designs = [
     offsets,
     offsets.replace('postgres', 'mysql'),
-    ...['1h', '12h', '1d', '36h', '3d', '7d'].map((window) => `${inbox} --window ${window}`),
-    ...['6h', '4d'].map((window) => `${partitioned} --window ${window}`),
+    ...sampleCases(['1h', '12h', '1d', '36h', '3d', '7d'], 3).map((window) => `${inbox} --window ${window}`),
+    ...sampleCases(['4d', '6h'], 2).map((window) => `${partitioned} --window ${window}`),
     '--source sqs --database mysql --design claim --window 1d',
-  ])('no alert fires, and the disk fits without waste: %s', async (design) => {
+  ];
+  const cases = rotateCases(combine(designs, Object.entries(days))).map(([design, each]) => [design, ...each] as const);
+
+  test.each(cases)('no alert fires, and the disk fits without waste: %s with %s', async (design, _name, shape) => {
     const { checkFired, diskUsed } = await runService(design, { shape });
     expect(checkFired('.*', 0)).toBe('passed');
     expect(diskUsed).toBeLessThan(0.9);
@@ -53,11 +57,16 @@ describe.each(Object.entries(days))('in weeks with weekends, the stated peak and
   });
 });
 
-test.each([
-  [`${inbox} --window 7d`, 3 * day],
-  [`${inbox} --window 12h`, 8 * hour],
-  [offsets, 2 * hour],
-])('the disk and the size alert of %s allow for the stated outage', async (design, length) => {
+test.each(
+  sampleCases<[string, number]>(
+    [
+      [`${inbox} --window 7d`, 3 * day],
+      [`${inbox} --window 12h`, 8 * hour],
+      [offsets, 2 * hour],
+    ],
+    2,
+  ),
+)('the disk and the size alert of %s allow for the stated outage', async (design, length) => {
   const from = 7 * day + 11 * hour;
   const { checkFired, diskUsed } = await runService(`${design} --set horizons.outage=${length}s`, {
     outage: [from, from + length],
@@ -74,18 +83,19 @@ test('rows that are a third larger raise TableTooLarge in the default short wind
   expect(checkFired('TableTooLarge', 1)).toBe('passed');
 });
 
-describe.each([`${offsets} --window 12min`, `${inbox} --window 1d`, `${partitioned} --window 4d`])(
-  'in such weeks, %s',
-  (design) => {
-    test.each<[string, string, Partial<Service>]>([
-      ['TableTooLarge', 'rows that are a third larger', { bytesPerRow: 267 }],
-      ['ThroughputAbovePlan', 'a quarter more traffic', { mean: 2500 }],
-      ['CleanupStalled', 'a stopped job', { cleanupStops: 9 * day }],
-    ])('raises %s for %s', async (alert, _failure, changes) => {
-      expect((await runService(design, changes)).checkFired(alert, 1)).toBe('passed');
-    });
-  },
-);
+describe('in such weeks', () => {
+  const designs = [`${offsets} --window 12min`, `${inbox} --window 1d`, `${partitioned} --window 4d`];
+  const failures: readonly [string, string, Partial<Service>][] = [
+    ['TableTooLarge', 'rows that are a third larger', { bytesPerRow: 267 }],
+    ['ThroughputAbovePlan', 'a quarter more traffic', { mean: 2500 }],
+    ['CleanupStalled', 'a stopped job', { cleanupStops: 9 * day }],
+  ];
+  const cases = rotateCases(combine(designs, failures)).map(([design, failure]) => [design, ...failure] as const);
+
+  test.each(cases)('%s raises %s for %s', async (design, alert, _failure, changes) => {
+    expect((await runService(design, changes)).checkFired(alert, 1)).toBe('passed');
+  });
+});
 
 test('a stopped consumer raises ConsumerBehind', async () => {
   const { checkFired } = await runService(offsets, { outage: [8 * day, 8 * day + hour] });

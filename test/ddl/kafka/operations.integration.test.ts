@@ -1,7 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { day, hour, minute } from '../database.ts';
 import { planOf, planPreset } from '../plans.ts';
-import { postgres, servers } from '../servers.ts';
+import { postgres, servers, testOn } from '../servers.ts';
 import { deploy } from './consumer.ts';
 import { createTopic, Partition } from './topic.ts';
 
@@ -14,6 +14,8 @@ const withoutKeys = planOf({ ...kafka, producer: { system: 'kafka-transactions',
 const once = (count: number) => ({ once: count, more: 0 });
 
 describe.each(servers)('Kafka and $name', (server) => {
+  const it = testOn(server);
+
   async function applyHundred(plan = ledger) {
     const deployment = await deploy(server, plan);
     await deployment.topic.send(1, 100);
@@ -22,7 +24,7 @@ describe.each(servers)('Kafka and $name', (server) => {
   }
 
   describe('a recreated topic', () => {
-    test.each([150, 30])('with %i records stops the consumer until its offset is reset', async (count) => {
+    it.each([150, 30])('with %i records stops the consumer until its offset is reset', async (count) => {
       const { topic, consumer, tally } = await applyHundred();
       await topic.recreate();
       await topic.send(101, 100 + count);
@@ -33,7 +35,7 @@ describe.each(servers)('Kafka and $name', (server) => {
       expect(await tally()).toEqual(once(100 + count));
     });
 
-    test('stops a consumer that keeps running', async () => {
+    it('stops a consumer that keeps running', async () => {
       const { topic, consumer, tally } = await applyHundred();
       await topic.recreate();
       await topic.send(101, 250);
@@ -41,7 +43,7 @@ describe.each(servers)('Kafka and $name', (server) => {
       expect(await tally()).toEqual(once(100));
     });
 
-    test('can have dead letters at the same offsets', async () => {
+    it('can have dead letters at the same offsets', async () => {
       const { topic, consumer, count } = await deploy(server, ledger);
       for (const message of [1, 2]) {
         await topic.recreate();
@@ -55,7 +57,7 @@ describe.each(servers)('Kafka and $name', (server) => {
   });
 
   describe('failover', () => {
-    test.each(['lower', 'higher'])('to %s offsets stops the consumer, which recovers by timestamp', async (shift) => {
+    it.each(['lower', 'higher'])('to %s offsets stops the consumer, which recovers by timestamp', async (shift) => {
       const { topic, consumer, session, wait, count, tally } = await applyHundred();
       await wait(hour, consumer);
       expect(await count('inbox')).toBe(0);
@@ -79,7 +81,7 @@ describe.each(servers)('Kafka and $name', (server) => {
       expect(await tally()).toEqual(once(200));
     });
 
-    test('with an inbox only needs the mirror to be declared', async () => {
+    it('with an inbox only needs the mirror to be declared', async () => {
       const { addConsumer, tally } = await applyHundred(inbox);
       const mirror = await createTopic();
       await mirror.send(31, 200);
@@ -91,7 +93,7 @@ describe.each(servers)('Kafka and $name', (server) => {
   });
 
   describe.each(['stored-offsets', 'inbox-table'])('the scope of the keys of %s', (design) => {
-    test('rejects a second group and a second topic', async () => {
+    it('rejects a second group and a second topic', async () => {
       const { topic, consumer, addConsumer, tally } = await applyHundred(planPreset('payments-ledger', { design }));
       await expect(addConsumer(topic, 'audit').run()).rejects.toThrow(/keys belong to another group or topic.*audit/);
       await expect(addConsumer(await createTopic()).run()).rejects.toThrow(/keys belong to another group or topic/);
@@ -99,7 +101,7 @@ describe.each(servers)('Kafka and $name', (server) => {
       expect(await tally()).toEqual(once(100));
     });
 
-    test('lets each handler apply every message', async () => {
+    it('lets each handler apply every message', async () => {
       const { topic, addConsumer, count } = await applyHundred(
         planPreset('payments-ledger', { design, workload: { handlers: 2 } }),
       );
@@ -110,7 +112,7 @@ describe.each(servers)('Kafka and $name', (server) => {
   });
 
   describe('an offset out of range', () => {
-    test('stops a consumer even with default settings, and the reset saves what is left', async () => {
+    it('stops a consumer even with default settings, and the reset saves what is left', async () => {
       const { topic, consumer, addConsumer, tally } = await applyHundred();
       await topic.send(101, 300);
       await topic.run('truncate', 110);
@@ -121,7 +123,7 @@ describe.each(servers)('Kafka and $name', (server) => {
       expect(await tally()).toEqual(once(300));
     });
 
-    test('stops a consumer after its assignment', async () => {
+    it('stops a consumer after its assignment', async () => {
       const { topic, consumer, tally } = await applyHundred();
       await consumer.start();
       await topic.send(101, 300);
@@ -130,7 +132,7 @@ describe.each(servers)('Kafka and $name', (server) => {
       expect(await tally()).toEqual(once(100));
     });
 
-    test.each([-1, 500])('is reported for a first start at %i', async (offset) => {
+    it.each([-1, 500])('is reported for a first start at %i', async (offset) => {
       const { topic, consumer, tally } = await deploy(server, ledger);
       await topic.send(1, 100);
       await topic.run('truncate', 40);
@@ -142,7 +144,7 @@ describe.each(servers)('Kafka and $name', (server) => {
     });
   });
 
-  test.each([
+  it.each([
     ['stored offsets recover by themselves', ledger, 150],
     ['an inbox needs the group to be rewound', inbox, 100],
   ])('after a restore, %s', async (_, plan, withoutRewind) => {
@@ -161,7 +163,7 @@ describe.each(servers)('Kafka and $name', (server) => {
 
   describe('a resend is applied once', () => {
     const relay = { ...kafka, outbox: { restartTime: '30 s' } };
-    test.each([
+    it.each([
       ['after 9 min', ledger, 9 * minute],
       ['after 10 min and 1 min in transit', ledger, 11 * minute],
       ['after a relay was down for 75 s', planPreset('outbox-to-broker'), 75_000],
@@ -191,7 +193,7 @@ describe.each(servers)('Kafka and $name', (server) => {
       expect(await count('inbox')).toBe(0);
     });
 
-    test('after 3 days in a backlog, and a week without cleanup in a session at +09:00', async () => {
+    it('after 3 days in a backlog, and a week without cleanup in a session at +09:00', async () => {
       const { topic, consumer, session, wait, count, tally } = await applyHundred();
       await session.run(server === postgres ? "SET timezone = 'Asia/Tokyo'" : "SET time_zone = '+09:00'");
       await topic.send(51, 150);
@@ -205,7 +207,7 @@ describe.each(servers)('Kafka and $name', (server) => {
       expect(await tally()).toEqual(once(160));
     });
 
-    test('on a new partition whose row was added first', async () => {
+    it('on a new partition whose row was added first', async () => {
       const { topic, consumer, addConsumer, wait, tally } = await applyHundred();
       const added = new Partition(topic.topic, 1);
       const late = addConsumer(added);
@@ -219,7 +221,7 @@ describe.each(servers)('Kafka and $name', (server) => {
     });
   });
 
-  test.each([
+  it.each([
     ['whose resends were applied', ledger, 10],
     ['of which some were resent', ledger, 4],
     ['without a dedup table', withoutKeys, 0],
@@ -239,7 +241,7 @@ describe.each(servers)('Kafka and $name', (server) => {
     expect(await tally()).toEqual(once(20));
   });
 
-  test('the printed settings skip an aborted transaction, which the defaults apply', async () => {
+  it('the printed settings skip an aborted transaction, which the defaults apply', async () => {
     const { topic, consumer, addConsumer, count, tally } = await deploy(server, withoutKeys);
     await topic.send(1, 10, { mode: 'abort' });
     await topic.send(1, 10, { mode: 'commit' });
@@ -249,7 +251,7 @@ describe.each(servers)('Kafka and $name', (server) => {
     expect(await count('account WHERE balance = 3')).toBe(10);
   });
 
-  test.each([
+  it.each([
     ['the printed call applies no resend twice', undefined, once(101)],
     ['the last stable offset applies all of them twice', 'consumer.endOffsets', { once: 1, more: 100 }],
   ])('behind an open transaction, progress by %s', async (_, call, expected) => {
@@ -266,14 +268,14 @@ describe.each(servers)('Kafka and $name', (server) => {
   });
 
   describe('a retry topic', () => {
-    test('is rejected without a dedup table', async () => {
+    it('is rejected without a dedup table', async () => {
       const { addConsumer } = await applyHundred(withoutKeys);
       await expect(addConsumer(await createTopic(), 'retries').run()).rejects.toThrow(
         /retry topic needs a dedup table/,
       );
     });
 
-    test.each(['before', 'after'])(
+    it.each(['before', 'after'])(
       'applies forwarded records once, %s their consumer returns from a crash',
       async (when) => {
         const { topic, consumer, addConsumer, wait, tally } = await applyHundred();

@@ -1,10 +1,11 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished } from 'vitest';
 import { createSchema } from '../database.ts';
 import { writeFiles } from '../write-files.ts';
 import { type Engine, prepareEngines, printJdbcUrl } from './engines.ts';
 import { type Result, startTools } from './java.ts';
 import { listParameters, type Message, type Parameters } from './parameters.ts';
 import { shortVariants, variants } from './variants.ts';
+import { testOn } from '../servers.ts';
 
 const engines = prepareEngines();
 const java = startTools();
@@ -106,7 +107,9 @@ function listSteps({ dialect }: Engine): readonly Step[] {
 }
 
 describe.each(engines)('JDBC on $name', (engine) => {
-  test.each([
+  const it = testOn(engine);
+
+  it.each([
     ...Object.entries(variants),
     ...Object.entries(shortVariants).map(([name, flags]): [string, string] => [
       `${name} with --short`,
@@ -125,7 +128,7 @@ describe.each(engines)('JDBC on $name', (engine) => {
     expect([...unused]).toEqual([]);
   });
 
-  test('begin and commit enclose a transaction in autocommit mode', async () => {
+  it('begin and commit enclose a transaction in autocommit mode', async () => {
     const { run, observer } = await install(engine, '--preset payments-ledger');
     await run('begin');
     await run('insert_inbox_key');
@@ -134,7 +137,7 @@ describe.each(engines)('JDBC on $name', (engine) => {
     expect((await observer.query('SELECT 1 FROM inbox')).rows).toHaveLength(1);
   });
 
-  test("the connection's own transaction can replace them", async () => {
+  it("the connection's own transaction can replace them", async () => {
     const { run } = await install(engine, '--preset payments-ledger');
     await java({ command: 'disableAutoCommit' });
     expect(await run('insert_inbox_key')).toBe(1);
@@ -142,7 +145,7 @@ describe.each(engines)('JDBC on $name', (engine) => {
     expect(await run('insert_inbox_key')).toBe(1);
   });
 
-  test('the object from read_clock keeps its time in a JVM that is not in UTC', async () => {
+  it('the object from read_clock keeps its time in a JVM that is not in UTC', async () => {
     const { run, observer } = await install(engine, '--preset payments-ledger');
     await run('add_partition');
     const rows = await run('read_clock');

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { libraries } from '../../../src/systems/libraries.ts';
 import { runInMemory } from '../../cli/program.ts';
-import { isExhaustive } from '../../effort.ts';
 import { cases, readTable } from '../../systems/libraries/cases.ts';
 import { createSchema } from '../database.ts';
 import { writeFiles } from '../write-files.ts';
@@ -11,6 +10,7 @@ import { type Engine, prepareEngines } from './engines.ts';
 import { startTools } from './java.ts';
 import { type Loader, loadVerbatim, loadWithClient, loadWithFlyway, loadWithKnex } from './loaders.ts';
 import { shortVariants, uniqueKey, upgrades, variants } from './variants.ts';
+import { testOn } from '../servers.ts';
 
 const engines = prepareEngines();
 const [postgres, ...mysqlEngines] = engines;
@@ -93,21 +93,23 @@ const toMysql = (sql: string): string =>
   sql.replaceAll(' uuid', ' char(36)').replaceAll('timestamptz', 'timestamp NULL').replaceAll('bytea', 'blob');
 
 describe.each(engines)('the client, Flyway and knex on $name', (engine) => {
-  /** Unless the run is exhaustive, each variant gets one format, and another on the next server. */
+  const it = testOn(engine);
+
+  /** Each variant gets one format, and another on the next server. Two in a row share it, because servers take turns. */
   const inFormats = (flagsByName: Readonly<Record<string, string>>) =>
     Object.entries(flagsByName).flatMap(([name, flags], index) =>
       formats
-        .filter((_, place) => isExhaustive || place === (index + engines.indexOf(engine)) % formats.length)
+        .filter((_, place) => place === (Math.floor(index / 2) + engines.indexOf(engine)) % formats.length)
         .map((format) => ({ name, flags, ...format })),
     );
 
-  test.each(inFormats(variants))('load $name as $format', (script) => expectLoads(engine, script));
+  it.each(inFormats(variants))('load $name as $format', (script) => expectLoads(engine, script));
 
-  test.each(inFormats(shortVariants))('load $name with --short as $format', (script) =>
+  it.each(inFormats(shortVariants))('load $name with --short as $format', (script) =>
     expectLoads(engine, { ...script, flags: `${script.flags} --short` }),
   );
 
-  test.each(inFormats(upgrades))('upgrade $name as $format', async (script) => {
+  it.each(inFormats(upgrades))('upgrade $name as $format', async (script) => {
     const file = new URL(`../released/0cf7ee7-${engine.dialect}-${script.name}.sql`, import.meta.url);
     await expectLoads(engine, { ...script, flags: `${script.flags} --upgrade`, existing: readFileSync(file, 'utf8') });
   });
@@ -122,7 +124,7 @@ describe.each(engines)('the client, Flyway and knex on $name', (engine) => {
   // Without --schema, these scripts name the library's own schema, which concurrent tests could not share.
   const ownSchemas = new Set(libraries.flatMap(({ id, table }) => (table?.schema === undefined ? [] : id)));
 
-  test.each(inFormats(Object.fromEntries(libraryFlags)))('load the changes for $name as $format', async (script) => {
+  it.each(inFormats(Object.fromEntries(libraryFlags)))('load the changes for $name as $format', async (script) => {
     const buildsIndex = cases[script.name]?.index !== undefined;
     // The other scripts have only comments, which a tool can still reject.
     const table = buildsIndex ? readTable(script.name) : 'CREATE TABLE unrelated (id bigint);';
@@ -135,7 +137,7 @@ describe.each(engines)('the client, Flyway and knex on $name', (engine) => {
     });
   });
 
-  test.each([
+  it.each([
     { flags: uniqueKey, isQualified: false },
     { flags: `${uniqueKey} --key-type uuid`, isQualified: true },
     { flags: `${uniqueKey} --short`, isQualified: false },

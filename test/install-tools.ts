@@ -1,0 +1,34 @@
+import { globSync } from 'tinyglobby';
+import type { TestProject } from 'vitest/node';
+import { installTools } from '../scripts/integration/tools.mjs';
+
+const monitoring = ['prometheus', 'promtool', 'prometheus-sql-exporter'];
+
+/** What integration files run besides the servers of scripts/with-servers.mjs. */
+const toolsByFiles: Readonly<Record<string, readonly string[]>> = {
+  'ddl/health/*': monitoring,
+  'ddl/tools/*': ['flyway', 'psql', 'mysql', 'mariadb'],
+  'examples/*': ['psql', 'kcat', 'javac', 'mvn'],
+  'page/*': ['chromium'],
+  'project/install': [...monitoring, 'psql', 'actionlint'],
+  'project/workflows': ['actionlint', 'shellcheck'],
+  'systems/kafka-streams': ['kafkaStreams', 'kcat'],
+  '{systems,tools/observe}/clickhouse': ['chdb'],
+  'tools/connections/tls': ['pgbouncer', 'mysqld', 'redis-server'],
+  'tools/drill/clients': ['nats-server'],
+  'tools/drill/deadlines/*': ['rabbitmq-server'],
+  'tools/measure/redis-servers': ['redis-server'],
+  'tools/observe/recipes': ['kcat', 'psql'],
+  'tools/observe/spark': ['spark'],
+  'tools/observe/trino': ['trino'],
+};
+
+/** Installs the tools of the files that are about to run, so that no download counts against the timeout of a test. */
+export function setup({ vitest, config }: TestProject): void {
+  const running = new Set(vitest.state.getPaths());
+  const isRunning = (name: string): boolean =>
+    globSync(`test/${name}.integration.test.ts`, { cwd: config.root, absolute: true }).some((file) =>
+      running.has(file),
+    );
+  installTools(Object.entries(toolsByFiles).flatMap(([name, tools]) => (isRunning(name) ? tools : [])));
+}
