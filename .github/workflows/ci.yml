@@ -12,11 +12,12 @@ jobs:
   test:
     name: Tests and checks
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    # About 20 minutes on two cores, plus the download of the servers. Runners vary twofold.
+    timeout-minutes: 60
     # The tests install their servers from Debian's packages, which needs root.
     container:
       image: debian:12
-      options: --init
+      options: --init --shm-size=10g
     steps:
       # Without git, the checkout is no repository, and the installation tests need one.
       - name: Install git

@@ -15,7 +15,8 @@ jobs:
   test:
     name: Node.js ${{ matrix.node }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    # Every case and 2,000 random services. Node.js 20 takes about twice as long as 24.
+    timeout-minutes: 150
     strategy:
       fail-fast: false
       matrix:
@@ -40,7 +41,7 @@ jobs:
   integration:
     name: Integration (${{ matrix.area }})
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -48,7 +49,7 @@ jobs:
     # The tests install their servers from Debian's packages, which needs root.
     container:
       image: debian:12
-      options: --init
+      options: --init --shm-size=10g
     steps:
       # Without git, the checkout is no repository, and the installation tests need one.
       - name: Install git

@@ -81,8 +81,8 @@ test('the pages show the commands that this test knows how to find', () => {
 test('continuous integration installs and tests with the commands of the README', () => {
   const [first, second] = commands;
   const script = readFileSync(join(root, '.ci/run'), 'utf8');
-  expect(script).toContain(`\n${first?.split(' && ')[0] ?? 'no first command'}\n`);
-  expect(script).toContain(` ${second ?? 'no second command'} || status=$?\n`);
+  expect(script).toContain(`stage_install() { ${first?.split(' && ')[0] ?? 'no first command'}; }`);
+  expect(script).toContain(`stage_quick() { ${second ?? 'no second command'}; }`);
 });
 
 // test/project/install.integration.test.ts runs these commands.
