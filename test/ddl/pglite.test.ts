@@ -1,19 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { postgresScript } from '../../src/ddl/postgres.ts';
-import type { Plan } from '../../src/model/results/plan.ts';
-import { startPglite } from './pglite.ts';
+import { startSessions } from './pglite.ts';
 import { logPlan, planOf } from './plans.ts';
 import type { Row } from './servers.ts';
-import { Session } from './session.ts';
+import type { Session } from './session.ts';
 
-const connect = startPglite();
-
-async function install(plan: Plan): Promise<Session> {
-  const connection = await connect();
-  const script = postgresScript(plan);
-  for (const statement of script.parts.flatMap(({ setup }) => setup)) await connection.runScript(statement);
-  return new Session(connection, script);
-}
+const install = startSessions();
 
 describe('a stored offset of 5', () => {
   let session: Session;

@@ -1,6 +1,9 @@
 import { PGlite } from '@electric-sql/pglite';
 import { afterAll, beforeAll } from 'vitest';
+import { postgresScript } from '../../src/ddl/postgres.ts';
+import type { Plan } from '../../src/model/results/plan.ts';
 import type { Connection, Row } from './servers.ts';
+import { Session } from './session.ts';
 
 /** One database for a test file, because it takes seconds to start. The returned function empties it. */
 export function startPglite(): () => Promise<Connection> {
@@ -21,5 +24,16 @@ export function startPglite(): () => Promise<Connection> {
         throw new Error('PGlite has no socket to close');
       },
     };
+  };
+}
+
+/** The same, with the script of a plan installed. */
+export function startSessions(): (plan: Plan) => Promise<Session> {
+  const connect = startPglite();
+  return async (plan) => {
+    const connection = await connect();
+    const script = postgresScript(plan);
+    for (const statement of script.parts.flatMap(({ setup }) => setup)) await connection.runScript(statement);
+    return new Session(connection, script);
   };
 }

@@ -180,3 +180,22 @@ describe('a budget against a baseline', () => {
     expect(verdictOf(id, figures({ [id]: 1 }), before({ [id]: 0 }), '+10%').outcome).toBe('broken');
   });
 });
+
+describe('a small change of a large percentage', () => {
+  it.each([
+    [1.9e9, 'met'],
+    [2.1e9, 'broken'],
+  ])('from 1 GB to %d B is %s with a floor of 1 GB', (bytes, outcome) => {
+    const budgets = budgetsOf('inbox.bytes', { baseline: '+10%', floor: '1 GB' });
+    const gate = judgeBudgets(budgets, figures({ 'inbox.bytes': bytes }), before({ 'inbox.bytes': 1e9 }));
+    expect(gate.budgets).toMatchObject([{ outcome }]);
+  });
+
+  it.each([
+    [0.019, 'met'],
+    [0.021, 'broken'],
+  ])('from one cent to %d USD is %s', (cost, outcome) => {
+    const [head, base] = [figures({ 'cost.monthly': cost }), before({ 'cost.monthly': 0.01 })];
+    expect(verdictOf('cost.monthly', head, base, '+10%').outcome).toBe(outcome);
+  });
+});
