@@ -6,7 +6,9 @@ import { folderWith } from '../cli/folder.ts';
 import { env } from './fresh-copy.ts';
 
 function listUnsupported(folder: string): readonly string[] {
-  const files = ['package.json', 'package-lock.json'].map((name) => [name, readFileSync(`${folder}/${name}`, 'utf8')]);
+  const files = ['package.json', 'package-lock.json'].map(
+    (name) => [name, readFileSync(`${folder}/${name}`, 'utf8')] as const,
+  );
   const oldest = `${manifest.engines.node.replace('>=', '')}.0`;
   const query = `:attr(engines, [node]):not(:semver(${oldest}, :attr(engines, [node]), satisfies))`;
   const cwd = folderWith(Object.fromEntries(files));
