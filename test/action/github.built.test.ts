@@ -85,7 +85,7 @@ describe('the baseline', () => {
       const { code, summary } = await pipeline.github(inputs);
       expect([code, summary]).toEqual([2, expect.stringContaining('not this pull request')]);
       expect(summary).not.toContain('baseline');
-      for (const advised of ['change', 'merge']) {
+      for (const advised of sampleCases(['change', 'merge'], 2)) {
         pipeline.checkOut(advised);
         expect(await pipeline.github(inputs)).toMatchObject({ code: 1, summary: expect.stringContaining(regression) });
       }
@@ -103,11 +103,16 @@ describe('the baseline', () => {
 
   const none = { 'services/orders.yaml': null, 'services/reports.yaml': null, 'services/mail.yaml': null };
 
-  it.each([
-    ['no profiles', 'services', 'services/orders.yaml', none],
-    ['only the profiles of another gate', 'billing/*.yaml', 'billing/invoices.yaml', {}],
-    ['no such file', 'invoices.yaml', 'invoices.yaml', {}],
-  ])('may have %s', async (_name, profiles, file, base) => {
+  it.each(
+    sampleCases<[string, string, string, Record<string, null>]>(
+      [
+        ['no profiles', 'services', 'services/orders.yaml', none],
+        ['only the profiles of another gate', 'billing/*.yaml', 'billing/invoices.yaml', {}],
+        ['no such file', 'invoices.yaml', 'invoices.yaml', {}],
+      ],
+      2,
+    ),
+  )('may have %s', async (_name, profiles, file, base) => {
     const pipeline = await Pipeline.open({ [file]: orders }, base);
     const { code, log, summary } = await pipeline.github({ profiles });
     expect(code, log).toBe(0);
@@ -147,13 +152,18 @@ describe('the inputs', () => {
     expect(pipeline.host.comments).toEqual([]);
   });
 
-  it.each([
-    [{ profiles: '' }, '"profiles" is missing'],
-    [{ profiles: 'servics' }, 'servics'],
-    [{ comment: 'no' }, 'true or false'],
-    [{ 'fail-on': 'error' }, '--fail-on'],
-    [{ baseline: '--all' }, "couldn't find remote ref --all"],
-  ])('%j are rejected', async (inputs, message) => {
+  it.each(
+    sampleCases<[Record<string, string>, string]>(
+      [
+        [{ profiles: '' }, '"profiles" is missing'],
+        [{ profiles: 'servics' }, 'servics'],
+        [{ comment: 'no' }, 'true or false'],
+        [{ 'fail-on': 'error' }, '--fail-on'],
+        [{ baseline: '--all' }, "couldn't find remote ref --all"],
+      ],
+      2,
+    ),
+  )('%j are rejected', async (inputs, message) => {
     const pipeline = await Pipeline.open(safe);
     const text = expect.stringContaining(message);
     expect(await pipeline.github(inputs)).toMatchObject({ code: 2, log: text, summary: text });

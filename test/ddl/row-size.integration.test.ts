@@ -1,7 +1,8 @@
 import { describe, expect } from 'vitest';
 import { loadProfile, plan, renderDdl } from '../../src/index.ts';
 import { createSchema } from './database.ts';
-import { servers, testOn } from './servers.ts';
+import { servers } from './servers.ts';
+import { takeTurns } from '../sample-cases.ts';
 
 const rows = 200_000;
 
@@ -14,7 +15,8 @@ const keys = [
 ] as const;
 
 describe.each(servers)('uniqueKey.bytesPerRow on $name', (server) => {
-  const it = testOn(server);
+  // One formula serves all three.
+  const it = takeTurns(server, servers);
   const isPostgres = server.dialect === 'postgres';
 
   it.each(keys)('is within 25%% of what the key %j adds to a table', async (key, postgresKey, mysqlKey) => {

@@ -5,6 +5,7 @@ import { runInMemory } from '../cli/program.ts';
 import { startPglite } from './pglite.ts';
 import { planPreset } from './plans.ts';
 import { statementsOf } from './statements-of.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 // The conformance suites run the statements.
 
@@ -27,7 +28,7 @@ const crowded = {
 const connect = startPglite();
 
 describe.each(['inbox-table', 'claim'])('--short --design %s', (design) => {
-  test.each(presets)('is one table and its index in at most 40 lines for %s', (preset) => {
+  test.each(sampleCases(presets, 3))('is one table and its index in at most 40 lines for %s', (preset) => {
     const plan = planPreset(preset, { design, effect: { kind: 'relative', system: 'postgres', transactional: true } });
     for (const dialect of ['postgres', 'mysql'] as const) {
       const script = renderDdl(plan, dialect, { short: true });

@@ -7,6 +7,7 @@ import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
 import { copyWith, openForm, unfoldForm } from './opened-page.ts';
 import { writeBusyProfile } from './services.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const webhook = ['--source=stripe', '--database=postgres', '--throughput=3000/day'];
 
@@ -76,21 +77,24 @@ it('marks what was not stated, and has an empty field for each missing input', a
   await close();
 });
 
-it.each([1360, 380])("keeps the user's unit and moves no slider when one is moved, at %i px", async (width) => {
-  const { page, close } = await openForm(browser, webhook, { viewport: { width, height: 900 } });
-  const measure = (): Promise<number[]> =>
-    page.getByRole('slider').evaluateAll((sliders) => {
-      const top = document.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
-      return sliders.map((slider) => Math.round(slider.getBoundingClientRect().top - top));
-    });
-  const before = await measure();
-  for (const path of ['workload.throughput', 'workload.peakFactor', 'inbox.window']) {
-    await findField(page, path).getByRole('slider').press('ArrowRight');
-    expect(await measure()).toEqual(before);
-  }
-  expect(await readField(page, 'workload.throughput')).toEqual(['4,000/day', '']);
-  await close();
-});
+it.each(sampleCases([1360, 380], 2))(
+  "keeps the user's unit and moves no slider when one is moved, at %i px",
+  async (width) => {
+    const { page, close } = await openForm(browser, webhook, { viewport: { width, height: 900 } });
+    const measure = (): Promise<number[]> =>
+      page.getByRole('slider').evaluateAll((sliders) => {
+        const top = document.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
+        return sliders.map((slider) => Math.round(slider.getBoundingClientRect().top - top));
+      });
+    const before = await measure();
+    for (const path of ['workload.throughput', 'workload.peakFactor', 'inbox.window']) {
+      await findField(page, path).getByRole('slider').press('ArrowRight');
+      expect(await measure()).toEqual(before);
+    }
+    expect(await readField(page, 'workload.throughput')).toEqual(['4,000/day', '']);
+    await close();
+  },
+);
 
 it('downloads a profile that the command line plans to the same result', async () => {
   const { page, close } = await openForm(browser, ['--preset=sqs-to-postgres']);

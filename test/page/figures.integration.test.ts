@@ -17,7 +17,7 @@ describe('the figures of the page', () => {
   });
   afterAll(() => browser.close());
 
-  it.each(sampleCases(presetNames(), 7))('are those of the command line, of %s', async (preset) => {
+  it.each(sampleCases(presetNames(), 11))('are those of the command line, of %s', async (preset) => {
     const plan = await commandLinePlan(['--preset', preset]);
     const opened = await openPlan(browser, ['--preset', preset]);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));

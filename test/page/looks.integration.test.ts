@@ -8,6 +8,7 @@ import { csvOf, eventsOf } from '../tools/observe/events.ts';
 import { generateLog } from '../tools/observe/generated-log.ts';
 import { folderWith } from '../cli/folder.ts';
 import { openAnswer, openPlan } from './opened-page.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const findings = v.array(
   v.object({ id: v.string(), impact: v.nullish(v.string()), nodes: v.array(v.object({ html: v.string() })) }),
@@ -27,20 +28,24 @@ describe('the page', () => {
   });
   afterAll(() => browser.close());
 
-  it.each(['light', 'dark'] as const)('can be read and used by everybody, when it is %s', async (colorScheme) => {
-    const opened = await openPlan(browser, ['--preset', 'payments-ledger', '--window=1d'], { colorScheme });
-    await opened.page
-      .locator('details')
-      .evaluateAll((all) => all.forEach((details) => details.setAttribute('open', '')));
-    expect(await violations(opened.page)).toEqual([]);
-    await opened.page.locator('#plan [data-explain="inbox.bytes"]').first().click();
-    expect(await violations(opened.page)).toEqual([]);
-    await opened.page.keyboard.press('Escape');
-    await opened.page.locator('[id="input-inbox.window"]').fill('long');
-    await opened.page.keyboard.press('Tab');
-    expect(await violations(opened.page)).toEqual([]);
-    await opened.close();
-  });
+  // The test of a narrow screen also checks the light colours.
+  it.each(sampleCases(['dark', 'light'] as const, 2))(
+    'can be read and used by everybody, when it is %s',
+    async (colorScheme) => {
+      const opened = await openPlan(browser, ['--preset', 'payments-ledger', '--window=1d'], { colorScheme });
+      await opened.page
+        .locator('details')
+        .evaluateAll((all) => all.forEach((details) => details.setAttribute('open', '')));
+      expect(await violations(opened.page)).toEqual([]);
+      await opened.page.locator('#plan [data-explain="inbox.bytes"]').first().click();
+      expect(await violations(opened.page)).toEqual([]);
+      await opened.page.keyboard.press('Escape');
+      await opened.page.locator('[id="input-inbox.window"]').fill('long');
+      await opened.page.keyboard.press('Tab');
+      expect(await violations(opened.page)).toEqual([]);
+      await opened.close();
+    },
+  );
 
   it('takes the colours that the reader chooses over those of the system', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { colorScheme: 'light' });
@@ -94,11 +99,16 @@ describe('the page', () => {
     rebalances: { perDay: 3, commitInterval: 300 },
   });
 
-  it.each([
-    ['light', 'wide', { colorScheme: 'light' }],
-    ['dark', 'wide', { colorScheme: 'dark' }],
-    ['narrow', 'narrow', { viewport: { width: 380, height: 800 } }],
-  ] as const)('of an event log has drawings that can be read, when it is %s', async (_name, frame, options) => {
+  it.each(
+    sampleCases(
+      [
+        ['dark', 'wide', { colorScheme: 'dark' }],
+        ['light', 'wide', { colorScheme: 'light' }],
+        ['narrow', 'narrow', { viewport: { width: 380, height: 800 } }],
+      ] as const,
+      2,
+    ),
+  )('of an event log has drawings that can be read, when it is %s', async (_name, frame, options) => {
     const file = join(folderWith({ 'events.csv': csvOf(eventsOf(log)) }), 'events.csv');
     const argv = ['observe', file, '--key', 'event_id', '--time', 'received_at', '--window', '6h'];
     const { page, close } = await openAnswer(browser, argv, options);

@@ -26,14 +26,14 @@ async function expectShortReport(args: readonly string[]): Promise<void> {
   await close();
 }
 
-it.each(sampleCases(presetNames(), 7))('%s prints on two pages and folds at most four sections', (preset) =>
+it.each(sampleCases(presetNames(), 11))('%s prints on two pages and folds at most four sections', (preset) =>
   expectShortReport(['--preset', preset]),
 );
 
 it('so does a priced report with a warning and two designs', () =>
   expectShortReport(['--preset=redis-dedup-set', '--cost=aws']));
 
-it.each(['', '--cost=aws', '--cost=aws --design=inbox-table --window=1h'])(
+it.each(sampleCases(['--cost=aws --design=inbox-table --window=1h', '--cost=aws', ''], 3))(
   'Kafka at 20,000 msg/s does the same with "%s"',
   (flags) => expectShortReport([writeBusyProfile(), ...flags.split(' ').filter(Boolean)]),
 );

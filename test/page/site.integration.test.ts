@@ -7,6 +7,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 let browser: Browser;
 let folder: string;
@@ -112,7 +113,7 @@ it('keeps the edited window in place when it changes the design', async () => {
   expect(await listOpenFields(page)).toContain('Dedup table window');
 });
 
-it.each([1360, 380])('opens the field of every link in the answer, at %i px', async (width) => {
+it.each(sampleCases([380, 1360], 2))('opens the field of every link in the answer, at %i px', async (width) => {
   const page = await openSite('', width);
   const links = await page.locator('a[data-field]').all();
   expect(links.length).toBeGreaterThan(5);

@@ -3,7 +3,8 @@ import { describeBatches } from './batch.ts';
 import { describeClaims } from './claims.ts';
 import { describeInbox } from './inbox.ts';
 import { describeSqlRow } from './row.ts';
-import { type Borrow, defineSql } from './sql.ts';
+import { type Borrow, defineSql, forms } from './sql.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 const connect = startPglite();
 
@@ -19,9 +20,10 @@ async function open(): Promise<Borrow> {
 }
 
 describeBatches({ name: 'PGlite', dialect: 'postgres', open });
-describeSqlRow('PGlite', 'postgres', open);
+// The server tests run each suite in both forms on PostgreSQL.
+describeSqlRow('PGlite', 'postgres', open, [...sampleCases(forms.toReversed(), 2)]);
 
-for (const subject of defineSql('PGlite', 'postgres', open)) {
+for (const subject of defineSql('PGlite', 'postgres', open, [...sampleCases(forms, 2)])) {
   describeInbox(subject);
   describeClaims(subject);
 }

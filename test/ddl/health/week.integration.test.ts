@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { runInMemory } from '../../cli/program.ts';
 import { writeFiles } from '../write-files.ts';
 import { evaluate } from './promtool.ts';
@@ -8,6 +9,18 @@ import { combine, rotateCases, sampleCases } from '../../sample-cases.ts';
 
 const [hour, day] = [3600, 86_400];
 const figures = v.object({ figures: v.record(v.string(), v.looseObject({ value: v.unknown() })) });
+
+const ruleFile = v.object({ groups: v.array(v.looseObject({ rules: v.array(v.looseObject({ alert: v.string() })) })) });
+
+/** Each alert takes seconds to evaluate over weeks, and none depends on another. */
+function selectAlerts(text: string, name: string): string {
+  const groups = v.parse(ruleFile, parse(text)).groups.map((group) => ({
+    ...group,
+    rules: group.rules.filter(({ alert }) => new RegExp(`^Dedup(?:${name})$`).test(alert)),
+  }));
+  expect(groups.flatMap(({ rules }) => rules)).not.toEqual([]);
+  return JSON.stringify({ groups });
+}
 
 async function runService(design: string, changes: Partial<Service> = {}) {
   const flags = `--throughput 2000/s --peak 3x --row-size 200B --set provision.shards=1 ${design}`;
@@ -26,7 +39,7 @@ async function runService(design: string, changes: Partial<Service> = {}) {
     /** Whether so many of the alerts with such a name fired at any time. */
     checkFired: (name: string, count: number): string =>
       evaluate(
-        files.read('alerts.yaml'),
+        selectAlerts(files.read('alerts.yaml'), name),
         `${step}s`,
         series,
         `count(count_over_time(ALERTS{alertname=~"Dedup(${name})",alertstate="firing"}[${weeks}])) or vector(0)`,

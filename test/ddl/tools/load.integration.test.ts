@@ -10,7 +10,7 @@ import { type Engine, prepareEngines } from './engines.ts';
 import { startTools } from './java.ts';
 import { type Loader, loadVerbatim, loadWithClient, loadWithFlyway, loadWithKnex } from './loaders.ts';
 import { shortVariants, uniqueKey, upgrades, variants } from './variants.ts';
-import { testOn } from '../servers.ts';
+import { takeTurns } from '../../sample-cases.ts';
 
 const engines = prepareEngines();
 const [postgres, ...mysqlEngines] = engines;
@@ -93,13 +93,14 @@ const toMysql = (sql: string): string =>
   sql.replaceAll(' uuid', ' char(36)').replaceAll('timestamptz', 'timestamp NULL').replaceAll('bytea', 'blob');
 
 describe.each(engines)('the client, Flyway and knex on $name', (engine) => {
-  const it = testOn(engine);
+  // The tests of JDBC install every variant in both dialects.
+  const it = takeTurns(engine, engines);
 
-  /** Each variant gets one format, and another on the next server. Two in a row share it, because servers take turns. */
+  /** Each variant gets one format, and another on the next server. Neighbours share it, because the servers take turns. */
   const inFormats = (flagsByName: Readonly<Record<string, string>>) =>
     Object.entries(flagsByName).flatMap(([name, flags], index) =>
       formats
-        .filter((_, place) => place === (Math.floor(index / 2) + engines.indexOf(engine)) % formats.length)
+        .filter((_, place) => place === (Math.floor(index / engines.length) + engines.indexOf(engine)) % formats.length)
         .map((format) => ({ name, flags, ...format })),
     );
 

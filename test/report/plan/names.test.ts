@@ -4,11 +4,12 @@ import { findShortNameOf, readSourceKind } from '../../../src/profile/short-name
 import { libraries } from '../../../src/systems/libraries.ts';
 import { planOf } from '../../model/given.ts';
 import { ruleCases } from '../../model/rules/cases.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 const service = { source: 'sqs', database: 'postgres', throughput: '2000/s', cost: 'aws' };
 
 test.each([
-  ...ruleCases.map(({ rule, speaks }) => ({ name: rule, given: speaks })),
+  ...sampleCases(ruleCases, 3).map(({ rule, speaks }) => ({ name: rule, given: speaks })),
   ...libraries.map(({ id }) => ({ name: id, given: { ...service, library: id } })),
   { name: 'a second fix', given: { ...service, window: '1d', 'practices.expiry': 'none' } },
   { name: 'no throughput', given: { source: 'sqs', cost: 'aws' } },

@@ -15,7 +15,7 @@ import { plan } from '../../../src/model/plan/plan.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { measureJson, saveProfile } from './measure-json.ts';
 import { declaredTable, designedTables, loadValues } from './tables.ts';
-import { byEffort } from '../../effort.ts';
+import { byEffort, isExhaustive } from '../../effort.ts';
 
 const sqlite = `sqlite:${tmpdir()}/app.db`;
 const slow = { timeout: 120_000 };
@@ -125,7 +125,8 @@ describe('--write', slow, () => {
     const ratio = Number(/× ([\d.]+)/.exec(first.message)?.[1]);
     expect(Math.abs(ratio - 1)).toBeLessThan(0.03);
     expect(readPeak(file) / before).toBeCloseTo(ratio, 2);
-    expect(await write(file, store)).toEqual(first);
+    // Writing again is the same code for each store, and PGlite is slow.
+    if (isExhaustive || store === sqlite) expect(await write(file, store)).toEqual(first);
   });
 
   test('works without a window, and says when the profile uses another store', async () => {
