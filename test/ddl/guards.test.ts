@@ -34,7 +34,7 @@ test('cleanup keeps a claim for its expiry of 5 min, even if the window is short
   const session = await install(planClaims({}, { window: '1 min' }));
   await session.run(`INSERT INTO claim (message_key, claim_token, received_at)
     SELECT age, gen_random_uuid(), now() - age * interval '1 min' FROM unnest(ARRAY[4, 6]) AS age`);
-  await session.execute('clean');
+  await session.execute('clean', { consumed_until: new Date().toISOString() });
   expect(await session.numbers('SELECT message_key FROM claim')).toEqual([4]);
 });
 
