@@ -12,8 +12,8 @@ jobs:
   test:
     name: Tests and checks
     runs-on: ubuntu-latest
-    # Under 30 minutes on two cores, plus the download of the servers. Runners vary twofold.
-    timeout-minutes: 75
+    # About 35 minutes on two cores, plus the download of the servers. Runners vary twofold.
+    timeout-minutes: 90
     # The tests install their servers from Debian's packages, which needs root.
     container:
       image: debian:12
