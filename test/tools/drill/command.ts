@@ -7,6 +7,9 @@ import type { Outcome } from '../../cli/program.ts';
 
 export type Flags = Readonly<Record<string, string | number | true>>;
 
+/** kafkajs sets a timer to -1 minus the current time, which Node.js 24 reports. Only a copy of the program uses that driver. */
+const kafkajsWarning = /\(node:\d+\) TimeoutNegativeWarning: -\d{13} is a negative number\..*?was created\) /;
+
 /** Starts `drill` in the built CLI. */
 export function startDrill(
   flags: Flags,
@@ -22,7 +25,15 @@ export function startDrill(
   child.stderr.on('data', (text: Buffer) => (output.stderr += text.toString().replaceAll(/\s+/g, ' ')));
   return {
     child,
-    done: new Promise((resolve) => child.once('close', (code) => resolve({ code: code ?? -1, ...output }))),
+    done: new Promise((resolve) =>
+      child.once('close', (code) =>
+        resolve({
+          code: code ?? -1,
+          ...output,
+          stderr: program === starter ? output.stderr : output.stderr.replace(kafkajsWarning, ''),
+        }),
+      ),
+    ),
   };
 }
 
