@@ -9,7 +9,7 @@ const toolsByFiles: Readonly<Record<string, readonly string[]>> = {
   'ddl/health/*': monitoring,
   'ddl/tools/*': ['flyway', 'psql', 'mysql', 'mariadb'],
   'examples/*': ['psql', 'kcat', 'javac', 'mvn'],
-  'page/*': ['chromium'],
+  'page/*': ['chromium-headless-shell'],
   'project/install': [...monitoring, 'psql', 'actionlint'],
   'project/workflows': ['actionlint', 'shellcheck'],
   'systems/kafka-streams': ['kafkaStreams', 'kcat'],

@@ -17,7 +17,7 @@ const cache = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), '
 
 /** The Debian package of each program. */
 const debianPackages = {
-  chromium: 'chromium',
+  'chromium-headless-shell': 'chromium-headless-shell',
   initdb: 'postgresql',
   javac: 'default-jdk-headless',
   kcat: 'kcat',

@@ -12,5 +12,5 @@ const flags = [
 ];
 
 export function startBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: programPath('chromium'), args: flags });
+  return chromium.launch({ executablePath: programPath('chromium-headless-shell'), args: flags });
 }
