@@ -3,7 +3,9 @@ import { day, hour, minute } from '../database.ts';
 import { planOf, planPreset } from '../plans.ts';
 import { postgres, servers, testOn } from '../servers.ts';
 import { deploy } from './consumer.ts';
-import { createTopic, Partition } from './topic.ts';
+import { createTopic, Partition, startClient } from './topic.ts';
+
+startClient();
 
 // The recoveries follow docs/runbook.md step by step.
 

@@ -4,12 +4,18 @@ import { afterAll, expect, onTestFinished } from 'vitest';
 import { startJava } from '../../tools/drill/kafka/java.ts';
 import { services } from '../../services.ts';
 
-const java = startJava(new URL('Client.java', import.meta.url).href, [new URL(services.kafka).host]);
-const replies = createInterface({ input: java.child.stdout })[Symbol.asyncIterator]();
-afterAll(() => {
-  java.child.stdin.end();
-  return java.exited;
-});
+let java: ReturnType<typeof startJava>;
+let replies: AsyncIterator<string>;
+
+/** Each test file that uses a partition calls this first. The client stops with that file. */
+export function startClient(): void {
+  java = startJava(new URL('Client.java', import.meta.url).href, [new URL(services.kafka).host]);
+  replies = createInterface({ input: java.child.stdout })[Symbol.asyncIterator]();
+  afterAll(() => {
+    java.child.stdin.end();
+    return java.exited;
+  });
+}
 
 const patience = { timeout: 30_000 };
 
