@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Client } from 'pg';
 import { ServerGroup, unprivileged } from '../../integration/server-group.mjs';
+import { installTools } from '../../integration/tools.mjs';
 
 export interface PostgresServer {
   readonly pid: number;
@@ -16,6 +17,7 @@ export async function withPostgres<T>(
   settings: Readonly<Record<string, string>>,
   work: (server: PostgresServer) => Promise<T>,
 ): Promise<T> {
+  installTools(['postgres']);
   const group = new ServerGroup({ onDisk: true });
   const stop = (): void => group.stop();
   process.once('exit', stop);
