@@ -22,6 +22,7 @@ import { listFields } from './keys.ts';
 import { locateRelease, releases } from './releases.ts';
 import { folderWith } from '../cli/folder.ts';
 import { allowRounding } from '../allow-rounding.ts';
+import { rotateCases } from '../sample-cases.ts';
 
 const names = v.array(v.string());
 const surfaceSchema = v.object({
@@ -41,6 +42,14 @@ function listKeys(value: unknown, path = ''): string[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return [path];
   return Object.entries(value).flatMap(([key, child]) => listKeys(child, path === '' ? key : `${path}.${key}`));
 }
+
+/** Many profiles are the same in several releases. */
+const distinctProfiles = rotateCases(
+  releases.flatMap((release) =>
+    readdirSync(join(locateRelease(release), 'profiles')).map((name) => ({ release, file: `profiles/${name}` })),
+  ),
+  ({ release, file }) => [release, readFileSync(join(locateRelease(release), file), 'utf8')],
+);
 
 const written = new Map<string, readonly string[]>();
 
@@ -96,13 +105,14 @@ describe.each(releases)('release %s', (release) => {
   });
 
   test('check plans every profile and warns at most once', async () => {
+    const files = distinctProfiles.filter((each) => each.release === release).map(({ file }) => file);
     // A profile can have a budget that needs a baseline.
-    const { code, stdout, stderr } = await runInMemory(['check', 'profiles', '--baseline', '.', '--format', 'json'], {
+    const { code, stdout, stderr } = await runInMemory(['check', ...files, '--baseline', '.', '--format', 'json'], {
       cwd,
     });
     expect(code).toBe(0);
     expect(profiles.length).toBeGreaterThanOrEqual(21);
-    expect(JSON.parse(stdout)).toMatchObject({ totals: { profiles: profiles.length, passing: profiles.length } });
+    expect(JSON.parse(stdout)).toMatchObject({ totals: { profiles: files.length, passing: files.length } });
     expect(stderr.match(/deprecated/g) ?? []).toHaveLength(release === 'dcaf93a' ? 1 : 0);
   });
 

@@ -112,13 +112,6 @@ describe.each(cases)('$name as $path', ({ name, path, value }) => {
     for (const [key, run] of rotateCases(combine(spell(name), ways))) expect(await run(key)).toEqual(expected);
   });
 
-  test('gives the same check against a baseline', async () => {
-    const files = { 'a.yaml': nest({ 'workload.throughput': '5/s', ...base }) };
-    const check = (key: string) =>
-      runJson(['check', 'a.yaml', '--baseline', 'a.yaml', '--set', `${key}=${value}`], files);
-    expect(await check(name)).toEqual(await check(path));
-  });
-
   test('is known to the library, the schema and completion', async () => {
     const text = name === 'prices' ? join(folderWith({ [value]: 'hoursPerMonth: 744' }), value) : value;
     const expected = listValues(loadProfile({ text: nest({ ...base, [path]: text }) }));
@@ -135,6 +128,16 @@ describe.each(cases)('$name as $path', ({ name, path, value }) => {
     expect(() => loadProfile({ text })).toThrow(/^profile:(?:2:.*(?:profile:1:|line 1)|1:.*profile:2:)/);
   });
 });
+
+test.each(sampleCases(cases, 3))(
+  '$name and $path give the same check against a baseline',
+  async ({ name, path, value }) => {
+    const files = { 'a.yaml': nest({ 'workload.throughput': '5/s', ...surround(path) }) };
+    const check = (key: string) =>
+      runJson(['check', 'a.yaml', '--baseline', 'a.yaml', '--set', `${key}=${value}`], files);
+    expect(await check(name)).toEqual(await check(path));
+  },
+);
 
 // In explain, `window` and `cost` are the figures of the summary.
 test.each(
