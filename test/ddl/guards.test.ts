@@ -1,12 +1,10 @@
 // The conditions in the printed SQL whose loss would skip, repeat or reorder messages. The server tests have every variant.
 import { expect, test } from 'vitest';
-import { startSessions } from './pglite.ts';
+import { openSession } from './pglite.ts';
 import { logPlan, planClaims, planOf } from './plans.ts';
 
-const install = startSessions();
-
 test('an offset does not pass a record that was not applied', async () => {
-  const session = await install(logPlan());
+  const session = await openSession(logPlan());
   await session.execute('start', { offset: 5 });
   expect([await session.advance(7, 6), await session.advance(6, 5), await session.advance(6, 5)]).toEqual([
     false,
@@ -16,7 +14,7 @@ test('an offset does not pass a record that was not applied', async () => {
 });
 
 test('cleanup keeps a key until the slowest partition has passed its window', async () => {
-  const session = await install(logPlan());
+  const session = await openSession(logPlan());
   const cleanAt = async (...days: string[]) => {
     for (const [partition_number, day] of days.entries()) {
       await session.execute('start', { partition_number, offset: -1 });
@@ -31,7 +29,7 @@ test('cleanup keeps a key until the slowest partition has passed its window', as
 });
 
 test('cleanup keeps a claim for its expiry of 5 min, even if the window is shorter', async () => {
-  const session = await install(planClaims({}, { window: '1 min' }));
+  const session = await openSession(planClaims({}, { window: '1 min' }));
   await session.run(`INSERT INTO claim (message_key, claim_token, received_at)
     SELECT age, gen_random_uuid(), now() - age * interval '1 min' FROM unnest(ARRAY[4, 6]) AS age`);
   await session.execute('clean', { consumed_until: new Date().toISOString() });
@@ -39,7 +37,7 @@ test('cleanup keeps a claim for its expiry of 5 min, even if the window is short
 });
 
 test('a relay takes the oldest events first', async () => {
-  const session = await install(
+  const session = await openSession(
     planOf({ source: { kind: 'queue' }, outbox: { restartRate: '1/day', batch: '2 msg' } }),
   );
   for (const event_id of ['b', 'c', 'a'])

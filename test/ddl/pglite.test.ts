@@ -1,15 +1,13 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { startSessions } from './pglite.ts';
+import { openSession } from './pglite.ts';
 import { logPlan, planOf } from './plans.ts';
 import type { Row } from './servers.ts';
 import type { Session } from './session.ts';
 
-const install = startSessions();
-
 describe('a stored offset of 5', () => {
   let session: Session;
   beforeEach(async () => {
-    session = await install(logPlan());
+    session = await openSession(logPlan());
     await session.execute('start', { offset: 5 });
   });
 
@@ -36,7 +34,7 @@ describe('a stored offset of 5', () => {
 
 test('cleanup deletes expired results and keeps provider calls without a result', async () => {
   const effect = { kind: 'external-call', harm: 'financial', transactional: false, idempotencyKeyWindow: '24 h' };
-  const session = await install(planOf({ source: { kind: 'queue' }, effect }));
+  const session = await openSession(planOf({ source: { kind: 'queue' }, effect }));
   for (const key of ['expired', 'recent', 'unanswered']) await session.execute('claim', { idempotency_key: key });
   for (const key of ['expired', 'recent']) await session.execute('answer', { idempotency_key: key, result: '1' });
   await session.run("UPDATE provider_call SET requested_at = '2020-01-01'");
@@ -47,7 +45,7 @@ test('cleanup deletes expired results and keeps provider calls without a result'
 });
 
 test('a claim is taken over only after it expires, and is completed once', async () => {
-  const session = await install(
+  const session = await openSession(
     planOf({
       workload: { throughput: '10/s' },
       source: { kind: 'queue' },
@@ -69,7 +67,7 @@ test('a claim is taken over only after it expires, and is completed once', async
 });
 
 test('an HTTP API finds the response of a key, and of no other', async () => {
-  const session = await install(planOf({ source: { system: 'http' } }));
+  const session = await openSession(planOf({ source: { system: 'http' } }));
   const response = Uint8Array.of(1, 2);
   for (const key of ['a:1', 'b:1']) await session.execute('remember', { message_key: key });
   await session.execute('respond', { message_key: 'a:1', response });

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { renderDdl, renderDdlFiles } from '../../src/index.ts';
 import { runInMemory } from '../cli/program.ts';
-import { startPglite } from './pglite.ts';
+import { connectPglite } from './pglite.ts';
 import { planPreset } from './plans.ts';
 import { statementsOf } from './statements-of.ts';
 import { sampleCases } from '../sample-cases.ts';
@@ -25,8 +25,6 @@ const crowded = {
   },
 };
 
-const connect = startPglite();
-
 describe.each(['inbox-table', 'claim'])('--short --design %s', (design) => {
   test.each(sampleCases(presets, 3))('is one table and its index in at most 40 lines for %s', (preset) => {
     const plan = planPreset(preset, { design, effect: { kind: 'relative', system: 'postgres', transactional: true } });
@@ -48,7 +46,7 @@ describe.each(['inbox-table', 'claim'])('--short --design %s', (design) => {
       renderDdl(plan, dialect, { short: true, schema: 'public' }),
     );
     expect(Math.max(countLines(postgres), countLines(mysql))).toBeLessThanOrEqual(40);
-    const { runScript, query } = await connect();
+    const { runScript, query } = await connectPglite();
     await runScript(postgres);
     expect((await query("SELECT 1 FROM pg_indexes WHERE schemaname = 'public'")).rows).toHaveLength(2);
   });

@@ -1,4 +1,4 @@
-import { startPglite } from '../pglite.ts';
+import { connectPglite } from '../pglite.ts';
 import { describeBatches } from './batch.ts';
 import { describeClaims } from './claims.ts';
 import { describeInbox } from './inbox.ts';
@@ -6,11 +6,9 @@ import { describeSqlRow } from './row.ts';
 import { type Borrow, defineSql, forms } from './sql.ts';
 import { sampleCases } from '../../sample-cases.ts';
 
-const connect = startPglite();
-
 /** PGlite has one connection, so workers take turns. */
 async function open(): Promise<Borrow> {
-  const connection = await connect();
+  const connection = await connectPglite();
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {
     const result = last.then(() => work(connection));

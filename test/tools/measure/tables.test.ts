@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { PGlite } from '@electric-sql/pglite';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { renderDdl } from '../../../src/ddl/index.ts';
 import { withoutRowSize } from '../../../src/tools/measure/estimate.ts';
 import { createTable as createMysqlTable } from '../../../src/tools/measure/mysql/space.ts';
@@ -13,14 +12,14 @@ import { evaluateProfile } from '../../../src/model/evaluation/evaluation.ts';
 import { metricOf } from '../../../src/model/tables/metric-ids.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import { runInMemory } from '../../cli/program.ts';
+import { connectPglite } from '../../ddl/pglite.ts';
 import { measureJson, saveProfile } from './measure-json.ts';
 import { declaredTable, designedTables, loadValues } from './tables.ts';
 import { byEffort, isExhaustive } from '../../effort.ts';
 
 const sqlite = `sqlite:${tmpdir()}/app.db`;
 const slow = { timeout: 120_000 };
-const database = await PGlite.create();
-afterAll(() => database.close());
+const database = await connectPglite();
 
 async function readCatalog(table: string): Promise<unknown> {
   const columns = await database.query(
@@ -42,9 +41,9 @@ describe.each(designedTables)('%s (%#)', slow, (label, values) => {
   test('is the table that ddl creates in PostgreSQL', async () => {
     const { shape } = prepareTable(profile, selectTable(profile), 'pglite');
     const [printed, loaded] = [newSpaceName(), newSpaceName()];
-    await database.exec(`CREATE SCHEMA ${printed}; CREATE SCHEMA ${loaded}`);
-    await database.exec(renderDdl(planned, 'postgres', { schema: printed }));
-    await database.exec(createTable(loaded, rowSource(shape, 1)).join(';'));
+    await database.runScript(`CREATE SCHEMA ${printed}; CREATE SCHEMA ${loaded}`);
+    await database.runScript(renderDdl(planned, 'postgres', { schema: printed }));
+    await database.runScript(createTable(loaded, rowSource(shape, 1)).join(';'));
     expect(shape.label).toBe(label);
     expect(await readCatalog(`${loaded}.inbox`)).toEqual(await readCatalog(`${printed}.${shape.name}`));
   });
