@@ -12,7 +12,7 @@ jobs:
   test:
     name: Tests and checks
     runs-on: ubuntu-latest
-    # About 35 minutes on two cores, plus the download of the servers. Runners vary twofold.
+    # Over twice the longest run in CONTRIBUTING.md, because runners vary and also download the servers.
     timeout-minutes: 90
     # The tests install their servers from Debian's packages, which needs root.
     container:

@@ -12,7 +12,7 @@ const quote = (path: string): string => (sep === '/' ? quoteForShell(path) : `"$
  */
 export function installAdvice(packages: string, file = fileURLToPath(import.meta.url), cwd = process.cwd()): string {
   const boundary = file.indexOf(`${sep}node_modules${sep}`);
-  // A checkout, run directly or through a link, has the drivers as development dependencies.
+  // A checkout, run directly or through a link, has some drivers as development dependencies.
   if (boundary === -1) return `npm install --prefix ${quote(findCheckout(dirname(file)))} --include=dev ${packages}`;
   const root = file.slice(0, boundary) || sep;
   if (file.includes(`${sep}.pnpm${sep}`)) return `pnpm add --dir ${quote(root)} ${packages}`;
