@@ -30,7 +30,7 @@ import { readYaml } from './yaml-tree.ts';
 import type { Deprecation } from './migration.ts';
 import { resolvePricing } from './prices/resolve.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
-import { settleShortNames } from './short-values.ts';
+import { outranksWindow, settleShortNames } from './short-values.ts';
 import { resolveKey } from './short-names.ts';
 import { sections } from './keys.ts';
 import type { Statement } from './statement.ts';
@@ -212,7 +212,14 @@ function profileOf(
     const statement = merged.get(path);
     if (statement === undefined) continue;
     const { value, range, written, origin } = statement;
-    inputs.set(path, { path, value, ...(range && { range }), written, origin });
+    inputs.set(path, {
+      path,
+      value,
+      ...(range && { range }),
+      written,
+      origin,
+      ...(outranksWindow(statement) && { outranksWindow: true }),
+    });
   }
   const name = headingOf('name', spoken)?.text ?? base?.name;
   const description = headingOf('description', spoken)?.text ?? base?.description;

@@ -70,6 +70,7 @@ export const shortNameRecords = {
   'source-retention': { path: 'source.retention', group: 'Broker and consumer' },
   'message-size': { path: 'source.messageSize', group: 'Broker and consumer' },
   'resend-delay': { path: 'producer.upstreamHorizon', group: 'Late duplicates' },
+  'resend-window': { path: 'inbox.shortWindow.length', group: 'Late duplicates' },
   replay: { path: 'horizons.replay', group: 'Late duplicates' },
   redrive: { path: 'horizons.deadLetter', group: 'Late duplicates' },
   outage: { path: 'horizons.outage', group: 'Late duplicates' },

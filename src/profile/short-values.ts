@@ -36,10 +36,15 @@ export function resolveAssignment({ path: key, text }: Assignment): Assignment {
 export const sharesWindow = (design: unknown): boolean =>
   familyOf(design) === 'stored-position' || design === 'broker-transactions';
 
+/** Only the short name wins from any layer, because released commands override the path in a file with `--window`. */
+export const outranksWindow = (statement: Statement | undefined): boolean => statement?.short?.path === shortWindow;
+
 /** The inputs that a key would set in this profile. */
 export function listPathsSet(key: string, profile: Profile): readonly [string, ...string[]] {
   const path = resolveKey(key, readSourceKind(profile));
-  return key === 'window' && sharesWindow(profile.inputs.get('design')?.value) ? [path, shortWindow] : [path];
+  const isShared =
+    sharesWindow(profile.inputs.get('design')?.value) && !profile.inputs.get(shortWindow)?.outranksWindow;
+  return key === 'window' && isShared ? [path, shortWindow] : [path];
 }
 
 /** The kind of source that is stated, or else that of the named system. */
@@ -86,11 +91,8 @@ export function settleShortNames(layers: readonly Layer[]): { layers: readonly L
       } else if (short?.name === 'window' && path === keptForever.path) {
         if (isOverridden(short.path)) result.delete(path);
       } else if (short?.name === 'window' && sharesWindow(find('design')?.value)) {
-        const other = layer.get(shortWindow);
-        if (other === undefined) result.set(shortWindow, { ...statement, path: shortWindow });
-        // Released commands have both as flags, and a file can have both for another design.
-        else if (other.origin.kind !== 'flag' && sharesWindow(layer.get('design')?.value))
-          faults.push(describeRepeat(statement, other));
+        if (!layer.has(shortWindow) && !outranksWindow(find(shortWindow)))
+          result.set(shortWindow, { ...statement, path: shortWindow });
       }
     }
     return result;

@@ -29,9 +29,12 @@ export function assignKeys<Each extends Line>(
       if (path === keptForever.path && value === keptForever.text && window === undefined)
         return { ...line, key: 'window', value: 'forever', comment: 'rows are never deleted' };
       if (path === 'source.kind' && !profile.inputs.has('source.system')) return { ...line, key: 'source' };
-      // With stored offsets, `window` would set both windows.
-      const keepsPath = path === shortWindow || (path === 'inbox.window' && isShared && short !== window);
-      return { ...line, key: keepsPath ? path : nameKey(path, profile) };
+      if (path === 'inbox.window' && isShared && short !== window) {
+        const comment = 'sizes only an inbox for comparison; this design keeps keys for resend-window';
+        // Without `resend-window` next to it, `window` would set both.
+        return { ...line, key: short === undefined ? path : 'window', comment };
+      }
+      return { ...line, key: nameKey(path, path === shortWindow ? undefined : profile) };
     })
     .toSorted((one, other) => rank(one.key) - rank(other.key));
 }

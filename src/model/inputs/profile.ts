@@ -78,6 +78,8 @@ export interface ResolvedInput {
   readonly origin: Origin;
   /** The value was not stated, and is taken from the measurement at `origin`. */
   readonly isMeasured?: true;
+  /** It was stated as `resend-window`, which `window` never replaces. */
+  readonly outranksWindow?: true;
 }
 
 /** A validated profile, including defaults. `loadProfile` creates it. */

@@ -151,8 +151,8 @@ export const retention = {
   'inbox.shortWindow.length': {
     kind: 'quantity',
     unit: 's',
-    label: 'short dedup window',
-    note: 'How long the dedup table retains a key. By default, the longest resend delay plus a margin; if that delay is not set, up to 24 h while the table stays small.',
+    label: 'resend window',
+    note: 'How long the dedup table next to stored offsets retains a key. By default, the resend delay plus a margin or, if that delay is not set, up to 24 h.',
     example: '1 h',
     positive: true,
   },

@@ -17,7 +17,7 @@ import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { designToBuild } from './choice.ts';
 import type { Configuration } from './configuration.ts';
 import { costsLikeInbox } from './criteria.ts';
-import { batchInput, isBusy, shardInput } from './scale.ts';
+import { batchInput, describesServer, isBusy, shardInput } from './scale.ts';
 
 /** An input that the planner chooses or assumes if the profile leaves it open. */
 interface Parameter {
@@ -168,7 +168,7 @@ const parameters: readonly Parameter[] = [
             'Keep keys for {narrowCheck.window}.',
             context.value('narrowCheck.window') === context.value('narrowCheck.safeWindow')
               ? 'That is the longest resend delay ({narrowCheck.required}) with a margin.'
-              : 'The resend delay is unknown, so this is the longest of 24 h, 6 h and 1 h that keeps the table small.',
+              : `The resend delay is unknown, so size decides: this is the longest of 24 h, 6 h and 1 h that fits in {inbox.small.bytes}${describesServer(context.profile) ? ' and on your server' : ''}. A later resend is applied twice.`,
           )
         : undefined,
   },

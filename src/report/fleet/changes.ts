@@ -16,7 +16,8 @@ import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
 import { type Block, type Cell, isVacuous, noteHidden, plainText, type Section, type TableColumn } from '../content.ts';
 import { describeInput, isNoticeable, printChange } from '../diff/cells.ts';
-import { paragraph } from '../template.ts';
+import { describeRunningWindow, hiddenGrowthNote, hidesGrowth } from '../resend-window.ts';
+import { paragraph, present } from '../template.ts';
 import { describeAtRisk, describeGuarantee } from './guarantees.ts';
 import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';
 import { printBesideLabel } from '../headline.ts';
@@ -86,7 +87,14 @@ export function compareSides(
   return [...edits, ...compareDesigns(base, head, withProtection).filter((line) => !repeatsEdit(line))];
 }
 
-export const listNotes = ({ renamedFrom, pricesChanged, base, head }: ProfileChange, hasTable: boolean): string[] => [
+export const listNotes = (
+  { renamedFrom, pricesChanged, base, head, inputs }: ProfileChange,
+  hasTable: boolean,
+): string[] => [
+  ...(inputs.some(({ path, isEdit }) => isEdit && path === 'inbox.window')
+    ? present([describeRunningWindow(base?.headline, head?.headline)])
+    : []),
+  ...(hidesGrowth(base?.headline, head?.headline) ? [hiddenGrowthNote] : []),
   ...(renamedFrom !== undefined && !hasTable ? ['Only the path changed.'] : []),
   ...(pricesChanged ? ['The price file changed.'] : []),
   ...(base && head && !base.protection

@@ -16,7 +16,7 @@ const labels: ReadonlyMap<string, string> = new Map([
   ['effect.harm', 'Impact of a duplicate'],
   ['effect.transactional', 'Effect runs in a transaction'],
   ['inbox.window', 'Inbox window'],
-  ['inbox.shortWindow.length', 'Dedup table window'],
+  ['inbox.shortWindow.length', 'Resend window'],
   ['producer.retryRate', 'Producer retry rate'],
   ['inbox.store', 'Dedup store'],
 ]);

@@ -1,9 +1,17 @@
 import { findFirstChange, type HeadlineSweep, type SweepAxis, type SweepCell } from '../../../model/explore.ts';
-import { designOf, type HeadlineId, headlineIds, nameWithParts, usesWindow } from '../../../model/index.ts';
+import {
+  designOf,
+  hasShortWindow,
+  type HeadlineId,
+  headlineIds,
+  nameWithParts,
+  usesWindow,
+} from '../../../model/index.ts';
 import { inputAt } from '../../../model/inputs.ts';
 import { printEstimate } from '../../../units/index.ts';
 import { type Block, type ListItem, printTable, type Table, type TableColumn } from '../../content.ts';
 import { listHeadlineColumns } from '../../headline.ts';
+import { describeRunningWindow, hiddenGrowthNote, hidesGrowth } from '../../resend-window.ts';
 import { levelMarks } from '../../sections/findings.ts';
 import { fillRounded, inputText, listOf, paragraph } from '../../template.ts';
 
@@ -66,12 +74,15 @@ function tabulate(sweep: HeadlineSweep, ids: readonly HeadlineId[]): Table {
 /** The rows of a sweep over the window are for an inbox, which need not be what to build. */
 function describeRecommended({ cells, planAt }: HeadlineSweep): readonly string[] {
   const plans = [cells[0], cells.at(-1)].map((cell) => planAt(cell?.at ?? []));
-  const { recommendation } = plans.find((plan) => !usesWindow(designOf(plan.recommendation))) ?? {};
-  return recommendation === undefined
-    ? []
-    : [
-        `The rows show the inbox that this window sizes. It does not size the recommended design: ${nameWithParts(recommendation)}.`,
-      ];
+  const plan = plans.find(({ recommendation }) => !usesWindow(designOf(recommendation)));
+  if (plan === undefined) return [];
+  const { recommendation } = plan;
+  const own = hasShortWindow(designOf(recommendation))
+    ? fillRounded(', which keeps keys for {narrowCheck.window} (--resend-window)', plan)
+    : '';
+  return [
+    `The rows show the inbox that this window sizes. It does not size the recommended design: ${nameWithParts(recommendation)}${own}.`,
+  ];
 }
 
 /** One row for each step, then where the recommendation changes and what the marks are for. */
@@ -86,9 +97,16 @@ export function reviewHeadlines(sweep: HeadlineSweep): readonly Block[] {
   const isConstant = headlines.every((headline) => JSON.stringify(headline) === JSON.stringify(headlines[0]));
   const isWindow = axes.some(({ path }) => path === 'inbox.window');
   const isIdle = isWindow && !headlines[0]?.window?.metrics.includes('window.effective');
-  const hint = isIdle ? 'This is the window of an inbox table (--design inbox).' : 'Use --show for other metrics.';
+  const hint = isIdle
+    ? (describeRunningWindow(headlines[0], headlines.at(-1)) ??
+      'This is the window of an inbox table (--design inbox).')
+    : 'Use --show for other metrics.';
   const notes = [
     ...(isWindow && !isIdle && thresholds.length === 0 ? describeRecommended(sweep) : []),
+    ...(axes.length === 1 &&
+    headlines.some((one) => [headlines[0], headlines.at(-1)].some((end) => hidesGrowth(one, end)))
+      ? [hiddenGrowthNote]
+      : []),
     ...(problems.length > 0 ? ['The table shows each step as stated, without a fix.'] : []),
     ...(isConstant ? [`No figure of this design changes in this range. ${hint}`] : []),
   ];
