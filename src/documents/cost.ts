@@ -48,7 +48,20 @@ export const provisioning = described(
 
 const totalMonthly = v.exactOptional(described(v.nullable(number), 'The whole bill, as cost.total; null if unknown.'));
 
-const serviceCost = { service: text, design: text, monthly: money, usageMonthly, totalMonthly, isLowerBound, weaker };
+const price = v.exactOptional(
+  described(v.nullable(number), 'Among services: the figure cost of a plan on this service.'),
+);
+
+const serviceCost = {
+  service: text,
+  design: text,
+  monthly: money,
+  usageMonthly,
+  totalMonthly,
+  price,
+  isLowerBound,
+  weaker,
+};
 
 const line = v.object({
   component: described(text, 'instance, storage, iops, writes, or effectSurcharge, which is not part of the total.'),

@@ -28,7 +28,7 @@ export function compareVersions(
   const [before, after] = [base, head].map((side) => (side?.profile === undefined ? undefined : side));
   const { came, went } = findingChanges(base ?? { findings: [] }, head ?? { findings: [] });
   const [oldPrices, newPrices] = [before?.profile.priceFile?.text, after?.profile.priceFile?.text];
-  const price = chooseComparedMetric([before, after].filter((side) => side !== undefined));
+  const sides = [before, after].filter((side) => side !== undefined);
   const change: ProfileChange = {
     profile,
     status: base === undefined ? 'added' : head === undefined ? 'removed' : 'changed',
@@ -36,8 +36,8 @@ export function compareVersions(
     accepted: listNewlyAccepted(before?.profile, head?.accepted),
     inputs: before === undefined || after === undefined ? [] : inputChanges(before.profile, after.profile),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
-    ...(before && { base: summarizeDesign(before, price) }),
-    ...(after && { head: summarizeDesign(after, price) }),
+    ...(before && { base: summarizeDesign(before, chooseComparedMetric(before.profile, sides)) }),
+    ...(after && { head: summarizeDesign(after, chooseComparedMetric(after.profile, sides)) }),
     ...(renamedFrom !== undefined && { renamedFrom }),
   };
   return change.inputs.length > 0 || affectsPlan(change) ? change : undefined;

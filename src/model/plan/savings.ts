@@ -131,17 +131,19 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
         ...(store !== current && hasTtl && useTtl(profile)),
       },
     );
+    const amounts = listAmounts(quoteDesign(context, design, service));
     const cost: ServiceCost = {
       service: service.id,
       design: design.name,
-      ...listAmounts(quoteDesign(context, design, service)),
+      ...amounts,
+      price: chooseHeadline(context.profile, amounts),
       isLowerBound: lacksKeyLoad(context.profile, design),
       weaker: hasSeparateKeys(context.profile, design),
     };
     return [{ cost, weakness: weaknessOf(context, design) }];
   });
   const strongest = Math.min(...rows.map(({ weakness }) => weakness));
-  const price = (cost: ServiceCost): number => chooseHeadline(profile, cost) ?? Number.MAX_VALUE;
+  const price = (cost: ServiceCost): number => cost.price ?? Number.MAX_VALUE;
   return rows
     .map(({ cost, weakness }) => ({ ...cost, weaker: cost.weaker || weakness > strongest }))
     .toSorted((a, b) => Number(a.weaker) - Number(b.weaker) || price(a) - price(b));

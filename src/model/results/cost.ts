@@ -79,6 +79,8 @@ export interface ServiceCost {
   readonly usageMonthly: number | null;
   /** The whole bill, as `cost.total`. */
   readonly totalMonthly: number | null;
+  /** Among `services`: the headline price of a plan on this service, which is one of the first two. */
+  readonly price?: number | null;
   readonly isLowerBound: boolean;
   readonly weaker: boolean;
 }

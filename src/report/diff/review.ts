@@ -209,10 +209,9 @@ const mostCauses = 3;
 
 /** The change in cost with its causes, such as `+$412 per month (window 1 d → 7 d)`; undefined if neither side is priced. */
 function describeCostChange({ base, head, inputs }: PlanDiff): string | undefined {
-  const metric = chooseComparedMetric([base, head]);
   const sides = [base, head].map(({ profile, figures }) => ({
     isPriced: profile.inputs.has('cost.service'),
-    monthly: figures.get(metric)?.value,
+    monthly: figures.get(chooseComparedMetric(profile, [base, head]))?.value,
   }));
   if (!sides.some(({ isPriced }) => isPriced)) return undefined;
   const [before, after] = sides.map(({ monthly }) => monthly);

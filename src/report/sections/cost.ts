@@ -194,7 +194,7 @@ export function servicesSection(plan: Plan): Section | undefined {
     ],
     rows: cost.services.map((row) => [
       { code: row.service },
-      printCost(headlinePrice(plan, row), row.isLowerBound),
+      printCost(row.price ?? null, row.isLowerBound),
       printCost(row.totalMonthly, row.isLowerBound),
       row.weaker ? 'weaker' : 'strongest',
       `(${designs.indexOf(row.design) + 1})`,
