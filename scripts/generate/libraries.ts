@@ -39,6 +39,7 @@ const library: v.GenericSchema<unknown, Library> = v.strictObject({
   section: v.picklist(['inbox', 'outbox']),
   store,
   hasOutbox: yes,
+  acknowledges: yes,
   summary: text,
   key: words,
   requires: sentences,

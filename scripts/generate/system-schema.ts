@@ -172,6 +172,7 @@ export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<
     setting: v.exactOptional(text),
     metBy: applicability,
     unless: v.exactOptional(v.array(inputPath)),
+    isAboutAcks: v.exactOptional(v.literal(true)),
     skipsFailures: v.exactOptional(v.literal(true)),
   });
   const commit = v.strictObject({ onRevoke: v.boolean(), fact });

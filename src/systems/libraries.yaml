@@ -10,6 +10,7 @@
   section: inbox
   store: postgres
   hasOutbox: true
+  acknowledges: true
   summary: MassTransit marks a message as consumed in InboxState, in the same transaction as your writes.
   key: MassTransit's own MessageId, which the sender must keep in every resend.
   requires:
@@ -56,6 +57,7 @@
   section: inbox
   store: postgres
   hasOutbox: true
+  acknowledges: true
   summary: NServiceBus stores each message id in OutboxData, in the same transaction as your writes, and deletes old rows itself.
   key: The NServiceBus message id, which the sender must keep in every resend.
   requires:
@@ -96,6 +98,7 @@
   section: inbox
   store: postgres
   hasOutbox: true
+  acknowledges: true
   summary: Wolverine stores each message on receipt, and marks it as handled.
   key: The envelope id, which the sender must keep in every resend.
   requires:
@@ -152,6 +155,7 @@
   section: outbox
   store: postgres
   hasOutbox: true
+  acknowledges: true
   summary: CAP removes no duplicates. Each delivery gets a new Id in its received table, so a longer retention does not help.
   requires:
     - >-
@@ -250,6 +254,7 @@
   section: inbox
   store: postgres
   hasOutbox: true
+  acknowledges: true
   summary: Eventuate stores each message id in received_messages, in the same transaction as your writes.
   key: The Eventuate message id, which its outbox keeps in every resend.
   requires:

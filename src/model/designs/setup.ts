@@ -56,7 +56,8 @@ export function listSetup(profile: Profile, design: Design): readonly Setup[] {
     text,
     holds: undefined,
   }));
-  const concerns = ({ designs, unless = [] }: SystemRequirement): boolean =>
+  const concerns = ({ designs, unless = [], isAboutAcks }: SystemRequirement): boolean =>
+    !(isAboutAcks && profile.library?.acknowledges) &&
     (designs?.some((name) => listDesignNames(design).includes(name)) ?? true) &&
     !unless.some((path) => isStated(profile, path));
   const ofSystems = listRoles(profile, design).flatMap(

@@ -59,6 +59,8 @@ export interface Library {
   readonly store: string;
   /** What a handler publishes commits with its writes, in a table of the library. */
   readonly hasOutbox?: true;
+  /** It runs the consumer, and acknowledges a message only after it was handled or stored. */
+  readonly acknowledges?: true;
   /** What it does about duplicates. It takes the place of the instruction to build a design. */
   readonly summary: string;
   /** Its dedup key, unless the user chooses that. */

@@ -111,6 +111,8 @@ export interface SystemRequirement {
   readonly unless?: readonly string[];
   /** By default, a message whose handler fails is dropped, so an error rate breaks it. */
   readonly skipsFailures?: true;
+  /** It concerns the code that acknowledges messages, so it is left out if a library does that. */
+  readonly isAboutAcks?: true;
 }
 
 /** The properties by which the model tells systems apart, so that it needs no system ids. */

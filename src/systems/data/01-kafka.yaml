@@ -192,6 +192,7 @@ systems:
       - &commit-finished-records
         id: commit-finished-records
         role: source
+        isAboutAcks: true
         designs: [keyed-inbox, natural-idempotence, claim, provider-key, at-least-once]
         unless: [practices.progress]
         fact: commit-past-failure

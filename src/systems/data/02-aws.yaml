@@ -107,6 +107,7 @@ systems:
       - &report-failures
         id: report-failures
         role: source
+        isAboutAcks: true
         fact: batch-deleted
         text: >-
           On Lambda, the handler throws or reports each failed message (ReportBatchItemFailures); otherwise, Lambda

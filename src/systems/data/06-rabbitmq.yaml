@@ -42,6 +42,7 @@ systems:
     requires:
       - id: dead-letter-exchange
         role: source
+        isAboutAcks: true
         fact: delivery-limit
         text: >-
           autoAck is off, and the queue has a dead-letter exchange; otherwise, a crash, a reject without requeue, or
