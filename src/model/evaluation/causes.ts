@@ -143,7 +143,9 @@ export function openCauses(profile: Profile, { figures, read: now, vary }: Evalu
       const open = unknown.filter(({ read, readers }) => readers.has(id) && read(id) !== value);
       const [first] = open;
       if (first === undefined) return {};
-      return { bound: first.read(id) < value ? 'at-most' : 'at-least', without: open.map(({ figure }) => figure) };
+      // A trial with very slow messages lowers the cap on duplicates, but a real cause only adds to them.
+      const isLowered = first.read(id) < value && !(first.read('duplicates.hop2') < now('duplicates.hop2'));
+      return { bound: isLowered ? 'at-most' : 'at-least', without: open.map(({ figure }) => figure) };
     },
   };
 }
@@ -190,6 +192,8 @@ export const headlineFigures = [
 interface Wanted {
   readonly readOff: string;
   readonly trial: number;
+  /** A second value at which the recommendation is tested, if the first is only the usual one. */
+  readonly extreme?: number;
 }
 
 /** The inputs to ask for, the most important first. */
@@ -198,6 +202,7 @@ const wanted: Readonly<Record<string, Wanted>> = {
   'producer.upstreamHorizon': {
     readOff: 'how long after the first attempt the application or its callers may resend a message, or none',
     trial: 600,
+    extreme: 1e7,
   },
   'producer.retryRate': { readOff: 'retries divided by sends, from the metrics of the producer client', trial: 1 },
   'producer.upstreamRetryRate': {
@@ -259,7 +264,11 @@ export function missingInputs(
     const changes = [...headlineFigures, 'consumer.capacity'].filter(
       (id) => Number.isFinite(tried(id)) && tried(id) !== read(id),
     );
-    return { changes, decides: decides(tried) };
+    const extremes = paths.flatMap((path) => wanted[path]?.extreme ?? []);
+    return {
+      changes,
+      decides: decides(tried) || (extremes.length === paths.length && decides(vary(paths)(...extremes))),
+    };
   };
   const outcomes = new Map<string, () => Outcome>();
   return Object.entries(wanted).flatMap(([input, { readOff }]): readonly MissingInput[] => {

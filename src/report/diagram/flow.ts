@@ -91,7 +91,8 @@ function describeSide(plan: Plan, verdict: DesignVerdict, side: 'hop1' | 'hop2')
   const total = amountOf(plan, `duplicates.${side}`);
   const known = (plan.figures.get(`duplicates.${side}`)?.reads ?? [])
     .flatMap((id) => plan.figures.get(id) ?? [])
-    .filter(({ value }) => value > 0)
+    // The total also reads its cap, which is no cause.
+    .filter(({ id, value }) => value > 0 && id !== 'duplicates.ceiling')
     .map(({ id, label }) => ({ id, text: templateText(`${sentenceCase(label)}: {${id}}`, plan) }));
   const unknown = plan.unknownCauses
     .filter(({ hop }) => hop === side)

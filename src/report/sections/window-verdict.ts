@@ -83,7 +83,10 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
     ];
   }
   // A verdict that rests on an assumption or lacks a delay says so, and gets no tick.
-  const conditions = [...(proviso === undefined ? [] : [proviso]), ...(assumed ?? []).map(stating)];
+  const conditions = [
+    ...(proviso === undefined ? [] : [proviso]),
+    ...(assumed === undefined ? [] : [assumed.map(stating).join(' and ')]),
+  ];
   const seconds = plan.figures.get('window.effective')?.value ?? 0;
   const provider = findProviderWindow(plan);
   // The margin of the stored results says nothing about a call that never stored one.
@@ -101,8 +104,8 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
       ' covers ',
       ...delay,
       ' ',
-      { strong: 'only if', tone: 'warning' },
-      ` ${conditions.join(' and ')}`,
+      { strong: proviso === undefined ? 'assuming' : 'only if', tone: 'warning' },
+      ` ${conditions.join(', and assuming ')}`,
       ...unknown,
     ];
   return [
