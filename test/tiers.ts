@@ -40,7 +40,7 @@ export const slow: readonly string[] = [
   'report/diagram/diagram',
   'report/explain/whiteboard',
   'report/fleet/{machine-forms,read-forms}',
-  'report/plan/{answer,comparison,design-review,moved-keys,names,ranges,sayable}',
+  'report/plan/{answer,comparison,design-review,fairness,length,moved-keys,names,ranges,sayable,trade-off}',
   'systems/libraries/libraries',
   'systems/{defaults,reach-the-plan,redelivery,requirements}',
   'tools/measure/{errors,measure-command,row-source,tables}',

@@ -5,6 +5,7 @@ import { findKeyCheck } from './message-key.ts';
 import type { KeyTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { listNames } from './table.ts';
+import { nameKey } from '../profile/input-names.ts';
 import { copyAdvice, nameWindowInput, selectWindow } from './upgrade-window.ts';
 
 const changeTables = (sql: Dialect, change: TableChange): readonly string[] =>
@@ -154,7 +155,7 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
         const { table, cleanup: by } = each;
         if (by.kind !== 'partitions') return [];
         const advice = each.followsOffsets
-          ? `'Set ${nameWindowInput(each)}=', ${selectWindow(sql, each)}, 's, the installed window.'`
+          ? `'Set ${nameKey(nameWindowInput(each))}=', ${selectWindow(sql, each)}, 's, the installed window.'`
           : "'Set inbox.retention.partition to their length.'";
         return failIf(
           `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}

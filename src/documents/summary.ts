@@ -35,7 +35,10 @@ const miss = v.object({
     v.picklist(['ignored', 'late', 'flaw']),
     'A cause that the design does not remove, a delay beyond its window, or another weakness.',
   ),
-  id: described(text, 'The cause or the delay. A flaw is crash, loss, unsafe, impossible or unknown.'),
+  id: described(
+    text,
+    'The cause or the delay, or window if keys expire before the stated window ends. A flaw is crash, loss, unsafe, impossible or unknown.',
+  ),
   text,
   perDay: v.exactOptional(described(number, 'Messages per day, if the rate of the cause is known.')),
 });
@@ -47,6 +50,9 @@ const compared = v.object({
   recommended: flag,
   fixed: described(flag, 'Whether the figures include the fixes in corrected.'),
   ...v.pick(result, ['window', 'rows', 'size', 'writes', 'cost', 'qualifiers']).entries,
+  iops: v.exactOptional(described(figure, 'I/O operations per second at peak, on each shard.')),
+  shards: v.exactOptional(count),
+  bill: v.exactOptional(described(figure, 'The whole bill in USD per month, as cost.total.')),
   misses: described(v.array(miss), 'What the design lets through even if its open requirements hold.'),
 });
 

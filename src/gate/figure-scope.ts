@@ -5,7 +5,7 @@ import {
   isHeadlineId,
   isOfSelectedDesign,
   keepsKeysInOwnRows,
-  measureHeadline,
+  measureTables,
   outboxTable,
   type Plan,
   publishesOnly,
@@ -50,7 +50,7 @@ function describeOutbox(plan: Plan, id: string, counted: readonly string[]): str
   const counterpart = findCounterpart(id);
   if (counterpart === undefined) return `${name} is not counted in the load or the price`;
   const omission = `${name} is not counted in ${id}`;
-  const figure = measureHeadline(plan, designOf(plan.assessment), [outboxTable])[counterpart];
+  const figure = measureTables(plan, designOf(plan.assessment), [outboxTable])[counterpart];
   if (figure === undefined) return omission;
   const isLimited = counted.some((each) => each.startsWith('outbox.') && plan.figures.get(each)?.unit === figure.unit);
   const value = `${printEstimate(figure.value, figure.unit)}${figure.grows ? ' after one year' : ''}`;

@@ -52,7 +52,7 @@ export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
 export { measureResults, readResults, summarize, summarizeComparison, summarizeFindings } from './plan/summary.ts';
-export { headlineDeclarations, keepsExpired, measureHeadline, readHeadline } from './plan/headline.ts';
+export { headlineDeclarations, keepsExpired, measureHeadline, measureTables, readHeadline } from './plan/headline.ts';
 export {
   type Headline,
   type HeadlineFigure,
@@ -63,12 +63,15 @@ export {
   type Miss,
   type PlanSummary,
 } from './results/headline.ts';
-export { type ComparedDesign, compareDesigns } from './plan/comparison.ts';
+export { type ComparedDesign, compareDesigns, type DesignComparison, keepsOwnDesign } from './plan/comparison.ts';
 export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
-export { allowsSimplerInbox, hasSimplerInbox, isOwnPreferred } from './plan/second-choice.ts';
+export { type Expenses, isPerShard, type LoadMeasure, type Measure } from './plan/expense.ts';
+export { findLargeSaving, type LargeSaving } from './plan/large-saving.ts';
+export { findRival, type Rival } from './plan/rival.ts';
+export { describeBillGap, describeGains, isOnlySimpler, shortenInbox, weighRival } from './plan/trade-off.ts';
 export { provenCommits } from './capacity/load-checks.ts';
 export { once } from './evaluation/once.ts';
-export { type Assumption, weighAssumptions, weighProblem } from './plan/assumptions.ts';
+export { type Assumption, isDecisive, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
 export { listKnownFigures, listPublicIds } from './plan/known-figures.ts';
 export { plan, planCorrected, type PlanOptions, unprinted } from './plan/plan.ts';
@@ -76,6 +79,7 @@ export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
 export { toValues } from './capacity/cure.ts';
 export { lateDuplicateRules } from './verdict/delays.ts';
+export { findRequirements, listMainLimits, listOpenLimits } from './verdict/limits.ts';
 export { listObjections, withFindings } from './verdict/verdict.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';
 export { listUnitScale } from './recommend/scale.ts';

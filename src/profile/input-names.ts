@@ -1,5 +1,6 @@
 import { quoteForShell } from '../errors/shell-word.ts';
-import { hasOneWindow, type Profile } from '../model/inputs.ts';
+import { hasOneWindow, inputAt, type Profile } from '../model/inputs.ts';
+import { printExact } from '../units/index.ts';
 import { findShortNameOf, readSourceKind, type ShortName } from './short-names.ts';
 
 function findName(path: string, profile: Profile | undefined): ShortName | undefined {
@@ -30,3 +31,13 @@ export const shortenPaths = (text: string, profile?: Profile): string =>
   text
     .replaceAll(/(?<=--set )[\w.]+(?==)/g, (path) => nameKey(path, profile))
     .replaceAll(pathInProse, (path) => nameFlagOrKey(path, profile));
+
+/** A value in base units as one word of a command, such as `12min`. */
+export function printArgument(input: string, value: unknown): string {
+  const declaration = inputAt(input);
+  if (typeof value !== 'number' || declaration?.kind !== 'quantity') return String(value);
+  const rounded = Number.isInteger(value) ? value : Number(value.toPrecision(3));
+  return printExact(rounded, declaration.unit).replaceAll(/ (?:msg|partitions?)\b|[ ,]/g, '');
+}
+
+export const writeValue = (input: string, value: unknown): string => writeArguments(input, printArgument(input, value));

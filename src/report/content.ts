@@ -192,7 +192,7 @@ export interface TableColumn {
   readonly oneUnit?: true;
   /** Prose that wraps in the width left by the other columns. */
   readonly prose?: true;
-  /** Its prose is only a few words, which wrap before any other column gives way. */
+  /** Its prose is only a few words, so its column can be narrower. */
   readonly terse?: true;
 }
 

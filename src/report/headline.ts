@@ -1,4 +1,12 @@
-import { type Headline, headlineDeclarations, type HeadlineFigure, type HeadlineId } from '../model/index.ts';
+import {
+  type Expenses,
+  isPerShard,
+  type Measure,
+  type Headline,
+  headlineDeclarations,
+  type HeadlineFigure,
+  type HeadlineId,
+} from '../model/index.ts';
 import { toDaily } from '../units/index.ts';
 import { type Amount, type Cell, fewDigits, isVacuous, type TableColumn } from './content.ts';
 import { printCost } from './sections/cost.ts';
@@ -32,6 +40,13 @@ export function printHeadline(figure: HeadlineFigure | undefined, scale = (amoun
   if (figure.grows) return figure.unit === 's' ? 'unlimited' : [scale(toAmount(reached)), ' in a year'];
   if (isVacuous(figure)) return 'unknown';
   return [scale(toAmount(figure)), figure.basis === undefined ? '' : ` ${figure.basis}`];
+}
+
+/** A load that is spread over shards is given as a product, so that designs with different counts compare. */
+export function printExpense({ figures, shards, bill }: Expenses, measure: Measure): Cell {
+  if (measure === 'bill') return bill === undefined ? '–' : printCost(bill);
+  const isSpread = shards > 1 && figures[measure] !== undefined && isPerShard(measure);
+  return [isSpread ? `${shards}×` : '', printHeadline(figures[measure])].flat();
 }
 
 export interface HeadlineColumn extends TableColumn {

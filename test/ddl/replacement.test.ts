@@ -32,9 +32,9 @@ describe.each(['--directory dedup', '--output dedup'])('%s', (output) => {
     ['--source sqs --database mongodb --throughput 50/s --effect insert', '--design inbox-table --window 7d'],
     [
       '--source kinesis --database dynamodb --throughput 6000/s --partitions 48',
-      '--design stored-offsets --set inbox.shortWindow.length=1.44h',
+      '--design stored-offsets --resend-window 1.44h',
     ],
-    [log, '--design stored-offsets --set inbox.shortWindow.length=12min'],
+    [log, '--design stored-offsets --resend-window 12min'],
     // Arguments that a user forgot to repeat.
     [`${queue} --short --schema app`, '--design inbox-table --window 14d'],
     [`${queue} --effect call --for redis`, '--design claim --window 10d'],
@@ -72,10 +72,7 @@ test('the directory of 0.3.0 keeps its window of 12 min', async () => {
   const cwd = folderWith();
   cpSync(join(locateRelease('26f382f'), 'sql/batched-directory'), cwd, { recursive: true });
   const { code, stderr } = await run(`${log} --directory .`, cwd);
-  expect([code, readAdvice(stderr, 'keep')]).toEqual([
-    2,
-    '--design stored-offsets --set inbox.shortWindow.length=12min',
-  ]);
+  expect([code, readAdvice(stderr, 'keep')]).toEqual([2, '--design stored-offsets --resend-window 12min']);
 });
 
 test('a file that the new design lacks is named, and not deleted', async () => {

@@ -86,7 +86,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     await session.execute('clean');
     for (const key of keys) expect(await session.remember(null, key)).toBe('duplicate');
     expect(session.connection.warnings).toEqual([
-      expect.stringMatching(/^inbox keeps its window of 86400 s, .* Set inbox\.shortWindow\.length/),
+      expect.stringMatching(/^inbox keeps its window of 86400 s, .* Set resend-window/),
     ]);
   });
 
@@ -150,7 +150,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     const planWith = (shortWindow: ProfileValues): Plan =>
       planOffsets({ inbox: { shortWindow: { retention: 'drop-partitions', ...shortWindow } } });
     const session = await (await install(server, planWith({ length: '1 d' }))).session();
-    await expect(upgrade(server, session, planWith({}))).rejects.toThrow('Set inbox.shortWindow.length=86400s');
+    await expect(upgrade(server, session, planWith({}))).rejects.toThrow('Set resend-window=86400s');
     await upgrade(server, session, planWith({ length: '86400s' }));
     expect(session.connection.warnings).toEqual([]);
   });
@@ -168,7 +168,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     const edit = (script: string): string => script.replace(a, b).replace(c, d);
     const { session } = await installScript(server, 'released/7136128-DIALECT-offsets.sql', planOffsets(), edit);
     await expect(upgrade(server, session, planOffsets())).rejects.toThrow(
-      'Cannot read the window of inbox. Set inbox.shortWindow.length to the installed window and print the script again.',
+      'Cannot read the window of inbox. Set resend-window to the installed window and print the script again.',
     );
     expect(await findOldestKept(session)).toBe(30 * hour);
     expect(await session.remember(null, '')).toBe('new');
@@ -191,9 +191,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
       const failure = await upgrade(server, session, ledger, options).catch((error: unknown) => String(error));
       // MySQL cannot create a routine from computed text.
       expect(failure).toEqual(
-        server === postgres
-          ? undefined
-          : expect.stringContaining('set inbox.shortWindow.length=600s and print the script again.'),
+        server === postgres ? undefined : expect.stringContaining('set resend-window=600s and print the script again.'),
       );
       if (failure !== undefined)
         await upgrade(server, session, planPreset('payments-ledger', keepFor('600s')), options);

@@ -29,9 +29,12 @@ it.each(presetNames())('the cards of %s have every sentence of the answer, with 
   const { text } = html`${renderCard(planned, answer)}${renderDetails(planned, answer)}`;
   const card = stripTags({ text: text.replaceAll(/<a [^>]*data-field="([^"]*)".*?<\/a>/g, '$1') });
   expect(card).not.toContain('--');
-  for (const sentence of answer.parts.flatMap((part) => (part.kind === 'table' ? [] : part.sentences))) {
-    const words = plainText(sentence).replaceAll(/--([a-z-]+)(?: [a-z]+(?=[).]))?/g, (_flag, name: string) =>
-      resolveKey(name, readSourceKind(planned.profile)),
+  for (const sentence of answer.parts.flatMap((part) =>
+    part.kind === 'table' ? [] : [...part.sentences, ...((part.kind === 'statement' && part.steps) || [])],
+  )) {
+    const words = plainText(sentence).replaceAll(
+      /--([a-z-]+)(?: [a-z-]+(?=[).]| --)| \d\w+)?/g,
+      (_flag, name: string) => resolveKey(name, readSourceKind(planned.profile)),
     );
     // The heading of the card has the name of the design.
     const [, name] = /^Recommended: .(.*)/.exec(words) ?? [];
@@ -69,12 +72,13 @@ it("the comparison counts the producer's outbox for no design", () => {
   const planned = planPreset('outbox-to-broker');
   const words = drawComparison(planned);
   // 250 offset updates, and an insert and a delete of a key for each of 250 msg/s.
-  expect(words).toMatch(/→ offsets \+ dedup table, .* 2\.\d+ GB 750 nothing/);
+  expect(answerOf(planned).comparison.advised?.figures.writes?.value).toBe(750);
+  expect(words).toMatch(/→ offsets \+ dedup table, .* 2\.\d+ GB [\d,]+ resends after/);
   expect(words.match(/outbox/g)).toHaveLength(1);
 });
 
 it('keys that commit separately do not look safer than a claim', () => {
-  expect(drawComparison(planPreset('redis-dedup-set'))).toMatch(/yours: .* losses in a crash .* repeats in a crash/);
+  expect(drawComparison(planPreset('redis-dedup-set'))).toMatch(/yours: .* losses in a crash.* repeats in a crash/);
 });
 
 it("stored results claim no margin beyond the provider's key", () => {

@@ -94,7 +94,7 @@ it("shows the monthly cost, and replans with the user's price file", async () =>
   expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...args, '--window=3d'])));
   await page.getByText('Capacity and cost').click();
   expect(await page.locator('#cost-with-the-fix table').isVisible()).toBe(true);
-  const price = await page.locator('#answer-details tr', { hasText: 'fixed:' }).innerText();
+  const price = await page.locator('#answer-details tr', { hasText: '→ inbox table' }).innerText();
   expect(await page.locator('#answer').innerText()).toContain(/\$[\d,.]+/.exec(price)?.[0] ?? 'a price');
   await close();
 });
@@ -106,7 +106,7 @@ it('draws the recommendation with its fix, and explains it with that fix', async
   );
   const size = page.locator('.legend li', { hasText: 'Time-partitioned' }).locator('[data-explain]');
   const text = await size.innerText();
-  expect(await page.locator('#answer-details tr', { hasText: 'time-partitioned' }).innerText()).toContain(text);
+  expect(await page.locator('#answer-details tr', { hasText: 'partitioned inbox' }).innerText()).toContain(text);
   await size.click();
   expect(await page.locator('#explanation-title').innerText()).toContain('with the fix');
   expect(await page.locator('#explanation .value').innerText()).toBe(text);

@@ -21,7 +21,11 @@ describe('the figures of the page', () => {
     const plan = await commandLinePlan(['--preset', preset]);
     const opened = await openPlan(browser, ['--preset', preset]);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));
-    expect(await opened.page.locator('#answer').textContent()).toContain(plan.recommendation.headline);
+    expect(await opened.page.locator('#answer').textContent()).toContain(
+      plan.review?.verdict === 'acceptable'
+        ? `Your design (${plan.review.name}) is correct`
+        : plan.recommendation.headline,
+    );
     for (const { rule, message } of plan.findings) {
       const finding = opened.page.locator('.finding', { hasText: rule });
       expect((await finding.textContent())?.replaceAll(/\s+/g, ' ')).toContain(message.slice(0, 20));

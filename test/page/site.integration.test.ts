@@ -70,12 +70,12 @@ it('opens with nine fields, each defined, and four figures', async () => {
     'Commit interval',
     'Rebalance rate',
     'Producer retry rate',
-    'Dedup table window',
+    'Resend window',
     'Row size',
   ]);
   expect(await page.locator('.hint:visible').count()).toBe(9);
   expect(await page.locator('.key-figures .value').allInnerTexts()).toEqual(['6 h', '9.9 GB', 'about 5,000', '$141']);
-  expect(await page.getByLabel('Dedup table window', { exact: true }).inputValue()).toBe('6 h');
+  expect(await page.getByLabel('Resend window', { exact: true }).inputValue()).toBe('6 h');
   const databases = page.getByLabel('Database or service').locator('optgroup').first();
   expect(await databases.textContent()).toMatch(/MongoDB.*MySQL.*PostgreSQL/);
   expect(await databases.textContent()).not.toMatch(/Adyen|Wolverine/);
@@ -110,7 +110,7 @@ it('keeps the edited window in place when it changes the design', async () => {
   await slider.press('End');
   expect(await page.locator('.design-name').innerText()).toContain('Stored offsets');
   expect(await slider.boundingBox()).toEqual(before);
-  expect(await listOpenFields(page)).toContain('Dedup table window');
+  expect(await listOpenFields(page)).toContain('Resend window');
 });
 
 it.each(sampleCases([380, 1360], 2))('opens the field of every link in the answer, at %i px', async (width) => {
@@ -135,7 +135,7 @@ it('defines a term where it appears', async () => {
 
 it('keeps the answer in view on a narrow screen, in one line', async () => {
   const page = await openSite('', 380);
-  const [brief, window] = [page.locator('#brief'), page.getByLabel('Dedup table window', { exact: true })];
+  const [brief, window] = [page.locator('#brief'), page.getByLabel('Resend window', { exact: true })];
   await window.evaluate((field) => field.scrollIntoView());
   const box = await brief.boundingBox();
   expect(box?.y).toBe(0);

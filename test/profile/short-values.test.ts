@@ -39,7 +39,7 @@ test.each([
   'window: forever\ninbox: {window: 1d}',
   'source: queue\nsource.system: kafka',
   'commit-interval: 1s\nsource: {commitInterval: 1s}',
-  'inbox.shortWindow.length: 6h\nwindow: 1d\ndesign: offsets',
+  'inbox.shortWindow.length: 6h\nresend-window: 1d',
 ])('%j sets one input twice', (text) => {
   expect(() => loadProfile({ text })).toThrow(/^profile:2:.*\(profile:1:.*the same input/);
 });

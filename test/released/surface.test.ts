@@ -198,7 +198,14 @@ describe('the files of 35b5c4e', () => {
   const summaries = v.parse(v.record(v.string(), v.looseObject({})), JSON.parse(read('summaries.json'), allowRounding));
 
   test.each(Object.entries(summaries))('keep the JSON summary of %s', async (name, summary) => {
-    expect(JSON.parse((await run(`profiles/${name}`)).stdout)).toMatchObject({ summary });
+    const known = Array.isArray(summary['comparison']) ? summary['comparison'].length : 0;
+    // A later release may append rows, and say that a row keeps keys for less than the stated window.
+    const omitAdded = (key: string, value: unknown): unknown => {
+      if (!Array.isArray(value)) return value;
+      if (key === 'misses') return value.filter(({ id }) => id !== 'window');
+      return key === 'comparison' ? value.slice(0, known) : value;
+    };
+    expect(JSON.parse((await run(`profiles/${name}`)).stdout, omitAdded)).toMatchObject({ summary });
   });
 
   test.each(['notes/design.md', 'notes/check.md'])('let a report replace %s, unless it was edited', async (file) => {

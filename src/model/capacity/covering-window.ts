@@ -11,22 +11,25 @@ type Delay = Pick<HorizonVerdict, 'id' | 'seconds'>;
 const listBounded = ({ value }: DesignContext): readonly Delay[] =>
   allDelays.map(({ id, metric }) => ({ id, seconds: value(metric) ?? 0 }));
 
-/** A usual window that covers these delays with a margin. A limit of the source needs no more than the default window. */
-export function chooseWindow(context: DesignContext, delays = listBounded(context)): number {
+/**
+ * A usual window that covers these delays with a margin. A limit of the source needs no more than the default window.
+ * @param isTight whether such a limit gets no margin
+ */
+export function chooseWindow(context: DesignContext, delays = listBounded(context), isTight = false): number {
   const { profile, value } = context;
   const windows = delays.map(({ id, seconds }) => {
     const window = roundDuration(seconds * (1 + constants.windowMargin.value));
     const delay = findDelay(id);
     const isEnforced = delay?.settings !== undefined && !isStated(profile, delay.input);
-    return isEnforced ? Math.min(window, value('window.default') ?? window) : window;
+    return isEnforced ? Math.min(isTight ? roundDuration(seconds) : window, value('window.default') ?? window) : window;
   });
   return Math.max(...windows);
 }
 
 /** That window, if every delay has a bound and it is shorter than the requested one. */
-export function chooseShorterWindow(context: DesignContext): number | undefined {
+export function chooseShorterWindow(context: DesignContext, isTight = false): number | undefined {
   const { profile, value } = context;
   if (knowsOnlyTimeout(profile, value)) return undefined;
-  const window = chooseWindow(context);
+  const window = chooseWindow(context, listBounded(context), isTight);
   return (value('window.required') ?? 0) > 0 && window < (value('window.requested') ?? 0) ? window : undefined;
 }

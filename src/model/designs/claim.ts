@@ -53,9 +53,12 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
   const isLost = deliversOnce(profile);
   const isShort = (value('window.coverage') ?? 1) < 1;
   return {
-    headline: `Claim a dedup key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards. Skip the message if its key is complete. If another worker holds the key, retry later: a claim expires after {claim.expiry}.`,
+    headline: [
+      `Claim a dedup key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards.`,
+      `Skip the message if its key is complete. If another worker holds the key, retry later: a claim expires after {claim.expiry}.`,
+    ],
     reason: isCall
-      ? 'An inbox table cannot commit together with a call. If the provider accepts an idempotency key, that is safer.'
+      ? 'If the provider accepts an idempotency key, that is safer.'
       : 'An inbox table in the database of the effect would be safer.',
     reasons: [
       `This removes resends and the redeliveries of completed messages. ${isLost ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} ${isCall ? 'a call' : 'an effect'} that a crash interrupts can be ${isLost ? 'lost' : 'repeated'}.`,

@@ -141,8 +141,9 @@ export const uncoveredBy = ({ missedResends = 'none', uncovered }: Design): stri
 
 /** Why a design is recommended. The texts are templates, see `Finding`. */
 export interface Rationale {
-  readonly headline: string;
-  /** The one reason that the summary gives. It has no size, because the summary has its own. */
+  /** What to do, in one step or in several. The summary adds the window to the last. */
+  readonly headline: string | readonly string[];
+  /** What the trade-off of the summary cannot take from the rows of the comparison. */
   readonly reason?: string | undefined;
   /** A reason is left out if the plan lacks one of its numbers. */
   readonly reasons: readonly string[];

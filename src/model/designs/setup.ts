@@ -19,6 +19,10 @@ const dropsFailures = (profile: Profile): boolean =>
   (quantity(profile, 'consumer.errorRate') ?? 0) > 0 &&
   (quantity(profile, 'horizons.deadLetter') ?? quantity(profile, 'source.deadLetterRetention') ?? 0) === 0;
 
+const settlesAcks = (profile: Profile): boolean =>
+  profile.library?.acknowledges === true ||
+  (isStated(profile, 'practices.progress') && flag(profile, 'source.deadLetters') === true);
+
 function judgeSetup(profile: Profile, system: NamedSystem, requirement: SystemRequirement): Setup {
   const { metBy, skipsFailures, fact } = requirement;
   const entry = { ...requirement, id: `${system.id}.${requirement.id}` };
@@ -57,7 +61,7 @@ export function listSetup(profile: Profile, design: Design): readonly Setup[] {
     holds: undefined,
   }));
   const concerns = ({ designs, unless = [], isAboutAcks }: SystemRequirement): boolean =>
-    !(isAboutAcks && profile.library?.acknowledges) &&
+    !(isAboutAcks && settlesAcks(profile)) &&
     (designs?.some((name) => listDesignNames(design).includes(name)) ?? true) &&
     !unless.some((path) => isStated(profile, path));
   const ofSystems = listRoles(profile, design).flatMap(

@@ -4,7 +4,7 @@ import { isCandidate } from '../designs/choices.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { allDesigns } from '../designs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { measureHeadline } from '../plan/headline.ts';
+import { measureTables } from '../plan/headline.ts';
 import { type Configuration, reconfigure } from '../recommend/configuration.ts';
 import { deployDesign } from '../recommend/deployment.ts';
 import { compareWith } from '../recommend/review.ts';
@@ -30,7 +30,7 @@ function measure(context: DesignContext, design: Design): Headline {
     const value = context.value(id);
     return value === undefined ? undefined : { value };
   };
-  return measureHeadline({ profile: context.profile, figures: { get } }, design);
+  return measureTables({ profile: context.profile, figures: { get } }, design);
 }
 
 const nameRecommended = ({ context, choice }: Configuration): string => measure(context, choice.recommended).design;

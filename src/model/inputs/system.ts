@@ -111,7 +111,7 @@ export interface SystemRequirement {
   readonly unless?: readonly string[];
   /** By default, a message whose handler fails is dropped, so an error rate breaks it. */
   readonly skipsFailures?: true;
-  /** It concerns the code that acknowledges messages, so it is left out if a library does that. */
+  /** It is left out if a library acknowledges the messages, or the profile says how they are acknowledged and has dead letters. */
   readonly isAboutAcks?: true;
 }
 

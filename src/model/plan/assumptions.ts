@@ -33,6 +33,12 @@ export interface Assumption {
   readonly isDetail?: boolean;
 }
 
+/** The weights of assumptions that cannot be weighed by doubling a value. The summary prints all that have one of them. */
+const ranks = { problem: 6, source: 5, partitions: 4, effect: 3, decisive: 2 } as const;
+
+/** Whether another value could change the design or the worst problem, or remove a cause of duplicates. */
+export const isDecisive = ({ weight }: Pick<Assumption, 'weight'>): boolean => weight >= ranks.decisive;
+
 /** Sentences for the usual assumptions, in the order in which equal ones are listed. Any other gets one from its name. */
 const phrases: ReadonlyMap<string, string> = new Map<QuantityPath, string>([
   ...inputDelays.map(({ input, words }) => [input, `${words.assumption} {${input}}`] as const),
@@ -134,10 +140,10 @@ export function weighProblem(plan: Plan): readonly Assumption[] {
     const value = needsConfirmation(plan, input) && !isStated(profile, input) ? quantity(used, input) : undefined;
     if (value === undefined || isDetail(plan, input)) return [];
     const other = evaluateWith(profile, { [input]: vary(input, value) });
-    const isDecisive = worst.figures.some(
+    const changesProblem = worst.figures.some(
       (id) => Math.abs((other.value(id) ?? Number.NaN) / (figures.get(id)?.value ?? 0) - 1) >= leastWeight,
     );
-    return isDecisive ? { input, text: phrase(plan, input), weight: 6 } : [];
+    return changesProblem ? { input, text: phrase(plan, input), weight: ranks.problem } : [];
   });
 }
 
@@ -170,7 +176,7 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
   const partitions = decisions.find(({ input }) => input === 'source.partitions');
   const retries = decisions.find(({ input }) => input === 'consumer.retryScope');
   const effect: Assumption = isKindOpen
-    ? { input: 'effect.kind', text: 'The handler updates your database and calls no service', weight: 3 }
+    ? { input: 'effect.kind', text: 'The handler updates your database and calls no service', weight: ranks.effect }
     : { input: 'effect.harm', text: 'A duplicate costs money', weight: 0.25 };
   const hasState = design.tables.length > 0;
   // One partition decides only where it limits the consumers.
@@ -181,21 +187,23 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
   const isAppended = kind?.value === 'append' && kind.origin.kind === 'system' && design.id !== 'at-least-once';
   return [
     ...(isSourceUnknown(profile)
-      ? [{ input: 'source.system', text: 'The source is a partitioned log', weight: 5 }]
+      ? [{ input: 'source.system', text: 'The source is a partitioned log', weight: ranks.source }]
       : []),
     ...(isAppended
-      ? [{ input: 'effect.kind', text: 'Each message adds a row and updates none', weight: 3 } as const]
+      ? [{ input: 'effect.kind', text: 'Each message adds a row and updates none', weight: ranks.effect } as const]
       : []),
     ...((isKindOpen && design.id !== 'at-least-once' && !design.hasIdempotentEffect) || (isHarmOpen && hasState)
       ? [effect]
       : []),
-    ...(retries ? [{ input: 'consumer.retryScope', text: retries.text.slice(0, -1), weight: 2 } as const] : []),
+    ...(retries
+      ? [{ input: 'consumer.retryScope', text: retries.text.slice(0, -1), weight: ranks.decisive } as const]
+      : []),
     ...(partitions && (partitions.value !== 1 || (isLimit && !hasTable(design, 'offsets')))
       ? [
           {
             input: 'source.partitions',
             text: partitions.text.slice(0, -1),
-            weight: partitions.value === 1 ? 2 : 4,
+            weight: partitions.value === 1 ? ranks.decisive : ranks.partitions,
           } as const,
         ]
       : []),
@@ -213,7 +221,13 @@ function listStops({ profile, figures }: Plan): readonly Assumption[] {
     hasCrashRate && isShareOpen
       ? 'The other rebalances are graceful, except in the worst case'
       : `${isOfOne ? 'One consumer does' : 'Consumers do'} not commit before a rebalance`;
-  return [{ input: isShareOpen && !hasCrashRate ? 'consumer.crashRate' : 'consumer.gracefulShare', text, weight: 2 }];
+  return [
+    {
+      input: isShareOpen && !hasCrashRate ? 'consumer.crashRate' : 'consumer.gracefulShare',
+      text,
+      weight: ranks.decisive,
+    },
+  ];
 }
 
 /** The mean and the worst case of such a client can differ a hundredfold, which needs a reason. */
@@ -224,7 +238,7 @@ const listPolls = ({ findings, figures }: Plan): readonly Assumption[] =>
         {
           input: 'consumer.acknowledgeTime',
           text: 'A crash repeats a full poll ({consumer.fetch}) only during a backlog',
-          weight: 2,
+          weight: ranks.decisive,
         },
       ]
     : [];
@@ -251,7 +265,7 @@ function listGuesses({ profile, figures }: Plan, design: Design): readonly Assum
     isFromSystem(profile, 'inbox.columns') && usesWindow(design) && rowSizeBasis(profile) === 'modelled';
   const response = hasResponse ? findQuotedFact(profile.systems?.source, 'response-size') : undefined;
   return [
-    ...(response ? [{ input: 'inbox.columns', text: response.text.slice(0, -1), weight: 2 }] : []),
+    ...(response ? [{ input: 'inbox.columns', text: response.text.slice(0, -1), weight: ranks.decisive }] : []),
     ...(hasSchedule
       ? [{ input: 'source.retryDelays', text: 'The sender retries for {horizon.redelivery}', weight: 1 }]
       : []),

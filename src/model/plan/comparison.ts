@@ -1,18 +1,27 @@
+import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { publishesOnly } from '../delivery/relay.ts';
+import { nameChoice } from '../designs/choices.ts';
 import { type Design, findKeyTable, hasTable, usesWindow } from '../designs/design.ts';
 import { designOf, hasShortWindow } from '../designs/index.ts';
+import { findKeyPlace } from '../designs/key-place.ts';
+import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
-import { haveSameTables, listBaselines, listOwnTables } from '../recommend/alternative.ts';
+import { isOpen } from '../inputs/profile.ts';
+import { findPlainInbox, haveSameTables, listBaselines, listOwnTables } from '../recommend/alternative.ts';
+import { restate } from '../recommend/configuration.ts';
 import { batchInput } from '../recommend/scale.ts';
-import type { Headline, Miss } from '../results/headline.ts';
+import { type Headline, headlineIds, type Miss } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { createRuleContext, type RuleContext } from '../rules/rule.ts';
-import { measureDesign } from './design-headline.ts';
-import { listMisses } from './misses.ts';
-import { planCorrected } from './plan.ts';
+import { partitionedTable } from '../tables/inbox.ts';
+import { findResources, measureDesign } from './design-headline.ts';
+import { type Expenses, isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
+import { measureFilter } from './headline.ts';
+import { findExpiry, listMisses, losesMessages } from './misses.ts';
+import { plan as planProfile, planCorrected, unprinted } from './plan.ts';
 
 /** One row of the comparison. */
-export interface ComparedDesign {
+export interface ComparedDesign extends Expenses {
   readonly design: Design;
   /** The plan that sizes it: as stated, or with the fixes. */
   readonly plan: Plan;
@@ -20,9 +29,25 @@ export interface ComparedDesign {
   readonly name: string;
   readonly figures: Headline;
   readonly misses: readonly Miss[];
+  /** What it lets through after its window, even if no such delay is known. */
+  readonly expiry: Miss | undefined;
+  /** Whether its figures include a fix. */
+  readonly isFixed: boolean;
   readonly isRecommended: boolean;
   /** Whether the user stated this design. */
   readonly isOwn: boolean;
+  /** The row is the probabilistic filter that the service has in place of this design's keys. */
+  readonly isFilter?: true;
+  /** The row is an inbox with a shorter window than the planner chose. */
+  readonly isShortened?: true;
+}
+
+/** The designs that every format shows side by side. */
+export interface DesignComparison {
+  readonly rows: readonly ComparedDesign[];
+  /** The row of what to build: the user's design if it is correct, and otherwise the recommended one. */
+  readonly advised: ComparedDesign | undefined;
+  readonly load: LoadMeasure;
 }
 
 function nameRow(design: Design, figures: Headline): string {
@@ -32,10 +57,45 @@ function nameRow(design: Design, figures: Headline): string {
   return hasShortWindow(design) ? 'state store' : (design.briefName ?? design.name);
 }
 
-function measureRow(plan: Plan, context: RuleContext, design: Design): ComparedDesign {
+/** A design without tables leaves the bill of the effect alone. */
+function findBill(plan: Plan, design: Design): number | undefined {
+  if (listOwnTables(design).length > 0) return findResources(plan, design)?.totalMonthly ?? undefined;
+  const base = (plan.cost?.totalMonthly ?? Number.NaN) - (plan.cost?.monthly ?? Number.NaN);
+  return design.hasUniqueRow || Number.isNaN(base) ? undefined : base;
+}
+
+/** A plan as stated, or with its fixes. */
+interface Side {
+  readonly plan: Plan;
+  readonly context: RuleContext;
+  readonly isFixed: boolean;
+}
+
+function measureRow({ plan, context, isFixed }: Side, design: Design): ComparedDesign {
   const figures = measureDesign(plan, design);
   const misses = listMisses(plan, context, design);
-  return { design, plan, name: nameRow(design, figures), figures, misses, isRecommended: false, isOwn: false };
+  return {
+    design,
+    plan,
+    name: nameRow(design, figures),
+    figures,
+    shards: findResources(plan, design)?.shards ?? 1,
+    bill: findBill(plan, design),
+    isStateless: design.tables.length === 0 && findKeyPlace(plan.profile, design) === undefined,
+    misses,
+    expiry: findExpiry(context, design, figures, misses),
+    isFixed,
+    isRecommended: false,
+    isOwn: false,
+  };
+}
+
+function listFilterRows(side: Side, design: Design): readonly ComparedDesign[] {
+  const figures = measureFilter(side.plan, design);
+  if (figures === undefined) return [];
+  const row = measureRow(side, findPlainInbox(side.plan.profile));
+  const misses: readonly Miss[] = [losesMessages, ...row.misses.filter(({ kind }) => kind === 'late')];
+  return [{ ...row, name: figures.design, figures, bill: undefined, misses, isFilter: true }];
 }
 
 /** A smaller change of a size or a price is not worth a row. */
@@ -44,7 +104,8 @@ const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > Math.ma
 /** Whether a fix leaves the figures of a design as they were. */
 function isUnchanged(one: ComparedDesign, other: ComparedDesign): boolean {
   if (one.figures.window?.value !== other.figures.window?.value) return false;
-  // A batch that the planner tried against the problem was never stated.
+  // If the consumers cannot keep up, the planner tries a batch that the fix makes unnecessary. That changes the price,
+  // but the user never stated it.
   const findBatch = ({ plan }: ComparedDesign): unknown =>
     plan.decisions.find(({ input }) => input === batchInput)?.value;
   if (one.figures.rows?.value === other.figures.rows?.value && findBatch(one) !== findBatch(other)) return true;
@@ -57,44 +118,106 @@ function isSameRow(one: ComparedDesign, other: ComparedDesign): boolean {
   return (one.design === other.design || isTwin) && isUnchanged(one, other);
 }
 
-const createContext = ({ profile }: Plan): RuleContext => createRuleContext(profile, evaluateProfile(profile).read);
+function createSide(plan: Plan, isFixed: boolean): Side {
+  const { profile } = plan;
+  return { plan, context: createRuleContext(profile, evaluateProfile(profile).read), isFixed };
+}
 
 /** A design that cannot run has no figures, except for the window that the user gave it. */
 const isSized = ({ review, assessment }: Plan): boolean =>
   review?.verdict !== 'impossible' || usesWindow(designOf(assessment));
 
-/**
- * The rows of the comparison in every format: the plain inbox, stored offsets alone, the user's design and the
- * recommended one. They include the fixes, and a design whose figures a fix changes also has a row as stated.
- */
-export function compareDesigns(stated: Plan): readonly ComparedDesign[] {
-  if (publishesOnly(stated.profile)) return [];
+/** Bills of different services are not comparable, because only one of them includes the user's own writes. */
+function chooseLoad({ cost }: Plan, rows: readonly ComparedDesign[]): LoadMeasure {
+  if (cost === undefined) return rows.some(({ figures }) => figures.iops !== undefined) ? 'iops' : 'writes';
+  const isOneService = rows.every(({ plan }) => plan.cost?.service === cost.service);
+  return cost.instance !== undefined && isOneService && rankBillsDifferently(rows) ? 'bill' : 'cost';
+}
+
+/** The time-partitioned inbox, and offsets with a dedup table. Next to a small inbox, they must be clearly cheaper. */
+function listContenders(side: Side, recommended: ComparedDesign): readonly ComparedDesign[] {
+  const { plan, context } = side;
+  const isContested =
+    findKeyTable(recommended.design) !== undefined &&
+    (recommended.design !== findPlainInbox(plan.profile) || exceededSmallLimit(context) !== undefined);
+  return plan.provisioning.designs
+    .filter(({ weaker }) => !weaker)
+    .map(designOf)
+    .filter(
+      (design) => design.tables.includes(partitionedTable) || (hasTable(design, 'offsets') && hasShortWindow(design)),
+    )
+    .map((design) => measureRow(side, design))
+    .filter((row) => isContested || isClearlyCheaper(row, recommended, chooseLoad(plan, [row, recommended])));
+}
+
+/** A log that retains 1 d allows no replay of 7 d. Against that default window alone, offsets would look too good. */
+function listShortened(
+  { plan: current, context, isFixed }: Side,
+  rows: readonly ComparedDesign[],
+): readonly ComparedDesign[] {
+  const own = rows.filter((row) => row.isFixed === isFixed && row.misses.length === 0);
+  const inbox =
+    own.find(({ design }) => design.tables.includes(partitionedTable)) ??
+    own.find(({ design }) => hasTable(design, 'keys'));
+  const short = own.find(({ design }) => hasShortWindow(design))?.figures.window?.value;
+  const covering = isOpen(current.profile, 'inbox.window') ? chooseShorterWindow(context, true) : undefined;
+  if (inbox === undefined || short === undefined || covering === undefined) return [];
+  const values = { design: nameChoice(inbox.design), 'inbox.window': Math.max(covering, short) };
+  const row = measureRow(createSide(planProfile(restate(current.profile, values), unprinted), isFixed), inbox.design);
+  // The metrics of that plan have other values in the one that is reported.
+  const figures = { ...row.figures };
+  for (const id of headlineIds) if (figures[id] !== undefined) figures[id] = { ...figures[id], metrics: [] };
+  return row.misses.length === 0 && needsFarLess(row, inbox, 'size') ? [{ ...row, figures, isShortened: true }] : [];
+}
+
+/** Whether the user has a correct design, other than the recommended one. A design that a fix names is not theirs. */
+export function keepsOwnDesign(stated: Plan): boolean {
+  const { review } = planCorrected(stated) ?? stated;
+  const isReplaced =
+    stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review?.key;
+  return review?.verdict === 'acceptable' && isReplaced !== true;
+}
+
+/** The rows include the fixes, and a design whose figures a fix changes also has a row as stated. */
+export function compareDesigns(stated: Plan): DesignComparison {
+  if (publishesOnly(stated.profile)) return { rows: [], advised: undefined, load: chooseLoad(stated, []) };
   const fixed = planCorrected(stated) ?? stated;
-  const before = createContext(stated);
-  const after = fixed === stated ? before : createContext(fixed);
-  const [own, selected, recommended] = [
-    designOf(stated.assessment),
-    designOf(fixed.assessment),
-    designOf(fixed.recommendation),
-  ];
+  const before = createSide(stated, false);
+  const after = fixed === stated ? before : createSide(fixed, true);
+  const [own, selected] = [designOf(stated.assessment), designOf(fixed.assessment)];
+  const recommended = { ...measureRow(after, designOf(fixed.recommendation)), isRecommended: true };
   const [asked, used] = [stated, fixed].map(({ profile }) => profile.inputs.get('inbox.window'));
   const isWindowFixed = asked?.origin.kind !== 'default' && asked?.value !== used?.value;
-  const baselines = listBaselines(after, [selected, recommended]).flatMap((design) => [
-    ...(isWindowFixed && usesWindow(design) ? [measureRow(stated, before, design)] : []),
-    measureRow(fixed, after, design),
+  const baselines = listBaselines(after.context, [selected, recommended.design]).flatMap((design) => [
+    ...(isWindowFixed && usesWindow(design) ? [measureRow(before, design)] : []),
+    measureRow(after, design),
   ]);
   const isOwn = stated.review !== undefined;
   // The plain inbox already shows the stated window, so a layout that only the planner chose for it needs no row.
-  const isShown = !isOwn && hasTable(own, 'keys') && baselines.some(({ plan }) => plan === stated);
-  const rows = [
+  const isShown = !isOwn && hasTable(own, 'keys') && baselines.some(({ isFixed }) => !isFixed);
+  const filters = listFilterRows(before, own);
+  const all = [
     ...baselines,
-    ...(fixed !== stated && !isShown && isSized(stated) ? [{ ...measureRow(stated, before, own), isOwn }] : []),
-    ...(isSized(fixed) ? [{ ...measureRow(fixed, after, selected), isOwn: isOwn && selected === own }] : []),
-    { ...measureRow(fixed, after, recommended), isRecommended: true },
-  ];
+    ...(after.isFixed && !isShown && isSized(stated) ? [{ ...measureRow(before, own), isOwn }] : []),
+    ...(isSized(fixed) ? [{ ...measureRow(after, selected), isOwn: isOwn && selected === own }] : []),
+    recommended,
+    // A service with a filter has no exact keys before the fix.
+  ].filter(({ isFixed }) => filters.length === 0 || isFixed === after.isFixed);
   // Equal rows take the place of the first, and the figures of the last.
-  return rows.flatMap((row) => {
-    const equal = rows.filter((other) => isSameRow(row, other));
+  const distinct = all.flatMap((row) => {
+    const equal = all.filter((other) => isSameRow(row, other));
     return equal[0] === row ? { ...(equal.at(-1) ?? row), isOwn: equal.some((each) => each.isOwn) } : [];
   });
+  const contenders = baselines.length === 0 ? [] : listContenders(after, recommended);
+  // These come last, so that the other rows keep the positions in JSON that scripts know.
+  const usual = [...distinct, ...contenders.filter((row) => !distinct.some((other) => isSameRow(row, other)))];
+  const rows = [...usual, ...listShortened(after, usual)];
+  const kept = keepsOwnDesign(stated)
+    ? distinct.find((row) => row.design === selected && row.plan === fixed)
+    : undefined;
+  return {
+    rows: [...filters, ...rows],
+    advised: kept ?? distinct.find(({ isRecommended }) => isRecommended),
+    load: chooseLoad(fixed, rows),
+  };
 }

@@ -5,7 +5,7 @@ import { haveSameTables, listOwnTables } from '../recommend/alternative.ts';
 import type { DesignResources } from '../results/cost.ts';
 import type { Headline, HeadlineFigure, HeadlineId } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
-import { headlineDeclarations, measureHeadline } from './headline.ts';
+import { headlineDeclarations, measureTables } from './headline.ts';
 
 /** A plan sizes only one of several designs with the same tables. */
 export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
@@ -19,7 +19,7 @@ export function toFigure(id: HeadlineId, value: number, metrics: readonly string
 
 /** The headline of any design. The metrics of a plan are for the assessed one, and another has its own batch and shards. */
 export function measureDesign(plan: Plan, design: Design): Headline {
-  const { design: name, ...figures } = measureHeadline(plan, design);
+  const { design: name, ...figures } = measureTables(plan, design);
   const own = findResources(plan, design);
   if (design.key === plan.assessment.key || own?.selected === true) return { design: name, ...figures };
   const isPriced = plan.cost !== undefined && design.hasUniqueRow !== true;

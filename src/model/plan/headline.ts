@@ -1,6 +1,6 @@
 import type { Unit } from '../../units/index.ts';
 import { headlineMetric } from '../cost/headline.ts';
-import { type Design, reliesOnWindow, usesWindow } from '../designs/design.ts';
+import { type Design, findKeyTable, reliesOnWindow, usesWindow } from '../designs/design.ts';
 import { designOf, designs, hasShortWindow } from '../designs/index.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import { isDefault } from '../inputs/profile.ts';
@@ -110,10 +110,13 @@ function findBasis(subject: Subject, id: HeadlineId): HeadlineFigure['basis'] {
   return isUniqueKey(subject) && !subject.profile.inputs.has('inbox.rowRetention') ? 'per 30 d' : undefined;
 }
 
-function readFigure(subject: Subject, id: HeadlineId): HeadlineFigure | undefined {
-  const { label, unit, select } = headlineDeclarations[id];
+function readFigure(
+  subject: Subject,
+  id: HeadlineId,
+  metrics = headlineDeclarations[id].select(subject),
+): HeadlineFigure | undefined {
+  const { label, unit } = headlineDeclarations[id];
   const read = (metric: string): number => subject.figures.get(metric)?.value ?? inputNumber(subject.profile, metric);
-  const metrics = select(subject);
   // A sum with an unknown term is unknown.
   if (metrics.length === 0 || !metrics.every((metric) => Number.isFinite(read(metric)))) return undefined;
   const { bound, grows } = metrics.map((metric) => subject.figures.get(metric)).find((each) => each?.bound) ?? {};
@@ -134,7 +137,7 @@ function nameState({ profile, design, tables }: Subject): string {
 }
 
 /** The headline of a design, or of some of its tables. Disk, RAM, load and cost are always those of the assessed design. */
-export function measureHeadline(
+export function measureTables(
   { profile, figures }: Source,
   design: Design,
   tables: readonly TableSpec[] = design === designs.outboxAlone ? design.tables : listOwnTables(design),
@@ -147,6 +150,31 @@ export function measureHeadline(
   }
   return { design: nameState(subject), ...known };
 }
+
+const filters = [
+  { name: 'Bloom filter', metric: 'bloom.bytes' },
+  { name: 'cuckoo filter', metric: 'cuckoo.bytes' },
+] as const;
+
+/** A filter that the service has in place of the exact keys of a design. Its load is not modelled. */
+export function measureFilter({ profile, figures }: Source, design: Design): Headline | undefined {
+  const filter = filters.find(({ metric }) => figures.get(metric) !== undefined);
+  if (filter === undefined || findKeyTable(design) === undefined) return undefined;
+  const read = (id: HeadlineId, metric: string): HeadlineFigure | undefined =>
+    readFigure({ profile, figures, design, tables: [] }, id, [metric]);
+  const [window, rows, size] = [
+    read('window', 'window.effective'),
+    read('rows', 'memory.rows'),
+    read('size', filter.metric),
+  ];
+  return { design: filter.name, ...(window && { window }), ...(rows && { rows }), ...(size && { size }) };
+}
+
+/** The headline of the service that runs this design. */
+export const measureHeadline = (source: Source, design: Design): Headline => ({
+  ...measureTables(source, design),
+  ...measureFilter(source, design),
+});
 
 /** The headline of the user's design, or else of the recommended one, without any fix. */
 export const readHeadline = (plan: Plan): Headline => measureHeadline(plan, designOf(plan.assessment));

@@ -1,11 +1,13 @@
+import { printEstimate } from '../../units/index.ts';
 import { duplicateCauses, findDelay, nameBriefly } from '../delivery/delays.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { letsThrough } from '../designs/coverage.ts';
 import { type Design, hasSeparateKeys, hasTable, ignoresDuplicates } from '../designs/design.ts';
-import { chosen } from '../inputs/profile.ts';
+import { keepsKeysInOwnRows } from '../designs/key-place.ts';
+import { chosen, quantity } from '../inputs/profile.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { guaranteeOf, unhandledCauses } from '../recommend/guarantee.ts';
-import type { Miss } from '../results/headline.ts';
+import type { Headline, Miss } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { findRisk } from '../rules/catalogue.ts';
 import type { RuleContext } from '../rules/rule.ts';
@@ -48,6 +50,8 @@ function isUndermined({ verdict }: Plan, context: RuleContext, design: Design): 
 
 const toFlaw = (id: string, text: string): Miss => ({ kind: 'flaw', id, text });
 
+export const losesMessages = toFlaw('loss', 'loses messages');
+
 /** A key that does not commit with the effect loses a message if it is written first, and otherwise repeats it. */
 function listCrashGap({ profile }: RuleContext, design: Design): readonly Miss[] {
   const hasClaims = hasTable(design, 'claims');
@@ -60,7 +64,7 @@ function listCrashGap({ profile }: RuleContext, design: Design): readonly Miss[]
 export function listMisses(plan: Plan, context: RuleContext, design: Design): readonly Miss[] {
   if (design.key !== plan.assessment.key && !canRun(context, design)) return [toFlaw('impossible', 'cannot be used')];
   const misses = [
-    ...(design.acknowledgesFirst ? [toFlaw('loss', 'loses messages')] : []),
+    ...(design.acknowledgesFirst ? [losesMessages] : []),
     ...listIgnored(context, design),
     ...listLate(context, design),
     ...listCrashGap(context, design),
@@ -69,4 +73,24 @@ export function listMisses(plan: Plan, context: RuleContext, design: Design): re
     return [...misses, toFlaw('unsafe', 'unsafe here')];
   const isUnknown = misses.length === 0 && ['none', 'reconciled'].includes(guaranteeOf(context, design));
   return isUnknown ? [toFlaw('unknown', 'unknown')] : misses;
+}
+
+/** What arrives after the keys of a design are gone, unless its other misses say so or make that a detail. */
+export function findExpiry(
+  { profile, value }: RuleContext,
+  design: Design,
+  { window }: Headline,
+  misses: readonly Miss[],
+): Miss | undefined {
+  if (window?.grows || misses.some(({ kind, id }) => kind === 'late' || (kind === 'flaw' && id !== 'crash')))
+    return undefined;
+  const { redelivery, upstreamResend } = design.passes ?? {};
+  const isInRows = keepsKeysInOwnRows(profile, design);
+  // A provider's key and the stored results each detect a duplicate, so the longer one counts.
+  const windows = typeof upstreamResend === 'object' ? upstreamResend.within.map(value) : [];
+  const seconds = Math.max(
+    ...[isInRows ? quantity(profile, 'inbox.rowRetention') : window?.value, ...windows].map((each) => each ?? 0),
+  );
+  const late = isInRows || typeof redelivery === 'object' ? 'any' : 'resends';
+  return seconds > 0 ? { kind: 'late', id: 'window', text: `${late} after ${printEstimate(seconds, 's')}` } : undefined;
 }

@@ -7,7 +7,7 @@ import { findTargetUtilization, findUtilization, type Load, prepareLoad, sizeLoa
 import { toMachine } from '../capacity/machines.ts';
 import { canRaise } from '../capacity/remedies.ts';
 import { namePlacement } from '../cost/instance-choice.ts';
-import { type Quote, quoteDesign } from '../cost/quote.ts';
+import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
@@ -20,11 +20,11 @@ import { narrowToProducer } from '../recommend/configuration.ts';
 import { deployDesign } from '../recommend/deployment.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { batchInput } from '../recommend/scale.ts';
-import { type DesignResources, knownOrNull, type Provisioning } from '../results/cost.ts';
+import { type DesignResources, type Provisioning } from '../results/cost.ts';
 import type { DesignVerdict } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
-import { measureHeadline, toSource } from './headline.ts';
+import { measureTables, toSource } from './headline.ts';
 import { compareOn, describeMachine, findSpareCapacity } from './utilization.ts';
 import type { Growth, Resources } from '../results/resources.ts';
 
@@ -86,7 +86,7 @@ function describeScale(
   design: Design,
 ): Pick<DesignResources, 'batch' | 'shards' | 'bytes' | 'writesPerSecond'> {
   const [batch, shards] = [quantity(profile, batchInput) ?? 1, countShards(profile)];
-  const { size, writes } = measureHeadline(toSource(profile, value), design, listOwnTables(design));
+  const { size, writes } = measureTables(toSource(profile, value), design, listOwnTables(design));
   const [bytes, writesPerSecond] = [
     (size?.basis === 'per partition' ? value('position.bytes') : size?.value) ?? 0,
     writes?.value ?? 0,
@@ -134,7 +134,7 @@ function listResources(context: DesignContext, design: Design): Resources {
   return {
     ...Object.fromEntries(Object.entries(amounts).filter(([, amount]) => Number.isFinite(amount))),
     ...(quote?.placement && { instance: namePlacement(quote.placement, read('load.shards')) }),
-    ...(quote && { monthly: knownOrNull(quote.monthly), usageMonthly: knownOrNull(read('cost.usageMonthly')) }),
+    ...(quote && listAmounts(quote)),
     isLowerBound: false,
   };
 }

@@ -1,4 +1,3 @@
-import { publishesOnly } from '../delivery/relay.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import {
@@ -11,10 +10,7 @@ import {
   when,
 } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { toleratesDuplicates } from '../designs/stateless.ts';
 import { choice, type Profile } from '../inputs/profile.ts';
-import { hasTrait } from '../inputs/system.ts';
-import { canRun } from '../recommend/alternative.ts';
 import { residualOf } from '../recommend/criteria.ts';
 import { compareWith } from '../recommend/review.ts';
 import { explainInbox, explainOffsets } from './table-rationale.ts';
@@ -29,18 +25,7 @@ const comparisons: Readonly<Record<Comparison, (context: DesignContext, design: 
 /** Explains a design that the pipeline has selected. Nothing is decided here. */
 export function explainDesign(context: DesignContext, design: Design): Rationale {
   const { explain } = design;
-  const rationale = (typeof explain === 'string' ? comparisons[explain] : explain)(context, design);
-  return { ...rationale, reason: rationale.reason ?? ruleOutInbox(context) };
-}
-
-/** An inbox is the best-known design, so a reviewer asks for it even where it cannot work. */
-function ruleOutInbox(context: DesignContext): string | undefined {
-  const { profile } = context;
-  if (publishesOnly(profile) || toleratesDuplicates(profile) || canRun(context, designs.keyedInbox)) return undefined;
-  if (hasTrait(profile, 'effect', 'columnar'))
-    return 'An inbox table is not enough, because this store enforces no unique key.';
-  const effect = choice(profile, 'effect.kind') === 'external-call' ? 'a call' : 'this write';
-  return `An inbox table is not enough, because it cannot commit together with ${effect}.`;
+  return (typeof explain === 'string' ? comparisons[explain] : explain)(context, design);
 }
 
 const keyRetention =

@@ -34,13 +34,16 @@ export function recommend(
   const { headline, reason, reasons, decidedBy, uncovered } = explainChoice(context, design);
   const feasibility = checkFeasibility(context, design, requirements);
   const price = describeOverhead(context, design);
-  const instruction = hasSeparateKeys(profile, design)
-    ? `${headline} This is a weaker guarantee, because ${storeName(profile)} cannot join the effect's transaction.`
-    : headline;
+  const caveat = hasSeparateKeys(profile, design)
+    ? ` This is a weaker guarantee, because ${storeName(profile)} cannot join the effect's transaction.`
+    : '';
+  const steps = [headline].flat().map((step, at, all) => (at === all.length - 1 ? step + caveat : step));
+  const instruction = steps.join(' ');
   return {
     ...nameDesign(profile, design),
     headline: qualify(instruction, feasibility, findings),
     instruction,
+    steps,
     guarantee: guaranteeOf(context, design),
     ...feasibility,
     ...(price !== undefined && { price }),

@@ -1,18 +1,19 @@
 import { printExact } from '../../units/index.ts';
 import { listFailedChecks } from '../capacity/checks.ts';
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
-import { applyChange, canRaise, findUsualBatch } from '../capacity/remedies.ts';
+import { applyChange, canRaise, countDelivered, findUsualBatch } from '../capacity/remedies.ts';
 import { chooseHeadline, headlineMetric } from '../cost/headline.ts';
 import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
-import type { InputPath } from '../inputs/index.ts';
-import { isDatabaseServer, type Pricing } from '../inputs/prices.ts';
+import { type InputPath, isDuration } from '../inputs/index.ts';
+import { isDatabaseServer, type Pricing, type Service } from '../inputs/prices.ts';
 import { choice, findOwner, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
+import { findShorterResendWindow, shortWindowInput } from '../recommend/fitting-window.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
-import { batchInput } from '../recommend/scale.ts';
+import { batchInput, canBatch } from '../recommend/scale.ts';
 import type { Saving, ServiceCost } from '../results/cost.ts';
 import type { Correction } from '../results/cure.ts';
 import { storeOf, findStore, keysAreSeparate } from '../stores/index.ts';
@@ -23,7 +24,12 @@ import { lacksKeyLoad } from './partial.ts';
 /** In USD per month. A smaller saving is not worth a change. */
 const smallestSaving = 1;
 
-function replan(profile: Profile, values: Values): { readonly context: DesignContext; readonly design: Design } {
+interface Setup {
+  readonly context: DesignContext;
+  readonly design: Design;
+}
+
+function replan(profile: Profile, values: Values): Setup {
   const { context, choice: designs } = reconfigure(profile, values);
   return { context, design: designs.selected };
 }
@@ -34,13 +40,16 @@ const proposeChange = (input: InputPath, value: string | number, advice: string)
   text: advice,
 });
 
-function listChanges(context: DesignContext, design: Design, { service, read }: Quote): readonly Correction[] {
+export const proposeMode = ({ id, name }: Service): Correction => proposeChange('cost.service', id, `Use ${name}`);
+
+/** The single changes that can make a design cheaper. */
+export function listChanges(context: DesignContext, design: Design): readonly Correction[] {
   const { profile } = context;
   const changes: Correction[] = [];
   const isOwnTable = findOwner(profile) === undefined;
   const timePartitions = isOwnTable && storeOf(profile).timePartitions;
   const table = findKeyTable(design);
-  if (isOwnTable && isDatabaseServer(service) && choice(profile, 'inbox.key.order') === 'random') {
+  if (isOwnTable && storeOf(profile).medium === 'disk' && choice(profile, 'inbox.key.order') === 'random') {
     changes.push(proposeChange('inbox.key.order', 'time-ordered', 'Use time-ordered keys, such as UUIDv7'));
   }
   if (timePartitions && table === plainTable) {
@@ -49,24 +58,36 @@ function listChanges(context: DesignContext, design: Design, { service, read }: 
   if (timePartitions && table === shortTable) {
     changes.push(proposeChange('inbox.shortWindow.retention', 'drop-partitions', 'Partition the dedup table by time'));
   }
-  const batch = findUsualBatch(profile);
+  const batch = Math.floor(Math.min(findUsualBatch(profile), countDelivered(profile)));
   if (
-    read('cost.writes') + read('cost.instance') > 0 &&
+    canBatch(context, design) &&
     canRaise(profile, 'inbox.messagesPerTransaction') &&
     (quantity(profile, 'inbox.messagesPerTransaction') ?? 1) < batch
   ) {
     changes.push(proposeChange('inbox.messagesPerTransaction', batch, `Batch ${batch} messages per transaction`));
   }
-  const window = chooseShorterWindow(context);
+  const window = chooseShorterWindow(context, true);
   if (usesWindow(design) && window !== undefined) {
     const advice = `Shorten the window to ${printExact(window, 's')}, which still covers every known duplicate delay`;
     changes.push(proposeChange('inbox.window', window, advice));
   }
+  const resends = table === shortTable ? findShorterResendWindow(profile) : undefined;
+  if (resends !== undefined) {
+    const advice = `Shorten the resend window to ${printExact(resends, 's')}, if callers stop resending by then`;
+    changes.push(proposeChange(shortWindowInput, resends, advice));
+  }
   return changes;
 }
 
-const countFailures = (context: DesignContext, design: Design): number =>
+export const expandChange = (profile: Profile, { input, value }: Correction): Values =>
+  input === batchInput ? applyChange(profile, input, Number(value)) : { [input]: value };
+
+const countFailures = ({ context, design }: Setup): number =>
   design.conditions(context).filter(({ holds }) => holds === false).length + listFailedChecks(context, design).length;
+
+export const isAsSafe = (changed: Setup, current: Setup): boolean =>
+  weaknessOf(changed.context, changed.design) <= weaknessOf(current.context, current.design) &&
+  countFailures(changed) <= countFailures(current);
 
 /** The single change that lowers the headline price most, without weakening the guarantee or exceeding a limit. */
 export function findSaving(current: DesignContext, selected: Design, quote: Quote): Saving | undefined {
@@ -75,7 +96,7 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
   if (!(quote.read(headline) >= smallestSaving)) return undefined;
   const compare = ({ input, value, text: advice }: Correction, other: Quote): Saving[] => {
     const fall = (id: string): number => quote.read(id) - other.read(id);
-    const written = input === 'inbox.window' ? printExact(Number(value), 's') : String(value);
+    const written = isDuration(input) ? printExact(Number(value), 's') : String(value);
     // A smaller share of a larger bill saves nothing.
     return fall(headline) >= smallestSaving && !(fall('cost.total') < 0)
       ? [
@@ -89,21 +110,16 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
         ]
       : [];
   };
-  const changes = listChanges(current, selected, quote).flatMap((change): Saving[] => {
-    const { input, value } = change;
-    const values = input === batchInput ? applyChange(profile, input, Number(value)) : { [input]: value };
-    const { context, design } = replan(profile, values);
-    const isSafe =
-      weaknessOf(context, design) <= weaknessOf(current, selected) &&
-      countFailures(context, design) <= countFailures(current, selected);
+  const changes = listChanges(current, selected).flatMap((change): Saving[] => {
+    const { input } = change;
+    if (input === batchInput && !(quote.read('cost.writes') + quote.read('cost.instance') > 0)) return [];
+    const { context, design } = replan(profile, expandChange(profile, change));
+    const isSafe = isAsSafe({ context, design }, { context: current, design: selected });
     const advice = design === selected || input === 'design' ? change.text : `${change.text}, with ${design.name}`;
     return isSafe ? compare({ ...change, text: advice }, quoteDesign(context, design, quote.service)) : [];
   });
   const modes = (profile.pricing?.otherModes ?? []).flatMap((service) =>
-    compare(
-      { input: 'cost.service', value: service.id, text: `Use ${service.name}` },
-      quoteDesign(current, selected, service),
-    ),
+    compare(proposeMode(service), quoteDesign(current, selected, service)),
   );
   const saved = (saving: Saving): number => chooseHeadline(profile, saving) ?? 0;
   return [...changes, ...modes].toSorted((one, other) => saved(other) - saved(one))[0];

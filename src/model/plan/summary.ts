@@ -3,7 +3,7 @@ import { nameChoice } from '../designs/choices.ts';
 import type { Design } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
 import { findKeyPlace, keepsKeysInOwnRows, lacksRowRetention } from '../designs/key-place.ts';
-import { chosen } from '../inputs/profile.ts';
+import { chosen, isStated, quantity } from '../inputs/profile.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import {
   type ComparisonRow,
@@ -112,20 +112,27 @@ export const summarize = (plan: Plan): PlanSummary => ({
 
 /** The comparison in the JSON summary of a plan. */
 export const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
-  compareDesigns(stated).map(({ design, plan, name, figures, misses, isOwn, isRecommended }) => {
-    const results = design.tables.length === 0 && design.key === plan.assessment.key ? readResults(plan) : figures;
-    return {
-      key: design.key,
-      name,
-      stated: isOwn,
-      recommended: isRecommended,
-      fixed: plan !== stated,
-      window: toNumber(results.window),
-      rows: toNumber(results.rows),
-      size: toNumber(results.size),
-      writes: toNumber(results.writes),
-      cost: toNumber(results.cost),
-      qualifiers: listQualifiers(results, ['window', 'rows', 'size', 'writes', 'cost']),
-      misses,
-    };
-  });
+  compareDesigns(stated).rows.map(
+    ({ design, plan, name, figures, shards, bill, misses, expiry, isOwn, isFixed, isRecommended }) => {
+      const asked = isStated(stated.profile, 'inbox.window') ? quantity(stated.profile, 'inbox.window') : undefined;
+      const isShorter = (figures.window?.value ?? Infinity) < (asked ?? 0);
+      const results = design.tables.length === 0 && design.key === plan.assessment.key ? readResults(plan) : figures;
+      return {
+        key: design.key,
+        name,
+        stated: isOwn,
+        recommended: isRecommended,
+        fixed: isFixed,
+        window: toNumber(results.window),
+        rows: toNumber(results.rows),
+        size: toNumber(results.size),
+        writes: toNumber(results.writes),
+        iops: toNumber(results.iops),
+        shards,
+        cost: toNumber(results.cost),
+        bill: bill ?? null,
+        qualifiers: listQualifiers(results, ['window', 'rows', 'size', 'writes', 'iops', 'cost']),
+        misses: expiry && isShorter ? [...misses, expiry] : misses,
+      };
+    },
+  );

@@ -2,7 +2,7 @@ import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { explainMissingIdempotence, offered } from '../designs/condition.ts';
-import { designFigure, listTerms } from '../designs/design-figures.ts';
+import { listTerms } from '../designs/design-figures.ts';
 import {
   type Design,
   type DesignContext,
@@ -17,8 +17,7 @@ import { designs, hasShortWindow } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { insertsRow } from '../designs/unique-row.ts';
-import { retainsDeadLetters } from '../evaluation/resend-window.ts';
-import { choice, flag, isOpen } from '../inputs/profile.ts';
+import { choice, flag } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { decide } from '../recommend/decide.ts';
@@ -26,6 +25,7 @@ import { compareDeployed } from '../recommend/deployment.ts';
 import type { CleanupMethod } from '../schema/layout.ts';
 import { storeName, storeOf } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
+import { countShards } from '../tables/load-settings.ts';
 import { shortTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
@@ -34,19 +34,8 @@ const outsideTransaction = 'Calls and messages that the handler sends outside th
 const crashBetweenWrites =
   'A crash between the key write and the effect, which loses or repeats up to {inbox.atRiskPerCrash}.';
 
-/** Why the inbox in the comparison has the longer window. On a log with a short retention, replays do not explain it. */
-function weighSimplerInbox({ profile, value }: DesignContext, design: Design): string {
-  const isAssumed = isOpen(profile, 'horizons.deadLetter');
-  const redrive = isAssumed ? value('window.effective') : value('horizon.deadLetter');
-  const isForRedrives = isOpen(profile, 'inbox.window') && (redrive ?? 0) > (value('horizon.replay') ?? Infinity);
-  if (!isForRedrives) return 'An inbox is simpler, but its keys must outlast a replay.';
-  // For a stated redrive, the sentence on the window says this.
-  const contrast =
-    isAssumed && retainsDeadLetters(profile, design)
-      ? ". With offsets, keep only a dead letter's key until its redrive"
-      : '';
-  return `An inbox is simpler, but keeps all keys for {window.effective} to allow for redrives (inbox.window)${contrast}.`;
-}
+const withoutKeys =
+  'Offsets alone apply a message twice if it is published twice, as after a producer restart. If that can happen, set producer.upstreamHorizon to add a dedup table.';
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
@@ -54,19 +43,18 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
   const isIdempotent = design.components?.includes(idempotentProducer) === true;
   const retries =
     flag(profile, 'producer.idempotent') === true
-      ? 'The idempotent producer removes retries.'
-      : 'Enable the idempotent producer to remove retries.';
+      ? 'Keep the idempotent producer on, which removes retries.'
+      : 'Enable the idempotent producer, which removes retries.';
   const keys = hasKeys
-    ? `To catch ${isIdempotent ? '' : 'retries and '}resends, insert each key into a dedup table${hasSeparateKeys(profile, design) ? '' : ' in that transaction'}, skip the message if it exists, and expire old keys.`
+    ? `To catch ${isIdempotent ? '' : 'retries and '}resends, insert each key into a dedup table${hasSeparateKeys(profile, design) ? '' : ' in that transaction'}, and skip the message if it exists.`
     : 'No dedup table is needed, unless you use retry topics.';
   return {
     headline: [
-      'Store the consumer offset in the same transaction as your writes, and resume from it. That removes redeliveries and replays.',
+      'Store the offset in the same transaction as your writes, and resume from it. That removes redeliveries and replays of any age.',
       ...when(isIdempotent, retries),
       keys,
-    ].join(' '),
-    reason:
-      weighUniqueKey(context, design) ?? (hasTable(design, 'offsets') ? weighSimplerInbox(context, design) : undefined),
+    ],
+    reason: weighUniqueKey(context, design) ?? (hasKeys ? undefined : withoutKeys),
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
       ...when(hasTable(design, 'offsets'), describeCode(context, design)),
@@ -81,7 +69,6 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
         usesOutbox(profile),
         'The outbox relay resends {duplicates.outboxRelay}, so the table must retain every key for the longest relay outage.',
       ),
-      ...compareWrites(context, design),
     ],
     decidedBy: ['duplicates.hop2', 'position.rows', 'inbox.rows', 'duplicates.hop1'],
     uncovered: [
@@ -119,17 +106,6 @@ function explainKeyTable(context: DesignContext): readonly string[] {
   ];
 }
 
-function compareWrites(context: DesignContext, design: Design): readonly string[] {
-  const { value } = context;
-  const own = `design.${design.key}.writesPerSecond`;
-  const inbox = inboxAlternative(context, design);
-  const other = `design.${inbox.key}.writesPerSecond`;
-  return when(
-    (value(own) ?? 0) > (value(other) ?? Infinity),
-    `It saves storage but writes more than an inbox ({${own}} against {${other}}). Batching messages per transaction reduces the offset updates.`,
-  );
-}
-
 /** The inbox that stored offsets are compared with, behind the same outbox if there is one. */
 export function inboxAlternative(context: DesignContext, design: Design): Design {
   if (hasTable(design, 'outbox')) return designs.outboxKeyedInbox;
@@ -140,7 +116,7 @@ export function inboxAlternative(context: DesignContext, design: Design): Design
 function describeAcknowledgement({ profile }: DesignContext): string {
   if (choice(profile, 'source.kind') === 'log' || profile.library !== undefined) return '';
   const reply = flag(profile, 'source.pushes') === true ? 'Respond with success' : 'Acknowledge';
-  return `${reply} only after the ${storeOf(profile).scripts === true ? 'script' : 'commit'}. `;
+  return `${reply} only after the ${storeOf(profile).scripts === true ? 'script' : 'commit'}.`;
 }
 
 export function explainInbox(context: DesignContext, design: Design): Rationale {
@@ -162,8 +138,14 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
     ? 'store the response with it. If the key exists, return that response'
     : 'skip the message if the key exists';
   return {
-    headline:
-      `${keys}, and ${onDuplicate}. ${isSeparate ? '' : describeAcknowledgement(context)}${keepsKeysForever(profile) ? '' : `${cleanup}.`}`.trimEnd(),
+    headline: [
+      `${keys}, and ${onDuplicate}. ${isSeparate ? '' : describeAcknowledgement(context)}`.trimEnd(),
+      ...when(
+        !isSeparate && storeOf(profile).scripts === true && countShards(profile) > 1,
+        'Give the key and your data the same hash tag, because a script runs on one shard.',
+      ),
+      ...when(!keepsKeysForever(profile), `${cleanup}.`),
+    ],
     reason: weighUniqueKey(context, design) ?? weighInbox(context, design, method),
     reasons: [
       ...explainInboxChoice(context, design, method),
@@ -201,23 +183,16 @@ function weighOnQueue(context: DesignContext): string {
 function weighInbox(context: DesignContext, design: Design, method: CleanupMethod): string | undefined {
   if (context.value('traffic.perSecond') === undefined) return undefined;
   if (choice(context.profile, 'source.kind') === 'queue')
-    return method === 'drop-partitions'
-      ? 'At this load, dropping partitions costs less than deleting rows.'
-      : weighOnQueue(context);
-  if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined)
-    return canRun(context, designs.storedPosition)
-      ? 'Stored offsets would need more code and still a table for resends, so an inbox is simpler at this size.'
+    return method === 'drop-partitions' ? undefined : weighOnQueue(context);
+  if (!canRun(context, designs.storedPosition))
+    return storeOf(context.profile).scripts === true
+      ? 'The script could also store the offset, so that keys need not outlast a replay. The planner does not size that design.'
       : 'Stored offsets cannot be used for this service.';
-  const offsets = findOffsets(context);
-  const figure = compareDeployed(context, offsets, design)?.figure;
-  const drawback = new Map([
-    [designFigure(offsets, 'writesPerSecond'), 'the two would take more writes and more code'],
-    ['cost.usageMonthly', 'the two would cost more'],
-    ['narrowCheck.peakRows', 'it would be no smaller than this inbox'],
-  ]).get(figure ?? '');
-  return drawback === undefined
-    ? explainInboxChoice(context, design, method)[0]
-    : `Stored offsets would still need a table for resends, and ${drawback}.`;
+  if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined)
+    return 'Stored offsets would need more code and still a table for resends, so an inbox is simpler at this size.';
+  // The comparison shows what they would cost.
+  const isUnfit = compareDeployed(context, findOffsets(context), design)?.step !== 'cost';
+  return isUnfit ? explainInboxChoice(context, design, method)[0] : undefined;
 }
 
 const findOffsets = ({ profile }: DesignContext): Design =>

@@ -3,7 +3,7 @@ import { listChecks } from '../capacity/checks.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
-import { isOpen, withValues } from '../inputs/profile.ts';
+import { isOpen, type Profile, quantity, withValues } from '../inputs/profile.ts';
 import { usualShortHours } from '../tables/short-window.ts';
 import { chooseDesigns } from './choice.ts';
 import { chooseScale, describesServer, type Scale } from './scale.ts';
@@ -46,4 +46,12 @@ export function fitToServer(open: DesignContext, design: Design, choose = choose
     if (penalty < least) [best, least] = [scale, penalty];
   }
   return best;
+}
+
+/** The resend window that the planner would choose, if the user has stated a longer one. */
+export function findShorterResendWindow(profile: Profile): number | undefined {
+  if (isOpen(profile, shortWindowInput)) return undefined;
+  const usual =
+    contextOf(withValues(profile, { [shortWindowInput]: undefined })).value('narrowCheck.window') ?? Infinity;
+  return usual < (quantity(profile, shortWindowInput) ?? 0) ? usual : undefined;
 }

@@ -56,7 +56,7 @@ const listValues = ({ batch, shards }: Pick<Trial, 'batch' | 'shards'>): Values 
 type TryScale = (batch: number, shards: number) => Trial;
 
 /** Only a transaction can hold several messages. */
-const canBatch = ({ profile }: Pick<DesignContext, 'profile'>, design: Design): boolean =>
+export const canBatch = ({ profile }: Pick<DesignContext, 'profile'>, design: Design): boolean =>
   holdsEffect(profile) &&
   flag(profile, 'effect.transactional') === true &&
   choice(profile, 'effect.kind') !== 'external-call' &&

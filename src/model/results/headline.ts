@@ -63,12 +63,14 @@ export interface Miss {
 /** One design of the comparison, in the units of the summary. */
 export interface ComparisonRow extends Pick<
   PlanSummary,
-  'window' | 'rows' | 'size' | 'writes' | 'cost' | 'qualifiers'
+  'window' | 'rows' | 'size' | 'writes' | 'iops' | 'cost' | 'qualifiers'
 > {
   readonly key: string;
   readonly name: string;
   readonly stated: boolean;
   readonly recommended: boolean;
   readonly fixed: boolean;
+  readonly shards: number;
+  readonly bill: number | null;
   readonly misses: readonly Miss[];
 }

@@ -238,9 +238,11 @@ export interface Recommendation extends NamedDesign, Feasibility {
   readonly headline: string;
   /** A template: what to build, without the limits that come first. */
   readonly instruction: string;
+  /** Templates: the same, step by step. */
+  readonly steps?: readonly string[];
   /** A template with its overhead in writes and storage, if that is known. */
   readonly price?: string;
-  /** A template: the one reason that the summary gives, if the headline needs one. */
+  /** A template: a reason for the summary that its comparison does not show. */
   readonly reason?: string;
   /** Templates, the deciding numbers first. */
   readonly reasons: readonly string[];

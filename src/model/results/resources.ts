@@ -18,6 +18,7 @@ export const resources = v.object({
   /** In USD. Absent without a service, null if unknown. */
   monthly: v.exactOptional(described(v.nullable(number), 'USD per month; null if unknown.')),
   usageMonthly: v.exactOptional(described(v.nullable(number), 'The stepless share of the bill; null if unknown.')),
+  totalMonthly: v.exactOptional(described(v.nullable(number), 'The whole bill; null if unknown.')),
   /** Always false, because a delay that a size needs is assumed. */
   isLowerBound: described(flag, 'Whether the price leaves out a part of the design, such as the load of a unique key.'),
 });

@@ -8,7 +8,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { findKeyTable, usesWindow } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
-import { storeOf } from '../stores/index.ts';
+import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { reportCheck } from './report-check.ts';
 import type { Rule, RuleContext } from './rule.ts';
@@ -83,6 +83,8 @@ export const loadRules: readonly Rule[] = [
       const window = shorterWindows.find(
         (length) => length >= least && length * (length < constants.oneDay.value ? peak : 1) <= most,
       );
+      // Keys on disk could not commit with writes that are in this store.
+      const onDisk = keysAreSeparate(profile) ? ', or keep the keys in a database on disk (inbox.store)' : '';
       return {
         message: `Keys for {window.requested} need {${size}} of RAM.`,
         related: [size],
@@ -90,8 +92,8 @@ export const loadRules: readonly Rule[] = [
         ...(window !== undefined && { fix: { 'inbox.window': window } }),
         advice:
           window === undefined
-            ? 'Keep the keys in a database on disk (inbox.store), or limit how late a duplicate can come and shorten the window.'
-            : `Shorten the window to ${printQuantity(window, 's')}, which covers the known delays, or keep the keys in a database on disk.`,
+            ? `Limit how late a duplicate can come and shorten the window (inbox.window)${onDisk}.`
+            : `Shorten the window to ${printQuantity(window, 's')}, which covers the known delays${onDisk}.`,
       };
     },
   },

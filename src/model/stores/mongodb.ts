@@ -108,7 +108,8 @@ export const mongodb: Store = {
   name: 'MongoDB',
   aliases: ['mongo'],
   medium: 'disk',
-  rowId: 'Make the dedup key the _id of the document that you insert, and ignore duplicate key errors on it.',
+  rowId:
+    'Make the dedup key the _id of the document that you insert, and ignore duplicate key errors on it. With insertMany, set ordered to false; otherwise, a duplicate drops the rest of the batch.',
   transactions: true,
   timePartitions: false,
   // The TTL monitor takes a minute. The snapshot history and checkpoint cleanup then hold the blocks. Fitted on 8.3.

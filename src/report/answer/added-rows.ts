@@ -4,6 +4,7 @@ import {
   keepsExpired,
   metricOf,
   type Plan,
+  rowSizeBasis,
   shortTable,
   type TableSpec,
 } from '../../model/index.ts';
@@ -14,13 +15,13 @@ import { present } from '../template.ts';
 const read = ({ figures }: Plan, table: TableSpec, name: string): number =>
   figures.get(metricOf(table, name))?.value ?? Number.NaN;
 
-/** Expired rows that add no more than this are a detail. */
-const slightPercent = 10;
+/** Expired rows that add no more than this are a detail. With equal row sizes, they alone make one inbox the larger. */
+const findSlightPercent = ({ profile }: Plan): number => (rowSizeBasis(profile) === 'modelled' ? 15 : 10);
 
 /** What expired rows add to the sizes of these tables, as a time at the mean rate. */
 function describeExpired(plan: Plan, tables: readonly TableSpec[], isFull: boolean): string | undefined {
   const isNotable = (table: TableSpec): boolean =>
-    Math.round((100 * read(plan, table, 'peakRows')) / read(plan, table, 'rows')) > 100 + slightPercent;
+    Math.round((100 * read(plan, table, 'peakRows')) / read(plan, table, 'rows')) > 100 + findSlightPercent(plan);
   // Whoever gave the row size multiplies it by the rows, and takes any difference for an error.
   const isChecked = isTyped(plan.profile.inputs.get('inbox.rowSize'));
   const grown = tables.filter((table) => keepsExpired(plan, table) && (isFull || isChecked || isNotable(table)));

@@ -1,4 +1,11 @@
-import { type Assumption, type Design, type Plan, weighAssumptions, weighProblem } from '../../model/index.ts';
+import {
+  type Assumption,
+  type Design,
+  isDecisive,
+  type Plan,
+  weighAssumptions,
+  weighProblem,
+} from '../../model/index.ts';
 import type { Text } from '../content.ts';
 import { endSentence, withFlags, withInputs } from './input-hints.ts';
 
@@ -8,7 +15,6 @@ export interface ListedAssumption {
   readonly text: Text;
   /** Without the key of an input that has no flag. */
   readonly brief: Text;
-  /** Another value could change the design or the worst problem, or remove a cause of duplicates. */
   readonly isDecisive: boolean;
 }
 
@@ -21,7 +27,7 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
       inputs: [input],
       text: endSentence(withInputs(plan, text, [input])),
       brief: endSentence(withFlags(plan, text, [input])),
-      isDecisive: weight >= 2,
+      isDecisive: isDecisive({ weight }),
     }));
 }
 
@@ -31,13 +37,13 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
  */
 export function listAssumptions(
   stated: Plan,
-  plan: Plan,
+  fixed: Plan,
   design: Design,
   withDetails = false,
 ): readonly ListedAssumption[] {
   const ofProblem = weighProblem(stated);
-  const others = weighAssumptions(plan, design, withDetails).filter(({ input }) =>
+  const others = weighAssumptions(fixed, design, withDetails).filter(({ input }) =>
     ofProblem.every((each) => each.input !== input),
   );
-  return [...describe(stated, ofProblem), ...describe(plan, others)];
+  return [...describe(stated, ofProblem), ...describe(fixed, others)];
 }

@@ -4,28 +4,30 @@ import {
   findResources,
   hasTable,
   type HeadlineFigure,
-  type HeadlineFigures,
-  isOwnPreferred,
+  type DesignComparison,
+  type Expenses,
+  type LoadMeasure,
+  partitionedTable,
   listOwnTables,
   metricOf,
   type Miss,
   outboxTable,
   type Plan,
+  shortenInbox,
   toFigure,
 } from '../../model/index.ts';
 import { lowerFirst, quantity } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import type { Cell, Table, Text } from '../content.ts';
-import { listHeadlineColumns, printHeadline } from '../headline.ts';
+import { type Cell, plainText, type Table, type Text } from '../content.ts';
+import { listHeadlineColumns, printExpense, printHeadline } from '../headline.ts';
 import { present } from '../template.ts';
 import { explainRows } from './added-rows.ts';
 import { describeKeysOnly } from './key-only.ts';
 import type { Comparison } from './parts.ts';
 import { type Footprint, measureOutbox } from './sizes.ts';
 
-interface Row {
+interface Row extends Expenses {
   readonly label: Text;
-  readonly figures: HeadlineFigures;
   readonly misses?: Cell;
 }
 
@@ -40,41 +42,50 @@ function printIgnored(ignored: readonly Miss[]): readonly string[] {
   const perDay = ignored.reduce((sum, miss) => sum + (miss.perDay ?? 0), 0);
   if (perDay >= 1) return [`${printEstimate(Math.round(perDay), '1')}/day`];
   const hasResends = ignored.some(({ id }) => id === 'upstreamResend');
-  return ignored.filter(({ id }) => !(hasResends && id === 'producerRetry')).map(({ text }) => text);
+  const names = ignored.filter(({ id }) => !(hasResends && id === 'producerRetry')).map(({ text }) => text);
+  return names.length === 1 ? [`all ${names[0]}`] : names;
 }
 
 /** Of the late duplicates, the latest are named, and the latest that need no operator or outage. */
-function printMisses({ misses }: ComparedDesign): Cell {
+function printMisses({ misses, expiry }: ComparedDesign): Cell {
   const select = (wanted: Miss['kind']): readonly Miss[] => misses.filter(({ kind }) => kind === wanted);
   const late = select('late');
   const automatic = late.find(({ id }) => id === 'upstream' || id === 'redelivery');
-  const others = present([late[0], automatic, ...select('flaw')]).map(({ text }) => text);
+  const others = present([late[0], automatic, ...select('flaw'), expiry]).map(({ text }) => text);
   return [...new Set([...printIgnored(select('ignored')), ...others])].join(', ') || 'nothing';
 }
 
-/** An arrow marks what to build. */
-function listDesignRows(plan: Plan, compared: readonly ComparedDesign[]): readonly Row[] {
-  const advised = compared.findLast(({ isOwn, isRecommended }) => (isOwnPreferred(plan) ? isOwn : isRecommended));
-  const isOwnFixed = compared.some((row) => row.isOwn && row.plan !== plan);
+/** The full name would push the last column off the screen. */
+export const labelRow = ({ name }: ComparedDesign): string =>
+  name === partitionedTable.label ? 'partitioned inbox' : name;
+
+/** The inboxes come first, and an arrow marks what to build. */
+function listDesignRows({ rows, advised }: DesignComparison): readonly Row[] {
+  const isOwnFixed = rows.some(({ isOwn, isFixed }) => isOwn && !isFixed);
   const introduce = (row: ComparedDesign): string => {
     if (row === advised) return '→ ';
-    if (row.isOwn) return isOwnFixed && row.plan === plan ? 'fixed: ' : 'yours: ';
-    return row.plan === plan ? '' : 'as stated: ';
+    if (row.isOwn) return isOwnFixed && row.isFixed ? 'fixed: ' : 'yours: ';
+    return (row.isFixed === advised?.isFixed || isOwnFixed) && !row.isFilter ? '' : 'as stated: ';
   };
-  return compared.map((row) => ({
-    label: [introduce(row), nameWithWindow(row)].flat(),
-    figures: row.figures,
-    misses: printMisses(row),
-  }));
+  const isInbox = ({ design }: ComparedDesign): number => Number(hasTable(design, 'keys'));
+  return rows
+    .toSorted((one, other) => isInbox(other) - isInbox(one))
+    .map((row) => ({
+      ...row,
+      label: [introduce(row), nameWithWindow({ ...row, name: labelRow(row) })].flat(),
+      misses: printMisses(row),
+    }));
 }
 
 /** The outbox after the fixes, and before them if it is never cleaned. */
-function listOutboxRows(stated: Plan, plan: Plan): readonly Row[] {
-  const [before, after] = [measureOutbox(stated), measureOutbox(plan)];
+function listOutboxRows(stated: Plan, fixed: Plan): readonly Row[] {
+  const [before, after] = [measureOutbox(stated), measureOutbox(fixed)];
   const isFixed = before?.figures.size?.grows && after && !after.figures.size?.grows;
   return present(isFixed ? [before, { ...after, name: `fixed: ${after.name}` }] : [after]).map((outbox) => ({
     label: nameWithWindow(outbox),
     figures: outbox.figures,
+    shards: 1,
+    bill: fixed.provisioning.outbox?.totalMonthly ?? undefined,
   }));
 }
 
@@ -84,18 +95,19 @@ function printBasis({ basis, unit }: HeadlineFigure): string {
   return basis === undefined ? '' : '/30 d';
 }
 
-/** A terminal has no room for both the writes and the price. */
-function tabulate(title: string, rows: readonly Row[], isPriced: boolean): Table {
-  const ids = ['rows', 'size', isPriced ? 'cost' : 'writes'] as const;
+function tabulate(title: string, rows: readonly Row[], load: LoadMeasure): Table {
+  const ids = ['rows', 'size', load === 'bill' ? 'cost' : load] as const;
   const columns = listHeadlineColumns(
     ids,
     rows.map(({ figures }) => figures),
   );
-  const printFigures = ({ figures }: Row): readonly Cell[] =>
+  const printFigures = (row: Row): readonly Cell[] =>
     ids.map((id, at) => {
+      if (id === 'iops' || id === 'cost') return printExpense(row, load);
+      const { figures } = row;
       const figure = figures[id];
       // The label says when a growing table reaches its size.
-      const isQualified = figure?.basis !== undefined || (figure?.grows === true && id !== 'cost');
+      const isQualified = figure?.basis !== undefined || figure?.grows === true;
       const cell =
         columns[at]?.print(isQualified ? { [id]: toFigure(id, figure.value, figure.metrics) } : figures) ?? '';
       return isQualified ? [cell, printBasis(figure)].flat() : cell;
@@ -105,26 +117,40 @@ function tabulate(title: string, rows: readonly Row[], isPriced: boolean): Table
     kind: 'table',
     columns: [
       { head: title, align: 'left' },
-      ...columns.map((column, at) => (ids[at] === 'cost' ? { ...column, head: 'per month' } : column)),
+      ...columns.map((column, at) =>
+        ids[at] === 'cost' ? { ...column, head: load === 'bill' ? 'bill' : 'per month' } : column,
+      ),
       ...(hasMisses ? [{ head: 'misses', align: 'left', prose: true, terse: true } as const] : []),
     ],
     rows: rows.map((row) => [row.label, ...printFigures(row), ...(hasMisses ? [row.misses ?? ''] : [])]),
   };
 }
 
-/** Otherwise the writes of the offsets would not add up across the rows. */
-function explainWrites(compared: readonly ComparedDesign[]): string | undefined {
-  const batches = compared
-    .filter(({ design }) => hasTable(design, 'offsets'))
-    .map(({ plan, design }) => findResources(plan, design)?.batch);
-  return new Set(batches).size > 1
-    ? 'Each design has its own batch size, which changes the writes of its offsets.'
+/** A batch lowers the load, so the reader must know which rows have another one than the steps give. */
+function explainBatches({ rows, advised }: DesignComparison): string | undefined {
+  const findBatch = ({ plan, design }: ComparedDesign): number => findResources(plan, design)?.batch ?? 1;
+  const others = rows
+    .filter((row) => row.isFixed === advised?.isFixed && row.figures.writes && findBatch(row) !== findBatch(advised))
+    .map((row) => `${findBatch(row)} for ${labelRow(row)}`);
+  if (others.length > 0) return `Messages per transaction: ${[...new Set(others)].join(', ')}.`;
+  const rejected = rows.filter((row) => row !== advised && hasTable(row.design, 'offsets') && findBatch(row) === 1);
+  return rejected.length > 1 && advised?.figures.iops === undefined
+    ? 'Each message updates its offset; a batch would save most of those writes.'
     : undefined;
+}
+
+/** The rows have different windows, so a reviewer asks what the inbox needs with the shorter one. */
+function compareEqualWindows(offsets: ComparedDesign, inbox: ComparedDesign, load: LoadMeasure): string | undefined {
+  const shortened = shortenInbox(offsets, inbox);
+  if (shortened === undefined) return undefined;
+  const [size, other] = (['size', load] as const).map((measure) => plainText(printExpense(shortened, measure)));
+  const more = load === 'writes' ? '' : ` and ${other}${load === 'iops' ? ' IOPS' : ''}`;
+  return `If no replay or redrive goes back more than ${plainText(printHeadline(offsets.figures.window))}, the ${labelRow(inbox)} can use that window too, and needs ${size}${more}.`;
 }
 
 /** The cost line names only the service after the fix, which can move the keys away from another one. */
 function nameFormerService(plan: Plan, compared: readonly ComparedDesign[]): string | undefined {
-  const former = compared.find((row) => row.plan !== plan && row.figures.cost !== undefined)?.plan.cost?.serviceName;
+  const former = compared.find((row) => !row.isFixed && row.figures.cost !== undefined)?.plan.cost?.serviceName;
   return former === undefined || former === plan.cost?.serviceName
     ? undefined
     : `The price before the fix is for ${former}.`;
@@ -138,39 +164,38 @@ function describeToday({ profile, figures }: Plan): string | undefined {
     : `Today your table has ${printEstimate(rows, 'row')} and takes ${printEstimate(bytes, 'B')}.`;
 }
 
-/**
- * The designs side by side. Undefined if there is only one size to give.
- * @param plan the plan after its fixes, or `stated` itself if it has none
- */
+/** The designs side by side. Undefined if there is only one size to give. */
 export function tabulateDesigns(
   stated: Plan,
-  plan: Plan,
-  compared: readonly ComparedDesign[],
+  fixed: Plan,
+  comparison: DesignComparison,
+  rival: ComparedDesign | undefined,
   isFull: boolean,
 ): Comparison | undefined {
+  const { rows: compared, advised, load } = comparison;
   const growing = [...designOf(stated.assessment).tables, outboxTable].find(
     (table) => stated.figures.get(metricOf(table, 'bytes'))?.grows,
   );
-  const isSized = compared.some(({ figures }) => figures.size !== undefined) && plan.figures.has('traffic.perSecond');
+  const isSized = compared.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');
   if (growing === undefined && (compared.length < 2 || !isSized)) return undefined;
-  const outboxes = listOutboxRows(stated, plan);
-  const tables = compared.flatMap((row) => (row.plan === plan ? listOwnTables(row.design) : []));
-  const isAllFixed = growing === undefined && compared.every((row) => row.plan !== stated);
+  const outboxes = listOutboxRows(stated, fixed);
+  const tables = compared.flatMap((row) => (row.isFixed === advised?.isFixed ? listOwnTables(row.design) : []));
+  const isAllFixed = growing === undefined && compared.every(({ isFixed }) => isFixed);
   return {
     kind: 'table',
     topic: 'size',
-    table: tabulate(
-      isAllFixed ? 'Design, with the fix' : 'Design',
-      [...listDesignRows(plan, compared), ...outboxes],
-      plan.cost !== undefined,
-    ),
+    table: tabulate(isAllFixed ? 'Design, with the fix' : 'Design', [...listDesignRows(comparison), ...outboxes], load),
     notes: present([
       growing && growing !== outboxTable ? describeToday(stated) : undefined,
-      ...explainRows(plan, outboxes.length === 0 ? tables : [...tables, outboxTable], isFull).map((note) =>
-        plan === stated || isAllFixed ? note : `With the fix, ${lowerFirst(note)}`,
+      ...explainRows(fixed, outboxes.length === 0 ? tables : [...tables, outboxTable], isFull).map((note) =>
+        fixed === stated || isAllFixed ? note : `With the fix, ${lowerFirst(note)}`,
       ),
-      plan.cost === undefined ? explainWrites(compared) : nameFormerService(plan, compared),
-      growing && describeKeysOnly(stated, plan, growing),
+      explainBatches(comparison),
+      rival && advised && !compared.some(({ isShortened }) => isShortened)
+        ? (compareEqualWindows(advised, rival, load) ?? compareEqualWindows(rival, advised, load))
+        : undefined,
+      fixed.cost && nameFormerService(fixed, compared),
+      growing && describeKeysOnly(stated, fixed, growing),
     ]),
   };
 }

@@ -10,7 +10,7 @@ import {
 import { hasTrait, lowerFirst } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
-import { templateText } from '../template.ts';
+import { present, templateText } from '../template.ts';
 import { endSentence, hasFlag, withFlags } from './input-hints.ts';
 
 const delayOf = ({ inputs }: Requirement): (typeof inputDelays)[number] | undefined =>
@@ -47,13 +47,19 @@ function findSharedLimit({ horizons }: Plan, limit: number, delays: readonly Req
   return Math.min(limit, ...others.filter((seconds) => seconds >= least));
 }
 
+interface DelayLimit {
+  readonly text: Text;
+  /** The ids of the delays that it gives in their own words. */
+  readonly quoted: readonly string[];
+}
+
 /**
  * One sentence for all open delays. It names the likeliest that has a flag, and another only if that has a tighter limit.
  * @param delays the likeliest first
  */
-export function describeDelays(plan: Plan, design: Design, delays: readonly Requirement[]): Text {
+export function describeDelays(plan: Plan, design: Design, delays: readonly Requirement[]): DelayLimit {
   const lead = delays.find((each) => !isOutage(each)) ?? delays[0];
-  if (lead === undefined) return '';
+  if (lead === undefined) return { text: '', quoted: [] };
   const { limit = '' } = lead;
   const seconds = findSharedLimit(plan, lead.seconds ?? 0, delays);
   if (
@@ -61,7 +67,10 @@ export function describeDelays(plan: Plan, design: Design, delays: readonly Requ
     !isOutage(lead) &&
     describeLookup(plan, design) === undefined
   )
-    return `Your API documents that a retry after ${printEstimate(seconds, 's')} counts as a new request.`;
+    return {
+      text: `Your API documents that a retry after ${printEstimate(seconds, 's')} counts as a new request.`,
+      quoted: [],
+    };
   const isShort = hasShortWindow(design);
   const covered = delays.filter((each) =>
     isShort
@@ -76,15 +85,14 @@ export function describeDelays(plan: Plan, design: Design, delays: readonly Requ
     : `No duplicate arrives more than ${printEstimate(seconds, 's')} late, not even from ${delayOf(named)?.label}`;
   // A sentence about every duplicate would contradict a delay that is known to be longer.
   const isGeneral = covered.length > 1 && (isShort || plan.horizons.every((each) => each.seconds <= seconds));
-  const opening =
-    describeLookup(plan, design) ?? withFlags(plan, isGeneral ? shared : (named.limit ?? limit), named.inputs);
+  const lookup = describeLookup(plan, design);
+  const opening = lookup ?? withFlags(plan, isGeneral ? shared : (named.limit ?? limit), named.inputs);
   // A short window is tighter than any limit of an outage, which still matters if it is a day or less.
   const [tighter] = delays
     .filter((each) => !covered.includes(each) && (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day))
     .toSorted((one, other) => (one.seconds ?? 0) - (other.seconds ?? 0));
-  return endSentence(
-    tighter === undefined
-      ? opening
-      : [opening, ', and ', withFlags(plan, lowerFirst(tighter.limit ?? ''), tighter.inputs)].flat(),
-  );
+  const more =
+    tighter === undefined ? [] : [', and ', withFlags(plan, lowerFirst(tighter.limit ?? ''), tighter.inputs)];
+  const quoted = present([isGeneral || lookup ? undefined : named.id, tighter?.id]);
+  return { text: endSentence([opening, ...more].flat()), quoted };
 }

@@ -1,12 +1,13 @@
 import {
-  type ComparedDesign,
+  type DesignComparison,
+  findLargeSaving,
+  findRival,
   compareDesigns,
   designOf,
   type DesignVerdict,
   type Finding,
   type Gate,
   isKept,
-  isOwnPreferred,
   once,
   type Plan,
   planCorrected,
@@ -28,6 +29,8 @@ import { type Answer, type LabelledLine, labelLine } from './parts.ts';
 import { listProblems } from './problems.ts';
 import { listRecommendations } from './recommendation.ts';
 import { summarizeLimits } from './safe-if.ts';
+import { describeSaving } from './saving.ts';
+import { describeTradeOff } from './trade-off.ts';
 import { describeMerge, describeSizes } from './sizes.ts';
 import { describeWorkload } from './workload.ts';
 import { stateLoneOutbox } from './lone-outbox.ts';
@@ -40,7 +43,8 @@ export interface FullAnswer extends Answer {
   readonly plan: Plan;
   /** The design that the labelled lines describe. */
   readonly key: string;
-  readonly compared: readonly ComparedDesign[];
+  readonly comparison: DesignComparison;
+  readonly savingInput: string | undefined;
   /** Those that are neither details nor under "Safe if". The line "Assumed" has the first few. */
   readonly mainAssumptions: readonly ListedAssumption[];
   /** All of them, weighed when they are first read. */
@@ -55,7 +59,7 @@ function findSubject({ designs, review, recommendation }: Plan): DesignVerdict |
 
 /** Load and price are those of the user's design, which the label says where the summary has two. */
 const attribute = (plan: Plan, label: string): string =>
-  plan.review?.rejection === undefined || isOwnPreferred(plan) ? label : `Your ${label.toLowerCase()}`;
+  plan.review?.rejection === undefined || isKept(plan.review) ? label : `Your ${label.toLowerCase()}`;
 
 /** Whether the result of a fix already gives the duplicates of the plan. */
 function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
@@ -75,43 +79,54 @@ function summarizeSize(plan: Plan, isSmall: boolean, isFull: boolean): LabelledL
  * @param isFull whether to add what is much the same for every service
  */
 export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer {
-  const plan = planCorrected(stated) ?? stated;
+  const fixed = planCorrected(stated) ?? stated;
   const problem = findProblem(stated);
-  const subject = findSubject(plan);
-  const design = designOf(subject ?? plan.recommendation);
-  const limits = summarizeLimits(plan, design.key);
-  const isLimit = ({ inputs }: ListedAssumption): boolean => inputs.some((input) => limits.delays.includes(input));
-  const assumed = listAssumptions(stated, plan, design).filter((each) => !isLimit(each));
+  const subject = findSubject(fixed);
+  const design = designOf(subject ?? fixed.recommendation);
+  const limits = summarizeLimits(fixed, design.key);
+  const isLimit = ({ inputs }: ListedAssumption): boolean => inputs.some((input) => limits.inputs.includes(input));
+  const assumed = listAssumptions(stated, fixed, design).filter((each) => !isLimit(each));
   // Without its library, a table has no known design to compare with others.
-  const compared = awaitsLibrary(stated) ? [] : compareDesigns(stated);
-  const table = tabulateDesigns(stated, plan, compared, isFull);
-  const isSmall = table === undefined && plan.assessment.tables.length === 1 && isNegligible(plan);
+  const comparison = { ...compareDesigns(stated), ...(awaitsLibrary(stated) && { rows: [], advised: undefined }) };
+  const rival = fixed.figures.has('traffic.perSecond') ? findRival(comparison) : undefined;
+  const other = rival?.problem === undefined ? rival?.row : undefined;
+  const table = tabulateDesigns(stated, fixed, comparison, other, isFull);
+  const column = table && comparison.load;
+  const saving = findLargeSaving(comparison, other);
+  // A new price must follow the present one.
+  const [savingText, isOfKey] = [
+    saving && describeSaving(saving, other),
+    saving?.change.input === 'inbox.key.order' && fixed.cost === undefined,
+  ];
+  const isSmall = table === undefined && fixed.assessment.tables.length === 1 && isNegligible(fixed);
   const afterFix = (describe: (each: Plan) => LabelledLine | undefined): LabelledLine | undefined =>
-    stated === plan ? describe(plan) : markFixed(describe(plan), describe(stated));
-  const isAsked = publishesOnly(plan.profile) || plan.provisioning.spare !== undefined;
+    stated === fixed ? describe(fixed) : markFixed(describe(fixed), describe(stated));
+  const isAsked = publishesOnly(fixed.profile) || fixed.provisioning.spare !== undefined;
   const hasLoad =
-    !isSmall && (problem === undefined || isHeavy(plan) || isAsked) && subject?.key === plan.assessment.key;
+    !isSmall && (problem === undefined || isHeavy(fixed) || isAsked) && subject?.key === fixed.assessment.key;
   const parts = present([
-    ...listProblems(stated, plan),
+    ...listProblems(stated, fixed),
     stateLoneOutbox(stated),
-    ...listRecommendations(stated, plan),
+    ...listRecommendations(stated, fixed),
     // Without a named broker, the comparison of causes is the question.
     countsAll(stated, problem)
       ? undefined
       : summarizeDuplicates(stated, problem !== undefined && stated.systems.length > 0),
     table,
     // The comparison has no size for keys in a warehouse.
-    table && !plan.figures.has('warehouse.monthBytes')
+    table && !fixed.figures.has('warehouse.monthBytes')
       ? undefined
       : afterFix((each) => summarizeSize(each, isSmall, isFull)),
-    summarizeKey(plan, subject),
-    afterFix((each) => labelLine('note', attribute(each, 'Load'), hasLoad ? summarizeLoad(each, isFull) : [])),
+    labelLine('trade-off', table ? 'Trade-off' : 'Alternative', describeTradeOff(fixed, comparison, rival)),
+    summarizeKey(fixed, subject, isOfKey ? savingText : undefined),
+    afterFix((each) => labelLine('note', attribute(each, 'Load'), hasLoad ? summarizeLoad(each, isFull, column) : [])),
     afterFix((each) => labelLine('note', 'MERGE', describeMerge(each, design))),
     afterFix((each) => labelLine('note', 'Outbox', summarizeOutbox(each, table === undefined))),
     afterFix((each) => labelLine('note', attribute(each, 'Growth'), summarizeGrowth(each))),
-    afterFix((each) => labelLine('note', attribute(each, 'Cost'), summarizeCost(each, table === undefined))),
-    labelLine('note', 'Library', describeLibrary(plan)),
-    labelLine('note', 'Configure', subject ? listSettings(plan, subject) : []),
+    afterFix((each) => labelLine('note', attribute(each, 'Cost'), summarizeCost(each, column))),
+    labelLine('note', 'Saving', isOfKey ? [] : present([savingText])),
+    labelLine('note', 'Library', describeLibrary(fixed)),
+    labelLine('note', 'Configure', subject ? listSettings(fixed, subject) : []),
     labelLine('safe-if', 'Safe if', limits.sentences),
     labelLine(
       'assumed',
@@ -120,16 +135,17 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
         .filter(({ isDecisive }, at) => isDecisive || at < mostAssumed)
         .map(({ text, brief }) => (isFull ? text : brief)),
     ),
-    ...listNotes(stated, plan, gate, isFull),
+    ...listNotes(stated, fixed, gate, isFull),
   ]);
-  const listAll = once(() => listAssumptions(stated, plan, design, true));
+  const listAll = once(() => listAssumptions(stated, fixed, design, true));
   return {
     name: stated.profile.name,
     workload: describeWorkload(stated),
     parts,
-    plan,
+    plan: fixed,
     key: design.key,
-    compared,
+    comparison,
+    savingInput: saving?.change.input,
     mainAssumptions: assumed,
     get assumptions() {
       return listAll();

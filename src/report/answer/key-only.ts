@@ -29,17 +29,14 @@ function emptyBodies(profile: Profile, section: TableSection): Profile {
   return withValues(profile, values, 'default');
 }
 
-/**
- * For an uncleaned table whose rows are mostly body, the sizes of its keys alone.
- * @param plan the plan after its fixes, or `stated` itself if it has none
- */
-export function describeKeysOnly(stated: Plan, plan: Plan, table: TableSpec): string | undefined {
+/** For an uncleaned table whose rows are mostly body, the sizes of its keys alone. */
+export function describeKeysOnly(stated: Plan, fixed: Plan, table: TableSpec): string | undefined {
   // A library reads the bodies that it stores.
   if (findOwner(stated.profile, sectionOf(table)) !== undefined) return undefined;
   const id = metricOf(table, 'bytes');
   const measure = ({ profile }: Plan): number => evaluateProfile(emptyBodies(profile, sectionOf(table))).read(id);
   const year = measure(stated);
   if (!(year < (stated.figures.get(id)?.value ?? 0) / 2)) return undefined;
-  const fixed = plan.figures.get(id)?.grows ? '' : `, or ${printEstimate(measure(plan), 'B')} with the fix`;
-  return `If you empty each body early and keep only its key, the table takes ${printEstimate(year, 'B')} in a year${fixed}.`;
+  const cleaned = fixed.figures.get(id)?.grows ? '' : `, or ${printEstimate(measure(fixed), 'B')} with the fix`;
+  return `If you empty each body early and keep only its key, the table takes ${printEstimate(year, 'B')} in a year${cleaned}.`;
 }

@@ -5,6 +5,7 @@ import {
   type DesignResources,
   hasShortWindow,
   inputNumber,
+  type LoadMeasure,
   metricOf,
   type Plan,
   provenCommits,
@@ -55,12 +56,6 @@ export function isHeavy(plan: Plan): boolean {
 const countsOutage = ({ figures, shortWindow }: Plan): boolean =>
   figures.has('narrowCheck.backlogRows') || shortWindow?.assumed.includes('horizons.outage') === true;
 
-/** The planner chose the window, and no known delay needs all of it. */
-const hasUsualWindow = ({ decisions, figures }: Plan): boolean =>
-  decisions.some(
-    ({ input, value }) => input === 'inbox.window' && Number(value) > (figures.get('window.required')?.value ?? 0),
-  );
-
 /** The size of the table at its largest and the reasons, if that is above its usual size. */
 function describeGrowth(plan: Plan, isOnDisk: boolean): readonly Text[] {
   const table = designOf(plan.assessment).tables.find(({ role }) => role !== 'offsets');
@@ -107,12 +102,10 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources):
   const grows = usual !== undefined && peak.length > 0 && (space ?? 0) >= negligible.disk / 10;
   if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
   const medium = ` of ${diskBytes === undefined ? 'RAM' : 'disk'}${isSharded ? ' per shard' : ''}`;
-  const isShortenable = usual === undefined && diskBytes === undefined && isHeavy(plan) && hasUsualWindow(plan);
-  const saving: readonly Inline[] = isShortenable ? ['; a shorter window needs less (', { code: '--window' }, ')'] : [];
   const wal = publishesOnly(plan.profile) ? amountOf(plan, 'outbox.walPerSecond') : undefined;
   const log: readonly Inline[] = wal === undefined ? [] : ['; the outbox writes ', wal, ' of WAL'];
   const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
-  return ['Provision ', toBytes(space), medium + period, ...basis, ...saving, ...log, '.'].flat();
+  return ['Provision ', toBytes(space), medium + period, ...basis, ...log, '.'].flat();
 }
 
 /** The growth of a short window in an outage that the space leaves out. It is a detail if an hour of it fits. */
@@ -124,13 +117,7 @@ function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources
   const fits = size + 60 * perMinute <= (diskBytes ?? memoryBytes ?? 0) * countShards(plan.profile);
   return (fits && !isFull) || 60 * perMinute < negligible.disk
     ? undefined
-    : [
-        'Cleanup waits while consumers are behind, so add ',
-        toBytes(60 * perMinute),
-        ' per hour of outage (',
-        { code: '--outage' },
-        ').',
-      ];
+    : ['Cleanup stops in an outage, which adds ', toBytes(60 * perMinute), ' per hour (', { code: '--outage' }, ').'];
 }
 
 /** Without a named store, the missing estimate matters only at a rate that few databases reach. */
@@ -145,14 +132,14 @@ function describeUnchecked(plan: Plan): Text | undefined {
 }
 
 /** What the selected design needs of its store. */
-export function summarizeLoad(plan: Plan, isFull: boolean): readonly Text[] {
+export function summarizeLoad(plan: Plan, isFull: boolean, column: LoadMeasure | undefined): readonly Text[] {
   const selected = findSelected(plan);
   if (selected === undefined) return [];
   const space = describeSpace(plan, selected);
   const { peakWriteUnits } = selected;
   const units: readonly Inline[] =
     peakWriteUnits === undefined ? [] : [{ value: Math.ceil(peakWriteUnits), unit: '1' }, ' write units/s, '];
-  const work = describeLoad(plan);
+  const work = describeLoad(plan, column === 'iops');
   const needs = [space.length === 0 ? undefined : space, work && [`${introduceLoad(plan)}: `, units, work].flat()];
   return present([
     // A user who described their database first wants to know whether it is enough.
@@ -177,13 +164,13 @@ function describeKeyPrice({ figures }: Plan): string {
   return `Storing the key costs ${printCost(storage)} per month${when}. Your own rows and their writes are not priced.`;
 }
 
-/** @param withPrice whether no table has the price */
-export function summarizeCost(plan: Plan, withPrice: boolean): readonly Text[] {
-  const bill = describeBill(plan, !withPrice);
+/** @param column that of the comparison, if there is one */
+export function summarizeCost(plan: Plan, column: LoadMeasure | undefined): readonly Text[] {
+  const bill = describeBill(plan, column);
   if (bill === undefined) return [];
   if (designOf(plan.assessment).hasUniqueRow) return [describeKeyPrice(plan)];
   const price = readHeadline(plan).cost?.value ?? null;
-  if (!withPrice || price === null || plan.cost?.lines.length === 0) return [bill];
+  if (column !== undefined || price === null || plan.cost?.lines.length === 0) return [bill];
   return [[{ strong: printCost(price) }, ` per month: ${lowerFirst(bill)}`]];
 }
 

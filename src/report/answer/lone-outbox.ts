@@ -1,4 +1,4 @@
-import { designOf, measureHeadline, needsConsumer, outboxTable, type Plan } from '../../model/index.ts';
+import { designOf, measureTables, needsConsumer, outboxTable, type Plan } from '../../model/index.ts';
 import { isStated, type Profile } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
@@ -18,7 +18,7 @@ function hasOnlyOutbox(profile: Profile): boolean {
 /** Precedes the recommendation if a profile describes only an outbox. The plan assumes a consumer, which the user did not ask about. */
 export function stateLoneOutbox(plan: Plan): Statement | undefined {
   if (!hasOnlyOutbox(plan.profile)) return undefined;
-  const { rows, size } = measureHeadline(plan, designOf(plan.assessment), [outboxTable]);
+  const { rows, size } = measureTables(plan, designOf(plan.assessment), [outboxTable]);
   const footprint: Text =
     rows && size && !size.grows
       ? ['The outbox holds ', printHeadline(rows), ' and takes ', printHeadline(size), '.'].flat()

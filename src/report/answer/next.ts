@@ -8,14 +8,13 @@ import {
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
-import { findOwner, inputAt, isStated, lacksCleanup, type Origin, type Profile } from '../../model/inputs.ts';
-import { printExact } from '../../units/index.ts';
+import { findOwner, isStated, lacksCleanup, type Origin, type Profile } from '../../model/inputs.ts';
 import type { Inline } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
-import { writeArguments } from '../../profile/input-names.ts';
+import { printArgument, writeArguments } from '../../profile/input-names.ts';
 
 const nameOrigin = (origin: Origin): string | undefined => {
   if (origin.kind === 'preset') return `--preset ${origin.preset}`;
@@ -36,14 +35,7 @@ function findArgument({ profile }: Plan): string | undefined {
 
 /** The name that a library has for the input is preferred, unless the user typed `--window`. */
 function writeFlag({ input, value }: Correction, typed: string | undefined, profile: Profile): string {
-  const declaration = inputAt(input);
-  const text =
-    typeof value === 'number' && declaration?.kind === 'quantity'
-      ? printExact(Number.isInteger(value) ? value : Number(value.toPrecision(3)), declaration.unit).replaceAll(
-          / (?:msg|partitions?)\b|[ ,]/g,
-          '',
-        )
-      : String(value);
+  const text = printArgument(input, value);
   const setting = typed === '--window' ? undefined : profile.library?.settings?.[input];
   if (setting !== undefined && setting.means === undefined) return `--set ${setting.name}=${quoteForShell(text)}`;
   return writeArguments(input, text, profile);

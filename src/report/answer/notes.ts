@@ -59,14 +59,14 @@ function describeRowSize(plan: Plan): Text {
 }
 
 /** Whether the row size was measured, and how many inputs were measured from event logs. */
-function describeMeasured(stated: Plan, plan: Plan): readonly Text[] {
+function describeMeasured(stated: Plan, fixed: Plan): readonly Text[] {
   const { profile } = stated;
   const logs = applicableInputs(profile).flatMap(({ origin }) =>
     origin.kind === 'file' && origin.counted !== undefined ? [origin.counted] : [],
   );
   const count = printCount(logs.length, 'input');
   return present([
-    rowSizeBasis(profile) === 'measured' && !keepsKeysForever(profile) ? describeRowSize(plan) : undefined,
+    rowSizeBasis(profile) === 'measured' && !keepsKeysForever(profile) ? describeRowSize(fixed) : undefined,
     logs.length === 0 ? undefined : `${count} by ${[...new Set(logs)].join('; ')}.`,
   ]);
 }
@@ -144,22 +144,22 @@ const describeAccepted = (plan: Plan): readonly Text[] =>
   fillAccepted(plan).map((entry) => [{ code: entry.rule }, ': ', describeAcceptance(entry)].flat());
 
 /** The lines that only some profiles have: what was ignored, read, accepted or asked for. */
-export function listNotes(plan: Plan, fixed: Plan, gate: Gate | undefined, isFull: boolean): readonly LabelledLine[] {
+export function listNotes(stated: Plan, fixed: Plan, gate: Gate | undefined, isFull: boolean): readonly LabelledLine[] {
   const hasTables = fixed.provisioning.designs.some(({ selected }) => selected);
-  const detectsDuplicates = plan.profile.inputs.get('source.duplicateDetection')?.value === true;
+  const detectsDuplicates = stated.profile.inputs.get('source.duplicateDetection')?.value === true;
   return present([
-    labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(plan)]),
-    labelLine('note', 'Library', suggestLibrary(plan)),
+    labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(stated)]),
+    labelLine('note', 'Library', suggestLibrary(stated)),
     // The full report has these among its findings.
-    labelLine('note', 'Harmless', isFull ? [] : describeHarmless(plan)),
-    labelLine('ignored', 'Ignored', describeIgnored(plan)),
-    labelLine('note', 'Observed', quoteNotes(plan, ['observed.unexplained'])),
-    labelLine('note', 'Broker', detectsDuplicates ? quoteNotes(plan, ['broker.dedup-not-switched-on']) : []),
-    labelLine('note', 'Your table', quoteNotes(plan, tableNotes)),
-    labelLine('note', 'Row size', hasTables ? quoteNotes(plan, ['store.size-calculated']) : []),
-    labelLine('note', 'Measured', describeMeasured(plan, fixed)),
-    labelLine('note', 'Ranges', plan.uncertainty ? [describeRanges(plan, plan.uncertainty)] : []),
-    labelLine('note', 'Accepted', describeAccepted(plan)),
+    labelLine('note', 'Harmless', isFull ? [] : describeHarmless(stated)),
+    labelLine('ignored', 'Ignored', describeIgnored(stated)),
+    labelLine('note', 'Observed', quoteNotes(stated, ['observed.unexplained'])),
+    labelLine('note', 'Broker', detectsDuplicates ? quoteNotes(stated, ['broker.dedup-not-switched-on']) : []),
+    labelLine('note', 'Your table', quoteNotes(stated, tableNotes)),
+    labelLine('note', 'Row size', hasTables ? quoteNotes(stated, ['store.size-calculated']) : []),
+    labelLine('note', 'Measured', describeMeasured(stated, fixed)),
+    labelLine('note', 'Ranges', stated.uncertainty ? [describeRanges(stated, stated.uncertainty)] : []),
+    labelLine('note', 'Accepted', describeAccepted(stated)),
     labelLine('note', 'Budgets', gate ? describeBudgets(gate) : []),
   ]);
 }

@@ -1,7 +1,8 @@
 import type { Table, Text, Tone } from '../content.ts';
 
 /** What a part is about. */
-export type Topic = 'problem' | 'design' | 'duplicates' | 'size' | 'safe-if' | 'assumed' | 'ignored' | 'note';
+export type Topic =
+  'problem' | 'design' | 'duplicates' | 'size' | 'trade-off' | 'safe-if' | 'assumed' | 'ignored' | 'note';
 
 /** A problem or a recommendation. Without a mark, it continues the statement before it. */
 export interface Statement {
@@ -11,6 +12,8 @@ export interface Statement {
   readonly tone?: Tone;
   /** Its first line only names the recommended design. */
   readonly startsWithName?: true;
+  /** A numbered list after the first sentence. */
+  readonly steps?: readonly Text[];
   /** Each starts a new line. */
   readonly sentences: readonly Text[];
 }

@@ -5,21 +5,14 @@ import { present, templateText } from '../template.ts';
 import type { Statement } from './parts.ts';
 import { shortenPaths } from '../../profile/input-names.ts';
 
-const keepFirstSentence = (template: string): string => template.split(/(?<=[^.]\.) (?=[A-Z{])/)[0] ?? '';
-
 function stateWorst(plan: Plan, { level }: Finding): Statement {
   const [cause = '', advice = '', result] = describeProblem(plan).map(({ text }) => text);
   const sentences = [cause, [{ strong: 'Fix: ' }, advice, result === undefined ? [] : [' ', result].flat()].flat()];
   return { kind: 'statement', topic: 'problem', mark: levelMarks[level], tone: level, sentences };
 }
 
-function stateOther(plan: Plan, { level, message, assumptions = [] }: Finding, advice?: string): Statement {
-  const text = templateText(
-    present([message, ...assumptions, advice])
-      .map(keepFirstSentence)
-      .join(' '),
-    plan,
-  );
+function stateOther(plan: Plan, { level, message }: Finding, advice?: string): Statement {
+  const text = templateText(present([message, advice]).join(' '), plan);
   return { kind: 'statement', topic: 'problem', mark: levelMarks[level], tone: level, sentences: [text] };
 }
 
@@ -50,11 +43,11 @@ function stateChanges({ profile }: Plan, changes: readonly Correction[]): readon
 
 /**
  * The worst problem with its fix and result, and then the other failures and warnings in brief.
- * @param plan the plan after its fixes, which decides what remains to be said
+ * @param fixed the plan after its fixes, which decides what remains to be said
  */
-export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
+export function listProblems(stated: Plan, fixed: Plan): readonly Statement[] {
   const worst = findProblem(stated);
-  const [ranked, remaining] = [listRanked(stated), listRanked(plan)];
+  const [ranked, remaining] = [listRanked(stated), listRanked(fixed)];
   const further = listFurtherChanges(stated);
   const isApplied = ({ fix }: Finding): boolean =>
     fix?.options[0]?.every(({ input }) => stated.corrected?.changes.some((each) => each.input === input)) === true;
@@ -75,7 +68,7 @@ export function listProblems(stated: Plan, plan: Plan): readonly Statement[] {
     .map((finding): Statement => {
       // The marks are those of the stated profile, like the exit code.
       const { kind, topic, sentences } = stateOther(
-        plan,
+        fixed,
         { ...finding, message: `After the fix: ${finding.message}` },
         finding.advice,
       );

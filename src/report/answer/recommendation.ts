@@ -7,20 +7,17 @@ import {
   type DesignReview,
   findKeyTable,
   findResources,
-  isOwnPreferred,
   type Plan,
   storeName,
 } from '../../model/index.ts';
 import { findOwner, isOpen, lowerFirst, quantity } from '../../model/inputs.ts';
-import { joinSentences, plainText, type Text } from '../content.ts';
+import { joinSentences, type Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
 import { describeResidual } from './limits.ts';
 import type { Statement } from './parts.ts';
 import { describeCovered, describeIdleWindow, describeRetention } from './retention.ts';
-import { summarizeLimits } from './safe-if.ts';
-import { endorseOwn, offerInbox, weighChange } from './second-choice.ts';
 
 /** The other chosen values are in the headline or in the sentence on the window. */
 const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);
@@ -52,13 +49,12 @@ function describeAtomicity({ verdict }: Plan): string | undefined {
   return condition?.state === 'open' ? `Check that ${lowerFirst(condition.text)}` : undefined;
 }
 
-/** @param stated the plan before its fixes, or `plan` itself if it has none */
-function describeReview(stated: Plan, plan: Plan, review: DesignReview): string | undefined {
+function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string | undefined {
   // A design that the fix names is not the user's.
   if (stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review.key)
     return undefined;
-  const yours = `${stated === plan ? 'Your' : 'With the fix, your'} design (${review.name})`;
-  const condition = describeTableConditions(plan.profile, designOf(review));
+  const yours = `${stated === fixed ? 'Your' : 'With the fix, your'} design (${review.name})`;
+  const condition = describeTableConditions(fixed.profile, designOf(review));
   if (review.verdict === 'recommended')
     return `${yours} is the recommended one.${condition === undefined ? '' : ` It is correct ${condition}.`}`;
   const { objection } = review;
@@ -72,20 +68,13 @@ function describeReview(stated: Plan, plan: Plan, review: DesignReview): string 
   return isReported ? undefined : `${yours} ${objection.text}`;
 }
 
-/** Templates with the window of a design, and the other values that the planner chose for it. */
-function describeValues(stated: Plan, plan: Plan, design: Design): readonly (string | undefined)[] {
-  const isSelected = design.key === plan.selected.key;
-  const scale = plan.decisions.filter(({ input }) => scaleInputs.has(input));
-  return [
-    describeRetention(stated, plan, design),
-    describeIdleWindow(plan, design),
-    stated.verdict.safe && design.key === stated.verdict.key ? describeCovered(plan, design) : undefined,
-    countHandlers(plan, design),
-    ...(isSelected
-      ? scale.flatMap(({ text, reason }) => (stated === plan ? [text, reason] : text))
-      : describeOtherScale(plan)),
-  ];
-}
+/** Templates with the window of a design. */
+const describeWindow = (stated: Plan, fixed: Plan, design: Design): readonly (string | undefined)[] => [
+  describeRetention(stated, fixed, design),
+  describeIdleWindow(fixed, design),
+  stated.verdict.safe && design.key === stated.verdict.key ? describeCovered(fixed, design) : undefined,
+  countHandlers(fixed, design),
+];
 
 /** Some templates as one paragraph, or none if they are empty. */
 function writeParagraph(plan: Plan, ...templates: readonly (string | undefined)[]): readonly Text[] {
@@ -93,43 +82,42 @@ function writeParagraph(plan: Plan, ...templates: readonly (string | undefined)[
   return sentences.length === 0 ? [] : [joinSentences(sentences.map((template) => templateText(template, plan)))];
 }
 
-/** What to build, why, and what it leaves. */
-function describeRecommended(stated: Plan, plan: Plan): readonly Text[] {
-  const { recommendation, designs } = plan;
-  const offer = offerInbox(plan);
-  const values = describeValues(stated, plan, designOf(recommendation));
-  // The offer already weighs the design against an inbox, but not against a unique key.
-  const hasReason =
-    offer === undefined || recommendation.rejected.some((each) => designOf(each).hasUniqueRow && each.step === 'cost');
+/** The instructions with the window, and then a step each for the batch and the shards. */
+function listSteps(stated: Plan, fixed: Plan, design: Design, instructions: readonly string[]): readonly Text[] {
+  const scale = fixed.decisions
+    .filter(({ input }) => scaleInputs.has(input))
+    // Shards are a large step to take without a reason. That of a batch is in the full report.
+    .map(({ input, text, reason }) => (stated === fixed && input === 'provision.shards' ? [text, reason] : [text]));
   return [
-    ...writeParagraph(plan, recommendation.instruction, ...values, hasReason ? recommendation.reason : undefined),
-    ...designs.filter(({ key }) => key === recommendation.key).flatMap((design) => describeResidual(plan, design)),
-    ...(offer === undefined ? [] : [offer]),
-  ];
+    ...instructions.slice(0, -1).map((step) => [step]),
+    [instructions.at(-1), ...describeWindow(stated, fixed, design)],
+    ...(design.key === fixed.selected.key ? scale : [describeOtherScale(fixed)]),
+  ].flatMap((templates) => writeParagraph(fixed, ...templates));
 }
 
-/** "Safe if" describes the user's design, so whoever follows the recommendation needs the conditions that it adds. */
-function describeOtherLimits(plan: Plan, key: string): Text {
-  const shared = new Set(summarizeLimits(plan, key).sentences.map(plainText));
-  const added = summarizeLimits(plan, plan.recommendation.key).sentences.filter((text) => !shared.has(plainText(text)));
-  return joinSentences([
-    ...(added.length === 0 ? [] : ['It has conditions of its own:', ...added]),
-    'The settings and conditions below are for your design.',
-  ]);
-}
-
-/**
- * The verdict on the user's design, and what to build. Each statement starts with the name of its design.
- * @param stated the plan before its fixes, or `plan` itself if it has none
- */
-export function listRecommendations(stated: Plan, plan: Plan): readonly Statement[] {
-  const { recommendation, review, profile } = plan;
-  const state = (isVerdict: boolean, ...sentences: readonly Text[]): Statement => ({
+/** The verdict on the user's design, and what to build. Each statement starts with the name of its design. */
+export function listRecommendations(stated: Plan, fixed: Plan): readonly Statement[] {
+  const { recommendation, review, profile } = fixed;
+  const state = (
+    isVerdict: boolean,
+    opening: Text,
+    steps: readonly Text[] = [],
+    ...rest: readonly Text[]
+  ): Statement => ({
     kind: 'statement',
     topic: 'design',
     ...(isVerdict && stated.verdict.safe ? { mark: '✓', tone: 'good' } : { mark: '→' }),
-    sentences,
+    ...(steps.length > 1 ? { steps, sentences: [opening, ...rest] } : { sentences: [opening, ...steps, ...rest] }),
   });
+  const steps = listSteps(
+    stated,
+    fixed,
+    designOf(recommendation),
+    recommendation.steps ?? [recommendation.instruction],
+  );
+  const residual = fixed.designs.flatMap((each) =>
+    each.key === recommendation.key ? describeResidual(fixed, each) : [],
+  );
   if (awaitsLibrary(stated))
     return [
       state(
@@ -138,27 +126,21 @@ export function listRecommendations(stated: Plan, plan: Plan): readonly Statemen
       ),
     ];
   const recommend = (isVerdict: boolean, role = 'Recommended', ...rest: readonly Text[]): Statement => ({
-    ...state(isVerdict, { strong: `${role}: ${recommendation.name}` }, ...describeRecommended(stated, plan), ...rest),
+    ...state(isVerdict, { strong: `${role}: ${recommendation.name}` }, steps, ...residual, ...rest),
     startsWithName: true,
   });
   const library = findOwner(profile);
   // The design of a library was neither chosen by the user nor compared with others.
-  if (library && plan.selected.key === recommendation.key) return [recommend(true, `Built into ${library.name}`)];
+  if (library && fixed.selected.key === recommendation.key) return [recommend(true, `Built into ${library.name}`)];
   if (review === undefined) {
     const condition = describeTableConditions(profile, designOf(recommendation));
     return [
-      recommend(true, 'Recommended', ...writeParagraph(plan, condition && `Your table is correct ${condition}.`)),
+      recommend(true, 'Recommended', ...writeParagraph(fixed, condition && `Your table is correct ${condition}.`)),
     ];
   }
-  const [verdict] = writeParagraph(plan, describeReview(stated, plan, review));
+  const [verdict] = writeParagraph(fixed, describeReview(stated, fixed, review));
   if (verdict === undefined) return [recommend(false)];
-  if (review.verdict === 'recommended') return [state(true, verdict, ...describeRecommended(stated, plan))];
+  if (review.verdict === 'recommended') return [state(true, verdict, steps, ...residual)];
   if (review.verdict !== 'acceptable') return [state(false, verdict), recommend(false)];
-  const own = [describeAtomicity(plan), ...describeValues(stated, plan, designOf(review))];
-  return isOwnPreferred(plan)
-    ? [state(true, verdict, ...writeParagraph(plan, ...own, endorseOwn(plan)))]
-    : [
-        state(true, verdict, ...writeParagraph(plan, ...own, weighChange(plan))),
-        recommend(false, 'Recommended', describeOtherLimits(plan, review.key)),
-      ];
+  return [state(true, verdict, listSteps(stated, fixed, designOf(review), present([describeAtomicity(fixed)])))];
 }

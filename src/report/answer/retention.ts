@@ -15,7 +15,7 @@ import {
   usesWindow,
   usualShortHours,
 } from '../../model/index.ts';
-import { findOwner, hasTrait, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
+import { findOwner, hasOneWindow, hasTrait, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
 import { boundsMerge } from './sizes.ts';
@@ -64,12 +64,6 @@ function describeOrigin({ profile }: Plan, input: 'inbox.window' | 'inbox.shortW
     : `, the default of ${findOwner(profile)?.name ?? 'this system'}`;
 }
 
-/** The next longer window, if the planner would have chosen it on a larger server. */
-function findUnfitWindow({ figures }: Plan, window: number): number | undefined {
-  const longest = figures.get('narrowCheck.smallWindow')?.value ?? 0;
-  return usualShortHours.map((hours) => hours * hour).findLast((seconds) => seconds > window && seconds <= longest);
-}
-
 /** The delays before a short window add up, and their sum must not pass for the resend delay that the user stated. */
 function describeResendDelay({ profile }: Plan, required: number): string {
   const resend = inputNumber(profile, 'narrowCheck.upstreamDelay');
@@ -78,36 +72,36 @@ function describeResendDelay({ profile }: Plan, required: number): string {
     : '{narrowCheck.required}';
 }
 
-function explainShortWindow(plan: Plan, window: number, asked: number): string {
+/** Without a known resend delay, the size of the table chooses its window. */
+function explainShortWindow(plan: Plan, window: number): string {
   const { figures, profile } = plan;
   const required = figures.get('narrowCheck.required')?.value ?? 0;
   if (required > window) return ', but a resend can come {narrowCheck.required} late';
   const isChosen = isOpen(profile, 'inbox.shortWindow.length');
-  const isAssumed = figures.has('narrowCheck.smallWindow');
+  const isAssumed = plan.shortWindow?.assumed.includes('producer.upstreamHorizon') === true;
   if (required === 0 || (isAssumed && !isChosen)) return describeOrigin(plan, 'inbox.shortWindow.length');
   const delay = describeResendDelay(plan, required);
   if (!isAssumed) return `, which covers a resend after ${delay}${isChosen ? ' with a margin' : ''}`;
-  const unfit = findUnfitWindow(plan, window);
-  if (unfit !== undefined) return `, because ${printEstimate(unfit, 's')} would not fit your server`;
-  const isShortened = window <= asked && usualShortHours.some((hours) => hours * hour > window);
-  return `, which ${isShortened ? 'saves space and covers' : 'leaves a margin over'} an assumed resend delay of ${delay}`;
+  const target = `${isOpen(profile, 'inbox.small.bytes') ? 'the default' : 'your'} limit of {inbox.small.bytes}`;
+  const fitting = figures.get('narrowCheck.smallWindow')?.value;
+  const longer = usualShortHours.map((hours) => hours * hour).findLast((seconds) => seconds > window);
+  const covers = `, which covers an assumed resend delay of ${delay}`;
+  if (fitting === undefined || longer === undefined) return covers;
+  const opening = usualShortHours.includes(window / hour) ? '. The resend delay is unknown, and' : `${covers};`;
+  return `${opening} ${printEstimate(longer, 's')} would ${longer <= fitting ? 'not fit your server' : `exceed ${target}`}`;
 }
 
-/** A user who gave a longer window learns that it is not needed here, and how to get it anyway. */
-function describeShortWindow({ profile: stated }: Plan, plan: Plan): string {
-  const { figures, profile } = plan;
-  const window = figures.get('narrowCheck.window')?.value;
+/** A user who gave another window learns that it is not the one that runs. */
+function describeShortWindow({ profile }: Plan, fixed: Plan): string {
+  const window = fixed.figures.get('narrowCheck.window')?.value;
   if (window === undefined) return '';
-  const isOverridden = isTyped(stated.inputs.get('inbox.window')) && isOpen(profile, 'inbox.shortWindow.length');
-  const asked = isOverridden ? inputNumber(stated, 'inbox.window') : window;
-  const sentence = `Keep keys for {narrowCheck.window}${asked === window ? '' : ` (not your ${printQuantity(asked, 's')})`}${explainShortWindow(plan, window, asked)}.`;
-  const isUnknown = isOpen(profile, 'producer.upstreamHorizon');
-  if (asked > window)
-    return `${sentence} A resend after {narrowCheck.window} is applied twice; to keep keys longer, ${isUnknown ? 'set' : 'raise'} producer.upstreamHorizon.`;
-  // An unknown delay has its limit under "Safe if".
-  return isUnknown || plan.shortWindow?.covered === false
-    ? sentence
-    : `${sentence} Beyond that window, a resend is applied twice.`;
+  const asked =
+    isTyped(profile.inputs.get('inbox.window')) && !hasOneWindow(profile)
+      ? inputNumber(profile, 'inbox.window')
+      : window;
+  const flag = isOpen(fixed.profile, 'inbox.shortWindow.length') ? ' (inbox.shortWindow.length)' : '';
+  const other = asked === window ? '' : ` Your window of ${printQuantity(asked, 's')} applies only to an inbox.`;
+  return `Keep keys for {narrowCheck.window}${flag}${explainShortWindow(fixed, window)}.${other}`;
 }
 
 /** A redrive long after the window looks unsafe unless the reason is given. */
@@ -131,37 +125,29 @@ function describeProviderWindow(plan: Plan, design: Design, window: number): str
 }
 
 /** A template: how long a design keeps its keys, and why. Empty if it keeps none. */
-export function describeRetention(stated: Plan, plan: Plan, design: Design): string {
+export function describeRetention(stated: Plan, fixed: Plan, design: Design): string {
   if (
     findKeyTable(design) &&
-    plan.figures.get(hasShortWindow(design) ? 'narrowCheck.window' : 'window.effective')?.grows
+    fixed.figures.get(hasShortWindow(design) ? 'narrowCheck.window' : 'window.effective')?.grows
   )
     return 'As stated, keys are kept forever.';
-  if (hasShortWindow(design)) return describeShortWindow(stated, plan) + describeRedrive(plan);
-  const provider = amountOf(plan, 'keys.window');
+  if (hasShortWindow(design)) return describeShortWindow(stated, fixed) + describeRedrive(fixed);
+  const provider = amountOf(fixed, 'keys.window');
   if (provider !== undefined && reliesOnWindow(design, 'keys.window'))
-    return describeProviderWindow(plan, design, provider.value);
-  const [window, requested] = [amountOf(plan, 'window.effective'), amountOf(plan, 'window.requested')];
+    return describeProviderWindow(fixed, design, provider.value);
+  const [window, requested] = [amountOf(fixed, 'window.effective'), amountOf(fixed, 'window.requested')];
   if (window === undefined || !usesWindow(design)) return '';
   if (hasTable(design, 'call-results')) return keepResults;
-  const coverage = findCoverage(plan, window.value);
-  const isUsual = plan.decisions.some(({ input, value }) => input === 'inbox.window' && value === window.value);
+  const coverage = findCoverage(fixed, window.value);
+  const isUsual = fixed.decisions.some(({ input, value }) => input === 'inbox.window' && value === window.value);
   // A delay of minutes or hours is no reason for a window of days.
-  if (isUsual && plan.horizons.every(({ seconds, proviso }) => seconds < 24 * hour && proviso === undefined))
-    return isOpen(plan.profile, 'horizons.deadLetter')
+  if (isUsual && fixed.horizons.every(({ seconds, proviso }) => seconds < 24 * hour && proviso === undefined))
+    return isOpen(fixed.profile, 'horizons.deadLetter')
       ? 'Keep keys for {window.effective}, which leaves time to redrive failed messages.'
       : 'Keep keys for {window.effective}, as a margin for duplicates that come later than expected.';
   return requested === undefined || requested.value === window.value
-    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(plan, 'inbox.window')}.`
-    : `Keys last {window.effective} instead of {window.requested} (${plan.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
-}
-
-/** A template that names the delay for which the window of an inbox is too short. */
-export function describeShortfall(plan: Plan, design: Design): string | undefined {
-  const coverage = findCoverage(plan, amountOf(plan, 'window.effective')?.value ?? Infinity);
-  return hasTable(design, 'keys') && coverage?.fit === 'short'
-    ? `The inbox keeps keys for {window.effective}, but ${coverage.delay}.`
-    : undefined;
+    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(fixed, 'inbox.window')}.`
+    : `Keys last {window.effective} instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
 }
 
 /** A template for a stated window that sizes only the inbox of the comparison. */

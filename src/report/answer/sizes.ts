@@ -9,7 +9,7 @@ import {
   lacksRowRetention,
   listOwnTables,
   measureDesign,
-  measureHeadline,
+  measureTables,
   outboxTable,
   type Plan,
   publishesOnly,
@@ -34,12 +34,22 @@ export interface Footprint {
 export function measureOutbox(plan: Plan): Footprint | undefined {
   const { profile } = plan;
   if (!usesOutbox(profile) || !plan.figures.has('outbox.bytes')) return undefined;
-  const { cost, window: _window, ...figures } = measureHeadline(plan, designOf(plan.assessment), [outboxTable]);
+  const {
+    cost,
+    window: _window,
+    iops: _iops,
+    ...figures
+  } = measureTables(plan, designOf(plan.assessment), [outboxTable]);
   const price = publishesOnly(profile) ? cost?.value : plan.provisioning.outbox?.usageMonthly;
+  const iops = plan.provisioning.outbox?.iops;
   const library = findOwner(profile, 'outbox');
   return {
     name: library === undefined ? "producer's outbox" : `${library.name}'s table`,
-    figures: { ...figures, ...(typeof price === 'number' && { cost: toFigure('cost', price) }) },
+    figures: {
+      ...figures,
+      ...(iops && { iops: toFigure('iops', iops) }),
+      ...(typeof price === 'number' && { cost: toFigure('cost', price) }),
+    },
   };
 }
 

@@ -1,4 +1,4 @@
-import { type DesignVerdict, isOwnPreferred, nameWithParts, type Plan, planCorrected } from '../../model/index.ts';
+import { type DesignVerdict, keepsOwnDesign, nameWithParts, type Plan, planCorrected } from '../../model/index.ts';
 import { present } from '../template.ts';
 
 /** A design that the diagrams and the checklist describe. */
@@ -22,7 +22,7 @@ export const labelRecommendation = ({ recommendation }: Plan): string =>
 
 /** What to build, with the fixes. Undefined if that is the user's design as stated. */
 function findAdvised(stated: Plan, plan: Plan): Subject | undefined {
-  if (isOwnPreferred(plan)) {
+  if (keepsOwnDesign(stated)) {
     const verdict = plan === stated ? undefined : findReviewed(plan);
     return verdict && { title: `Your design, with the fix: ${verdict.name}`, verdict, plan };
   }

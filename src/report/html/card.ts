@@ -26,16 +26,16 @@ function unlinkChanged(stated: Plan, fixed: Plan, text: Text): Text {
 
 const levelWords: Readonly<Record<string, string>> = { failure: 'Failure: ', warning: 'Warning: ' };
 
-function renderStatement({ topic, mark, tone }: Statement, sentences: readonly Html[]): Html {
+function renderStatement({ topic, mark, tone }: Statement, blocks: readonly Html[]): Html {
   const isProblem = statedTopics.has(topic);
   return html`<div class="statement ${isProblem ? 'outcome' : ''} ${tone}">
     <span class="mark" aria-hidden="true">${mark}</span>
     ${isProblem ? html`<span class="unseen">${levelWords[tone ?? '']}</span>` : undefined}
-    <div>${sentences.map((sentence) => html`<p>${sentence}</p> `)}</div>
+    <div>${blocks}</div>
   </div>`;
 }
 
-function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
+function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Html {
   const prepare = (text: Text): Text =>
     fixed === plan || statedTopics.has(part.topic) ? text : unlinkChanged(plan, fixed, text);
   if (part.kind === 'table') {
@@ -44,7 +44,21 @@ function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
     return html`${blockHtml(plan, table, table.columns[0]?.head ?? '')}${notes}`;
   }
   const sentences = part.sentences.map((sentence) => linkFields(plan, prepare(sentence)));
-  if (part.kind === 'statement') return renderStatement(part, sentences);
+  if (part.kind === 'statement') {
+    const paragraphs = sentences.map((sentence) => html`<p>${sentence}</p> `);
+    const steps = part.steps?.map((step) => html`<li>${linkFields(plan, prepare(step))}</li> `);
+    const blocks =
+      steps === undefined
+        ? paragraphs
+        : paragraphs.toSpliced(
+            1,
+            0,
+            html`<ol>
+              ${steps}
+            </ol>`,
+          );
+    return renderStatement(part, blocks.slice(omitsName && part.startsWithName ? 1 : 0));
+  }
   return html`<dl class="line">
     <dt>${part.label}</dt>
     <dd>${sentences.map((sentence) => html`${sentence} `)}</dd>
@@ -56,13 +70,8 @@ const isVerdict = ({ kind, topic }: Part): boolean =>
   kind === 'statement' || topic === 'safe-if' || topic === 'ignored';
 
 /** The heading of the card already names its design. */
-const omitName = ({ plan, key }: FullAnswer, part: Part): Part =>
-  part.kind === 'statement' &&
-  part.startsWithName &&
-  key === plan.recommendation.key &&
-  plan.review?.rejection === undefined
-    ? { ...part, sentences: part.sentences.slice(1) }
-    : part;
+const namesRecommended = ({ plan, key }: FullAnswer): boolean =>
+  key === plan.recommendation.key && plan.review?.rejection === undefined;
 
 /** The first card of the page: the design, its figures, and the verdict in the words of the terminal. */
 export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
@@ -71,7 +80,7 @@ export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
     ${scopeTo(answer.plan, plan, renderKeyFigures(plan, answer))}
-    ${answer.parts.filter(isVerdict).map((part) => renderPart(plan, answer.plan, omitName(answer, part)))}`;
+    ${answer.parts.filter(isVerdict).map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;
 
 /** The other parts of the answer, which follow the pictures. */
 export const renderDetails = (plan: Plan, { parts, plan: fixed }: FullAnswer): Html =>

@@ -5,7 +5,7 @@ import { describeInterruption } from '../answer/interruption.ts';
 import { isVacuous, plainText, type Text } from '../content.ts';
 import { labelRecommendation } from '../diagram/subjects.ts';
 import { printHeadline } from '../headline.ts';
-import { nameService } from '../sections/cost.ts';
+import { nameService, printCost } from '../sections/cost.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
@@ -51,15 +51,17 @@ function showDuplicates(plan: Plan, { duplicates }: Headline): Tile {
   return input === undefined ? ['unknown', ''] : askFor(input);
 }
 
-function showCost({ cost: estimate }: Plan, { cost, size }: Headline): Tile {
+/** @param bill the one in the comparison, if that shows bills */
+function showCost({ cost: estimate }: Plan, { cost, size }: Headline, bill: number | undefined): Tile {
   if (size === undefined) return ['–', 'nothing to price'];
   if (estimate === undefined) return ['–', html`select a ${linkField('cost.service', 'cloud')}`];
   if (cost === undefined) return ['–', 'not priced'];
-  return [printHeadline(cost), html`per month on ${linkField('cost.service', nameService(estimate))}`];
+  const whole = bill === undefined ? '' : `, of a bill of ${printCost(bill)}`;
+  return [printHeadline(cost), html`per month on ${linkField('cost.service', nameService(estimate))}${whole}`];
 }
 
 /** The name of the answer's design, and its window, size, duplicates and price, all with the fixes. */
-export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html {
+export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAnswer): Html {
   const design = designOf({ key });
   const headline = measureDesign(plan, design);
   const library = key === plan.selected.key ? findOwner(plan.profile) : undefined;
@@ -76,7 +78,7 @@ export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html 
     window: showWindow(design, headline),
     size: unsized ?? showSize(headline),
     duplicates: showDuplicates(plan, headline),
-    cost: unsized ?? showCost(plan, headline),
+    cost: unsized ?? showCost(plan, headline, comparison.load === 'bill' ? comparison.advised?.bill : undefined),
   };
   // A sum of tables and a price are no single metric, but the assessed design has a calculation for them.
   const sums =

@@ -1,8 +1,7 @@
-import type { Gate, Plan } from '../../model/index.ts';
-import { listAlternatives } from '../answer/alternatives.ts';
+import { findRequirements, type Gate, type Plan } from '../../model/index.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import type { Part, Topic } from '../answer/parts.ts';
-import { findRequirements, listUnmet } from '../answer/safe-if.ts';
+import { listUnmet } from '../answer/safe-if.ts';
 import { joinSentences, type Text, type Tone } from '../content.ts';
 import { listDifferences } from '../diagram/differences.ts';
 import { traceFlow } from '../diagram/flow.ts';
@@ -32,7 +31,7 @@ export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: Markdo
     ...renderSection('Duplicates', render('duplicates')),
     ...renderSection(select('size')[0]?.kind === 'table' ? 'Comparison' : 'Size', [
       ...render('size'),
-      ...renderAlternatives(answer),
+      ...select('trade-off').flatMap(labelItem).map(markdownText),
     ]),
     ...renderSection('Implementation', renderList(select('note', 'ignored').flatMap(labelItem))),
     ...renderSection('Assumptions', renderAssumptions(answer, full)),
@@ -63,9 +62,11 @@ function renderPart(part: Part): readonly string[] {
   if (part.kind === 'table') return [markdownBlock(part.table), ...(part.notes ?? []).map(markdownText)];
   if (part.kind === 'line') return [markdownText(joinSentences(part.sentences))];
   const mark = levelLabels[part.tone ?? 'good'] ?? part.mark;
-  return part.sentences.map(
+  const paragraphs = part.sentences.map(
     (sentence, at) => `${at > 0 || mark === undefined ? '' : `${mark} `}${markdownText(sentence)}`,
   );
+  const list = part.steps?.map((step, at) => `${at + 1}. ${markdownText(step)}`).join('\n');
+  return list === undefined ? paragraphs : paragraphs.toSpliced(1, 0, list);
 }
 
 const labelItem = (part: Part): readonly Text[] =>
@@ -81,11 +82,6 @@ function renderAssumptions(answer: FullAnswer, isFull: boolean): readonly string
     : answer.mainAssumptions.map(({ brief }) => brief);
   const list = renderList([...conditions, ...assumed]);
   return list.length === 0 ? [] : ['The safety of the design and its figures depend on the following.', ...list];
-}
-
-function renderAlternatives({ plan, compared }: FullAnswer): readonly string[] {
-  const items = listAlternatives(plan, compared);
-  return items.length === 0 ? [] : [markdownBlock({ kind: 'list', items })];
 }
 
 /** Names the design below it, where the report discusses more than one. */

@@ -46,7 +46,7 @@ export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): read
       fixed,
       'reasons',
       reasonsSection(fixed),
-      alternativesSection(fixed),
+      alternativesSection(fixed, answer.comparison),
       conditionsSection(fixed, answer.key),
     ),
     ...describe(
@@ -62,7 +62,7 @@ export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): read
       'capacity',
       loadSection(fixed),
       growthSection(fixed),
-      costSection(fixed),
+      costSection(fixed, answer.savingInput),
       servicesSection(fixed),
     ),
     ...describe(stated, 'reasons', findingsSection(stated), gate && budgetsSection(gate.budgets)),

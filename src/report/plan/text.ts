@@ -25,12 +25,16 @@ export function renderNext(text: Text, { width, color }: Layout): string[] {
   return wrapHanging(wordsOf(pieces, color), most, 0, indent);
 }
 
-function renderStatement({ mark, tone, sentences }: Statement, layout: Layout): string[] {
-  return sentences.flatMap((sentence, index) =>
+function renderStatement({ mark, tone, sentences, steps = [] }: Statement, layout: Layout): string[] {
+  const [first = [], ...rest] = sentences.map((sentence, index) =>
     index === 0 && mark !== undefined
       ? renderProse([{ strong: `${mark} `, ...(tone && { tone }) }, sentence].flat(), layout, 0, indent)
       : renderProse(sentence, layout, indent, indent),
   );
+  const list = steps.map((step, at) =>
+    renderProse([`${at + 1}. `, step].flat(), layout, indent, indent + '1. '.length),
+  );
+  return [first, ...list, ...rest].flat();
 }
 
 function renderLine({ label, sentences }: LabelledLine, layout: Layout): string[] {

@@ -4,6 +4,7 @@ import {
   type CostLine,
   headlineDeclarations,
   headlineMetric,
+  type LoadMeasure,
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
@@ -32,9 +33,10 @@ const chooseFitting = (texts: readonly string[], most = longestBill.single): str
 
 /**
  * What the headline price pays for, and the whole bill, without that price itself; undefined without a service.
- * @param isCompared whether a table has the prices of several designs, so that the text must say whose bill it is
+ * @param column that of a table with the prices of several designs, next to which the text must say whose bill it is
  */
-export function describeBill(plan: Plan, isCompared = false): string | undefined {
+export function describeBill(plan: Plan, column?: LoadMeasure): string | undefined {
+  const isCompared = column !== undefined;
   const { cost } = plan;
   if (cost === undefined) return undefined;
   const { sources, unpriced } = cost.parts;
@@ -47,7 +49,7 @@ export function describeBill(plan: Plan, isCompared = false): string | undefined
   const dated = sources.map(({ owner, dates }) => present([`${owner} prices`, dates]).join(', ')).join(' and ');
   const undated = `${sources.map(({ owner }) => owner).join(' and ')} prices`;
   const bases = sources.length === 0 ? [''] : [` (${dated})`, ` (${undated})`, ''];
-  const text = isCompared ? explainPrices(plan, cost) : explainHeadline(plan, cost);
+  const text = isCompared ? explainPrices(plan, cost, column) : explainHeadline(plan, cost);
   return chooseFitting(
     bases.map((basis) => `${text}${basis}.`),
     longestBill[isCompared ? 'compared' : 'single'],
@@ -78,15 +80,20 @@ function findWholeBill(plan: Plan, cost: CostEstimate): number | null {
 }
 
 /** Sentences about the prices in a table, without the last period. */
-function explainPrices(plan: Plan, cost: CostEstimate): string {
+function explainPrices(plan: Plan, cost: CostEstimate, column: LoadMeasure): string {
   if (cost.instance === undefined) return `Prices are for ${describeCharges(cost)}`;
+  const owner = plan.review === undefined ? 'the recommended design' : 'your design';
+  const [nodes, price] = [nameNodes(plan, cost.instance.name), printCost(headlinePrice(plan, cost))];
+  if (column === 'bill')
+    return `Prices are whole ${nameService(cost)} bills per month, with your own writes. ${sentenceCase(owner)} needs ${nodes}, and its share is ${price}`;
+  if (price === printCost(cost.totalMonthly))
+    return `Prices are whole ${nameService(cost)} bills. ${sentenceCase(owner)} needs ${nodes}`;
   const meaning =
     headlineMetric(plan.profile) === 'cost.monthly' ? 'what each design adds to' : "each design's share of";
   const prices = `Prices are ${meaning} the ${nameService(cost)} bill`;
   const total = findWholeBill(plan, cost);
   if (total === null) return prices;
-  const owner = plan.review === undefined ? 'the recommended design' : 'your design';
-  return `${prices}. With ${owner}, the whole bill is ${printMoney(total)} per month for ${nameNodes(plan, cost.instance.name)}`;
+  return `${prices}. With ${owner}, the whole bill is ${printMoney(total)} per month for ${nodes}`;
 }
 
 /** Sentences that follow a single price, without the last period. */
@@ -113,11 +120,15 @@ function nameNodes({ profile, provisioning }: Plan, placement: string): string {
   return `a ${placement}${replicas === 0 ? '' : replicas === 1 ? ' and its replica' : ` and ${replicas} replicas`}`;
 }
 
-/** The bill of the selected design; undefined without a service. */
-export function costSection(plan: Plan): Section | undefined {
+/**
+ * The bill of the selected design; undefined without a service.
+ * @param shown the input of a saving that the summary has already given
+ */
+export function costSection(plan: Plan, shown?: string): Section | undefined {
   const { cost } = plan;
   if (cost === undefined) return undefined;
-  const { instance, saving } = cost;
+  const { instance } = cost;
+  const saving = cost.saving?.input === shown ? undefined : cost.saving;
   const price = headlinePrice(plan, cost);
   const remarks = present([
     cost.problem,

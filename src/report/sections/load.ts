@@ -4,7 +4,7 @@ import {
   designOf,
   type DesignResources,
   holdsEffect,
-  measureHeadline,
+  measureTables,
   type Plan,
   publishesOnly,
   type ResourceName,
@@ -48,19 +48,24 @@ const goodEnough = 0.3;
 const joinRange = (low: Amount, high: Amount): readonly Inline[] =>
   amountText(low) === amountText(high) ? [high] : [low, '–', high];
 
-function describeIops({ profile }: Plan, iops: Amount): readonly Inline[] {
+function describeIops({ profile }: Plan, iops: Amount, isInTable: boolean): readonly Inline[] {
   const [low, high] = storeOf(profile).load?.ioRange ?? [1, 1];
-  if (Math.max(1 - low, high - 1) <= goodEnough) return [{ ...iops, value: Math.ceil(iops.value) }];
+  if (Math.max(1 - low, high - 1) <= goodEnough)
+    return isInTable ? ['the IOPS above'] : [{ ...iops, value: Math.ceil(iops.value) }, ' IOPS'];
   const scale = (factor: number): Amount => ({ value: Math.ceil(iops.value * factor), unit: '1', digits: 2 });
-  return joinRange(scale(low), scale(high));
+  return [...joinRange(scale(low), scale(high)), ' IOPS'];
 }
 
-function describeDatabase(plan: Plan, { iops: limit }: ComparedMachine): readonly Inline[] | undefined {
+function describeDatabase(
+  plan: Plan,
+  { iops: limit }: ComparedMachine,
+  isInTable: boolean,
+): readonly Inline[] | undefined {
   const [low, high, iops] = ['vcpusLow', 'vcpusHigh', 'iops'].map((name) => roughly(plan, `provision.${name}`));
   if (low === undefined || high === undefined || iops === undefined) return undefined;
   return [
     printVcpus(low.value, high.value),
-    ...(limit === undefined ? [] : [' and ', ...describeIops(plan, iops), ' IOPS']),
+    ...(limit === undefined ? [] : [' and ', ...describeIops(plan, iops, isInTable)]),
   ];
 }
 
@@ -84,11 +89,14 @@ function describeSpare({ provisioning: { spare } }: Plan): string {
   return ` Your database ${state}, and reaches its limit at a mean of about ${rate}.${bound}`;
 }
 
-/** The load at peak, if it was checked. */
-export function describeLoad(plan: Plan): Text | undefined {
+/**
+ * The load at peak, if it was checked.
+ * @param isInTable whether the comparison gives the IOPS
+ */
+export function describeLoad(plan: Plan, isInTable = false): Text | undefined {
   const { machine, isLoadChecked, designs } = plan.provisioning;
   const perShard = countShards(plan.profile) === 1 ? '' : ' per shard';
-  const database = machine && describeDatabase(plan, machine);
+  const database = machine && describeDatabase(plan, machine, isInTable && perShard === '');
   if (database !== undefined) return [...database, perShard, `.${describeSpare(plan)}`];
   const selected = designs.find((design) => design.selected);
   if (selected === undefined || !isLoadChecked) return undefined;
@@ -112,7 +120,7 @@ const nameEffect = ({ profile }: Plan): string =>
 
 /** What the load covers, as the start of a sentence. */
 export const introduceLoad = (plan: Plan): string =>
-  plan.provisioning.machine && holdsEffect(plan.profile) ? `At peak, including ${nameEffect(plan)}` : 'At peak';
+  plan.provisioning.machine && holdsEffect(plan.profile) ? `At peak, with ${nameEffect(plan)}` : 'At peak';
 
 /** A design's batch and shards, where they differ from those of the selected design. */
 function listScaleDifferences({ provisioning }: Plan, { batch = 1, shards = 1 }: DesignResources): readonly string[] {
@@ -126,7 +134,7 @@ function listScaleDifferences({ provisioning }: Plan, { batch = 1, shards = 1 }:
 /** The label of a design in a table that compares resources. */
 export function labelResources(plan: Plan, design: DesignResources): string {
   const notes = [...(design.weaker ? ['weaker'] : []), ...listScaleDifferences(plan, design)];
-  const name = measureHeadline(plan, designOf(design)).design;
+  const name = measureTables(plan, designOf(design)).design;
   return notes.length === 0 ? name : `${name} (${notes.join(', ')})`;
 }
 

@@ -1,5 +1,10 @@
 import {
+  describeGains,
+  type DesignComparison,
   designOf,
+  findRequirements,
+  haveSameTables,
+  omitOutbox,
   type DesignVerdict,
   measureDesign,
   nameBeside,
@@ -8,8 +13,7 @@ import {
 } from '../../model/index.ts';
 import { findOwner } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { listDistinct } from '../answer/alternatives.ts';
-import { findRequirements, listOtherLimits, listUnmet } from '../answer/safe-if.ts';
+import { listOtherLimits, listUnmet } from '../answer/safe-if.ts';
 import type { ListItem, Section, Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { inputText, listOf, sectionOf, templateText, toItem } from '../template.ts';
@@ -34,7 +38,23 @@ export function reasonsSection(plan: Plan): Section | undefined {
   );
 }
 
-function describeAlternative(plan: Plan, verdict: DesignVerdict): ListItem {
+/** The outbox is the producer's, so a design with it and the same one without it are one choice. */
+const listDistinct = (plan: Plan): readonly DesignVerdict[] =>
+  plan.designs.filter(
+    (design, at, all) => all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
+  );
+
+/** A size alone does not say why a correct design lost. */
+function explainLoss({ rows, load }: DesignComparison, verdict: DesignVerdict): string {
+  const recommended = rows.find(({ isRecommended }) => isRecommended);
+  const row = rows.find(
+    ({ design, isFixed }) => haveSameTables(design, designOf(verdict)) && isFixed === recommended?.isFixed,
+  );
+  const gains = recommended && row && describeGains(recommended, row, load);
+  return gains ? ` The recommended design ${gains}.` : '';
+}
+
+function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: DesignVerdict): ListItem {
   const { rejection, rejected = '', conditions } = verdict;
   const design = designOf(verdict);
   const isCorrect = rejection?.step === 'cost' && conditions.every(({ holds }) => holds !== false);
@@ -42,7 +62,13 @@ function describeAlternative(plan: Plan, verdict: DesignVerdict): ListItem {
   // The model compares peak rows, which would contradict the rows in the summary.
   const reason =
     isCorrect && rejected.startsWith('Stores ') && size && writes
-      ? ['Stores ', printHeadline(size), ' and writes ', printHeadline(writes), '.'].flat()
+      ? [
+          'Stores ',
+          printHeadline(size),
+          ' and writes ',
+          printHeadline(writes),
+          `.${explainLoss(comparison, verdict)}`,
+        ].flat()
       : templateText(rejected, plan);
   // No rule was run for another design, so none gets a tick.
   return {
@@ -52,8 +78,8 @@ function describeAlternative(plan: Plan, verdict: DesignVerdict): ListItem {
 }
 
 /** Each other design with the reason against it. A library leaves no choice. */
-export function alternativesSection(plan: Plan): Section | undefined {
-  const distinct = listDistinct(plan, plan.designs);
+export function alternativesSection(plan: Plan, comparison: DesignComparison): Section | undefined {
+  const distinct = listDistinct(plan);
   const others = findOwner(plan.profile) ? [] : distinct.filter(({ rejected }) => rejected !== undefined);
   const obstacleOf = ({ rejection, conditions }: DesignVerdict): string | undefined =>
     conditions.find(({ id }) => id === rejection?.condition)?.instead;
@@ -68,7 +94,7 @@ export function alternativesSection(plan: Plan): Section | undefined {
   const possible = others.filter((verdict) => obstacleOf(verdict) === undefined);
   return sectionOf(
     'Alternatives',
-    listOf(undefined, [...possible.map((verdict) => describeAlternative(plan, verdict)), ...impossible]),
+    listOf(undefined, [...possible.map((verdict) => describeAlternative(plan, comparison, verdict)), ...impossible]),
   );
 }
 

@@ -8,6 +8,8 @@ const gap = 2;
 /** A row's label may stand above its numbers when its column would be wider than this. */
 const narrowestLabel = 14;
 const narrowestProse = 24;
+/** A terse cell, such as `any after 7 d`, should not take a line for each word. */
+const narrowestTerse = 13;
 
 type Words = readonly Word[];
 
@@ -116,7 +118,9 @@ function fitColumns(
     const head = heads[index] ?? [];
     const natural = Math.max(0, lengthOf(head), ...cells.map(lengthOf));
     const unbreakable =
-      prose && !terse ? Math.min(natural, narrowestProse) : Math.max(longest(head), ...cells.map(longest));
+      prose && !terse
+        ? Math.min(natural, narrowestProse)
+        : Math.max(terse ? Math.min(natural, narrowestTerse) : 0, longest(head), ...cells.map(longest));
     const narrowest = index === 0 && isLabelled(table) ? Math.min(narrowestLabel, natural) : unbreakable;
     return { align, prose, narrowest, natural, body: Math.max(0, ...cells.map(lengthOf)) };
   });

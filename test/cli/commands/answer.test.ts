@@ -111,7 +111,7 @@ test.each([
 ])('with %s, the disk is said to leave out an outage: %s', async (flags, isLeftOut) => {
   const { text } = await run(`plan --source kafka --throughput 9000/s ${flags}`);
   expect(text).toMatch(/Provision [\d.]+ [GT]B of disk/);
-  expect(text.includes('Cleanup waits while consumers are behind')).toBe(isLeftOut);
+  expect(text.includes('Cleanup stops in an outage')).toBe(isLeftOut);
 });
 
 describe('a stated value', () => {

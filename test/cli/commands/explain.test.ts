@@ -82,7 +82,7 @@ test.each([`${kafka} --cost aws-rds`, '--source sqs --database dynamodb --throug
 
 test.each([
   [`size ${tooShort}`, /^Size: 375 MB .*\nWith the fix: 45 GB\.\n/],
-  [`rows ${kafka}`, /= 2,000 msg\/s × 6 h\n\n.*--throughput\n.*inbox.shortWindow.length +chosen by the planner\n\n/],
+  [`rows ${kafka}`, /= 2,000 msg\/s × 6 h\n\n.*--throughput\n.*resend-window +chosen by the planner\n\n/],
   [`rows ${kafka} --full`, /\nnarrowCheck\.rows = 43,200,000 rows\n.*either\(/s],
   [`disk ${kafka}`, /20% +provision\.headroom +default/],
   [`cost ${kafka}`, /Add --cost/],

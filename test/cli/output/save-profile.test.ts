@@ -107,7 +107,7 @@ test('only the flags, the design and the chosen values are written', async () =>
     'retry-rate': '0.02%..0.2%',
     source: 'kafka',
     database: 'postgres',
-    'inbox.shortWindow.length': '6 h',
+    'resend-window': '6 h',
     'inbox.messagesPerTransaction': 1,
     'provision.shards': 1,
   });

@@ -42,6 +42,7 @@ crash-rate consumer.crashRate 2/day 5/day
 source-retention source.retention 2d 9d
 message-size source.messageSize 2kB 4kB
 resend-delay producer.upstreamHorizon 1h 9d
+resend-window inbox.shortWindow.length 2h 9d
 replay horizons.replay 1d 9d
 redrive horizons.deadLetter 1d 9d
 outage horizons.outage 1h 2d
@@ -237,10 +238,10 @@ test.each(Array.from({ length: byEffort(5, 300) }, (_, seed) => seed))(
 
 test.each([
   ['--design offsets --window 1d', { window: '1d' }],
-  ['--window 1d', { 'inbox.window': '1d', 'inbox.shortWindow.length': '6 h' }],
+  ['--window 1d', { window: '1d', 'resend-window': '6 h' }],
   ['--design inbox --window 9d', { window: '9d' }],
   ['--design inbox --window forever', { window: 'forever' }],
-])('plan -o saves %s with `window` only if that is the window of the design', async (line, windows) => {
+])('plan -o saves %s with the window that runs', async (line, windows) => {
   const cwd = folderWith();
   await runInMemory(`--source kafka --database pg --throughput 2000/s ${line} -o a.yaml`.split(' '), { cwd });
   const written: object = parse(readFileSync(join(cwd, 'a.yaml'), 'utf8'));

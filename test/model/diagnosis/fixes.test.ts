@@ -14,7 +14,7 @@ const inRedis = (throughput: string): Given => ({
 // The largest node holds some 3e9 keys, which is under 7 d at 5,000 msg/s and under the delay of 20 h at 100,000 msg/s.
 test.each([
   ['5000/s', 3 * 86_400, 'Shorten the window to 3 d'],
-  ['100000/s', undefined, 'Keep the keys in a database on disk'],
+  ['100000/s', undefined, 'or keep the keys in a database on disk'],
 ])('at %s, keys that exceed the largest cache get the window %s as their fix', (throughput, window, advice) => {
   const finding = findingOf(planned(inRedis(throughput)), 'store.large-in-memory');
   expect(finding?.advice).toContain(advice);

@@ -59,7 +59,9 @@ describe('the short dedup window', () => {
 
 describe('the summary', () => {
   test('gives the verdict on the window that is built', () => {
-    expect(summarize(ledger())).toContain('Keep keys for 12 min, which covers a resend after 10 min with a margin.');
+    expect(summarize(ledger())).toContain(
+      'Keep keys for 12 min (--resend-window), which covers a resend after 10 min with a margin.',
+    );
     expect(judgeWindow(ledger())).toContain('✓ 12 min covers an upstream resend (10 min) with 2 min to spare');
     expect(summarize(ledger())).not.toContain('for 7 d');
     expect(judgeWindow(ledger({ design: 'inbox-table' }))).toMatch(
@@ -142,8 +144,7 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     const plan = planOf(unstated);
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^1 h 24 min covers [^.]*, as assumed/);
-    // The window of 1 h 24 min, less 10 min of resends
-    expect(summarize(plan)).toContain('and no outage lasts longer than 1 h 14 min (--outage).');
+    expect(summarize(plan)).toContain('resends, redrives and outages delay a duplicate by at most 1 h 24 min');
     expect(renderDdl(plan, system)).toContain('assumption');
     const stated = planOf({ ...unstated, inbox: { shortWindow: { length: '12 min' } } });
     expect(levelOf(stated, 'window.resend-not-covered')).toBe('warning');

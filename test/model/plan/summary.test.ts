@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { loadProfile, plan, type ProfileValues, renderMarkdown, renderText, summarize } from '../../../src/index.ts';
-import { allowsSimplerInbox } from '../../../src/model/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 
 const kafka = { source: 'kafka', database: 'postgres', throughput: '350/s' };
@@ -17,7 +16,7 @@ test('a warning that messages can be lost makes the summary unsafe, although not
 test('an inbox is not offered if it would get a warning', () => {
   const small = { ...kafka, 'inbox.memory': '2GB' };
   expect(summarize(planOf({ ...small, design: 'inbox' })).findings).toMatchObject({ failure: 0, warning: 1 });
-  expect([kafka, small].map((values) => allowsSimplerInbox(planOf(values)))).toEqual([true, false]);
+  expect([kafka, small].map((values) => /--design\s+inbox/.test(renderText(planOf(values))))).toEqual([true, false]);
 });
 
 test("at-least-once as a flag is not taken for a provider's key that 0.4.0 saved", async () => {

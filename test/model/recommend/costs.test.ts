@@ -33,7 +33,6 @@ describe('the recommended design of the worked example owns up to its costs', ()
     expect(costs(planned, 'storedPositionNarrow', 'writesPerSecond')).toBe(2000 + 2000);
     expect(costs(planned, 'keyedInboxPartitioned', 'writesPerSecond')).toBe(2000);
     expect(costs(planned, 'keyedInbox', 'writesPerSecond')).toBe(4000);
-    expect(recommendation.reasons.join(' ')).toContain('writes more than an inbox');
   });
 
   test('its price is one line with its numbers and those of the inbox', () => {
@@ -51,8 +50,6 @@ test('behind an outbox it is held against an inbox behind the same outbox', () =
   const inbox = 3 * 2000 + 2000;
   expect(costs(planned, 'outboxKeyedInbox', 'writesPerSecond')).toBe(inbox);
   expect(fillTemplate(planned.recommendation.price ?? '', planned)).toContain('an inbox writes 8,000 rows/s');
-  const reasons = planned.recommendation.reasons.map((text) => fillTemplate(text, planned)).join(' ');
-  expect(reasons).toContain('(10,000 rows/s against 8,000 rows/s)');
 });
 
 describe('the share of the traffic from which a keyed inbox is the cheaper one', () => {

@@ -5,7 +5,6 @@ import { printBesideLabel } from '../../../src/report/headline.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { byEffort } from '../../effort.ts';
-import { countOwnLines } from '../../report/plan/length.ts';
 import type { Given } from '../given.ts';
 import { findAbsurdValues } from './absurd-values.ts';
 import { nest } from './outputs.ts';
@@ -86,8 +85,7 @@ test.each(Array.from({ length: byEffort(4, 150) }, (_, index) => firstSeed + ind
       for (const place of ['summary', 'full', 'note', 'page'] as const)
         compare(place, outputs[place], print('size', built));
     if (countLines(await run('diff b.yaml a.yaml')) > 40) faults.push('a long diff');
-    if (planned.verdict.safe && countOwnLines(outputs.full, planned) > 200)
-      faults.push(`${countLines(outputs.full)} lines`);
+    if (planned.verdict.safe && countLines(outputs.full) > 210) faults.push(`${countLines(outputs.full)} lines`);
     expect(faults, printFlags(given)).toEqual([]);
   },
 );

@@ -15,7 +15,7 @@ import { describeWindow } from '../../../src/report/sections/window-verdict.ts';
 import { planDocument } from '../../../src/report/plan/json.ts';
 import { printExact } from '../../../src/units/index.ts';
 import { byEffort } from '../../effort.ts';
-import { compareWithAim, omitProblems } from '../../report/plan/length.ts';
+import { countLines, isOrdinary, summaryLines } from '../../report/plan/length.ts';
 import type { Given } from '../given.ts';
 import { type Dice, listServices, type Service } from './services.ts';
 import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
@@ -273,8 +273,7 @@ export const properties: Readonly<Record<string, Property>> = {
     const text = renderText(planned);
     const lines = text.split('\n');
     return [
-      // Nothing is cut to fit, so a service with many stated values exceeds the aim.
-      compareWithAim(omitProblems(text), planned) > 1.5 && `the summary has ${lines.length} lines`,
+      isOrdinary(planned) && countLines(text) > summaryLines.most && `the summary has ${lines.length} lines`,
       lines.some((line) => line.length > 80) && 'a line is too long',
       renderMarkdown(planned).length > 8000 && 'the note is too long',
     ];

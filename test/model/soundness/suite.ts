@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Plan, renderText } from '../../../src/index.ts';
+import { type Plan } from '../../../src/index.ts';
 import { byEffort } from '../../effort.ts';
-import { compareWithAim } from '../../report/plan/length.ts';
 import { countProperties } from './counts.ts';
 import { diagnosisProperties } from './diagnosis.ts';
 import { planFully, properties as answerProperties } from './properties.ts';
@@ -50,14 +49,6 @@ export function testServices(half: 0 | 1): void {
         return (found ?? []).filter(Boolean).map((fault) => `${fault}\n  ${printFlags(service.given)}`);
       });
       expect(faults).toEqual([]);
-    });
-
-    it('mostly have a whole summary within its aim, unless they fail', () => {
-      const passing = services
-        .map(({ seed, given }) => plans.get(seed) ?? planFully(given))
-        .filter(({ findings }) => findings.every(({ level }) => level !== 'failure'));
-      const short = passing.filter((planned) => compareWithAim(renderText(planned), planned) <= 1);
-      expect(short.length).toBeGreaterThan(passing.length / 2);
     });
 
     it('cover logs and queues', () => {

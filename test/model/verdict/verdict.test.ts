@@ -92,8 +92,8 @@ describe('a stated window', () => {
   });
 
   it.each([
-    [`${offsets} --set inbox.window=24h`, 'Keep keys for 6 h (not your 1 d)'],
-    [`${kafka} --throughput 2000/s --window 1h`, 'Keep keys for 6 h (not your 1 h)'],
+    [`${offsets} --set inbox.window=24h`, 'Your window of 1 d applies only to an inbox'],
+    [`${kafka} --throughput 2000/s --window 1h`, 'Your window of 1 h applies only to an inbox'],
     [`${kafka} --throughput 10/s --effect absolute --window 1h`, 'this design has no inbox table'],
   ])('is said not to apply in %s', async (line, words) => {
     expect(await run(line)).toContain(words);

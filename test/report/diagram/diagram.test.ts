@@ -69,7 +69,7 @@ it('does not advertise zero missed duplicates for a design whose conditions fail
 });
 
 it('lists each condition of the reviewed and the recommended design as one task', () => {
-  const planned = ledger({ design: 'inbox-table', 'inbox.window': '1 d' });
+  const planned = ledger({ design: 'time-partitioned-inbox', 'inbox.window': '1 d', 'producer.stableEventTime': 'no' });
   const tasks = renderMarkdown(planned).match(/^- \[.\] .*/gm) ?? [];
   const all = [
     ...listSetup(planned.profile, designOf(planned.selected)),
@@ -85,10 +85,10 @@ it('lists each condition of the reviewed and the recommended design as one task'
 });
 
 it('draws the reviewed design, and lists what the recommended one does differently', () => {
-  const report = renderMarkdown(ledger({ design: 'inbox-table' }));
+  const report = renderMarkdown(ledger({ design: 'time-partitioned-inbox', 'producer.stableEventTime': 'no' }));
   expect(report.match(/```mermaid/g)).toHaveLength(1);
   const differences = report.split('\n```\n\n')[1]?.split('\n\n').slice(0, 2).join('\n');
-  expect(differences).toMatch(/^\*\*Recommended: stored offsets/);
+  expect(differences).toMatch(/^\*\*Recommended, with the fix: stored offsets/);
   expect(differences).toMatch(/^- \*\*Rebalance.*Removed by stored offsets\.$/m);
   expect(differences).not.toContain('86,400');
 });

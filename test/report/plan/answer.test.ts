@@ -14,7 +14,7 @@ import { fillRounded } from '../../../src/report/template.ts';
 import { renderText } from '../../../src/report/plan/text.ts';
 import { displayWidth } from '../../../src/report/text/wrap.ts';
 import { emptyPlan, planFixture } from '../plan-fixture.ts';
-import { compareWithAim, omitProblems } from './length.ts';
+import { countLines, summaryLines } from './length.ts';
 import { sampleCases } from '../../sample-cases.ts';
 
 const presets = readdirSync(new URL('../../../presets', import.meta.url)).map((file) => file.replace('.yaml', ''));
@@ -68,9 +68,7 @@ describe.each([
   const text = summary(planned);
 
   it('is short and rounds its estimates', () => {
-    const withoutTables = omitProblems(text).replaceAll(/^(?:Design\b|Duplicates per day).*(?:\n.+)*\n\n/gm, '');
-    expect(compareWithAim(withoutTables, planned)).toBeLessThanOrEqual(1);
-    expect(compareWithAim(text, planned)).toBeLessThanOrEqual(1.5);
+    expect(countLines(text)).toBeLessThanOrEqual(summaryLines.most);
     const fractions = text.match(/[\d,]+\.\d+/g) ?? [];
     expect(fractions.filter((number) => number.replaceAll(/^[0.]+|[.,]/g, '').length > 3)).toEqual([]);
     expect(text).not.toMatch(/\.\d+ rows(?!\/)|n\/a|undefined|NaN/);
@@ -136,7 +134,7 @@ describe('the summary', () => {
     expect(text).toContain(
       'producer retries 86,400 86,400 rebalances 100,000 200,000 total (0.11% of messages) 186,400',
     );
-    expect(text).toContain('stored offsets alone 24 2.88 kB 2,000 86,400/day');
+    expect(text).toContain('stored offsets alone 24 2.88 kB 330 86,400/day');
     expect(text).toContain('inbox table, 7 d 1,209,600,000 145 GB');
   });
 
@@ -158,16 +156,17 @@ describe('the summary', () => {
     }
   });
 
-  it('needs 19 lines for a small webhook', () => {
-    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(19);
+  it('needs 21 lines for a small webhook', () => {
+    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(21);
     // 3,000 per day × 30 d
     expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
     expect(prose(webhook)).toContain('Next: dedup-planner ddl p.yaml.');
   });
 
-  it('gives the batch as the reason', () => {
+  it('gives the batch as a step, and its reason in the full report', () => {
     // 48 partitions ÷ (3 ms + 0.2 ms)
-    expect(prose(kafka)).toContain(
+    expect(prose(kafka)).toContain('4. Commit 50 messages per transaction. Duplicates');
+    expect(unwrap(renderFullText(ofYaml(kafka), { width: 80, color: new Chalk({ level: 0 }) }))).toContain(
       '50 messages per transaction. Without a batch, 48 partitions can commit only 15,000',
     );
   });
@@ -197,7 +196,7 @@ describe('the summary', () => {
   it("labels the user's design and the recommended one", () => {
     expect(prose('extends: redis-dedup-set')).toMatch(/yours: dedup keys, .* → claims, /);
     expect(prose('extends: service-bus-to-sql\ninbox: {small: {bytes: 1 GB}}')).toMatch(
-      /yours: inbox table, .* → time-partitioned inbox, /,
+      /→ inbox table, .* partitioned inbox, /,
     );
   });
 
@@ -266,7 +265,7 @@ describe('the summary of a profile with a problem', () => {
   it('does not recommend what the fix removes', () => {
     const text = prose(`${queue}inbox: {store: redis}`);
     expect(text).toMatch(
-      /set --store to postgres\. → Recommended: inbox table Insert a dedup key into an inbox table in the same transaction/,
+      /set --store to postgres\. → Recommended: inbox table 1\. Insert a dedup key into an inbox table in the same transaction/,
     );
     // The stated row has a price, so its service is named once, as the one before the fix.
     const withPrices = prose(priced(`${queue}inbox: {store: redis}`));

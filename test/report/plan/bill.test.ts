@@ -25,7 +25,8 @@ test.each<[string, Given, string]>([
   ],
   // 2,000 writes/s for 730 h at $0.625 per million.
   ['aws-dynamodb', { ...flatInbox, 'inbox.store': 'dynamodb' }, 'Transactions add $3,285 per month to your own writes'],
-  ['aws-elasticache', {}, "The dedup's share of "],
+  ['aws-elasticache', {}, 'The whole bill for a cache.'],
+  ['aws-elasticache', { 'effect.system': 'redis' }, "The dedup's share of "],
   ['aws-elasticache-serverless', {}, 'Data stored and commands on Amazon ElastiCache Serverless (list prices, '],
   ['gcp-memorystore', {}, 'The whole bill for capacity tier '],
 ])('the bill on %s with %j fits the summary', (service, given, expected) => {
@@ -39,5 +40,5 @@ test.each<[Given, string]>([
   [{}, "Prices are each design's share of the Amazon RDS bill. With the recommended design, the whole bill is $"],
   [{ 'cost.existing.instance': 'db.r6g.large' }, 'Prices are what each design adds to the Amazon RDS bill.'],
 ])('below several prices, the bill for %j names its design', (given, expected) => {
-  expect(plainText(describeBill(planOn('aws-rds', given), true) ?? '')).toContain(expected);
+  expect(plainText(describeBill(planOn('aws-rds', given), 'cost') ?? '')).toContain(expected);
 });

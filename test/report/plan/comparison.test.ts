@@ -9,7 +9,7 @@ import { systems } from '../../../src/systems/index.ts';
 import { printEstimate } from '../../../src/units/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import type { Given } from '../../model/given.ts';
-import { countOwnLines } from './length.ts';
+import { countLines, summaryLines } from './length.ts';
 import { combine, rotateCases, selectPairs } from '../../sample-cases.ts';
 
 const planWith = (values: Given) => plan(loadProfile({ values }), { details: false });
@@ -74,7 +74,7 @@ describe('the summary', () => {
       .replace(/^[✗!] .*(?:\n.+)*\n\n/m, '')
       .replace(/^Next: apply.*/ms, '');
     expect(text.split('\n\n')[1]).toMatch(/^[✓→] (?:Recommended:|Built into|(?:With the fix, y|Y)our design)/);
-    expect(countOwnLines(text, planned)).toBeLessThanOrEqual(30);
+    expect(countLines(renderText(planned))).toBeLessThanOrEqual(summaryLines.most);
     expect(text.match(/[a-z]+(?:\.[a-zA-Z]+)+/g)?.filter((name) => inputAt(name)) ?? []).toEqual([]);
     expect(unwrap(text)).not.toMatch(/Keep \w+ for(?: [\d.]+ \w+)+\. |Watch|Keys are 30 B|more condition|per worker/);
     const note = renderMarkdown(planned).replace(/```mermaid.*```/s, '');
@@ -99,7 +99,7 @@ describe('a table has the size that it has as the stated design', () => {
   ];
 
   it.each(rotateCases(combine(services, inputs.design.choices)))('for %j next to %s', (named, design) => {
-    const pairs = compareDesigns(planWith({ throughput: '80/s', ...named, design })).flatMap((row) => {
+    const pairs = compareDesigns(planWith({ throughput: '80/s', ...named, design })).rows.flatMap((row) => {
       const stated = plan(withValues(row.plan.profile, { design: nameChoice(row.design) }), {
         comparison: false,
         unused: false,
@@ -125,15 +125,17 @@ it.each<[Given, string, string[]]>([
   [{ design: 'at-most-once' }, 'at-most-once', ['loses messages', 'retries', 'resends']],
   [{ database: 'clickhouse', window: '7 d' }, 'inbox table', ['cannot be used']],
 ])('with %j, %s misses %j', (values, name, expected) => {
-  const rows = compareDesigns(planWith({ ...kafka, throughput: '3000/s', ...values }));
+  const { rows } = compareDesigns(planWith({ ...kafka, throughput: '3000/s', ...values }));
   expect(rows.find((row) => row.name === name)?.misses.map(({ text }) => text)).toEqual(expected);
 });
 
 it('says how to keep keys for the stated window, and that advice works', () => {
   const service = { ...kafka, throughput: '3000/s', window: '1 d' };
-  expect(say(service)).toMatch(/removes redeliveries and replays.* 6 h \(not your 1 d\).* set --resend-delay/);
-  const longer = planWith({ ...service, 'resend-delay': '1 d' });
-  expect(readHeadline(longer).window?.value).toBeGreaterThanOrEqual(86_400);
+  expect(say(service)).toMatch(
+    /removes redeliveries and replays.* 6 h \(--resend-window\).* Your window of 1 d applies only/,
+  );
+  const longer = planWith({ ...service, 'resend-window': '1 d', design: 'offsets' });
+  expect(readHeadline(longer).window?.value).toBe(86_400);
   expect(longer.verdict.safe).toBe(true);
 });
 
@@ -153,14 +155,14 @@ describe('a plain inbox', () => {
     expect(planWith(service).recommendation.key).not.toBe('keyedInbox');
     expect(say(service).includes('--design inbox')).toBe(isOffered);
     const chosen = planWith({ ...service, design: 'inbox' });
-    const isLeftAlone = !/Recommended/.test(renderText(chosen) + renderMarkdown(chosen));
+    const isLeftAlone = !/Recommended|--design/.test(renderText(chosen) + renderMarkdown(chosen));
     expect(chosen.verdict.safe && isLeftAlone).toBe(isOffered);
   });
 
   it('comes with what it adds', () => {
     // 200 msg/s × 200 B × (7 d − 1.1 d)
     expect(say({ ...kafka, throughput: '200/s', 'row-size': '200 B', cost: 'aws' })).toMatch(
-      /adds 20\.4 GB and \$[\d.]+ per month/,
+      /If you can spare 20\.4 GB more/,
     );
   });
 });
@@ -189,28 +191,29 @@ describe.each([100, 3000])('a question about the window at %d msg/s', (rate) => 
 
 it('quotes the window that the user typed, and shows the inbox that it offers, after a fix', () => {
   const text = say({ ...kafka, throughput: '300/s', window: '10 min', replay: '3 d', 'resend-delay': '1 h' });
-  expect(text).toContain('(not your 10 min)');
-  expect(text).toMatch(/--design inbox.* 10 min 180,000 .* older replays, late resends inbox table, 4 d 103,680,000 /);
+  expect(text).toContain('Your window of 10 min applies only');
+  expect(text).toMatch(/ 10 min 180,000 .* older replays, late resends inbox table, 4 d 103,680,000 .*--design inbox/);
 });
 
 it('keeps the conditions of the recommendation apart from those of a design that the user can keep', () => {
   expect(say({ ...kafka, throughput: '5000/s', design: 'inbox' })).toMatch(
-    /Recommended: .* of its own: Callers stop resending within 1 h .* are for your design.* Safe if .* No duplicate arrives more than 7 d/,
+    /Trade-off .* If callers stop resending within 1 h,.* Safe if .* No duplicate arrives more than 7 d/,
   );
 });
 
 it('does not urge a change to a design for which the stated window is too short', () => {
   const text = say({ ...kafka, throughput: '20/s', design: 'stored-offsets', window: '1 h' });
-  expect(text).toMatch(/✓ Your design .* would need a longer window.* older replays .*→ offsets \+ dedup table, 1 h/);
+  expect(text).toMatch(/✓ Your design .* older replays .*→ offsets \+ dedup table, 1 h.* You can keep yours/);
   expect(text).not.toContain('Recommended');
 });
 
 it.each<[Given, string]>([
-  [{}, 'an assumed resend delay of 10 min'],
-  [{ window: '7d' }, 'A resend after 6 h is applied twice'],
-  [{ 'resend-delay': '15min' }, 'Beyond that window, a resend is applied twice'],
+  [{}, 'The resend delay is unknown, and 1 d would exceed the default limit of 20 GB'],
+  [{ throughput: '500/s' }, 'an assumed resend delay of 10 min'],
+  [{ window: '7d' }, 'resends after 6 h'],
+  [{ 'resend-delay': '15min' }, 'Safe if Callers stop resending within 18 min'],
   // 3,000 rows/s of 100 B.
-  [{ 'resend-delay': '15min', 'row-size': '100B' }, 'so add 1.08 GB per hour of outage (--outage)'],
+  [{ 'resend-delay': '15min', 'row-size': '100B' }, 'adds 1.08 GB per hour (--outage)'],
   [{ source: 'sqs' }, 'Acknowledge only after the commit'],
   [{ source: 'stripe' }, 'Respond with success only after the commit'],
   [{ source: 'jetstream', redrive: 'none' }, 'Keep keys for 7 d, as a margin'],
@@ -221,19 +224,21 @@ it.each<[Given, string]>([
   [{ source: 'sqs-fifo', throughput: '50/s' }, "The broker's own deduplication does not stop redeliveries"],
   [{ design: 'inbox' }, 'Check that the key and the effect are written in one transaction'],
   [{ design: 'offsets', throughput: '20/s' }, 'Check that the offset is written in the same transaction'],
-  // 3,000 rows/s of 100 B for 7 d, less those of 1 d and the expired tenth: 181.44 GB - 28.51 GB.
-  [{ design: 'inbox', 'row-size': '100B', 'inbox.shortWindow.length': '1d' }, 'only if saving 153 GB is worth'],
+  [
+    { design: 'inbox', 'row-size': '100B', 'inbox.shortWindow.length': '1d' },
+    'choose --design stored-offsets --resend-window 1d',
+  ],
   // At twice the rate, the backlog takes as long to drain as the outage lasted.
   [
     { source: 'rabbitmq', window: '6d', 'consumer.drainRate': '6000/s' },
     '3 d, so that its backlog drains before keys expire',
   ],
   [{ effect: 'versioned' }, 'would not stop an older message from overwriting a newer value'],
-  [{ source: 'kinesis' }, 'keeps all keys for 7 d to allow for redrives (--window). With offsets, keep only'],
-  [{ source: 'kinesis', redrive: '10d' }, 'keeps all keys for 10 d to allow for redrives (--window).'],
+  [{ source: 'kinesis' }, 'partitioned inbox, 1 d 259,200,000'],
+  [{ source: 'kinesis', redrive: '10d' }, 'any after 10 d'],
   [{ source: 'stripe', throughput: '20/s', window: '1h' }, 'older replays, late redeliveries'],
   [{ source: 'kinesis', 'resend-delay': '10min' }, 'a resend after 10 min plus 2 min of other delays'],
-  [{ source: 'kinesis' }, 'an assumed resend delay of 10 min plus 2 min'],
+  [{ source: 'kinesis', throughput: '500/s' }, 'an assumed resend delay of 10 min plus 2 min'],
   [{ effect: 'versioned' }, 'The version must increase with every change'],
   [{ effect: 'upsert' }, 'commit offsets after processing'],
   [{ partitions: '48', instances: '12', 'rebalance-rate': '10/day' }, 'One consumer does not commit before'],
@@ -255,8 +260,8 @@ it('gives nearly equal limits of delays as one', () => {
 });
 
 it('names in the design note the delay that a stated window misses', () => {
-  const note = renderMarkdown(planWith({ ...kafka, throughput: '3000/s', window: '1d' }));
-  expect(note).toContain('The inbox keeps keys for 1 d, but a manual replay can come 7 d late.');
+  const note = renderMarkdown(planWith({ ...kafka, throughput: '3000/s', window: '1d', replay: '7d' }));
+  expect(note).toContain('The window of 1 d is too short: a manual replay after 7 d is not covered');
   expect(note).not.toContain('longest resend delay (10 min)');
 });
 
@@ -282,6 +287,6 @@ describe.each(['kafka', 'sqs'])('a table on %s that is never cleaned', (source) 
 
 it('promises a saving from a unique key only if its rows are deleted', () => {
   const values = { ...kafka, source: 'sqs', effect: 'insert', design: 'inbox', window: '30d', throughput: '100/s' };
-  expect(say(values)).toContain('there is no need to change');
-  expect(say({ ...values, 'inbox.rowRetention': '30d' })).toContain('only if saving');
+  expect(say(values)).toContain('You can keep yours');
+  expect(say({ ...values, 'inbox.rowRetention': '30d' })).toContain('needs no table and saves space');
 });

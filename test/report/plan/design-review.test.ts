@@ -92,7 +92,9 @@ describe('an insert', () => {
   });
 
   it('still has the window of its own inbox checked', async () => {
-    expect(await run(`${sqs} 5/s --effect insert --window 1h`)).toMatch(/✗ The window of 1 h .* unique index/);
+    expect(await run(`${sqs} 5/s --effect insert --window 1h`)).toMatch(
+      /✗ The window of 1 h .* → inbox table, 5 d .* unique key/,
+    );
   });
 });
 
@@ -202,9 +204,10 @@ describe('a large service', () => {
   it('gets the same recommendation with another design under review, which keeps its own batch', async () => {
     const flags = '--source kafka --database dynamodb --throughput 4000/s --peak 2 --partitions 64';
     expect(await run(flags)).toMatch(/^(?!.*Commit).*→ inbox table with TTL/);
-    const [yours, recommended] = (await run(`${flags} --design stored-offsets`)).split('Recommended:');
-    expect(yours).toContain('Commit 49 messages');
-    expect(recommended).toMatch(/^(?!.*Commit).* Duplicates .*→ inbox table with TTL/);
+    expect(await run(`${flags} --design stored-offsets`)).toMatch(
+      /Commit 49 messages.* Messages per transaction: 1 for inbox table with TTL/,
+    );
+    expect(await run(`${flags} --design stored-offsets --json`)).toContain('"recommended": "inbox-table"');
   });
 });
 

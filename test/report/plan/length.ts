@@ -6,13 +6,12 @@ export const listSystemLimits = (summary: string, { profile }: Plan): readonly s
     ...new Set(Object.values(profile.systems ?? {}).flatMap(({ requires = [] }) => requires.map(({ text }) => text))),
   ].flatMap((text) => new RegExp(text.replaceAll(/[().]/g, '\\$&').replaceAll(' ', '\\s+')).exec(summary)?.[0] ?? []);
 
-/** The lines of a summary, without those conditions, which are never left out for lack of room. */
-export const countOwnLines = (summary: string, planned: Plan): number =>
-  summary.trimEnd().split('\n').length - listSystemLimits(summary, planned).flatMap((text) => text.split('\n')).length;
+/** Every printed line, at the width of the text. */
+export const countLines = (text: string): number => text.trimEnd().split('\n').length;
 
-/** Those lines as a multiple of their aim, which is 28, or 34 with a price. */
-export const compareWithAim = (summary: string, planned: Plan): number =>
-  countOwnLines(summary, planned) / (planned.cost === undefined ? 28 : 34);
+/** The limits of a summary apply to plans without a problem or a price, because neither is ever cut. */
+export const isOrdinary = ({ findings, cost }: Plan): boolean =>
+  cost === undefined && findings.every(({ level }) => level === 'info');
 
-/** Every problem is shown, however many there are. */
-export const omitProblems = (summary: string): string => summary.replace(/^[✗!] .*(?:\n.+)*\n\n/m, '');
+/** In lines of 80 columns. Only a very large service on systems with several requirements exceeds the usual limit. */
+export const summaryLines = { median: 30, usual: 40, most: 52 };

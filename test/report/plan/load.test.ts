@@ -8,7 +8,7 @@ const planOf = (given: Given) => plan(loadExample(given));
 const summaryOf = (given: Given): string => renderText(planOf(given)).replaceAll(/\s+/g, ' ');
 
 test.each<[Given, RegExp]>([
-  [{ 'inbox.store': 'postgres' }, /At peak, including your own writes: 1–3 vCPUs and 4\d0 IOPS\./],
+  [{ 'inbox.store': 'postgres' }, /B 4\d0 resends .*At peak, with your own writes: 1–3 vCPUs and the IOPS above\./],
   [{ 'inbox.store': 'postgres', 'provision.shards': '2' }, /about 1 vCPU and 3\d0 IOPS per shard\./],
   [{ 'inbox.store': 'postgres', 'provision.existing.vcpus': '4' }, /has 63% of its CPU to spare.* 5,400 msg\/s/],
   [{ 'inbox.store': 'postgres', 'workload.throughput': '200/s' }, /: under 1 vCPU and /],

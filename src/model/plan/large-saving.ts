@@ -1,0 +1,104 @@
+import { evaluateDesign } from '../cost/quote.ts';
+import { type Design, type DesignContext, findKeyTable } from '../designs/design.ts';
+import { hasShortWindow } from '../designs/index.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
+import { flag, type Profile } from '../inputs/profile.ts';
+import { configureFor, restate } from '../recommend/configuration.ts';
+import { shortWindowInput } from '../recommend/fitting-window.ts';
+import { batchInput } from '../recommend/scale.ts';
+import type { Correction } from '../results/cure.ts';
+import { countShards } from '../tables/load-settings.ts';
+import type { ComparedDesign, DesignComparison } from './comparison.ts';
+import {
+  type Expenses,
+  type LoadMeasure,
+  matters,
+  type Measure,
+  needsFarLess,
+  needsLess,
+  readExpense,
+} from './expense.ts';
+import { measureTables, toSource } from './headline.ts';
+import { expandChange, isAsSafe, listChanges, proposeMode } from './savings.ts';
+
+/** A change within a design that saves enough for the summary. */
+export interface LargeSaving {
+  readonly change: Correction;
+  readonly measure: Measure;
+  readonly result: Expenses;
+  /** The rival with the same change, if that helps it too. */
+  readonly rival?: Expenses;
+}
+
+function measureExpenses(context: DesignContext, design: Design): Expenses {
+  const { profile, value } = context;
+  const { read } = evaluateDesign(context, design);
+  const figures = measureTables(
+    toSource(profile, (id) => value(id) ?? read(id)),
+    design,
+  );
+  return { figures, shards: countShards(profile), bill: profile.pricing && read('cost.total') };
+}
+
+/** The short window stays, because smaller rows would otherwise get a longer one. */
+function applyTo({ design, figures, plan: { profile } }: ComparedDesign, change: Correction): DesignContext {
+  const window = hasShortWindow(design) && { [shortWindowInput]: figures.window?.value };
+  const { pricing } = profile;
+  const service = pricing?.otherModes?.find(({ id }) => id === change.value);
+  const priced = pricing && service ? { ...profile, pricing: { ...pricing, service } } : profile;
+  return configureFor(restate(priced, { ...window, ...expandChange(profile, change) }), design).context;
+}
+
+/** What a row of the comparison would take after a change. */
+export const measureChanged = (row: ComparedDesign, change: Correction): Expenses =>
+  measureExpenses(applyTo(row, change), row.design);
+
+/** Another layout is a row of the comparison, and a sender's ids are not the user's to change. */
+function isOffered(profile: Profile, { input }: Correction): boolean {
+  if (input === 'inbox.key.order')
+    return flag(profile, 'source.pushes') !== true && profile.systems?.source?.ids?.stable === undefined;
+  return input === batchInput || input === 'inbox.window' || input === shortWindowInput;
+}
+
+/** The first that a change clearly lowers is reported. */
+const measures: Readonly<Record<LoadMeasure, readonly Measure[]>> = {
+  bill: ['bill'],
+  cost: ['bill', 'cost'],
+  iops: ['iops', 'vcpus'],
+  writes: ['ram', 'size'],
+};
+
+/** The change that saves most, if one saves about a third and the amount matters. */
+export function findLargeSaving(
+  { rows, advised: row, load }: DesignComparison,
+  rival?: ComparedDesign,
+): LargeSaving | undefined {
+  if (row === undefined) return undefined;
+  const { design, plan } = row;
+  // Without an instance, the summary prints no bill to compare with.
+  const wanted = measures[load].filter((measure) => measure !== 'bill' || plan.cost?.instance !== undefined);
+  const isWorthSearching = wanted.some((measure) =>
+    matters(readExpense(row, measure === 'bill' ? 'cost' : measure), measure),
+  );
+  if (design.tables.length === 0 || design.key !== plan.assessment.key || !isWorthSearching) return undefined;
+  const current = { context: contextOf(plan.profile), design };
+  const tried = listChanges(current.context, design)
+    .filter((change) => isOffered(plan.profile, change))
+    .filter(({ input }) => input !== 'inbox.window' || !rows.some(({ isShortened }) => isShortened))
+    .concat(plan.profile.pricing?.otherModes?.map(proposeMode) ?? [])
+    .flatMap((change) => {
+      const context = applyTo(row, change);
+      return isAsSafe({ context, design }, current) ? { change, result: measureExpenses(context, design) } : [];
+    })
+    // A smaller share of the same bill saves no money.
+    .filter(({ result }) => row.bill === undefined || matters(row.bill - readExpense(result, 'bill'), 'bill'));
+  const [best] = wanted.flatMap((measure) =>
+    tried
+      .filter(({ result }) => needsFarLess(result, row, measure))
+      .toSorted((one, other) => readExpense(one.result, measure) - readExpense(other.result, measure))
+      .map((each) => ({ ...each, measure })),
+  );
+  if (best === undefined || rival === undefined || findKeyTable(rival.design) === undefined) return best;
+  const changed = measureChanged(rival, best.change);
+  return needsLess(changed, rival, best.measure) ? { ...best, rival: changed } : best;
+}

@@ -1,0 +1,25 @@
+import { designOf, hasShortWindow } from '../designs/index.ts';
+import { inputNumber } from '../evaluation/input-values.ts';
+import type { Plan } from '../results/plan.ts';
+import type { Requirement } from '../results/verdict.ts';
+
+/** The requirements of the selected or the recommended design. */
+export const findRequirements = ({ verdict, recommendation }: Plan, key: string): readonly Requirement[] =>
+  key === verdict.key ? verdict.requirements : recommendation.requirements;
+
+export const listOpenLimits = (plan: Plan, key: string): readonly Requirement[] =>
+  findRequirements(plan, key).filter(({ state, limit }) => state === 'open' && limit !== undefined);
+
+/** A stated resend delay meets its requirement, but a short window has so little margin that it stays a condition. */
+export function listMainLimits(plan: Plan, key: string): readonly Requirement[] {
+  const open = listOpenLimits(plan, key).filter(({ minor }) => minor !== true);
+  const resend = inputNumber(plan.profile, 'narrowCheck.upstreamDelay');
+  // An assumed delay shares the window with the resends, and has already been given its margin.
+  const partner = open.find(({ inputs: [input = ''] }) => plan.shortWindow?.assumed.includes(input));
+  return findRequirements(plan, key).flatMap((each) => {
+    if (open.includes(each)) return each;
+    if (each.id !== 'delay.upstream' || each.state !== 'met' || !(resend > 0) || !hasShortWindow(designOf({ key })))
+      return [];
+    return { ...each, limit: partner?.limit ?? each.text.slice(0, -1), ...(partner && { seconds: resend }) };
+  });
+}

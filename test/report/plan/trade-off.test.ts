@@ -1,0 +1,195 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { PlanDocument } from '../../../src/index.ts';
+import { printMoney } from '../../../src/units/money.ts';
+import { folderWith } from '../../cli/folder.ts';
+import { runInMemory } from '../../cli/program.ts';
+
+const run = async (line: string, files = {}) =>
+  (await runInMemory(line.split(' '), { cwd: folderWith(files) })).stdout.replaceAll(/\s+/g, ' ');
+const readJson = async (flags: string, files = {}): Promise<Required<PlanDocument>> =>
+  JSON.parse(await run(`plan ${flags} --json`, files));
+
+const kafka = '--source kafka --database postgres --throughput';
+const mysql = '--source kafka --database mysql --throughput 2000/s --cost aws';
+const redis = '--source kinesis --database redis --throughput 2000/s --cost aws';
+const sqs = '--source sqs --database postgres --throughput';
+const profile = 'source: kafka\ndatabase: postgres\nthroughput: 800/s\nwindow: 7d\n';
+
+describe('the rows', () => {
+  it.each(['text', 'markdown', 'html'])('have both inboxes, IOPS and the end of each window in %s', async (format) => {
+    const text = (await run(`plan ${kafka} 2000/s --format ${format}`)).replaceAll(/(?:<[^<>]*>|[|\s])+/g, ' ');
+    expect(text).toContain('partitioned inbox, 7 d 1,209,600,000 211 GB 2,100 any after 7 d');
+    expect(text).toContain('9.9 GB 1,600 resends after 6 h');
+    expect(text).toContain('If you need a resend window of 1 d and resends keep their event time, choose');
+  });
+
+  it.each([
+    ['', []],
+    [' --window 7d', [{ kind: 'late', id: 'window', text: 'resends after 6 h' }]],
+  ])('gain a miss in JSON only below a stated window: "%s"', async (flag, misses) => {
+    const { summary } = await readJson(`${kafka} 2000/s${flag}`);
+    expect(summary.comparison).toMatchObject([{ misses: [] }, {}, { recommended: true, misses }, { misses: [] }]);
+  });
+
+  // A Bloom filter needs -ln(p) / ln(2)² bits per key, and a cuckoo filter is 95% full.
+  it.each([
+    ['Bloom', 'redis', 'bloom.errorRate=1%', -Math.log(0.01) / Math.LN2 ** 2],
+    ['cuckoo', 'postgres', 'cuckoo.fingerprint=16', 16 / 0.95],
+  ])('show a stated %s filter on %s', async (name, database, setting, bits) => {
+    const flags = `--source kafka --database ${database} --throughput 200M/day --window 1d --set inbox.${setting}`;
+    expect(Number((await readJson(flags)).summary.size) / ((200e6 * bits) / 8)).toBeCloseTo(1, 3);
+    expect((await run(`plan ${flags}`)).match(/as stated: \w+/g)).toEqual([`as stated: ${name}`]);
+  });
+
+  it('are followed by the inbox with the short window, unless replays need more', async () => {
+    const { summary } = await readJson(`${kafka} 2000/s --design time-partitioned-inbox --window 6h --replay 6h`);
+    expect(summary.safe).toBe(true);
+    expect(await run(`plan ${kafka} 2000/s`)).toContain(
+      `that window too, and needs ${(Number(summary.size) / 1e9).toFixed(2)} GB`,
+    );
+    expect(await run(`plan ${kafka} 2000/s --replay 2d`)).not.toContain('that window too');
+  });
+});
+
+describe('a correct design', () => {
+  it.each([
+    [`${kafka} 2000/s --resend-delay 5d --design time-partitioned-inbox --window 7d`, 'partitioned inbox'],
+    [`${kafka} 2.4/s --design offsets --window 14d`, 'offsets + dedup table'],
+    [`${mysql} --design time-partitioned-inbox`, 'partitioned inbox'],
+    ['--preset small-webhooks', 'inbox table'],
+  ])('keeps the arrow, and gets no second recommendation: %s', async (flags, name) => {
+    const text = (await run(`plan ${flags}`)) + (await run(`plan ${flags} --format markdown`));
+    expect(text).toContain(`→ ${name}, `);
+    expect(text).not.toMatch(/Recommended|--design/);
+    expect((await readJson(flags)).summary.comparison).toContainEqual(
+      expect.objectContaining({ recommended: true, stated: false }),
+    );
+  });
+
+  it('yields to one that needs no table, under its condition', async () => {
+    expect(await run(`plan ${kafka} 2000/s --effect upsert --design inbox`)).toMatch(
+      /needs no table\. If .* choose --design natural-idempotence/,
+    );
+  });
+});
+
+describe('resend-window', () => {
+  it.each([
+    ['resend-window: 2h', ''],
+    ['resend-window: 2h', ' --window 3d'],
+    ['', ' --resend-window 2h'],
+    ['', ' --resend-window 2h --window 3d'],
+    ['inbox.shortWindow.length: 2h', ''],
+    // Released commands override the path in this way.
+    ['inbox.shortWindow.length: 3d', ' --window 2h'],
+  ])('is 2 h with "%s" in the profile and "%s"', async (line, flags) => {
+    const { summary } = await readJson(`a.yaml${flags}`, { 'a.yaml': `${profile}design: offsets\n${line}` });
+    expect(summary.window).toBe(7200);
+  });
+
+  it('is what a saved profile, diff and sweep show as running', async () => {
+    const cwd = folderWith();
+    await runInMemory(`plan ${kafka} 2000/s --window 7d -o a.yaml`.split(' '), { cwd });
+    const saved = readFileSync(join(cwd, 'a.yaml'), 'utf8');
+    expect(saved).toMatch(/^window: 7d # sizes only an inbox.*^resend-window: 6 h/ms);
+    const files = { 'a.yaml': saved, 'b.yaml': saved.replace('7d', '30d') };
+    for (const line of [
+      'diff a.yaml b.yaml',
+      'sweep a.yaml --vary window=7d..30d',
+      `sweep ${kafka} 2000/s --vary window=7d..30d`,
+    ])
+      expect(await run(line, files)).toMatch(/keeps keys for 6 h \(-*resend-window\)/);
+  });
+
+  it.each(['diff a.yaml b.yaml', 'sweep a.yaml --vary throughput=800/s..8000/s'])(
+    'is named by %s if it hides growth',
+    async (line) => {
+      const warns = async (text: string) =>
+        (await run(line, { 'a.yaml': text, 'b.yaml': text.replace('800', '8000') })).includes(
+          'only because its window is shorter',
+        );
+      expect([await warns(profile), await warns(`${profile}resend-window: 1d`)]).toEqual([true, false]);
+    },
+  );
+});
+
+describe('a large saving', () => {
+  it.each([
+    [mysql, '50 messages per transaction', '--set inbox.messagesPerTransaction=50'],
+    [redis, '--window 1d', '--window 1d'],
+    [`${sqs} 3000/s --design inbox --cost aws`, '(UUIDv7)', '--set inbox.key.order=time-ordered'],
+  ])('of %s is the bill of a safe plan with that change', async (flags, words, change) => {
+    const { summary, cost } = await readJson(`${flags} ${change}`);
+    const text = await run(`plan ${flags}`);
+    expect(summary.safe).toBe(true);
+    expect(text).toContain(`${words} lowers the bill to ${printMoney(Number(cost.totalMonthly))}`);
+    expect(text.match(/lowers/g)).toHaveLength(1);
+  });
+
+  it('can be another billing mode', async () => {
+    const flags = '--source sqs --database dynamodb --throughput 1500/s --cost aws';
+    const { summary } = await readJson(`${flags}-dynamodb-provisioned`);
+    expect(await run(`plan ${flags}`)).toContain(
+      `provisioned) lowers the price to ${printMoney(Number(summary.cost))}`,
+    );
+  });
+
+  it.each([`${kafka} 50/s`, `${kafka} 50/s --cost aws`, '--source stripe --database postgres --throughput 2000/s'])(
+    "is left out if it is small, or not the user's to make: %s",
+    async (flags) => {
+      expect(await run(`plan ${flags}`)).toMatch(/^(?!.*lowers).*✓/);
+    },
+  );
+});
+
+it.each(['redis', 'mysql'])('%s has the price of its whole bill if it holds only keys', async (store) => {
+  const flags = `${sqs} 120/s --store ${store} --cost aws`;
+  const { summary, cost } = await readJson(flags);
+  expect(summary.cost).toBe(cost.totalMonthly);
+  expect(cost.services).toContainEqual(expect.objectContaining({ service: cost.service, price: summary.cost }));
+  expect(await run(`plan ${flags}`)).toContain(printMoney(Number(summary.cost)));
+});
+
+it.each([
+  [
+    mysql,
+    /size bill misses .* \$536 .* \$980 .* The partitioned inbox is simpler and saves money.* its share is \$250/,
+  ],
+  ['--preset payments-ledger --design inbox', /Key .* \(UUIDv7\) lowers the IOPS to 510\./],
+  [`${kafka} 400/s --resend-delay 10min`, /Safe if Callers stop resending within 12 min/],
+  [
+    '--source kinesis --database mysql --throughput 900/s --resend-delay 8min',
+    /Together, resends and .*retries delay a duplicate by at most 12 min/,
+  ],
+  [`${sqs} 350/s --cost aws`, /The two whole bills differ by \$[12]\./],
+  [`${kafka} 15000/s --window 1d`, /you replay at most 1 d, choose .*--design time-partitioned-inbox --replay 1d\./],
+  ['--source sqs --database redis --throughput 10000/s', /^(?!.*on disk).*the same hash tag/],
+  [`${kafka} 3000/s --window 1h`, /If callers stop resending within 1 h, resends keep their event time and you replay/],
+  ['--source kafka --database postgres', /12 min .* an assumed resend delay of 10 min/],
+  [
+    `${kafka} 800/s --full`,
+    /time-partitioned inbox: Stores [^•]* The recommended design covers replays.* the recommendation depends on: /,
+  ],
+  [
+    '--source sqs --database mongodb --throughput 50/s --design time-partitioned-inbox --window 1h',
+    /not supported by MongoDB/,
+  ],
+  [
+    `${sqs} 120/s --crash-rate 4/day --processing-time 40ms --instances 8 --format markdown`,
+    /^(?!.*Most duplicates|.*at most).*at least 2\.4/,
+  ],
+  [
+    '--source rabbitmq --database postgres --throughput 10/s --library wolverine',
+    /^(?!.*autoAck).*Publishers use confirms/,
+  ],
+  [
+    '--source rabbitmq --database postgres --throughput 10/s --set practices.progress=after-effect --set source.deadLetters=true',
+    /^(?!.*autoAck).*Publishers use confirms/,
+  ],
+  [`${kafka} 10/s --library eventuate`, /^(?!.*enable\.auto\.commit).*Safe if/],
+  [`${kafka} 10/s --library camel`, /enable\.auto\.commit/],
+])('the plan of %s matches %s', async (flags, pattern) => {
+  expect(await run(`plan ${flags}`)).toMatch(pattern);
+});
