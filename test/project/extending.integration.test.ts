@@ -200,7 +200,7 @@ describe('one file and one line in the registry add', () => {
     });
 
     it('is reported', () => {
-      expect(run('plan', ...flags)).toMatch(/yours: receipts +17,280,000/);
+      expect(run('plan', ...flags)).toMatch(/→ receipts +17,280,000/);
       expect(run('plan', ...example, '--full')).toMatch(/• paper ledger: /);
       expect(run('plan', ...flags, '--format', 'html')).toContain('Your design: paper ledger');
       expect(run('explain', 'design.paperLedger.rows', ...flags)).toContain('17,280,000 rows');
