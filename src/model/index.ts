@@ -84,7 +84,7 @@ export { listObjections, withFindings } from './verdict/verdict.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';
 export { listUnitScale } from './recommend/scale.ts';
 export { describeBatch, describeShards } from './recommend/parameters.ts';
-export { findPlainInbox, haveSameTables, listOwnTables } from './recommend/alternative.ts';
+export { haveSameTables, listOwnTables } from './recommend/alternative.ts';
 export { configure, restate } from './recommend/configuration.ts';
 export { guarantees } from './recommend/guarantee.ts';
 export { describeTableConditions, isKept } from './recommend/review.ts';

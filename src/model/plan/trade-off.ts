@@ -98,6 +98,10 @@ function findCrossover(offsets: ComparedDesign, inbox: ComparedDesign, load: Loa
 function listProvisos(advised: ComparedDesign, { row, plan }: Rival): readonly string[] {
   const ofKeys = [
     ...when(readWindow(row) < readWindow(advised), `callers stop resending within ${printWindow(row)}`),
+    ...when(
+      hasTable(row.design, 'offsets') && advised.isOwn && !hasTable(advised.design, 'offsets'),
+      'each partition is processed in order',
+    ),
     ...listInboxProvisos(row),
   ];
   if (ofKeys.length > 0) return ofKeys;

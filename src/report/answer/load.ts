@@ -117,7 +117,7 @@ function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources
   const fits = size + 60 * perMinute <= (diskBytes ?? memoryBytes ?? 0) * countShards(plan.profile);
   return (fits && !isFull) || 60 * perMinute < negligible.disk
     ? undefined
-    : ['Cleanup stops in an outage, which adds ', toBytes(60 * perMinute), ' per hour (', { code: '--outage' }, ').'];
+    : ['Cleanup stops in an outage, so add ', toBytes(60 * perMinute), ' per hour (', { code: '--outage' }, ').'];
 }
 
 /** Without a named store, the missing estimate matters only at a rate that few databases reach. */

@@ -197,7 +197,7 @@ it('quotes the window that the user typed, and shows the inbox that it offers, a
 
 it('keeps the conditions of the recommendation apart from those of a design that the user can keep', () => {
   expect(say({ ...kafka, throughput: '5000/s', design: 'inbox' })).toMatch(
-    /Trade-off .* If callers stop resending within 1 h,.* Safe if .* No duplicate arrives more than 7 d/,
+    /Trade-off .* If callers stop resending within 1 h and each partition is processed in order,.* Safe if .* No duplicate arrives more than 7 d/,
   );
 });
 
@@ -213,7 +213,7 @@ it.each<[Given, string]>([
   [{ window: '7d' }, 'resends after 6 h'],
   [{ 'resend-delay': '15min' }, 'Safe if Callers stop resending within 18 min'],
   // 3,000 rows/s of 100 B.
-  [{ 'resend-delay': '15min', 'row-size': '100B' }, 'adds 1.08 GB per hour (--outage)'],
+  [{ 'resend-delay': '15min', 'row-size': '100B' }, 'so add 1.08 GB per hour (--outage)'],
   [{ source: 'sqs' }, 'Acknowledge only after the commit'],
   [{ source: 'stripe' }, 'Respond with success only after the commit'],
   [{ source: 'jetstream', redrive: 'none' }, 'Keep keys for 7 d, as a margin'],
