@@ -8,10 +8,14 @@ import { locateRelease } from './releases.ts';
 
 const read = (name: string) => readFileSync(locateRelease(`58a444e/${name}`), 'utf8');
 
-/** What 0.4.0 said about its presets, and about the profiles of every release. */
-const released = v.parse(v.record(v.string(), v.string()), JSON.parse(read('verdicts.json')));
+/** What a release said about its presets, and about the profiles of every release up to it. */
+const readVerdicts = (release: string) =>
+  v.parse(
+    v.record(v.string(), v.string()),
+    JSON.parse(readFileSync(locateRelease(`${release}/verdicts.json`), 'utf8')),
+  );
 
-/** Each needs an upgrade note. */
+/** What changed after 0.4.0. Each needs an upgrade note. */
 const corrections: readonly (readonly [RegExp, string])[] = [
   // They turn idempotence off, and their dedup table has the key of every message.
   [/\/(?:iot-ingest|payments-ledger)\.yaml$/, 'storedPositionNarrow, tick'],
@@ -26,13 +30,24 @@ const corrections: readonly (readonly [RegExp, string])[] = [
   [/library-powertools/, 'claim, no tick, failure key.content-hash, warning design.keys-in-another-store'],
 ];
 
-test.each(Object.entries(released))('%s has the verdict of 0.4.0, or a listed correction', (name, before) => {
-  const profile = loadProfile(name.endsWith('.yaml') ? { file: locateRelease(name) } : { preset: name });
-  const { assessment, verdict, findings } = plan(profile, { comparison: false, unused: false });
-  const problems = findings.filter(({ level }) => level !== 'info').map(({ level, rule }) => `${level} ${rule}`);
-  expect([assessment.key, verdict.safe ? 'tick' : 'no tick', ...problems.toSorted()].join(', ')).toBe(
-    corrections.find(([pattern]) => pattern.test(name))?.[1] ?? before,
-  );
+const earlier = readVerdicts('58a444e');
+
+test.each(Object.entries(readVerdicts('35b5c4e')))(
+  '%s has its released verdict, or a listed correction',
+  (name, latest) => {
+    const profile = loadProfile(name.endsWith('.yaml') ? { file: locateRelease(name) } : { preset: name });
+    const { assessment, verdict, findings } = plan(profile, { comparison: false, unused: false });
+    const problems = findings.filter(({ level }) => level !== 'info').map(({ level, rule }) => `${level} ${rule}`);
+    const summary = [assessment.key, verdict.safe ? 'tick' : 'no tick', ...problems.toSorted()].join(', ');
+    expect(summary).toBe(latest);
+    expect(summary).toBe(
+      name in earlier ? (corrections.find(([pattern]) => pattern.test(name))?.[1] ?? earlier[name]) : latest,
+    );
+  },
+);
+
+test('the latest record has every profile of the one before', () => {
+  expect(Object.keys(readVerdicts('35b5c4e'))).toEqual(expect.arrayContaining(Object.keys(earlier)));
 });
 
 const listStatements = (sql: string) => sql.split('\n').filter((line) => !/^\s*(?:--|$)/.test(line));
