@@ -189,6 +189,8 @@ export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<
     upsert: v.exactOptional(text),
     traits: v.exactOptional(v.array(v.picklist(systemTraits))),
     family: v.exactOptional(id),
+    clientOf: v.exactOptional(id),
+    shardQuota: v.exactOptional(v.strictObject({ records: v.number(), bytes: v.number() })),
     settingNames: v.exactOptional(v.record(inputPath, settingName)),
     options: v.exactOptional(v.array(option)),
     asSource: v.exactOptional(v.strictObject(description)),

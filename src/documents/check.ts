@@ -87,6 +87,9 @@ const profile = v.object({
     described(v.object(namedDesign), "The user's own design if stated, otherwise the recommended one."),
   ),
   protection: v.exactOptional(protection),
+  subject: v.exactOptional(
+    v.pipe(v.string(), v.description('The file with #NAME, if --from gives it several queues or consumers.')),
+  ),
   unpinned: v.exactOptional(
     described(
       texts,

@@ -80,13 +80,17 @@ function findRegressions(
   // Stored results stop every late duplicate that a claim did, even after the provider's key has expired.
   const replacesClaims = hasTable(designOf(base), 'claims') && hasTable(designOf(head), 'call-results');
   const keptFor = replacesClaims ? evaluateProfile(head.profile).read('window.effective') : 0;
-  const late = head.uncovered.filter(
-    ({ id, cause, delay }) =>
-      delay > keptFor && !base.ignored.includes(cause) && !base.uncovered.some((other) => other.id === id),
+  // An assumed delay makes a regression only of a window that shrank.
+  const uncovered = head.uncovered.filter(({ isAssumed, window }) => !isAssumed || window < (base.keptFor ?? Infinity));
+  const late = uncovered.filter(
+    ({ id, cause, delay, isAssumed }) =>
+      delay > keptFor &&
+      !base.ignored.includes(cause) &&
+      !base.uncovered.some((other) => other.id === id && (isAssumed || !other.isAssumed)),
   );
   // A stronger guarantee trades one risk for a smaller one, such as every redelivery for those that a crash interrupts.
   const isStronger = head.weakness < base.weakness;
-  const widened = longestFirst(head.uncovered)
+  const widened = longestFirst(uncovered)
     .flatMap((delay) => compareDelay(delay, base, earlier))
     .slice(0, 1);
   const risks = [
@@ -144,8 +148,8 @@ function compareDelay(now: UncoveredDelay, base: Protection, earlier: readonly P
 
 const printTime = (seconds: number): string => printEstimate(seconds, 's');
 
-const describeDelay = ({ label, delay, window }: UncoveredDelay): string =>
-  `${label} can come ${Number.isFinite(delay) ? `after ${printTime(delay)}` : 'at any time'}, but keys are kept for ${printTime(window)}`;
+const describeDelay = ({ label, delay, window, isAssumed }: UncoveredDelay): string =>
+  `${label} ${isAssumed ? 'is assumed to' : 'can'} come ${Number.isFinite(delay) ? `after ${printTime(delay)}` : 'at any time'}, but keys are kept for ${printTime(window)}`;
 
 const longestFirst = (delays: readonly UncoveredDelay[]): readonly UncoveredDelay[] =>
   delays.toSorted((one, other) => other.delay - one.delay);

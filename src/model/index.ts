@@ -149,3 +149,5 @@ export { isUncleaned, keepsKeysForever } from './tables/uncleaned.ts';
 export { findDeclaredTable, findPayload } from './schema/declared-table.ts';
 export { needsConsumer } from './recommend/producer.ts';
 export { hasAgeColumn, hasAgeIndex, hasLibraryLayout, isSameName } from './schema/library-table.ts';
+export { missesOnlyTimeouts } from './delivery/unknown-delays.ts';
+export { listCoveredDelays } from './plan/covered.ts';

@@ -102,7 +102,22 @@ function readLink(link: Link): LinkReading {
   const found = new FaultList();
   const tree = typeof link.text === 'string' ? readYaml(link.text, provenance, found) : link.text;
   const statements = tree && readStatements(tree, '', provenance, found);
-  return { statements, faults: found.inOrder() };
+  const isSaved = typeof link.text === 'string' && link.text.trimStart().startsWith('# Written by dedup-planner plan.');
+  return { statements: statements && !isSaved ? respellDesign(statements) : statements, faults: found.inOrder() };
+}
+
+/**
+ * 0.4.0 saved a provider's key as `at-least-once`, but had no short keys. Next to `window`, that name therefore means
+ * `none`, except in a copy of such a profile that 0.5.0 saved.
+ */
+function respellDesign(statements: Statements): Statements {
+  const { byPath } = statements;
+  const design = byPath.get('design');
+  const hasShortKeys = [...byPath.values()].some(({ path, short }) => short !== undefined && short.name !== path);
+  const window = byPath.get('inbox.window');
+  return design?.written === 'at-least-once' && (window === undefined ? hasShortKeys : window.short !== undefined)
+    ? { ...statements, byPath: new Map(byPath).set('design', { ...design, written: 'none' }) }
+    : statements;
 }
 
 /** As many bases as a fleet extends; beyond it they are read again. */

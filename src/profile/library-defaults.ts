@@ -73,7 +73,11 @@ function listValues(library: Library, said: Layer): Readonly<Record<string, stri
     Number(said.get(`inbox.measured.${name}`)?.value),
   );
   if (showsCleanup(deleted, rows)) typed.push('inbox.retention.kind');
-  const kept = Object.entries(defaults).filter(([path]) => !typed.some((each) => addedBy[path]?.test(each)));
+  // The row retention of a library is part of its cleanup.
+  const isUncleaned = said.get('practices.expiry')?.value === 'none';
+  const kept = Object.entries(defaults).filter(
+    ([path]) => !typed.some((each) => addedBy[path]?.test(each)) && !(isUncleaned && path === 'inbox.rowRetention'),
+  );
   return {
     'inbox.store': store,
     [`${section}.store`]: store,

@@ -9,6 +9,7 @@ import {
   type Profile,
   type ResolvedInput,
 } from '../model/inputs.ts';
+import { selectSource } from '../systems/clients.ts';
 import { foreignCommitRule, inconsistencies, nothingGiven } from './consistency.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';
@@ -95,6 +96,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const named = withTypedNames(systems.named, request.flags ?? []);
   return {
     ...withMeasuredWindow(withoutOutdated(profileOf(merged, spoken, named, request.base))),
+    ...(systems.framework && { framework: systems.framework }),
     ...listVariants(named),
     ...library.records,
     ...prices,
@@ -135,7 +137,11 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   const stated = [...above, ...below];
   const settings = request.settings && layerOfSettings(request.settings, merge([...stated, defaultStore(stated)]));
   const settled = settleShortNames(
-    withoutOverridden([...above.map((layer) => addUnread(layer, settings)), ...(settings ? [settings] : []), ...below]),
+    withoutOverridden([
+      ...above.map((layer) => addUnread(nameClient(layer, settings), settings)),
+      ...(settings ? [settings] : []),
+      ...below,
+    ]),
   );
   const faults = [
     ...chains.flatMap((chain) => chain.faults),
@@ -145,6 +151,15 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   const written = withoutReplaced(omitInputs(settled.layers, request.unset ?? []));
   // A value that could not be read would seem to be missing.
   return { written, spoken, faults: faults.length > 0 ? faults : settled.faults };
+}
+
+/** Naming the broker must not hide the client that the files show. */
+function nameClient(layer: Layer, settings: Layer | undefined): Layer {
+  const [stated, found] = [layer.get('source.system'), settings?.get('source.system')];
+  const source = stated && found && selectSource(stated, [found], ({ written }) => written);
+  return stated && source
+    ? new Map(layer).set(stated.path, { ...stated, value: source.value, written: source.written })
+    : layer;
 }
 
 /** A profile that was written earlier must not hide a setting that the files have gained since. */

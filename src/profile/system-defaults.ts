@@ -1,9 +1,11 @@
 import { inputAt, type NamedSystem, type NamedSystems, type Profile } from '../model/inputs.ts';
+import { findFramework } from '../systems/clients.ts';
 import { type DefaultValue, findSettingNames, findSystem, type Role, type System } from '../systems/index.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';
 import { flagTree } from './given-tree.ts';
 import { describeMisplacedLibrary } from './library-defaults.ts';
+import { merge } from './merge.ts';
 import type { ValueReading } from './single-value.ts';
 import type { Statement } from './statement.ts';
 import { byDefault, inSystem } from './provenance.ts';
@@ -17,6 +19,7 @@ export interface SystemDefaults {
   readonly faults: readonly Fault[];
   /** The entries of the catalogue, by role. */
   readonly named: NamedSystems;
+  readonly framework: NamedSystem | undefined;
 }
 
 /** `named` gives the statement of `producer.system`, `source.system` and `effect.system` that counts, if there is one. */
@@ -33,14 +36,17 @@ export function systemDefaults(named: (path: string) => Statement | undefined): 
       continue;
     }
     // A stream processor that is named as the effect also commits, so its defaults precede those of the source.
-    layers.splice(role === 'effect' ? 0 : layers.length, 0, defaultsOf(statement.written, role, named));
+    layers.splice(role === 'effect' ? 0 : layers.length, 0, defaultsOf(system, role, named));
     const selectors = (system.defaults[role] ?? []).flatMap(({ onlyWhen, onlyWith = [], unless }) =>
       [onlyWhen?.path ?? [], onlyWith, unless ?? []].flat(),
     );
     found[role] = { ...system, settings: findSettingNames(system.id, role), selectors };
   }
   if (found.source !== undefined) layers.push(publishingDefaults(found.source, named));
-  return { layers, faults, named: found };
+  const isLog = (named('source.kind') ?? merge(layers).get('source.kind'))?.value === 'log';
+  const framework = isLog ? undefined : findFramework(named('consumer.framework')?.written, found.source?.id);
+  if (framework !== undefined) layers.push(defaultsOf(framework, 'source', named));
+  return { layers, faults, named: found, framework };
 }
 
 export function listVariants(named: NamedSystems): Pick<Profile, 'variants'> {
@@ -63,7 +69,7 @@ function publishingDefaults(
   const producer = findSystem(named('producer.system')?.written ?? '');
   // Another broker, or another mode of this one, has limits of its own.
   if (producer?.roles.includes('source') === true) return new Map();
-  const defaults = defaultsOf(source.id, 'producer', named);
+  const defaults = defaultsOf(findSystem(source.id), 'producer', named);
   const reliesOnBroker = (named('design') ?? named('practices.reliesOn'))?.value === 'broker-dedup';
   if (reliesOnBroker && source.designs.includes('broker-dedup')) return defaults;
   return new Map([...defaults].filter(([path]) => publishLimits.has(path)));
@@ -93,11 +99,10 @@ function countDeliveries(usual: string, named: (path: string) => Statement | und
 }
 
 function defaultsOf(
-  id: string,
+  system: System | undefined,
   role: Role,
   named: (path: string) => Statement | undefined,
 ): ReadonlyMap<string, Statement> {
-  const system = findSystem(id);
   const statements = new Map<string, Statement>();
   if (system === undefined) return statements;
   const isSender = system.defaults[role]?.some(({ path }) => path === 'source.pushes') === true;

@@ -29,6 +29,8 @@ export function assignKeys<Each extends Line>(
       if (path === keptForever.path && value === keptForever.text && window === undefined)
         return { ...line, key: 'window', value: 'forever', comment: 'rows are never deleted' };
       if (path === 'source.kind' && !profile.inputs.has('source.system')) return { ...line, key: 'source' };
+      // Next to the short key, this name would no longer stand for the provider's key that 0.4.0 saved under it.
+      if (path === 'inbox.window' && valueAt('design') === 'at-least-once') return { ...line, key: path };
       if (path === 'inbox.window' && isShared && short !== window) {
         const comment = 'sizes only an inbox for comparison; this design keeps keys for resend-window';
         // Without `resend-window` next to it, `window` would set both.

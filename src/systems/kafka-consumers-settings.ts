@@ -187,8 +187,20 @@ export const librdkafkaNames: readonly string[] = [
   'metadata.broker.list sasl.mechanisms sasl.username sasl.password enable.auto.offset.store message.timeout.ms',
   'queued.min.messages queue.buffering.max.ms queue.buffering.max.messages queue.buffering.max.kbytes',
   'message.send.max.retries enable.partition.eof statistics.interval.ms socket.timeout.ms fetch.wait.max.ms',
-  'enable.gapless.guarantee batch.num.messages debug ssl.ca.location request.required.acks max.in.flight',
+  'enable.gapless.guarantee batch.num.messages ssl.ca.location request.required.acks max.in.flight',
 ].flatMap((line) => line.split(' '));
+
+/** Of a SmallRye channel. */
+const failureStrategy: Setting = {
+  names: ['failure-strategy'],
+  measure: 'word',
+  ignores: /^fail$/i,
+  reads: [
+    { input: 'practices.dropsFailedRecords', as: words({ ignore: true }) },
+    { input: 'source.deadLetters', as: words({ 'dead-letter-queue': true }) },
+  ],
+  modifies: 'practices.progress',
+};
 
 export const kafkaConsumerKind: SettingsKind = {
   id: 'kafka-consumer',
@@ -213,13 +225,16 @@ export const kafkaConsumerKind: SettingsKind = {
   commonBelow: /^$|kafka|consumer/i,
   below: ['mp.messaging.incoming', 'kafka.consumers'],
   prefixes: ['consumer.', 'main.consumer.', 'consumer.override.', 'kafka.consumer.', 'kafka.'],
-  settings: consumerSettings,
+  settings: [...consumerSettings, failureStrategy],
   // Producer keys in a shared file, and the defaults of SmallRye.
-  harmless: /^(?:acks|retries)=|producer |strategy=(?:throttled|fail)$/,
+  harmless: /^(?:acks|retries)=|producer |strategy=throttled$/,
   others: [...shared, ...consumerOthers],
   fills: ({ client, has }) => {
     if (has('share.acknowledgement.mode') || has('share.acquire.mode'))
       return { 'source.system': 'kafka-share-group', 'source.kind': 'queue' };
-    return { 'source.system': client === 'librdkafka' ? 'librdkafka' : 'kafka-consumer', 'source.kind': 'log' };
+    return {
+      'source.system': ['librdkafka', 'spring-kafka'].find((id) => id === client) ?? 'kafka-consumer',
+      'source.kind': 'log',
+    };
   },
 };

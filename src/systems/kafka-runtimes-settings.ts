@@ -1,4 +1,4 @@
-import { shared } from './kafka-consumers-settings.ts';
+import { consumerSettings, shared } from './kafka-consumers-settings.ts';
 import { number, plainly, type Setting, type SettingsKind, type SectionView, words } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
@@ -137,6 +137,14 @@ export const connectWorkerKind: SettingsKind = {
   ],
 };
 
+/** Kafka Streams passes these to its consumer, and has its own defaults for them. */
+const streamsConsumerSettings = consumerSettings
+  .filter(({ names }) => names.some((name) => /^(?:auto\.offset\.reset|max\.poll\.)/.test(name)))
+  .map(({ defaults: _defaults, ...setting }): Setting => ({
+    ...setting,
+    names: setting.names.flatMap((name) => [name, `consumer.${name}`, `main.consumer.${name}`]),
+  }));
+
 export const kafkaStreamsKind: SettingsKind = {
   id: 'kafka-streams',
   name: 'Kafka Streams application',
@@ -185,6 +193,7 @@ export const kafkaStreamsKind: SettingsKind = {
       defaults: [{ value: '10000', of: 'exactly_once_v2', source: sources.kafka, grade: 'official' }],
     },
     plainly('num.stream.threads', 'count', 'consumer.concurrency'),
+    ...streamsConsumerSettings,
   ],
   others: shared,
   fills: () => ({ 'source.system': 'kafka-streams', 'source.kind': 'log' }),

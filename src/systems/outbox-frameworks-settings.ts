@@ -78,6 +78,15 @@ export const nServiceBusKind: SettingsKind = {
 
 const celery = (...names: readonly string[]): readonly string[] => names.flatMap((name) => [name, `CELERY_${name}`]);
 
+/** In Python, the URL is in quotes, and can be the default of a variable. */
+const celeryTransports: readonly (readonly [scheme: RegExp, source: string])[] = [
+  [/\b(?:rediss?|redis\+socket|sentinel):\/\//, 'celery'],
+  [/\bsqs:\/\//, 'celery-sqs'],
+  [/\b(?:(?:py)?amqps?|librabbitmq):\/\//, 'rabbitmq'],
+  [/\bgcpubsub:\/\//, 'pubsub'],
+  [/\bazureservicebus:\/\//, 'service-bus'],
+];
+
 /** Celery, in its own names and under the CELERY_ of an environment or of Django. */
 export const celeryKind: SettingsKind = {
   id: 'celery',
@@ -94,8 +103,9 @@ export const celeryKind: SettingsKind = {
     'CELERY_ACKS_LATE',
     'CELERY_TASK_TIME_LIMIT',
     'CELERY_VISIBILITY_TIMEOUT',
-    'task_acks_late',
-    'worker_prefetch_multiplier',
+    'CELERYD_TASK_TIME_LIMIT',
+    'CELERY_REJECT_ON_WORKER_LOST',
+    ...celery('task_reject_on_worker_lost'),
   ],
   settings: [
     {
@@ -141,13 +151,16 @@ export const celeryKind: SettingsKind = {
           : undefined,
       defaults: [{ value: '4', source: sources.celery, grade: 'official' }],
     },
-    { names: celery('task_reject_on_worker_lost'), measure: 'switch' },
+    plainly(
+      [...celery('task_reject_on_worker_lost'), 'CELERY_REJECT_ON_WORKER_LOST'],
+      'switch',
+      'consumer.requeuesKilled',
+    ),
     { names: celery('broker_url'), measure: 'word' },
   ],
   others: celery('result_backend', 'task_soft_time_limit', 'task_serializer'),
-  // On other brokers, the timeout belongs to a queue that may be declared elsewhere.
-  fills: ({ value }) =>
-    /^(?:rediss?|sentinel)\b/.test(String(value('broker_url'))) && value('task_acks_late') === true
-      ? { 'source.system': 'celery', 'source.kind': 'queue' }
-      : { 'source.kind': 'queue' },
+  fills: ({ value }) => {
+    const source = celeryTransports.find(([scheme]) => scheme.test(String(value('broker_url'))))?.[1];
+    return { ...(source && { 'source.system': source }), 'source.kind': 'queue', 'consumer.framework': 'celery' };
+  },
 };

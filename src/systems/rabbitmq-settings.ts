@@ -230,7 +230,12 @@ function container(type: 'simple' | 'direct', consumers: string, most: string): 
         dead(view) ?? (/^none$/i.test(String(view.value(at('acknowledge-mode')))) ? at('acknowledge-mode') : undefined),
       defaults: [{ value: '250', source: sources.springBoot, grade: 'memory' }],
     },
-    { names: [at('default-requeue-rejected')], measure: 'switch', dead },
+    {
+      names: [at('default-requeue-rejected')],
+      measure: 'switch',
+      reads: [{ input: 'consumer.retryLimit', as: (value) => (value === false ? 0 : undefined) }],
+      dead,
+    },
     {
       names: [at('batch-size')],
       measure: 'count',

@@ -48,7 +48,7 @@ export interface Limit {
   readonly fact: string;
 }
 
-export interface System {
+export interface System extends Pick<NamedSystem, 'clientOf' | 'shardQuota'> {
   /** Stable and in kebab-case. */
   readonly id: string;
   readonly name: string;

@@ -23,10 +23,12 @@ describe.each(['postgres', 'mysql'])('ddl --for %s', (dialect) => {
     },
   );
 
-  test('partitions the dedup table only on request and with a stable event time', async () => {
+  test('partitions the dedup table on request, and reports an event time that is not stable', async () => {
     const flags = '--preset payments-ledger --set inbox.shortWindow.retention=drop-partitions';
     expect(await print(flags)).toContain('the event time must be identical in every resend');
-    expect(await print(`${flags} --set producer.stableEventTime=false`)).not.toContain('PARTITION BY');
+    expect((await run(`--for ${dialect} ${flags} --set producer.stableEventTime=false`)).stderr).toContain(
+      'Failure (design.unsuitable)',
+    );
   });
 
   test.each([

@@ -70,6 +70,7 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['lease.refusesLate', [0, 1]],
   ['lease.beginsAtHandler', [0, 1]],
   ['lease.withoutLimit', [1]],
+  ['lease.hasOnlyTimeouts', [1]],
   ['claim.applies', [1]],
   ['sender.drops', [1]],
   ['sender.deliversOnce', [1]],

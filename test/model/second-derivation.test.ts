@@ -274,7 +274,7 @@ const unmoved = words(`
   cleanup.{left,leftShare,runRatio,stillToCome,lastRate} bloom.{bitsPerItem,hashFunctions,errorRate} cuckoo.errorRate
   outbox.{bytesPerRow,claimsABatch,copies,refusedSend} outbox.slot.{walPerSecond,held,timeToFull}
   outbox.cleanup.{batchesPerRun,fullRunTime,ceilingBackToBack,ceiling}
-  horizon.{producerRetry,upstream,outbox,redelivery,outage,replay,deadLetter} outage.redeliveryDelay
+  horizon.{producerRetry,upstream,outbox,redelivery,outage,replay,deadLetter} outage.redeliveryDelay redelivery.oneTimeout
   window.{default,configured,requested,effective,mean,required,coverage,shortfall,byGenerations} keys.{window,coverage} broker.{window,required}
   memory.{period,surest,longest,missedShare,replayWithin} effect.{dedupWindow,repeatedByLostAnswer} retention.effective
   overhead.{transactionTime,inboxLow,inboxHigh,offsetLow,offsetHigh} inbox.itemSize outbox.relayCapacity

@@ -45,6 +45,11 @@ export function deriveWith(inputs: Inputs, sizingOf: SizingOf): Inputs {
   add(traffic, relay, busy, leases, crashes, commits, duplicates, horizons, inbox, overheadOf(inputs));
   add(retries, flushesOf(inputs), atRiskOf(inputs));
   add(outboxOf(inputs, traffic));
+  const timeout = read(inputs, 'lease.hasOnlyTimeouts') * read(inputs, 'lease.lastWait');
+  add({
+    'redelivery.oneTimeout':
+      leases['lease.held'] > read(inputs, 'lease.firstInterval') ? horizons['horizon.redelivery'] : timeout,
+  });
   add({ 'measured.indexBytesPerRow': read(inputs, 'inbox.measured.indexBytes') / read(inputs, 'inbox.measured.rows') });
   add({ 'measured.bytesPerRow': read(inputs, 'inbox.measured.bytes') / read(inputs, 'inbox.measured.rows') });
   // The short window depends on the row size of an inbox.
@@ -700,7 +705,7 @@ function designsOf(inputs: Inputs, duplicates: Duplicates, horizons: Horizons, k
     { name: 'relay', count: duplicates['duplicates.outboxRelay'], horizon: horizons['horizon.outbox'] },
   ];
   const latest = longestOf(
-    horizons['horizon.redelivery'],
+    firstGiven(read(known, 'redelivery.oneTimeout'), horizons['horizon.redelivery']),
     horizons['outage.redeliveryDelay'],
     read(inputs, 'consumer.commitInterval'),
     read(inputs, 'consumer.slowTime'),

@@ -46,6 +46,9 @@ const behaviour: ReadonlySet<string> = new Set([
   'consumer.assignment',
 ]);
 
+/** These are only compared with stated values, and change no figure. */
+const brokerLimits = /^source\.(?:\w+IdExpiration|offsetsRetention|transactionMaximum)$/;
+
 describe('presets', () => {
   it('are the ones that readers look for', () => {
     expect(presets.map(({ name }) => name)).toEqual([
@@ -88,11 +91,11 @@ describe('presets', () => {
   });
 
   it.each(byName)(
-    '%s takes nothing from a system that it does not state itself, but how its client behaves',
+    '%s takes nothing from a system that it does not state itself, but how its client behaves and what its broker allows',
     (name) => {
       const { inputs } = loadProfile({ preset: name }, presetSources);
       const filled = [...inputs.values()].filter(
-        ({ path, origin }) => origin.kind === 'system' && !behaviour.has(path),
+        ({ path, origin }) => origin.kind === 'system' && !behaviour.has(path) && !brokerLimits.test(path),
       );
       // That interval has to follow the processing guarantee.
       expect(filled.map(({ path }) => path)).toEqual(name === 'kafka-to-kafka' ? ['consumer.commitInterval'] : []);
@@ -158,7 +161,10 @@ describe('payments-ledger', () => {
     const log = load('payments-ledger');
     const queue = load('payments-ledger-queue');
     const differing = inputPaths.filter(
-      (path) => !behaviour.has(path) && JSON.stringify(log.get(path)) !== JSON.stringify(queue.get(path)),
+      (path) =>
+        !behaviour.has(path) &&
+        !brokerLimits.test(path) &&
+        JSON.stringify(log.get(path)) !== JSON.stringify(queue.get(path)),
     );
     expect(differing).toEqual([
       'source.system',

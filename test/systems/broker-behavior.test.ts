@@ -52,7 +52,9 @@ describe('the delivery limit of a quorum queue', () => {
 
   test('bounds redeliveries only before RabbitMQ 4.3', async () => {
     expect(await summarize('rabbitmq', ...quorum)).toMatch(/after 10 h 51 min only if [^.]* \(before RabbitMQ 4\.3\)/);
-    expect(await summarize('rabbitmq', ...quorum, 'consumer.slowTime=40min')).toContain('21 times. Since RabbitMQ 4.3');
+    expect(await summarize('rabbitmq', ...quorum, 'consumer.slowTime=40min', 'effect=call')).toContain(
+      '21 times. Since RabbitMQ 4.3',
+    );
   });
 
   test.each(['horizons.redelivery=11h', 'source.retention=11h'])('needs no version with %s', async (bound) => {

@@ -9,6 +9,7 @@ import { libraries } from '../../src/systems/libraries.ts';
 import { settingsKinds } from '../../src/systems/settings-registry.ts';
 import { convertSettings } from '../../src/tools/settings/native/convert.ts';
 import { runInMemory } from '../cli/program.ts';
+import { isExhaustive } from '../effort.ts';
 import { listProblems, planQuickly } from '../model/soundness/matrix.ts';
 import { listServices, type Service } from './services.ts';
 import { rotateCases } from '../sample-cases.ts';
@@ -67,7 +68,11 @@ const listFilled = ({ profile }: Plan, id: string) =>
 function listNewRisks(base: Plan, service: Service, values: Service) {
   const configured = new Set([
     ...base.selected.conditions.flatMap(({ setting, input }) => (setting === undefined ? [] : input)),
-    ...listSetup(base.profile, designOf(base.selected)).map(({ metBy }) => metBy?.path),
+    ...listSetup(base.profile, designOf(base.selected)).flatMap(({ id, metBy }) => [
+      metBy?.path,
+      // Flink's own timeout exceeds the broker's maximum, which this requirement says.
+      id.endsWith('.transaction-timeout') && 'producer.transactionTimeout',
+    ]),
   ]);
   return listProblems(planQuickly({ ...service, ...values }))
     .filter(({ rule, level }) => level === 'failure' || findRisk(rule) !== undefined)
@@ -77,6 +82,20 @@ function listNewRisks(base: Plan, service: Service, values: Service) {
     )
     .map(({ rule }) => `${JSON.stringify({ ...service, ...values })}: ${rule}`);
 }
+
+/** The exception: these defaults belong to Lambda, broker dedup or transactions, and typing one says that the service uses that. */
+const selectsFeature = /^(?:consumer\.(?:functionTimeout|batch)|producer\.(?:brokerWindow|transactionTimeout))$/;
+
+/** A default is a risk only for a service that reaches it. */
+const strains: readonly Service[] = [
+  { 'horizons.outage': '9d' },
+  { 'horizons.outage': '9d', 'source.retention': '14d', 'consumer.offsetReset': 'latest' },
+  { 'horizons.outage': '9d', 'effect.system': 'kafka', 'producer.transactionTimeout': '1h' },
+  { 'horizons.producerRetry': '3d', design: 'stored-offsets-only', 'producer.upstreamHorizon': 'none' },
+  { 'workload.throughput': '1/day', 'consumer.workTime': '2h' },
+  { 'consumer.errorRate': '1%', 'consumer.crashRate': '5/day' },
+  { design: 'inbox-table', 'inbox.window': '20s' },
+];
 
 const services = rotateCases(
   systems.flatMap((system) =>
@@ -101,6 +120,20 @@ describe.each(systems.flatMap((system) => system.roles.map((role) => ({ id: syst
       expect(own).not.toEqual([]);
       expect(found.join('\n')).toBe('');
     });
+
+    it.each(role === 'source' ? strains : strains.slice(0, 1))(
+      'names the same risks at its limits, with %j',
+      (strain) => {
+        const service = { ...listServices(system, role)[0], ...strain };
+        const base = planQuickly(service);
+        const typed = [...listFilled(base, id), ...readSettings(system, role, service)].filter((values) =>
+          Object.keys(values).every((path) => !(path in service) && !selectsFeature.test(path)),
+        );
+        // Without an exhaustive run, one plan has all of the defaults.
+        const trials = isExhaustive ? typed : [Object.fromEntries(typed.flatMap((each) => Object.entries(each)))];
+        expect(trials.flatMap((values) => listNewRisks(base, service, values))).toEqual([]);
+      },
+    );
 
     it('plans with the defaults that its settings document', () => {
       const [service = {}] = listServices(system, role);

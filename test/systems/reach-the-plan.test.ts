@@ -14,7 +14,8 @@ const everyRole = systemIds.flatMap((id): [string, Role, System][] => {
 describe.each(everyRole)('%s as %s', (id, role, system) => {
   const defaults = system.defaults[role] ?? [];
   const variant = defaults.flatMap(({ onlyWhen, onlyWith }): [string, string][] => {
-    if (onlyWith?.includes('consumer.functionTimeout') === true) return [['consumer.functionTimeout', '30 s']];
+    const duration = onlyWith?.find((path) => /Timeout$|^horizons/.test(path));
+    if (duration !== undefined) return [[duration, '30 s']];
     return onlyWhen === undefined ? [] : [[onlyWhen.path, onlyWhen.is[0] ?? '']];
   });
   const flags = [...Object.entries({ [`${role}.system`]: id, 'workload.throughput': '100/s' }), ...variant];

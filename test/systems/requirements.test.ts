@@ -31,8 +31,8 @@ const printed = rotateCases(entries, ({ text }) => [text]);
 const findState = (service: Service, id: string) =>
   planQuickly(service).verdict.requirements.find((each) => each.id === id);
 
-describe.each(entries)('$id', ({ id, system, role = 'source', fact, text, setting, metBy }) => {
-  const usual = listServices(system, role);
+describe.each(entries)('$id', ({ id, system, role, fact, text, setting, metBy }) => {
+  const usual = listServices(system, role ?? (system.roles.includes('source') ? 'source' : 'effect'));
   const stated = ['stored-offsets-only', 'inbox-table', 'natural-idempotence'].map((design) => ({
     ...usual[0],
     design,
@@ -92,8 +92,8 @@ it('leads "Safe if", and keeps the tick', async () => {
 });
 
 it.each(entries.filter(({ skipsFailures }) => skipsFailures))(
-  'an error rate breaks $id, unless there are dead letters',
-  ({ id, system }) => {
+  'an error rate breaks $id, unless the profile meets it',
+  ({ id, system, metBy }) => {
     const service = { source: system.id, database: 'postgres', throughput: '20/s', 'consumer.errorRate': '1%' };
     const rule = 'consumer.skips-failed-messages';
     const find = (values: Service) =>
@@ -101,9 +101,11 @@ it.each(entries.filter(({ skipsFailures }) => skipsFailures))(
     expect(findState(service, id)).toMatchObject({ state: 'broken', rule });
     // 1% of 1,728,000.
     expect(find({})?.message).toMatch(/17,(?:280|300) msg\/day/);
+    const deadLetters: Service[] = [{ 'source.deadLetters': 'true' }, { redrive: '2d' }];
+    // Celery acknowledges a failed task, so the broker never dead-letters it.
+    expect(deadLetters.filter(find)).toEqual(system.id.startsWith('celery') ? deadLetters : []);
     const harmless: Service[] = [
-      { 'source.deadLetters': 'true' },
-      { redrive: '2d' },
+      { [metBy?.path ?? '']: metBy?.is[0] ?? '' },
       { 'consumer.errorRate': '0%' },
       { impact: 'none' },
     ];

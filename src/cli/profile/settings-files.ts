@@ -36,7 +36,15 @@ export async function readLayer(
 ): Promise<SettingsVariant> {
   const { reading, tableNotes, absenceNotes, skipNotes } = await readOperands(operands, io, tables, store);
   for (const note of [...tableNotes, ...absenceNotes, ...skipNotes]) io.stderr.write(`${note}\n`);
-  return selectVariant(reading);
+  const variant = selectVariant(reading);
+  const others = new Set(
+    reading.variants.flatMap(({ names }) => names).filter((name) => !variant.names.includes(name)),
+  );
+  if (others.size > 0)
+    io.stderr.write(
+      `This plan is for ${variant.names.join(', ')}. Other consumers have no settings of their own: ${[...others].join(', ')}. To plan one, append #NAME to the path. The check command covers all of them.\n`,
+    );
+  return variant;
 }
 
 /** Says which settings of a store were left out because nobody says that the keys are there. */

@@ -153,6 +153,25 @@ const fifoQuota: Check = {
 const isFifo = (profile: Profile): boolean =>
   hasTrait(profile, 'producer', 'fifo-quota') || hasTrait(profile, 'source', 'fifo-quota');
 
+/** A producer can pack several messages into one record, so this is only a warning. */
+function listShardQuota(profile: Profile): readonly Check[] {
+  const quota = profile.systems?.source?.shardQuota;
+  if (quota === undefined || !isStated(profile, 'source.partitions')) return [];
+  const findRate = (each: Profile): number =>
+    Math.min(quota.records, quota.bytes / (quantity(each, 'source.messageSize') ?? 0));
+  return [
+    {
+      rule: 'broker.shard-quota',
+      needed: (context) => (context.value('traffic.peakPerSecond') ?? Number.NaN) / findRate(context.profile),
+      available: 'source.partitions',
+      isAdvisory: true,
+      problem: (context) =>
+        `the peak is {traffic.peakPerSecond}, but the stream has {source.partitions}, and each accepts ${printEstimate(findRate(context.profile), 'msg/s')}`,
+      raisedBy: ['source.partitions'],
+    },
+  ];
+}
+
 const drainRate: Check = {
   rule: 'consumer.drain-too-slow',
   needed: ['traffic.perSecond'],
@@ -221,6 +240,7 @@ export const listWorkloadChecks = (profile: Profile): readonly Check[] => [
   (quantity(profile, 'horizons.outage') ?? 0) > 0 ? drainAfterOutage : drainRate,
   ...(lacksTransactionTime(profile) ? [flushCeiling] : []),
   isFifo(profile) ? fifoQuota : brokerQuota,
+  ...listShardQuota(profile),
   ...outboxChecks,
 ];
 

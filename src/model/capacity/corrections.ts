@@ -129,7 +129,7 @@ export function proposeCorrections(context: DesignContext, deadline: Deadline): 
 }
 
 /** Enough for an error that clears by itself, and the fewest deliveries that Pub/Sub allows. */
-const usualRetryLimit = 5;
+export const usualRetryLimit = 5;
 
 /** What keeps one failing message from repeating others, and from being retried without end. */
 export function correctRetries(context: DesignContext): readonly Correction[] {

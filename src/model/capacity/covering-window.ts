@@ -1,5 +1,5 @@
 import { allDelays, findDelay } from '../delivery/delays.ts';
-import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
+import { hasUnknownResends, knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { isStated } from '../inputs/profile.ts';
@@ -12,12 +12,14 @@ const listBounded = ({ value }: DesignContext): readonly Delay[] =>
   allDelays.map(({ id, metric }) => ({ id, seconds: value(metric) ?? 0 }));
 
 /**
- * A usual window that covers these delays with a margin. A limit of the source needs no more than the default window.
+ * A usual window that covers these delays and an assumed resend, with a margin. A limit of the source needs no more than
+ * the default window.
  * @param isTight whether such a limit gets no margin
  */
 export function chooseWindow(context: DesignContext, delays = listBounded(context), isTight = false): number {
   const { profile, value } = context;
-  const windows = delays.map(({ id, seconds }) => {
+  const assumed = hasUnknownResends(profile) ? [{ id: 'upstream', seconds: constants.assumedResendDelay.value }] : [];
+  const windows = [...delays, ...assumed].map(({ id, seconds }) => {
     const window = roundDuration(seconds * (1 + constants.windowMargin.value));
     const delay = findDelay(id);
     const isEnforced = delay?.settings !== undefined && !isStated(profile, delay.input);

@@ -1,6 +1,6 @@
 import type { RuleId } from '../../generated/ids.ts';
 import { printCount, printEstimate } from '../../units/index.ts';
-import { retriesBatch } from '../delivery/handler-errors.ts';
+import { requeuesForever, retriesBatch } from '../delivery/handler-errors.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { causeFigures } from '../evaluation/causes.ts';
 import { evaluateProfile, evaluateWith, type FigureReader } from '../evaluation/evaluation.ts';
@@ -127,6 +127,10 @@ function cureOverruns(context: DesignContext): Cure | undefined {
 }
 
 export function describeRetries({ profile, value }: DesignContext): string {
+  if (value('error.repeatedWorst') === 0) {
+    const failing = value('error.failuresPerDay');
+    return `A failed message is retried without a limit. Its effect is rolled back, but ${failing === undefined ? 'such messages' : printEstimate(failing, 'msg/day')} keep coming back and crowd out new ones.`;
+  }
   if (!retriesBatch(profile)) return 'A failed message is retried without a limit, and each retry repeats its effect.';
   const mean = value('error.repeated');
   // A count of messages would be rounded to a whole number.
@@ -141,7 +145,8 @@ function cureErrors(context: DesignContext): Cure | undefined {
   const { profile } = context;
   const rate = quantity(profile, 'consumer.errorRate');
   const fails = rate === undefined ? chosen(profile, 'consumer.poisonBatch') === 'until-expiry' : rate > 0;
-  const option = fails && context.value('error.repeatedWorst') !== 0 ? correctRetries(context) : [];
+  const option =
+    fails && (context.value('error.repeatedWorst') !== 0 || requeuesForever(profile)) ? correctRetries(context) : [];
   if (option.length === 0) return undefined;
   const duplicates = countDuplicates(profile, option, [['duplicates.handlerError', 'duplicates.handlerErrorWorst']]);
   return {

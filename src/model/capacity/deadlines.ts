@@ -1,7 +1,7 @@
 import type { RuleId } from '../../generated/ids.ts';
 import { printQuantity } from '../../units/index.ts';
 import { acknowledgesFirst, isQuorumQueue, isRenewed, isShorter } from '../delivery/deliveries.ts';
-import { lateCounts } from '../delivery/leases.ts';
+import { lateCounts, waitsForKey } from '../delivery/leases.ts';
 import { findSizeInput, findTightestRun, findTimeLimit, type Stop } from '../delivery/runs.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { readerOf } from '../evaluation/input-values.ts';
@@ -85,16 +85,19 @@ const declareLease = (profile: Profile): Deadline => {
     limit: 'lease.firstInterval',
     span: 'lease.held',
     counts: ['duplicates.leaseExpiry', 'duplicates.leaseExpiryWorst'],
-    isAdvisory: (context) => lateCounts(context.profile) && !outlasts(context, 'lease.heldUsually'),
+    isAdvisory: (context) =>
+      (lateCounts(context.profile) || waitsForKey(context.profile)) && !outlasts(context, 'lease.heldUsually'),
     threshold: {
       inputs: ['consumer.slowTime'],
       appears: 'The broker redelivers a slow message while it is still being processed.',
       clears: 'Slow messages finish before the broker redelivers them.',
     },
     problem: (context) => `${describeHold(context)}, but ${describeLimit(context, input, 'lease.firstInterval')}`,
-    consequence: ({ value }) => {
-      const copies = value('lease.copies');
+    consequence: (context) => {
+      const copies = context.value('lease.copies');
       if (copies === 1) return 'The delivery counts as failed, although the handler finishes.';
+      if (waitsForKey(profile) && !outlasts(context, 'lease.heldUsually'))
+        return `It is delivered again while it is being processed. With a dedup key in the transaction, that delivery only occupies a handler until the first one commits.${describeVersions(profile)}`;
       return `It is delivered again while it is being processed, and runs ${copies === undefined ? 'without end' : '{lease.copies} times'}.${describeVersions(profile)}`;
     },
   });

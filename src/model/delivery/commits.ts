@@ -31,7 +31,9 @@ export function commitRule(profile: Profile): CommitRule | undefined {
   const isCounted = isStated(profile, 'consumer.commitEvery') || isStated(profile, 'consumer.commitBytes');
   const by = chosen(profile, 'consumer.commitBy');
   if (by !== undefined && isStated(profile, 'consumer.commitBy')) return by;
-  if (isTimed && (by === undefined || hasRule(profile, 'timer'))) return 'timer';
+  // KafkaJS commits after each fetch as well. If the size of that is unknown, its timer is the upper bound.
+  const isBounded = by === 'fetch' && !profile.inputs.has('consumer.fetch');
+  if (isTimed && (by === undefined || isBounded || hasRule(profile, 'timer'))) return 'timer';
   if (isCounted && (by === undefined || hasRule(profile, 'count'))) return 'count';
   return by ?? 'timer';
 }
@@ -56,7 +58,8 @@ function countedCommit(profile: Profile): number {
 /** The stated value, or the client's behavior under its commit rule. */
 function commitsOnRevoke(profile: Profile): boolean | undefined {
   const rule = commitRule(profile);
-  const byItself = rule === undefined ? undefined : profile.systems?.source?.commits?.[rule]?.onRevoke;
+  const commits = profile.systems?.source?.commits;
+  const byItself = rule === undefined ? undefined : (commits?.[rule] ?? commits?.fetch)?.onRevoke;
   return flag(profile, 'consumer.commitsOnRevoke') ?? byItself;
 }
 

@@ -24,6 +24,13 @@ export const horizons = cite(sections.window, {
       'longest(horizons.redelivery, retry.delay, redelivery.follows * either(given(lease.waits) * shortest(retention.effective, total(lease.waits, lease.backoffs) + longest(lease.lastWait, consumer.slowTime, consumer.workTime, lease.held)), lease.withoutLimit * either(retention.effective, finite(lease.lastWait)), consumer.pollInterval))',
     note: 'The time from the first delivery to the end of the last one. Without a delivery limit it is the retention, or else one timeout, which is a lower bound; on a log it is the maximum poll interval, or the time for which a late or failing run is retried. The longer of the stated and the calculated delay applies.',
   },
+  'redelivery.oneTimeout': {
+    label: 'redelivery after a single timeout',
+    unit: 's',
+    expression: 'lease.held > lease.firstInterval ? horizon.redelivery : lease.hasOnlyTimeouts * lease.lastWait',
+    note: 'A window below this fails. Several timeouts in a row are only a condition, as they are without a delivery limit. If processing is known to outlast the timeout, all of them count.',
+    isIntermediate: true,
+  },
   'horizon.outbox': {
     label: 'outbox relay restart',
     unit: 's',

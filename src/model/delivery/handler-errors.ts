@@ -1,7 +1,8 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, chosen, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
-import { bareIntervals, intervalOf, intervalPaths, readList } from './deliveries.ts';
+import { acknowledgesFirst, bareIntervals, intervalOf, intervalPaths, readList } from './deliveries.ts';
+import { keepsDeadLetters } from './loss.ts';
 import { limit } from './redelivery.ts';
 import { findBatchInput } from './runs.ts';
 
@@ -24,6 +25,18 @@ export const repeatsOnError = (profile: Profile): boolean =>
   retriesBatch(profile) ||
   (keepsFailedEffect(profile) &&
     (profile.inputs.has('consumer.retryLimit') || profile.inputs.has('consumer.retryScope')));
+
+/** Whether a named queue has no delivery limit, and nothing in the profile takes a failing message out of it. */
+export const requeuesForever = (profile: Profile): boolean =>
+  choice(profile, 'source.kind') === 'queue' &&
+  profile.systems?.source !== undefined &&
+  limit(profile) === Infinity &&
+  !(
+    ['consumer.retryLimit', 'practices.retries', 'source.deadLetters', 'source.pushes', 'horizons.redelivery'] as const
+  ).some((path) => profile.inputs.has(path)) &&
+  profile.library?.acknowledges !== true &&
+  !keepsDeadLetters(profile) &&
+  !acknowledgesFirst(profile);
 
 /** Whether retries are said to be limited, but not to how many. */
 export const lacksRetryLimit = (profile: Profile): boolean =>

@@ -1,4 +1,13 @@
-import { type DerivedInput, chosen, flag, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  chosen,
+  flag,
+  precedenceOf,
+  quantity,
+  text,
+  type DerivedInput,
+  type Profile,
+} from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import {
   bareIntervals,
@@ -19,7 +28,54 @@ import {
 } from './deliveries.ts';
 import { groupPaths, limit, longestWork, workPaths } from './redelivery.ts';
 
-const settlingPaths = [...intervalPaths, 'source.lateAcknowledgement', ...groupPaths, ...holdPaths] as const;
+const keyPaths = [
+  'effect.kind',
+  'effect.harm',
+  'effect.transactional',
+  'effect.system',
+  'inbox.store',
+  'design',
+  'practices.reliesOn',
+] as const;
+
+/** Whether the handler writes a unique key in the transaction of its effect. */
+function holdsKey(profile: Profile): boolean {
+  const design = chosen(profile, 'design') ?? chosen(profile, 'practices.reliesOn') ?? 'keyed-inbox';
+  const database = text(profile, 'effect.system');
+  const kind = choice(profile, 'effect.kind');
+  return (
+    database !== undefined &&
+    database === text(profile, 'inbox.store') &&
+    flag(profile, 'effect.transactional') === true &&
+    choice(profile, 'effect.harm') !== 'none' &&
+    (kind === 'relative' || kind === 'append') &&
+    (design.includes('inbox') || (kind === 'append' && design === 'natural-idempotence'))
+  );
+}
+
+/**
+ * Whether the redelivery of a slow message waits for the key that the first delivery holds, and is then acknowledged
+ * without running. For that, the first must finish before it is stopped, and before the deliveries are used up.
+ */
+export function waitsForKey(profile: Profile): boolean {
+  const slow = slowWorkTime(profile);
+  const isFinished = (['consumer.functionTimeout', 'consumer.timeLimit'] as const).every(
+    (path) => slow < (quantity(profile, path) ?? Infinity),
+  );
+  return (
+    isFinished &&
+    holdsKey(profile) &&
+    deliveriesWithin(deliveryGaps(profile), holdTime(profile, slow)) <= limit(profile)
+  );
+}
+
+const settlingPaths = [
+  ...keyPaths,
+  ...intervalPaths,
+  'source.lateAcknowledgement',
+  ...groupPaths,
+  ...holdPaths,
+] as const;
 
 /** Whether a late acknowledgement still counts. The receipt stays valid if no other consumer can take the message. */
 export function lateCounts(profile: Profile): boolean {
@@ -37,7 +93,11 @@ function begun(profile: Profile, work: number | undefined): number {
   const intervals = deliveryIntervals(profile);
   if (work === undefined || intervals.length === 0) return Number.NaN;
   const held = holdTime(profile, work);
-  return lateCounts(profile) ? deliveriesWithin(deliveryGaps(profile), held) : firstLongEnough(intervals, held);
+  // If every message is late, the waiting deliveries occupy the handlers, and nothing says that they finish in time.
+  const isRare = work === slowWorkTime(profile) && work !== quantity(profile, 'consumer.workTime');
+  return lateCounts(profile) || (isRare && waitsForKey(profile))
+    ? deliveriesWithin(deliveryGaps(profile), held)
+    : firstLongEnough(intervals, held);
 }
 
 /** The same with the delivery limit. Concurrent deliveries cannot exceed what all instances can hold. */

@@ -1,17 +1,28 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
+
+/** Whether the profile gives dead letters a retention or a time within which they are redriven. */
+export const keepsDeadLetters = (profile: Profile): boolean =>
+  (quantity(profile, 'horizons.deadLetter') ?? quantity(profile, 'source.deadLetterRetention') ?? 0) > 0;
 
 /** A source with a retention is a broker, which keeps a message that it cannot push. */
 const pushesAndDrops = (profile: Profile): boolean =>
   flag(profile, 'source.pushes') === true &&
   quantity(profile, 'source.retention') === undefined &&
-  (quantity(profile, 'horizons.deadLetter') ?? quantity(profile, 'source.deadLetterRetention') ?? 0) === 0;
+  !keepsDeadLetters(profile);
+
+const lacksDeadLetters = (profile: Profile): boolean =>
+  quantity(profile, 'horizons.deadLetter') === 0 ||
+  !(
+    flag(profile, 'source.deadLetters') ??
+    (keepsDeadLetters(profile) || !hasTrait(profile, 'source', 'no-dead-letter-queue'))
+  );
 
 /** Whether a message is gone after one failed delivery. */
 export const deliversOnce = (profile: Profile): boolean =>
-  quantity(profile, 'source.deliveries') === 1 &&
-  (pushesAndDrops(profile) || quantity(profile, 'horizons.deadLetter') === 0);
+  quantity(profile, 'source.deliveries') === 1 && (pushesAndDrops(profile) || lacksDeadLetters(profile));
 
 const dropPaths = [
   'source.kind',
@@ -33,7 +44,7 @@ export const lossInputs = {
     label: 'a failed delivery is not retried',
     unit: '1',
     note: '1 with a single delivery and no dead letters, otherwise absent.',
-    from: [...dropPaths, 'source.deliveries'],
+    from: [...dropPaths, 'source.deliveries', 'source.deadLetters', 'source.system'],
     value: (profile) => (deliversOnce(profile) ? 1 : Number.NaN),
   },
 } as const satisfies Record<string, DerivedInput>;

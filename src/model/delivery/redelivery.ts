@@ -44,13 +44,12 @@ export const limit = (profile: Profile): number => quantity(profile, 'source.del
 
 const isLimited = (profile: Profile): boolean => limit(profile) < Infinity;
 
+const endPaths = ['horizons.redelivery', 'source.retention', 'source.retentionBytes', 'source.retentionCount'] as const;
+const schedulePaths = ['source.backoff', 'source.retryDelays', 'source.backoffLeast', 'source.backoffMost'] as const;
+
 /** Whether nothing ends the redeliveries of a queue, so that only the delay of the first one is known. */
 export const redeliversWithoutEnd = (profile: Profile): boolean =>
-  bareIntervals(profile).length > 0 &&
-  !isLimited(profile) &&
-  !(['horizons.redelivery', 'source.retention', 'source.retentionBytes', 'source.retentionCount'] as const).some(
-    (path) => profile.inputs.has(path),
-  );
+  bareIntervals(profile).length > 0 && !isLimited(profile) && !endPaths.some((path) => profile.inputs.has(path));
 
 /** Since RabbitMQ 4.3, timeouts and nacks do not count towards the delivery limit of a quorum queue. */
 export const hasPartialLimit = (profile: Profile): boolean =>
@@ -122,6 +121,18 @@ export const redeliveryInputs = {
       const most = quantity(profile, 'source.backoffMost') ?? Math.max(least, 600);
       return isLimited(profile) ? most * (limit(profile) - 1) : Number.NaN;
     },
+  },
+  'lease.hasOnlyTimeouts': {
+    label: 'only timeouts delay a redelivery',
+    unit: '1',
+    note: '1 if there is a limit of several deliveries, but no retention, retry schedule or stated delay. Otherwise absent.',
+    from: ['source.kind', 'source.deliveries', ...endPaths, ...schedulePaths],
+    value: (profile) =>
+      isLimited(profile) &&
+      limit(profile) > 1 &&
+      ![...endPaths, ...schedulePaths].some((path) => profile.inputs.has(path))
+        ? 1
+        : Number.NaN,
   },
   'lease.withoutLimit': {
     label: 'deliveries are unlimited',

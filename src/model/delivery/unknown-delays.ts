@@ -1,8 +1,9 @@
 import type { Lookup } from '../inputs/ids.ts';
-import { isStated, type Profile } from '../inputs/profile.ts';
+import { isStated, quantity, type Profile } from '../inputs/profile.ts';
 import type { UnknownDelay } from '../results/plan.ts';
-import { inputDelays } from './delays.ts';
+import { allDelays, inputDelays } from './delays.ts';
 import { redeliversWithoutEnd } from './redelivery.ts';
+import { assumesResendDelay } from './resends.ts';
 
 /** The delays of a redelivery are the longest, so they come first. */
 const asked = inputDelays.toSorted(
@@ -25,3 +26,21 @@ export const assumesReplay = (profile: Profile): boolean => !isStated(profile, '
 /** Whether the required window is only the delay of a first redelivery. That can fail a window, but cannot justify one. */
 export const knowsOnlyTimeout = (profile: Profile, value: Lookup<number | undefined>): boolean =>
   value('window.required') === value('horizon.redelivery') && redeliversWithoutEnd(profile);
+
+/** Whether callers can resend, and the profile does not say how late. */
+export const hasUnknownResends = (profile: Profile): boolean =>
+  assumesResendDelay(profile) && quantity(profile, 'producer.upstreamRetryRate') !== 0;
+
+/**
+ * Whether a redelivery outlasts a window only if several deliveries in a row time out. That is a condition without a
+ * delivery limit, and a limit can only shorten it.
+ */
+export const needsRepeatedTimeouts = (value: Lookup<number | undefined>, id: string, window: number): boolean =>
+  id === 'redelivery' &&
+  (value('redelivery.oneTimeout') ?? Infinity) <= window &&
+  (value('horizon.redelivery') ?? 0) > window;
+
+/** Whether a window covers every known delay but that. */
+export const missesOnlyTimeouts = (value: Lookup<number | undefined>, window: number): boolean =>
+  needsRepeatedTimeouts(value, 'redelivery', window) &&
+  allDelays.every(({ id, metric }) => id === 'redelivery' || (value(metric) ?? 0) <= window);

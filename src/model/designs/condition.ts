@@ -1,6 +1,6 @@
 import type { FigureId } from '../../generated/ids.ts';
 import { findSystemWithoutIdempotence } from '../delivery/resends.ts';
-import { knowsOnlyTimeout, listUnknownDelays } from '../delivery/unknown-delays.ts';
+import { knowsOnlyTimeout, listUnknownDelays, missesOnlyTimeouts } from '../delivery/unknown-delays.ts';
 import { type ChoicePath, type ChoiceWord, inputAt, type InputPath } from '../inputs/index.ts';
 import {
   choice,
@@ -206,7 +206,7 @@ export const wordCoverage = (window: string, delay: string): Pick<Condition, 'te
 });
 
 export function windowCoversTheHorizons({ profile, value, assumed }: DesignContext): Condition {
-  const coverage = value('window.coverage');
+  const coverage = missesOnlyTimeouts(value, value('window.effective') ?? 0) ? undefined : value('window.coverage');
   const given = assumed.map((path) => `${path} {${path}}`).join(', ');
   const isInDoubt = (): boolean =>
     given !== '' || evictionProviso(profile) !== undefined || listUnknownDelays(profile, value).length > 0;

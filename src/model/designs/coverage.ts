@@ -8,7 +8,9 @@ export type Passage = 'all' | 'none' | { readonly within: readonly string[] };
 
 /** How late the duplicates in the daily count of a cause can come. */
 function expressDelay(cause: DuplicateCause): string {
-  const metrics = listCountedDelays(cause).map(({ metric }) => metric);
+  const metrics = listCountedDelays(cause).map(({ id, metric }) =>
+    id === 'redelivery' ? `either(redelivery.oneTimeout, ${metric})` : metric,
+  );
   if (cause === 'redelivery') metrics.push('consumer.commitInterval', 'consumer.slowTime');
   return metrics.length > 1 ? `longest(${metrics.join(', ')})` : metrics.join();
 }

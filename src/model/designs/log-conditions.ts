@@ -1,4 +1,5 @@
-import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { printEstimate } from '../../units/index.ts';
+import { choice, chosen, flag, quantity, type Profile } from '../inputs/profile.ts';
 import { spellSetting } from '../inputs/setting-names.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
@@ -12,6 +13,10 @@ export const readsKafka = (profile: Profile): boolean =>
 
 const hasKafkaClient = (profile: Profile): boolean =>
   readsKafka(profile) && !isSourceUnknown(profile) && !hasTrait(profile, 'effect', 'own-consumer');
+
+/** Spark and Flink resume from their checkpoints, and Spark rejects a consumer's settings for offsets. */
+export const isReadByEngine = (profile: Profile): boolean =>
+  hasTrait(profile, 'effect', 'table-format') && readsKafka(profile) && profile.systems?.source?.clientOf === undefined;
 
 /** Clients have different words for it, and not every client can stop on a missing offset. */
 function wordReset(
@@ -33,11 +38,18 @@ function wordReset(
   };
 }
 
+const replaysUnknownRetention = ({ profile, value }: DesignContext): boolean =>
+  chosen(profile, 'consumer.offsetReset') === 'earliest' && value('retention.effective') === undefined;
+
 /** @param keptFor how long the keys of the design last, which decides whether a replay of the whole topic is safe */
 export function listOffsetReset(context: DesignContext, storesOffsets: boolean, keptFor: number): readonly Condition[] {
-  if (!hasKafkaClient(context.profile)) return [];
-  const replaysSafely = !storesOffsets && keptFor > 0 && keptFor >= (context.value('retention.effective') ?? 0);
-
+  const { profile, value } = context;
+  if (!hasKafkaClient(profile) || isReadByEngine(profile)) return [];
+  const replaysSafely = !storesOffsets && keptFor >= (value('retention.effective') ?? Infinity);
+  if (!replaysSafely && keptFor > 0 && !storesOffsets && replaysUnknownRetention(context)) {
+    const limit = `The log retains records for at most ${printEstimate(keptFor, 's')}, because auto.offset.reset=earliest can replay all of them`;
+    return [{ id: 'no-silent-offset-reset', text: `${limit}.`, limit, input: 'source.retention', holds: undefined }];
+  }
   return [
     practice(context, 'consumer.offsetReset', storesOffsets ? ['none'] : ['none', 'earliest'], {
       id: 'no-silent-offset-reset',

@@ -117,7 +117,10 @@ const listRetentionConditions = (context: DesignContext): readonly Condition[] =
   keysExpire(context),
   ...listEvictionConditions(context),
   confirmIfStated(context, shortWindowCovers(context)),
-  ...(cleanupOf(context.profile, shortTable) === 'drop-partitions' ? [eventTimeIsStable(context)] : []),
+  // A plain table corrects this, so it does not rule the design out.
+  ...(cleanupOf(context.profile, shortTable) === 'drop-partitions'
+    ? [{ ...eventTimeIsStable(context), isPractice: true } as const]
+    : []),
 ];
 
 export const shortWindowKeys: Mechanism = {

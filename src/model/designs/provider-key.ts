@@ -1,5 +1,6 @@
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { choice, flag, type Profile } from '../inputs/profile.ts';
+import { findQuotedFact } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { callsTable } from '../tables/call-results.ts';
 import {
@@ -47,9 +48,10 @@ function askForRetention({ profile, value }: DesignContext): Pick<Condition, 'in
     value('window.required') === undefined || knowsOnlyTimeout(profile, value)
       ? ''
       : ', and for at least {window.required}';
+  const periods = findQuotedFact(profile.systems?.effect, 'key-retention')?.text.slice(0, -1);
   return {
     input,
-    limit: `The provider retains a key until your last retry or redrive${time}. Check that in its API reference`,
+    limit: `The provider retains a key until your last retry or redrive${time}. ${periods ?? 'Check that in its API reference'}`,
   };
 }
 

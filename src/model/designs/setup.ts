@@ -1,7 +1,9 @@
+import { keepsDeadLetters } from '../delivery/loss.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { findOwner, flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait, type NamedSystem, type Role, type SystemRequirement } from '../inputs/system.ts';
 import type { Design } from './design.ts';
+import { isReadByEngine } from './log-conditions.ts';
 
 /** What a named system or library requires of this service. */
 export interface Setup extends Pick<SystemRequirement, 'id' | 'role' | 'text' | 'setting' | 'metBy'> {
@@ -14,13 +16,15 @@ export interface Setup extends Pick<SystemRequirement, 'id' | 'role' | 'text' | 
 /** The names by which a requirement can refer to a design. */
 export const listDesignNames = ({ id, parts, choices = [] }: Design): readonly string[] => [id, ...parts, ...choices];
 
-/** Whoever redrives dead letters has replaced the default handling of errors. */
-const dropsFailures = (profile: Profile): boolean =>
+/** Whoever redrives dead letters has replaced the default handling of errors, if dead letters can replace it. */
+const dropsFailures = (profile: Profile, { metBy }: SystemRequirement): boolean =>
   (quantity(profile, 'consumer.errorRate') ?? 0) > 0 &&
-  (quantity(profile, 'horizons.deadLetter') ?? quantity(profile, 'source.deadLetterRetention') ?? 0) === 0;
+  !(metBy?.path === 'source.deadLetters' && keepsDeadLetters(profile));
 
 const settlesAcks = (profile: Profile): boolean =>
   profile.library?.acknowledges === true ||
+  profile.framework !== undefined ||
+  isReadByEngine(profile) ||
   (isStated(profile, 'practices.progress') && flag(profile, 'source.deadLetters') === true);
 
 function judgeSetup(profile: Profile, system: NamedSystem, requirement: SystemRequirement): Setup {
@@ -30,7 +34,7 @@ function judgeSetup(profile: Profile, system: NamedSystem, requirement: SystemRe
     const value = profile.inputs.get(metBy.path)?.value;
     return { ...entry, holds: typeof value !== 'object' && metBy.is.includes(String(value)) };
   }
-  return skipsFailures === true && dropsFailures(profile)
+  return skipsFailures === true && dropsFailures(profile, requirement)
     ? { ...entry, holds: false, skipping: system.facts.find(({ id }) => id === fact)?.text }
     : { ...entry, holds: undefined };
 }
@@ -46,6 +50,7 @@ function listRoles(profile: Profile, design: Design): readonly (readonly [Role, 
   if (publishesOnly(profile)) return publishing;
   const hasClient = design.acknowledgesFirst !== true && !hasTrait(profile, 'effect', 'own-consumer');
   const consuming = [
+    ['source', hasClient ? profile.framework : undefined],
     ['source', hasClient ? source : undefined],
     ['effect', effect],
   ] as const;

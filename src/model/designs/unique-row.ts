@@ -1,3 +1,4 @@
+import { missesOnlyTimeouts } from '../delivery/unknown-delays.ts';
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { QuantityPath } from '../inputs/index.ts';
@@ -81,7 +82,7 @@ export function findRowLifetime(profile: Profile): { readonly input: QuantityPat
 /** Some delays are nearly always unknown, so a stated lifetime can fail this condition but does not settle it. */
 function rowsOutlastDuplicates({ profile, value }: DesignContext): Condition {
   const { input, seconds } = findRowLifetime(profile);
-  const isShort = seconds < (value('window.required') ?? 0);
+  const isShort = seconds < (value('window.required') ?? 0) && !missesOnlyTimeouts(value, seconds);
   return {
     id: 'rows-outlast-duplicates',
     step: 'correct',

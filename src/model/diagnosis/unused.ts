@@ -95,6 +95,8 @@ const listMissingHeads = ({ inputs }: Profile, input: string): readonly string[]
 
 function explain(base: Base, input: string): UnusedInput {
   const { profile } = base;
+  if (input === 'source.messageSize' && publishesOnly(profile))
+    return { input, reason: 'the outbox uses outbox.payload' };
   const condition = inputAt(input)?.onlyWhen;
   if (condition !== undefined && !applies(profile, input))
     return { input, reason: `used only with ${condition.path}: ${condition.is.join(' or ')}` };
@@ -126,6 +128,7 @@ const readByAll =
 function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (readByAll.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
     return true;
+  if (path === 'consumer.framework') return true;
   if (path === 'inbox.window') return hasOneWindow(profile);
   // The printed code answers a sender that pushes, and has a delete job with its vacuum settings.
   if (path === 'source.pushes') return true;

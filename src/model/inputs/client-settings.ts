@@ -19,6 +19,20 @@ export const clientSettings = {
     note: 'How long messages are collected before the function is invoked. This counts towards their visibility timeout.',
     example: '10 s',
   },
+  'consumer.framework': {
+    kind: 'choice',
+    choices: ['celery'],
+    label: 'consumer framework',
+    note: 'A framework that acknowledges messages itself. Its defaults and requirements apply on any broker, and any of its settings implies it.',
+    onlyWhen: { path: 'source.kind', is: ['queue'] },
+  },
+  'consumer.requeuesKilled': {
+    kind: 'switch',
+    unsafe: false,
+    label: 'killed tasks requeued',
+    note: 'Whether a task returns to the queue if its process is killed (task_reject_on_worker_lost).',
+    onlyWhen: { path: 'consumer.framework', is: ['celery'] },
+  },
   'consumer.timeLimit': {
     kind: 'quantity',
     unit: 's',
@@ -177,7 +191,7 @@ export const clientSettings = {
     kind: 'switch',
     unsafe: true,
     label: 'failed records dropped',
-    note: 'Whether a connector skips failed records without a dead-letter topic (errors.tolerance=all).',
+    note: 'Whether a connector or framework skips a failed record without dead-lettering it, as with errors.tolerance=all. Set it to false for a Celery task that retries its errors.',
   },
   'practices.idempotenceDisabled': {
     kind: 'switch',

@@ -46,10 +46,10 @@ export const practices = {
   },
   'practices.marker': {
     kind: 'choice',
-    choices: ['same-transaction', 'before-effect', 'after-effect'],
+    choices: ['same-transaction', 'before-effect', 'after-effect', 'claim'],
     unsafe: ['before-effect', 'after-effect'],
     label: 'dedup key write timing',
-    note: 'When the dedup key is stored: in the business transaction, before it, or after it.',
+    note: 'When the dedup key is stored: in the business transaction, before it, after it, or as a claim before the effect that is completed after it.',
   },
   'practices.duplicates': {
     kind: 'choice',

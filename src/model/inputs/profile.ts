@@ -13,7 +13,7 @@ import {
 } from './index.ts';
 import { printExact, type QuantityRange, type Unit } from '../../units/index.ts';
 import type { Library } from './library.ts';
-import type { NamedSystems } from './system.ts';
+import { type NamedSystem, type NamedSystems } from './system.ts';
 import type { Pricing } from './prices.ts';
 
 /** Where a value came from. */
@@ -52,8 +52,8 @@ export function nameOf<Path extends string>(profile: Profile, path: Checked<Path
 /** The same at the start of a sentence. Nobody typed the default of a system, so that has the system's own name. */
 export function subjectOf<Path extends string>(profile: Profile, path: Checked<Path, InputPath>): string {
   const kind = profile.inputs.get<string>(path)?.origin.kind;
-  const native = kind === 'system' ? profile.systems?.source?.settings?.[path]?.name : undefined;
-  if (native !== undefined) return `By default, ${native}`;
+  const native = profile.systems?.source?.settings?.[path]?.name;
+  if (kind === 'system') return `By default, ${native ?? path}`;
   return `${kind === 'setting' ? 'Setting' : 'Input'} ${nameOf<string>(profile, path)}`;
 }
 
@@ -89,7 +89,9 @@ export interface Profile {
   readonly inputs: IdMap<InputPath, ResolvedInput>;
   /** The systems of the catalogue that the profile names, by role. */
   readonly systems?: NamedSystems;
-  /** Their defaults that depend on a choice, so that a fix of that choice can exchange them. */
+  /** The record of `consumer.framework`, unless that of the source already describes the framework. */
+  readonly framework?: NamedSystem;
+  /** The defaults of the systems that depend on a choice, so that a fix of that choice can exchange them. */
   readonly variants?: readonly { readonly when: Applicability; readonly input: ResolvedInput }[];
   /** The record of `library`, unless the profile has a design that the library does not build. */
   readonly library?: Library | undefined;

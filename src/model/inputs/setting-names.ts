@@ -8,10 +8,10 @@ export type SettingPath = QuantityPath | 'source.backoff';
 
 /** What the systems of a profile call an input, and the limits that they put on it. */
 export function findNativeSetting(
-  { systems, library, inputs: given }: Profile,
+  { systems, library, framework, inputs: given }: Profile,
   path: string,
 ): NativeSetting | undefined {
-  const setting = [library, systems?.source, systems?.producer, systems?.effect].find(
+  const setting = [library, framework, systems?.source, systems?.producer, systems?.effect].find(
     (system) => system?.settings?.[path],
   )?.settings?.[path];
   return given.has('consumer.functionTimeout') ? (setting?.inFunction ?? setting) : setting;

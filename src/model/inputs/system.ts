@@ -149,6 +149,10 @@ export const systemTraits = [
   'commits-on-recovery',
   /** Reads the log itself, so the settings and the error handling of a consumer client do not apply. */
   'own-consumer',
+  /** An engine such as Spark usually writes it, and keeps its offsets in its own checkpoints. */
+  'table-format',
+  /** It gives up on a message at the delivery limit, and has no queue to move it to. */
+  'no-dead-letter-queue',
   /** Appends every record itself. It cannot replace a row by its key, and has no handler that could skip a duplicate. */
   'append-only',
   /** Stores a key as a column without an index. */
@@ -184,6 +188,10 @@ export interface NamedSystem {
   /** The designs that the system supports. */
   readonly designs: readonly DesignId[];
   readonly requires?: readonly SystemRequirement[];
+  /** The broker whose name also stands for this client, if settings show the client. */
+  readonly clientOf?: string;
+  /** What one partition accepts per second. */
+  readonly shardQuota?: { readonly records: number; readonly bytes: number };
   /** The commit rules that a log client supports. */
   readonly commits?: Readonly<Partial<Record<CommitRule, ClientCommit>>>;
   /** The client has no heartbeat thread, so its session timeout spans the handler. */
@@ -233,7 +241,13 @@ export const designIds = [
 export type DesignId = (typeof designIds)[number];
 
 /** The facts that rules quote by id. The page embeds only these and the ones that a default or a cost cites. */
-export const quotedFacts = ['early-acknowledgement', 'missed-events', 'response-size', 'without-dedup'] as const;
+export const quotedFacts = [
+  'early-acknowledgement',
+  'key-retention',
+  'missed-events',
+  'response-size',
+  'without-dedup',
+] as const;
 
 export const findQuotedFact = (system: NamedSystem | undefined, id: (typeof quotedFacts)[number]): Fact | undefined =>
   system?.facts.find((fact) => fact.id === id);

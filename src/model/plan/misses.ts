@@ -4,7 +4,8 @@ import { deliversOnce } from '../delivery/loss.ts';
 import { letsThrough } from '../designs/coverage.ts';
 import { type Design, hasSeparateKeys, hasTable, ignoresDuplicates } from '../designs/design.ts';
 import { keepsKeysInOwnRows } from '../designs/key-place.ts';
-import { chosen, quantity } from '../inputs/profile.ts';
+import { findKeyLimit } from '../evaluation/assumed-resend.ts';
+import { chosen } from '../inputs/profile.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { guaranteeOf, unhandledCauses } from '../recommend/guarantee.ts';
 import type { Headline, Miss } from '../results/headline.ts';
@@ -77,20 +78,23 @@ export function listMisses(plan: Plan, context: RuleContext, design: Design): re
 
 /** What arrives after the keys of a design are gone, unless its other misses say so or make that a detail. */
 export function findExpiry(
-  { profile, value }: RuleContext,
+  context: RuleContext,
   design: Design,
   { window }: Headline,
   misses: readonly Miss[],
 ): Miss | undefined {
   if (window?.grows || misses.some(({ kind, id }) => kind === 'late' || (kind === 'flaw' && id !== 'crash')))
     return undefined;
+  const { profile, value } = context;
   const { redelivery, upstreamResend } = design.passes ?? {};
   const isInRows = keepsKeysInOwnRows(profile, design);
   // A provider's key and the stored results each detect a duplicate, so the longer one counts.
   const windows = typeof upstreamResend === 'object' ? upstreamResend.within.map(value) : [];
   const seconds = Math.max(
-    ...[isInRows ? quantity(profile, 'inbox.rowRetention') : window?.value, ...windows].map((each) => each ?? 0),
+    ...[isInRows ? findKeyLimit(context, design)?.seconds : window?.value, ...windows].map((each) => each ?? 0),
   );
   const late = isInRows || typeof redelivery === 'object' ? 'any' : 'resends';
-  return seconds > 0 ? { kind: 'late', id: 'window', text: `${late} after ${printEstimate(seconds, 's')}` } : undefined;
+  return seconds > 0 && seconds < Infinity
+    ? { kind: 'late', id: 'window', text: `${late} after ${printEstimate(seconds, 's')}` }
+    : undefined;
 }

@@ -21,5 +21,10 @@ export const listDroppedInputs = (stated: Profile, planned: Profile): readonly U
     )
     .map(({ path }) => ({
       input: path,
-      reason: needsConsumer(path) ? 'there is no consumer' : 'the outbox is in another store',
+      reason:
+        path === 'inbox.window'
+          ? 'the outbox uses outbox.rowRetention'
+          : needsConsumer(path)
+            ? 'there is no consumer'
+            : 'the outbox is in another store',
     }));

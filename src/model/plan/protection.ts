@@ -3,6 +3,7 @@ import { type Design, type DesignContext } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { diagnose } from '../diagnosis/diagnosis.ts';
+import { findAssumedResend, findKeyLimit } from '../evaluation/assumed-resend.ts';
 import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
@@ -35,6 +36,7 @@ export function assessProtection({ profile, verdict }: Pick<Plan, 'profile' | 'v
   const { read } = evaluateProfile(profile);
   const context = createRuleContext(profile, read);
   const design = findEffective(context, designOf({ key }));
+  const late = toleratesDuplicates(profile) ? [] : listUncovered(context, design);
   const protection: Protection = {
     profile,
     key,
@@ -42,7 +44,8 @@ export function assessProtection({ profile, verdict }: Pick<Plan, 'profile' | 'v
     weakness: weaknessOf(context, design),
     ignored: toleratesDuplicates(profile) ? [] : listIgnored(design),
     risks: listRisks(context, design, requirements),
-    uncovered: toleratesDuplicates(profile) ? [] : listUncovered(context, design),
+    uncovered: late.length > 0 ? late : [findAssumedResend(context, design) ?? []].flat(),
+    keptFor: findKeyLimit(context, design)?.seconds,
   };
   assessed.set(verdict, protection);
   return protection;

@@ -2,7 +2,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { isCandidate, listDesignsNamed, simplestFirst } from '../designs/choices.ts';
 import { type Design, type DesignContext, hasTable, isPossible } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
-import { chosen, findOwner, isStated, type Profile } from '../inputs/profile.ts';
+import { chosen, findOwner, isStated, isTyped, type Profile } from '../inputs/profile.ts';
 import type { DesignReview } from '../results/plan.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import { findStatedLayout } from '../tables/inbox.ts';
@@ -27,20 +27,35 @@ export interface DesignChoice {
   readonly requested: StatedDesign | undefined;
 }
 
-export function chooseDesigns(context: DesignContext): DesignChoice {
-  // Whatever is built will have a cleanup, so the size of an uncleaned table must not decide.
-  const recommended = decide(
-    keepsKeysForever(context.profile) && !findOwner(context.profile)
-      ? evaluateWith(context.profile, { 'practices.expiry': 'each-key' })
-      : context,
+export const selectOnly = (design: Design): DesignChoice => ({
+  recommended: design,
+  stated: undefined,
+  selected: design,
+  requested: undefined,
+});
+
+export function recommendDesign(context: DesignContext): Design {
+  const { profile } = context;
+  const isOwned = findOwner(profile) !== undefined;
+  // Claims for a write to a broker are a candidate only so that they can be reviewed.
+  const omitsClaims = chosen(profile, 'effect.kind') === 'broker-write' && !isOwned;
+  return decide(
+    // Whatever is built will have a cleanup, so the size of an uncleaned table must not decide.
+    keepsKeysForever(profile) && !isOwned ? evaluateWith(profile, { 'practices.expiry': 'each-key' }) : context,
+    omitsClaims ? simplestFirst.filter((design) => !hasTable(design, 'claims')) : simplestFirst,
   );
-  if (publishesOnly(context.profile))
-    return { recommended, stated: undefined, selected: recommended, requested: undefined };
+}
+
+export function chooseDesigns(context: DesignContext): DesignChoice {
+  const recommended = recommendDesign(context);
+  if (publishesOnly(context.profile)) return selectOnly(recommended);
   const requested =
     findNamed(context, 'design', recommended) ??
     (recommended.hasUniqueRow ? findOwnTable(context) : findDescribed(context, recommended));
   const stated =
-    requested?.input === 'design' ? requested : (findNamed(context, 'practices.reliesOn', recommended) ?? requested);
+    requested?.input === 'design'
+      ? requested
+      : (findNamed(context, 'practices.reliesOn', recommended) ?? requested ?? findSingleWrite(context, recommended));
   return { recommended, stated, selected: stated?.design ?? recommended, requested };
 }
 
@@ -94,6 +109,18 @@ function findDescribed(context: DesignContext, recommended: Design): StatedDesig
   return design === recommended
     ? undefined
     : { design, input: isDescribed || !isRead ? 'inbox.retention.kind' : 'inbox.table.columns' };
+}
+
+/** A key that is written once, before, with or after the effect, is an inbox and not a claim. */
+function findSingleWrite(context: DesignContext, recommended: Design): StatedDesign | undefined {
+  const { inputs } = context.profile;
+  const marker = inputs.get('practices.marker');
+  return hasTable(recommended, 'claims') &&
+    isTyped(marker) &&
+    marker?.value !== 'claim' &&
+    !inputs.has('inbox.claim.expiry')
+    ? { design: configuredInbox(context), input: 'practices.marker' }
+    : undefined;
 }
 
 const tableInputs = [

@@ -6,7 +6,7 @@ import { constants } from '../formula/constants.ts';
 import { isDefault, isOpen, isStated, type Profile, text, type Values, withValues } from '../inputs/profile.ts';
 import { addJobIndexes } from '../tables/cleanup-index.ts';
 import { usesMeasuredSize } from '../tables/row-size-basis.ts';
-import { chooseDesigns, type DesignChoice } from './choice.ts';
+import { chooseDesigns, recommendDesign, selectOnly, type DesignChoice } from './choice.ts';
 import { fitToServer, shortWindowInput } from './fitting-window.ts';
 import { countPartitions, partitionInput } from './partitions.ts';
 import { dropConsumer } from './producer.ts';
@@ -60,11 +60,17 @@ function complete(open: Configuration, choose: Choose): Configuration {
 }
 
 /** Chooses or assumes what the profile leaves open. */
-export const configure = (stated: Profile): Configuration => configureBy(stated, chooseDesigns);
+export function configure(stated: Profile): Configuration {
+  const own = configureBy(stated, chooseDesigns);
+  if (own.choice.stated === undefined) return own;
+  // A batch or shards can decide between designs, so those of the user's design must not.
+  const { recommended } = configureBy(stated, (context) => selectOnly(recommendDesign(context))).choice;
+  return { ...own, choice: { ...own.choice, recommended } };
+}
 
 /** The same for one design, whether or not the planner would select it. */
 export const configureFor = (profile: Profile, design: Design): Configuration =>
-  configureBy(profile, () => ({ recommended: design, selected: design, stated: undefined, requested: undefined }));
+  configureBy(profile, () => selectOnly(design));
 
 function configureBy(stated: Profile, choose: Choose): Configuration {
   const withPartitions = ({ context }: Configuration, count: number): Configuration =>

@@ -1,4 +1,5 @@
 import { isCandidate, listDesignsNamed } from '../designs/choices.ts';
+import { offered } from '../designs/condition.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { chosen, isStated, type ResolvedInput } from '../inputs/profile.ts';
@@ -25,7 +26,16 @@ export const spellDesign = ({ value, written, origin }: ResolvedInput): string =
 export function listStatedDesigns(context: DesignContext, name: string, recommended: Design): readonly Design[] {
   const { profile } = context;
   if (isSavedProviderKey(context)) return listDesignsNamed('provider-key');
-  const named = listDesignsNamed(name);
+  const all = listDesignsNamed(name);
+  // The database decides whether it or the handler stores the offsets. No hazard turns one into the other.
+  const isSink =
+    recommended === designs.sinkPosition ||
+    (isCandidate(context, designs.sinkPosition) && offered(context, 'effect', 'keyed-inbox') === false);
+  const named = all.includes(designs.sinkPosition)
+    ? all.filter((design) => (design === designs.sinkPosition) === isSink)
+    : all;
+  // For an insert, this name stands for its unique key, even if the rows are deleted too early.
+  if (named.includes(designs.uniqueRow) && isCandidate(context, designs.uniqueRow)) return [designs.uniqueRow];
   // Reconciliation has no name of its own, and is recommended only where nothing can remove a duplicate.
   if (name === 'at-least-once') return [named.includes(recommended) ? recommended : designs.atLeastOnce];
   if (name === 'broker-transactions') {

@@ -121,6 +121,8 @@ export interface FleetRecommendation {
 export interface FleetRow {
   /** The file, or `preset:NAME`. */
   readonly profile: string;
+  /** The file with `#NAME`, if `--from` gives it several queues or consumers. */
+  readonly subject?: string;
   readonly name?: string;
   readonly summary: PlanSummary;
   readonly status: FleetStatus;

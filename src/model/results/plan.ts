@@ -164,7 +164,13 @@ export interface Feasibility {
 /** The verdict on the user's own design. */
 export interface DesignReview extends NamedDesign, Feasibility {
   /** The input that names the design. */
-  readonly input: 'design' | 'practices.reliesOn' | 'inbox.retention.kind' | 'inbox.table.columns' | 'inbox.window';
+  readonly input:
+    | 'design'
+    | 'practices.reliesOn'
+    | 'practices.marker'
+    | 'inbox.retention.kind'
+    | 'inbox.table.columns'
+    | 'inbox.window';
   readonly verdict: 'recommended' | 'acceptable' | 'weaker' | 'over-capacity' | 'unsafe' | 'impossible';
   /** A template. */
   readonly headline: string;

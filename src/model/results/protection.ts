@@ -25,6 +25,8 @@ export interface UncoveredDelay {
   readonly cause: string;
   readonly delay: number;
   readonly window: number;
+  /** The profile does not state the delay. */
+  readonly isAssumed?: true;
 }
 
 /** How well the selected design protects the effect. */
@@ -39,6 +41,8 @@ export interface Protection {
   readonly ignored: readonly string[];
   readonly risks: readonly Risk[];
   readonly uncovered: readonly UncoveredDelay[];
+  /** How long the design keeps a key, in seconds, if it has keys. */
+  readonly keptFor?: number | undefined;
 }
 
 /** What reports show of a `Protection`. */

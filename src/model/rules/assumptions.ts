@@ -37,7 +37,13 @@ const instant = 1e-6;
 const manyPartitions = 1e9;
 
 /** What the owner of a queue or topic configures, unlike the fixed limits of a broker. */
-const resourceSettings = ['source.lease', 'source.retention', 'source.deliveries'] as const;
+const resourceSettings = [
+  'source.lease',
+  'source.retention',
+  'source.deliveries',
+  'source.offsetsRetention',
+  'source.transactionMaximum',
+] as const;
 
 const longestLock = 300;
 

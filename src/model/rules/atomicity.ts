@@ -1,7 +1,38 @@
 import { hasTable } from '../designs/design.ts';
-import { choice, chosen } from '../inputs/profile.ts';
+import { choice, chosen, flag } from '../inputs/profile.ts';
 import { ifOverlapStopped, ifRepeatable, ifTolerated } from './harmless.ts';
-import { clause, isHarmful, type Rule } from './rule.ts';
+import { clause, isHarmful, type Found, type Rule, type RuleContext } from './rule.ts';
+
+/** One transaction is the cure only where the effect can have one. */
+function adviseMarker({ profile, choice: choose }: RuleContext): Pick<Found, 'fix' | 'advice'> {
+  const { recommended, selected, stated } = choose();
+  const hasTransaction =
+    choice(profile, 'effect.kind') !== 'external-call' && flag(profile, 'effect.transactional') === true;
+  if (hasTable(recommended, 'call-results'))
+    return {
+      fix: { 'practices.marker': 'after-effect' },
+      advice: 'Send an idempotency key with the call, and store the result after it.',
+    };
+  if (hasTable(recommended, 'claims') && !hasTransaction)
+    return {
+      fix: {
+        'practices.marker': 'claim',
+        ...(!hasTable(selected, 'claims') && stated?.input !== 'practices.marker' && { design: 'claim' }),
+      },
+      advice: 'Claim the key with an expiry before the effect, and mark it complete afterwards.',
+    };
+  return {
+    fix: { 'practices.marker': 'same-transaction' },
+    advice: 'Write the key and the effect in one transaction.',
+  };
+}
+
+const checkMarker =
+  (timing: 'before-effect' | 'after-effect', problem: Pick<Found, 'message' | 'figures'>) =>
+  (context: RuleContext): Found | undefined => {
+    if (!isHarmful(context.profile) || chosen(context.profile, 'practices.marker') !== timing) return undefined;
+    return { ...problem, inputs: ['practices.marker'], ...adviseMarker(context) };
+  };
 
 export const atomicityRules: readonly Rule[] = [
   {
@@ -26,12 +57,11 @@ export const atomicityRules: readonly Rule[] = [
     when: 'The key is committed before the effect.',
     why: 'After a crash between the two, the redelivery is rejected as a duplicate and the message is lost.',
     risk: 'crash-loses',
-    applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'before-effect',
-    message:
-      'The key is stored before the effect. A crash or a handler error in between leaves a key without an effect, so up to {loss.atMostOnce} are skipped without ever being applied.',
-    figures: ['loss.atMostOnce'],
-    fix: { 'practices.marker': 'same-transaction' },
-    advice: 'Write the key and the effect in one transaction. If that is impossible, store the outcome with the key.',
+    check: checkMarker('before-effect', {
+      message:
+        'The key is stored before the effect. A crash or a handler error in between leaves a key without an effect, so up to {loss.atMostOnce} are skipped without ever being applied.',
+      figures: ['loss.atMostOnce'],
+    }),
   },
   {
     id: 'inbox.marker-after-effect',
@@ -41,12 +71,11 @@ export const atomicityRules: readonly Rule[] = [
     why: 'A crash between the two leaves an effect without a key, and the redelivery is applied again.',
     risk: 'late-key',
     harmless: ifRepeatable,
-    applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.marker') === 'after-effect',
-    message:
-      'The key is stored after the effect: a crash in between leaves an effect without a key, and up to {duplicates.hop2} are applied again.',
-    figures: ['duplicates.hop2'],
-    fix: { 'practices.marker': 'same-transaction' },
-    advice: 'Write the key and the effect in one transaction.',
+    check: checkMarker('after-effect', {
+      message:
+        'The key is stored after the effect: a crash in between leaves an effect without a key, and up to {duplicates.hop2} are applied again.',
+      figures: ['duplicates.hop2'],
+    }),
   },
   {
     id: 'inbox.duplicate-not-acknowledged',

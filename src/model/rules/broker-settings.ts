@@ -1,5 +1,5 @@
 import { printEstimate } from '../../units/index.ts';
-import { chosen, flag, quantity, subjectOf } from '../inputs/profile.ts';
+import { chosen, flag, isFromSystem, quantity, subjectOf } from '../inputs/profile.ts';
 import { ifOffsetsStored, ifReplayRemoved, ifRetriesRemoved } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
@@ -71,7 +71,7 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
           : 0;
       return {
         ...(skipped > 0 && { level: 'failure' }),
-        message: `${subjectOf(profile, 'source.offsetsRetention')} retains offsets for {source.offsetsRetention}, but an outage may last {horizons.outage}. The group would lose its committed offsets${skipped > 0 ? `, and auto.offset.reset=latest would skip ${printEstimate(skipped, 'msg')}` : ''}.`,
+        message: `${isFromSystem(profile, 'source.offsetsRetention') ? 'By default, the broker' : subjectOf(profile, 'source.offsetsRetention')} retains offsets for {source.offsetsRetention}, but an outage may last {horizons.outage}. The group would lose its committed offsets${skipped > 0 ? `, and auto.offset.reset=latest would skip ${printEstimate(skipped, 'msg')}` : ''}.`,
         inputs: ['source.offsetsRetention', 'horizons.outage'],
         fix: { 'source.offsetsRetention': 2 * outage },
         advice: `Set offsets.retention.minutes to ${Math.ceil((2 * outage) / 60)}, which is twice the longest outage.`,
@@ -84,6 +84,12 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     when: 'Transactional ids expire during the longest planned outage.',
     why: 'The producer epoch is lost, so a zombie instance is no longer fenced.',
     risk: 'unfenced-producer',
+    harmless: ({ profile, choice }) =>
+      flag(profile, 'producer.transactional') === true ||
+      profile.inputs.has('producer.transactionTimeout') ||
+      choice().selected.id === 'broker-transactions'
+        ? undefined
+        : 'No producer is known to use transactions.',
     applies: ({ profile }) => {
       const kept = quantity(profile, 'source.transactionalIdExpiration');
       const outage = quantity(profile, 'horizons.outage');
@@ -122,7 +128,8 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     message:
       '{subject producer.transactionTimeout} is {producer.transactionTimeout}, but the broker allows at most {source.transactionMaximum} ({name source.transactionMaximum}).',
     inputs: ['producer.transactionTimeout', 'source.transactionMaximum'],
-    advice: 'Lower transaction.timeout.ms on the producer, or raise transaction.max.timeout.ms on the broker.',
+    advice:
+      'Lower transaction.timeout.ms on the producer, or raise transaction.max.timeout.ms on the broker and state that value (source.transactionMaximum).',
   },
   {
     id: 'transaction.broker-grants-long',

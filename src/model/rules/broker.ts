@@ -62,6 +62,18 @@ export const brokerRules: readonly Rule[] = [
       advice: 'Process more messages per transaction (inbox.messagesPerTransaction), or add partitions.',
     }),
   }),
+  reportCheck({
+    id: 'broker.shard-quota',
+    level: 'warning',
+    when: 'The peak exceeds the write quota of the stated shards.',
+    why: 'The stream rejects the excess, which is lost when the producer stops retrying.',
+    describe: ({ problem }) => ({
+      message: `Writes are throttled: ${problem}. This assumes one message per record.`,
+      figures: ['traffic.peakPerSecond'],
+      inputs: ['source.partitions'],
+      advice: 'Add shards, or aggregate small messages into one record.',
+    }),
+  }),
   {
     id: 'broker.window-too-short',
     level: 'warning',

@@ -13,7 +13,7 @@ import {
   type ResolvedInput,
 } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
-import { ifCommittedByHand, ifOffsetsStored, ifRemoved, ifReplayRemoved } from './harmless.ts';
+import { ifCommittedByHand, ifOffsetsStored, ifRemoved, ifReplayRemoved, leavesReplayOpen } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
 /** A session that survives two lost heartbeats. */
@@ -127,7 +127,9 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     why: 'A group that is renamed, or inactive for longer than the offset retention, has no committed offsets and reprocesses the whole topic.',
     risk: 'replayed-log',
     harmless: ifReplayRemoved,
-    applies: ({ profile }) => chosen(profile, 'consumer.offsetReset') === 'earliest',
+    applies: ({ profile, value, choice }) =>
+      chosen(profile, 'consumer.offsetReset') === 'earliest' &&
+      !(value && choice && leavesReplayOpen({ profile, value, choice })),
     message:
       '{subject consumer.offsetReset} is earliest. If the group loses its committed offsets, it replays all retained records.',
     inputs: ['consumer.offsetReset'],

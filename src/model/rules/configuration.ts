@@ -16,13 +16,13 @@ export const configurationRules: readonly SettingsRule[] = [
   {
     id: 'connector.drops-failed-records',
     level: 'warning',
-    when: 'A connector sets errors.tolerance=all and has no dead-letter topic.',
-    why: 'Kafka Connect skips records that fail conversion or transformation, and commits their offsets.',
+    when: 'A connector sets errors.tolerance=all and has no dead-letter topic, or a channel sets failure-strategy=ignore.',
+    why: 'Records that fail are skipped, and their offsets are committed.',
     risk: 'no-dead-letters',
     applies: ({ profile }) => flag(profile, 'practices.dropsFailedRecords') === true,
-    message:
-      '{subject practices.dropsFailedRecords} drops records that fail, because the connector has no dead-letter topic.',
+    message: '{subject practices.dropsFailedRecords} drops records that fail, because there is no dead-letter topic.',
     inputs: ['practices.dropsFailedRecords'],
-    advice: 'Set errors.deadletterqueue.topic.name (sink connectors only), or use errors.tolerance=none.',
+    advice:
+      'Dead-letter the record, or stop at it. Kafka Connect has errors.deadletterqueue.topic.name (sinks only) and errors.tolerance=none, and SmallRye has failure-strategy=dead-letter-queue.',
   },
 ];

@@ -1,6 +1,6 @@
 import { describeOverrun, describeRetries } from '../capacity/cure.ts';
 import { leaseOverFunction, listOverruns } from '../capacity/deadlines.ts';
-import { retriesBatch } from '../delivery/handler-errors.ts';
+import { requeuesForever, retriesBatch } from '../delivery/handler-errors.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import { type CheckRule, reportCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
@@ -28,7 +28,7 @@ export const deadlineRules: readonly Rule[] = [
     id: 'lease.shorter-than-work',
     level: 'failure',
     needsConsumer: true,
-    when: 'Processing takes longer than the visibility timeout (ack deadline, lock duration). It is a warning if only slow messages do, and their late acknowledgement counts.',
+    when: 'Processing takes longer than the visibility timeout (ack deadline, lock duration). It is a warning if only slow messages do, and their late acknowledgement counts or a dedup key in the transaction stops the second delivery.',
     why: 'The broker redelivers the message while the first consumer is still processing it.',
     describe: describeDeadline('Set the timeout above the longest processing time, or extend it during processing.'),
   }),
@@ -115,16 +115,18 @@ export const deadlineRules: readonly Rule[] = [
     id: 'consumer.errors-repeat-work',
     level: 'warning',
     needsConsumer: true,
-    when: 'Handler errors retry a whole batch, or repeat an effect without a retry limit.',
-    why: 'Each retry repeats effects that had already happened.',
+    when: 'Handler errors retry a whole batch, repeat an effect without a retry limit, or return a message to a queue that has no delivery limit.',
+    why: 'Each retry repeats effects that had already happened, and takes time from new messages.',
     check: (context) => {
       const read = readerOf(context);
       const repeats = retriesBatch(context.profile) || read('retry.limit') === Infinity;
-      if (!(read('consumer.errorRate') > 0) || !repeats || read('error.repeatedWorst') === 0) return undefined;
-      const isCounted = context.value('duplicates.handlerError') !== undefined;
+      if (!(read('consumer.errorRate') > 0) || !repeats) return undefined;
+      const isRolledBack = read('error.repeatedWorst') === 0;
+      if (isRolledBack && !requeuesForever(context.profile)) return undefined;
+      const isCounted = !isRolledBack && context.value('duplicates.handlerError') !== undefined;
       return {
         message: describeRetries(context) + (isCounted ? ' This adds {duplicates.handlerError}.' : ''),
-        figures: ['error.repeated', 'duplicates.handlerError'],
+        figures: isRolledBack ? ['error.failuresPerDay'] : ['error.repeated', 'duplicates.handlerError'],
         inputs: ['consumer.retryScope', 'consumer.errorRate'],
         advice: 'Retry only the failed message, and limit its retries.',
       };

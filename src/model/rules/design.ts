@@ -3,16 +3,20 @@ import { deliversOnce } from '../delivery/loss.ts';
 import { reliesOn } from '../designs/choices.ts';
 import { offered } from '../designs/condition.ts';
 import { hasSeparateKeys, hasTable, ignoresDuplicates, nameBeside, type DesignContext } from '../designs/design.ts';
+import { eventTimeIsStable } from '../designs/inbox.ts';
 import { designs } from '../designs/index.ts';
 import { statesCounter } from '../designs/stateless.ts';
 import { choice, chosen, flag, isOpen, type Profile, text } from '../inputs/profile.ts';
 import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
+import { describeUnmet } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith } from '../recommend/review.ts';
 import { isSavedProviderKey } from '../recommend/stated-parts.ts';
 import { findStore, keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
+import { shortTable } from '../tables/short-window.ts';
+import { cleanupOf } from '../tables/table.ts';
 import { proposeRecommended } from './propose-design.ts';
-import { clause, isHarmful, type Rule, type RuleContext } from './rule.ts';
+import { clause, isHarmful, type Found, type Rule, type RuleContext } from './rule.ts';
 
 function lackedCleanup(profile: Profile): string | undefined {
   const { timePartitions, ttl } = storeOf(profile);
@@ -54,6 +58,19 @@ const needsRewrite = (context: RuleContext): boolean =>
   statesCounter(context.profile) &&
   isHarmful(context.profile) &&
   context.choice().selected.hasIdempotentEffect === true;
+
+/** Only the user partitions the dedup table of stored offsets, so it is under review even without a stated design. */
+function checkPartitionedKeys(context: RuleContext): Found | undefined {
+  if (cleanupOf(context.profile, shortTable) !== 'drop-partitions' || !isHarmful(context.profile)) return undefined;
+  const condition = eventTimeIsStable(context);
+  if (condition.holds !== false || !hasTable(context.choice().selected, 'short-window')) return undefined;
+  return {
+    message: `The partitioned dedup table is not suitable, because it accepts a resend in another partition. ${describeUnmet([condition])}`,
+    inputs: ['inbox.shortWindow.retention'],
+    fix: { 'inbox.shortWindow.retention': 'delete' },
+    advice: 'Use a dedup table without partitions, in which the key alone is unique.',
+  };
+}
 
 export const designRules: readonly Rule[] = [
   {
@@ -104,6 +121,8 @@ export const designRules: readonly Rule[] = [
     when: 'The design under review cannot run on these systems, or does not protect this effect.',
     why: 'Messages are lost or applied twice where the recommended design would prevent it.',
     check: (context) => {
+      const ofPartitions = checkPartitionedKeys(context);
+      if (ofPartitions !== undefined) return ofPartitions;
       if (!context.profile.inputs.has('design') && reliesOn(context.profile) !== 'broker-transactions')
         return undefined;
       const { recommended, selected: design } = context.choice();

@@ -12,7 +12,11 @@ import { type Harmless, isHarmful, type RuleContext } from './rule.ts';
 const unknownReach = Number.MAX_VALUE;
 
 /** For how many seconds the consumer's side of a design detects the duplicates of a cause. */
-function findReach({ profile, value }: RuleContext, design: Design, cause: DuplicateCause): number {
+function findReach(
+  { profile, value }: Pick<RuleContext, 'profile' | 'value'>,
+  design: Design,
+  cause: DuplicateCause,
+): number {
   if (design.hasUniqueRow) return findRowLifetime(profile).seconds;
   if (design.hasIdempotentEffect) return statesCounter(profile) ? 0 : Infinity;
   if (design === designs.outboxAlone) return unknownReach;
@@ -56,7 +60,7 @@ export const ifResendsRemoved = ifRemoved('upstreamResend', ({ value }) => value
 export const ifRelayResendsRemoved = ifRemoved('outboxRelay', ({ value }) => value('horizon.outbox'));
 
 /** A write without a version lets whichever message comes last win. */
-const needsOrder = ({ profile }: RuleContext): boolean =>
+export const needsOrder = ({ profile }: Pick<RuleContext, 'profile'>): boolean =>
   isHarmful(profile) && choice(profile, 'effect.kind') === 'absolute' && choice(profile, 'source.order') === 'required';
 
 /** Retries can also reorder records, which removing them does not repair. */
@@ -112,6 +116,12 @@ export const ifKeysExpendable: Harmless = (context) => {
 /** A cache evicts values on purpose. A version that is evicted would let an old duplicate through. */
 export const ifOnlyCached: Harmless = ({ profile }) =>
   choice(profile, 'effect.kind') === 'absolute' || !isHarmful(profile) ? 'The effect needs no dedup keys.' : undefined;
+
+/** Whether only the unknown retention of a log decides if the keys outlast a replay. That is a condition of the design. */
+export function leavesReplayOpen(context: Pick<RuleContext, 'profile' | 'value' | 'choice'>): boolean {
+  const reach = findReach(context, context.choice().selected, 'redelivery');
+  return context.value('retention.effective') === undefined && reach > 0 && reach < Infinity;
+}
 
 export const ifReplayRemoved = ifRemoved('redelivery', ({ value }) => value('retention.effective'));
 

@@ -1,4 +1,5 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
+import { isQueue } from '../delivery/deliveries.ts';
 import { isSourceUnknown } from '../designs/condition.ts';
 import { namesProvider } from '../designs/provider-key.ts';
 import { causeFigures } from '../evaluation/causes.ts';
@@ -54,6 +55,20 @@ const nameCause = (id: string): string => labelOf(id).replace(/, worst$/, '');
 
 const atLeastOnce = 'An at-least-once broker can also redeliver acknowledged messages, which no setting prevents.';
 
+/** Retries and crashes repeat some messages. One delivery of every message for each instance has another cause. */
+function describeFanOut({ profile, read }: RuleContext): Found | undefined {
+  const deliveries = 1 + read('observed.shareOfUnique');
+  const instances = quantity(profile, 'consumer.instances') ?? Math.round(deliveries);
+  if (instances < 2 || !(Math.abs(deliveries - instances) <= 0.05) || flag(profile, 'source.pushes') === true)
+    return undefined;
+  const group = isQueue(profile) ? 'queue or subscription' : 'consumer group';
+  return {
+    message: `Each message is delivered ${instances} times, which adds {observed.duplicatesPerDay}. Probably ${instances} instances each read every message, because they do not share one ${group}.`,
+    figures: ['observed.duplicatesPerDay'],
+    advice: `Give all instances the same ${group}, with a name that does not change at a restart. If they already share one, look for a second publisher.`,
+  };
+}
+
 /** Attributes more duplicates than the mean estimate to the worst case of a cause, or else to causes without a rate. */
 function attributeExcess(context: RuleContext, observed: number): Found {
   const { profile, read, missing } = context;
@@ -88,6 +103,8 @@ function attributeExcess(context: RuleContext, observed: number): Found {
       advice: 'Correct that cause first, then count again.',
     };
   }
+  const fanOut = describeFanOut(context);
+  if (fanOut !== undefined) return fanOut;
   const names = [...new Set(unrated.map(({ changes: [figure = ''] }) => nameCause(figure)))];
   const largest = findLargest(context, 0);
   const suspect =
@@ -97,7 +114,7 @@ function attributeExcess(context: RuleContext, observed: number): Found {
   return {
     message:
       largest === undefined && names.length > 0
-        ? `${lead}, which only causes without a rate can explain: ${listed(names)}.`
+        ? `${lead}, and no known rate explains it. Possible causes include: ${listed(names)}.`
         : `${lead}, but the known rates explain ${largest === undefined ? 'none' : '{duplicates.total}'}. ${suspect}`,
     figures: ['observed.duplicatesPerDay', ...(largest === undefined ? [] : (['duplicates.total'] as const))],
     advice: `${trace}${names.length === 0 ? '' : ` Missing: ${listed(unrated.map(({ input }) => input))}.`}`,

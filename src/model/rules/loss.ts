@@ -1,6 +1,8 @@
 import { printEstimate } from '../../units/index.ts';
+import { usualRetryLimit } from '../capacity/corrections.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { listSetup } from '../designs/setup.ts';
+import { isInputPath } from '../inputs/ids.ts';
 import { flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { isHarmful, type Rule } from './rule.ts';
 import { findQuotedFact } from '../inputs/system.ts';
@@ -47,14 +49,15 @@ export const lossRules: readonly Rule[] = [
     check: ({ profile, value, choice }) => {
       const rate = quantity(profile, 'consumer.errorRate') ?? 0;
       if (rate === 0 || !isHarmful(profile)) return undefined;
-      const cause = listSetup(profile, choice().selected).find(({ skipping }) => skipping !== undefined)?.skipping;
-      if (cause === undefined) return undefined;
+      const { skipping: cause, metBy } =
+        listSetup(profile, choice().selected).find(({ skipping }) => skipping !== undefined) ?? {};
+      if (cause === undefined || metBy === undefined) return undefined;
       const traffic = value('traffic.perDay');
       const failed = traffic === undefined ? '' : ` (${printEstimate(rate * traffic, 'msg/day')})`;
       return {
         message: `By default, the {consumer.errorRate} of messages whose handler fails${failed} are lost. ${cause}`,
-        inputs: ['consumer.errorRate', 'source.deadLetters'],
-        fix: { 'source.deadLetters': true },
+        inputs: ['consumer.errorRate', metBy.path].filter(isInputPath),
+        fix: { [metBy.path]: metBy.is.includes('true') },
         advice:
           'Retry with a backoff until a temporary error ends, and dead-letter the messages that can never succeed.',
       };
@@ -64,18 +67,33 @@ export const lossRules: readonly Rule[] = [
     id: 'delivery.not-retried',
     level: 'warning',
     needsConsumer: true,
-    when: 'A failed delivery is neither retried nor dead-lettered. It is a note if that is how the sender works, and no rate of crashes or errors is set.',
+    when: 'A failed delivery is neither retried nor dead-lettered. It is a note if the broker may have dead letters, or if that is how the sender works and no rate of crashes or errors is set.',
     why: 'A crash, an error or a time limit in the handler loses the message.',
     risk: 'no-retry',
     check: ({ profile, value }) => {
-      if (!deliversOnce(profile) || !isHarmful(profile)) return undefined;
+      if (!isHarmful(profile) || quantity(profile, 'source.deliveries') !== 1) return undefined;
+      if (!deliversOnce(profile))
+        return (value('horizon.deadLetter') ?? 0) > 0 || flag(profile, 'source.deadLetters') === true
+          ? undefined
+          : {
+              level: 'info',
+              message:
+                'A failed delivery is not retried, so the message is lost unless it is dead-lettered and redriven.',
+              inputs: ['source.deliveries'],
+              advice: 'Allow more deliveries, or set horizons.deadLetter if you redrive dead letters.',
+            };
       const isCounted = (value('loss.notRetried') ?? 0) > 0;
       if (!isCounted && quantity(profile, 'consumer.crashRate') === 0) return undefined;
+      const buffered =
+        (quantity(profile, 'consumer.prefetch') ?? 0) > 1 && flag(profile, 'source.pushes') !== true
+          ? ' During a backlog, each crash also loses the prefetch buffer of {consumer.prefetch}.'
+          : '';
       return {
         level: isCounted || isStated(profile, 'source.deliveries') ? 'warning' : 'info',
-        message: `A failed delivery is not retried, so crashes and handler failures lose ${isCounted ? 'up to {loss.notRetried}' : 'messages'}.`,
+        message: `A failed delivery is not retried, so crashes and handler failures lose ${isCounted ? 'up to {loss.notRetried}' : 'messages'}.${buffered}`,
         figures: isCounted ? ['loss.notRetried'] : [],
         inputs: ['source.deliveries'],
+        ...(flag(profile, 'source.pushes') !== true && { fix: { 'source.deliveries': usualRetryLimit } }),
         advice: adviseRecovery(profile, 'store each one in your job queue before you process it'),
       };
     },

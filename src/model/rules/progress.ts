@@ -41,7 +41,7 @@ export const progressRules: readonly Rule[] = [
           advice: 'Acknowledge after processing, and deduplicate the redeliveries.',
         };
       // The record of such a system plans for late acknowledgement, so that its timeouts are still checked.
-      const fact = findQuotedFact(profile.systems?.source, 'early-acknowledgement');
+      const fact = findQuotedFact(profile.framework ?? profile.systems?.source, 'early-acknowledgement');
       if (fact === undefined || !isFromSystem(profile, 'practices.progress')) return undefined;
       return {
         ...remedy,

@@ -1,5 +1,7 @@
+import { assumesReplay } from '../delivery/unknown-delays.ts';
+import { usesWindow } from '../designs/design.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { chosen, flag, type Profile, quantity, subjectOf } from '../inputs/profile.ts';
+import { chosen, flag, isStated, quantity, subjectOf, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { SettingsRule } from './rule.ts';
 
@@ -63,14 +65,20 @@ export const queueSettingsRules: readonly SettingsRule[] = [
   {
     id: 'broker.keeps-acknowledged',
     level: 'info',
-    when: 'The subscription retains acknowledged messages.',
+    when: 'The subscription retains acknowledged messages. It is a warning if they outlast a stated window, unless the profile limits replays.',
     why: 'Seeking to an earlier time redelivers them.',
-    check: ({ profile }) =>
+    check: ({ profile, value, choice }) =>
       flag(profile, 'source.retainsAcknowledged') === true
         ? {
+            ...(isStated(profile, 'inbox.window') &&
+              assumesReplay(profile) &&
+              (value?.('window.effective') ?? Infinity) < (quantity(profile, 'source.retention') ?? 0) &&
+              choice &&
+              usesWindow(choice().selected) && { level: 'warning' }),
             message: `${subjectOf(profile, 'source.retainsAcknowledged')} retains acknowledged messages${profile.inputs.has('source.retention') ? ' for {source.retention}' : ''}, so a seek can redeliver them.`,
             inputs: ['source.retainsAcknowledged'],
-            advice: 'Make the dedup window as long as the retention, or stop retaining acknowledged messages.',
+            advice:
+              'Make the dedup window as long as the retention, limit seeks to the window (horizons.replay), or stop retaining acknowledged messages.',
           }
         : undefined,
   },

@@ -1,12 +1,15 @@
+import { resendsNothing } from '../delivery/resends.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { reliesOn } from '../designs/choices.ts';
 import { hasProviderKey } from '../designs/condition.ts';
 import { hasTable, reliesOnWindow, type DesignContext } from '../designs/design.ts';
+import { dropsByKey } from '../designs/index.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
 import { longestHorizons } from '../designs/thresholds.ts';
-import { choice, chosen, flag, isStated } from '../inputs/profile.ts';
+import { type QuantityPath } from '../inputs/index.ts';
+import { choice, chosen, flag, isStated, isTyped, quantity } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
-import { ifRepeatable } from './harmless.ts';
+import { ifRepeatable, needsOrder } from './harmless.ts';
 import { clause, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
 const machinery: ReadonlySet<string> = new Set([
@@ -30,6 +33,16 @@ const expiresBeforeRedelivery = ({ profile, value }: DesignContext): boolean =>
 
 const adviseRecommended = (context: RuleContext): string =>
   `Use the recommended design: ${context.choice().recommended.name}.`;
+
+/** A log keeps the order, until a redrive or an undetected resend appends an old message after a newer one. */
+function reordersLog({ profile, choice: choose }: RuleContext): boolean {
+  const occurs = (path: QuantityPath): boolean =>
+    isTyped(profile.inputs.get(path)) && (quantity(profile, path) ?? 0) > 0;
+  return (
+    occurs('horizons.deadLetter') ||
+    (occurs('producer.upstreamHorizon') && !resendsNothing(profile) && !dropsByKey(choose().selected))
+  );
+}
 
 export const relianceRules: readonly Rule[] = [
   {
@@ -134,7 +147,11 @@ export const relianceRules: readonly Rule[] = [
           advice,
         };
       }
-      return mechanism === 'keyed-inbox' && !hasTable(context.choice().selected, 'claims')
+      // The other timings of the key have their own rules.
+      const isInTransaction =
+        chosen(profile, 'practices.marker') === 'same-transaction' &&
+        context.choice().stated?.input === 'practices.marker';
+      return (mechanism === 'keyed-inbox' || isInTransaction) && !hasTable(context.choice().selected, 'claims')
         ? {
             level: 'warning',
             message: `An inbox table cannot commit with a call to another service. A crash between the key and the call loses or repeats up to {inbox.atRiskPerCrash}${clause(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')}.`,
@@ -205,14 +222,11 @@ export const relianceRules: readonly Rule[] = [
     id: 'effect.order-without-version',
     level: 'warning',
     needsConsumer: true,
-    when: 'Values are set without a version, order matters, and the source does not keep it.',
+    when: 'Values are set without a version, order matters, and the source is a queue or the profile states a resend delay or a redrive.',
     why: 'Idempotence does not protect against reordering: a stale value can overwrite a newer one.',
     risk: 'reordered',
-    applies: ({ profile }) =>
-      isHarmful(profile) &&
-      choice(profile, 'effect.kind') === 'absolute' &&
-      choice(profile, 'source.order') === 'required' &&
-      choice(profile, 'source.kind') === 'queue',
+    applies: (context) =>
+      needsOrder(context) && (choice(context.profile, 'source.kind') === 'queue' || reordersLog(context)),
     message:
       'Values are set without a version, so a late duplicate or a redrive can overwrite a newer value ({duplicates.total}).',
     figures: ['duplicates.total'],

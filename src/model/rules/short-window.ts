@@ -1,11 +1,17 @@
-import { printQuantity } from '../../units/index.ts';
+import { printEstimate, printQuantity } from '../../units/index.ts';
+import { chooseWindow } from '../capacity/covering-window.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
+import { hasUnknownResends } from '../delivery/unknown-delays.ts';
+import { usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
+import { findAssumedResend } from '../evaluation/assumed-resend.ts';
 import { checkShortWindow } from '../evaluation/resend-window.ts';
+import { isInputPath } from '../inputs/ids.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import type { ComputedFinding, Found, Rule, RuleContext } from './rule.ts';
+import { adviseWindow, listMissed } from './window.ts';
 
 /** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
 const withShortWindow =
@@ -22,30 +28,53 @@ const withShortWindow =
     return found && { ...found, about };
   };
 
+const checkStatedLength = withShortWindow(
+  ({ profile }) => profile.inputs.has('inbox.shortWindow.length'),
+  (_window, { profile, value }) => {
+    const [window = Infinity, safe = 0] = [value('narrowCheck.window'), value('narrowCheck.safeWindow')];
+    if (window >= safe) return undefined;
+    const isFailure = window < (value('narrowCheck.required') ?? 0);
+    const lags = storeOf(profile).ttl !== undefined && (value('outage.recoveryTime') ?? 0) > 0;
+    return {
+      level: isFailure ? 'failure' : 'warning',
+      message: `The short dedup window of {narrowCheck.window} ${isFailure ? 'does not cover' : 'has too little margin over'} the longest resend delay ({narrowCheck.required}).${lags ? ' A TTL runs on while consumers lag after an outage ({outage.recoveryTime}).' : ''}`,
+      figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
+      inputs: ['inbox.shortWindow.length'],
+      fix: { 'inbox.shortWindow.length': roundDuration(safe) },
+      advice: `Keep keys for ${printQuantity(roundDuration(safe), 's')}.`,
+    };
+  },
+);
+
+/** Any other limit on the keys. If a known delay outlasts the window too, the fix of that finding covers both. */
+function checkAssumedResend(context: RuleContext): Found | undefined {
+  if (!hasUnknownResends(context.profile)) return undefined;
+  const about = context.choice().selected;
+  const late = findAssumedResend(context, about);
+  if (late === undefined || (usesWindow(about) && listMissed(context).length > 0)) return undefined;
+  const { input, window, delay } = late;
+  const enough = chooseWindow(context, []);
+  const { advice, ...proposal } = usesWindow(about)
+    ? adviseWindow(context, [])
+    : { fix: { [input]: enough }, advice: `Raise ${input} to ${printQuantity(enough, 's')}.` };
+  return {
+    about,
+    level: 'warning',
+    message: `Keys last ${printEstimate(window, 's')}, less than the assumed resend delay of ${printQuantity(delay, 's')}. A message that is resent after its key has expired is applied twice.`,
+    inputs: [input].filter(isInputPath),
+    ...proposal,
+    advice: `${advice} If resends end sooner, set producer.upstreamHorizon.`,
+  };
+}
+
 export const shortWindowRules: readonly Rule[] = [
   {
     id: 'window.resend-not-covered',
     level: 'failure',
     needsConsumer: true,
-    when: 'A resend can arrive after its key has left the dedup table. If only the margin or an assumed delay is not covered, this is a warning.',
+    when: 'A resend can arrive after its key has left the dedup table, or a stated window of any design is below the assumed resend delay. If only the margin or an assumed delay is not covered, this is a warning.',
     why: 'A resend has a new offset, so only its key identifies it as a duplicate.',
-    check: withShortWindow(
-      ({ profile }) => profile.inputs.has('inbox.shortWindow.length'),
-      (_window, { profile, value }) => {
-        const [window = Infinity, safe = 0] = [value('narrowCheck.window'), value('narrowCheck.safeWindow')];
-        if (window >= safe) return undefined;
-        const isFailure = window < (value('narrowCheck.required') ?? 0);
-        const lags = storeOf(profile).ttl !== undefined && (value('outage.recoveryTime') ?? 0) > 0;
-        return {
-          level: isFailure ? 'failure' : 'warning',
-          message: `The short dedup window of {narrowCheck.window} ${isFailure ? 'does not cover' : 'has too little margin over'} the longest resend delay ({narrowCheck.required}).${lags ? ' A TTL runs on while consumers lag after an outage ({outage.recoveryTime}).' : ''}`,
-          figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
-          inputs: ['inbox.shortWindow.length'],
-          fix: { 'inbox.shortWindow.length': roundDuration(safe) },
-          advice: `Keep keys for ${printQuantity(roundDuration(safe), 's')}.`,
-        };
-      },
-    ),
+    check: (context) => checkStatedLength(context) ?? checkAssumedResend(context),
   },
   {
     id: 'window.resend-delay-unknown',
@@ -74,16 +103,20 @@ export const shortWindowRules: readonly Rule[] = [
     why: 'If a resend of the message was applied in the meantime, the redrive applies it again. A partitioned table rejects the redrive.',
     check: withShortWindow(
       ({ value }) => value('horizon.deadLetter') !== undefined,
-      ({ delays }) =>
-        delays.some(({ id, covered }) => id === 'deadLetter' && covered === false)
-          ? {
-              message:
-                'Keys expire after {narrowCheck.window}, so a redrive after {horizon.deadLetter} cannot tell whether a resend was applied.',
-              figures: ['narrowCheck.window', 'horizon.deadLetter'],
-              advice:
-                'Set inbox.shortWindow.length to at least {horizon.deadLetter}, or review each dead letter before the redrive.',
-            }
-          : undefined,
+      ({ delays }, context) => {
+        if (!delays.some(({ id, covered }) => id === 'deadLetter' && covered === false)) return undefined;
+        const window = chooseWindow(
+          context,
+          context.horizons.filter(({ id }) => id === 'deadLetter'),
+        );
+        return {
+          message:
+            'Keys expire after {narrowCheck.window}, so a redrive after {horizon.deadLetter} cannot tell whether a resend was applied.',
+          figures: ['narrowCheck.window', 'horizon.deadLetter'],
+          fix: { 'inbox.shortWindow.length': window },
+          advice: `Keep keys for ${printQuantity(window, 's')}, or review each dead letter before the redrive.`,
+        };
+      },
     ),
   },
 ];

@@ -139,9 +139,9 @@ export const storeRules: readonly Rule[] = [
     when: 'The row size is calculated from the documentation of the store, and was not measured.',
     check: ({ profile }) => {
       const { name, model } = storeOf(profile);
-      if (model?.calculatedFrom === undefined || rowSizeBasis(profile) !== 'modelled') return undefined;
+      if (model?.isCalculated !== true || rowSizeBasis(profile) !== 'modelled') return undefined;
       return {
-        message: `Sizes on ${name} are calculated from ${model.calculatedFrom}, not measured.`,
+        message: `Sizes on ${name} are calculated from its manual, not measured.`,
         figures: ['inbox.bytesPerRow'],
         advice: 'Check them on a filled table. Compression, row versioning and two-byte characters change the size.',
       };

@@ -3,7 +3,7 @@ import { chooseWindow } from '../capacity/covering-window.ts';
 import { allDelays, findDelay, inputDelays, nameBriefly } from '../delivery/delays.ts';
 import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { publishesOnly } from '../delivery/relay.ts';
-import { assumesReplay } from '../delivery/unknown-delays.ts';
+import { assumesReplay, needsRepeatedTimeouts } from '../delivery/unknown-delays.ts';
 import { hasTable } from '../designs/design.ts';
 import { dropsByKey } from '../designs/index.ts';
 import { inboxWindowLimit } from '../evaluation/horizons.ts';
@@ -70,7 +70,7 @@ function describeDelay(profile: Profile, { id, label, figure }: HorizonVerdict):
 }
 
 /** A window for every delay, or a shorter one with a limit on what operators do. */
-function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pick<Found, 'fix' | 'advice'> {
+export function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pick<Found, 'fix' | 'advice'> {
   const window = chooseWindow(context, open);
   const automatic = open.filter((delay) => !needsOperator(delay));
   const least = automatic.length === 0 ? 0 : chooseWindow(context, automatic);
@@ -107,6 +107,13 @@ function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pi
 /** Such delays would be printed with many digits to tell them apart. */
 const isAlmostEqual = (one: number, other: number): boolean => one !== other && Math.abs(one / other - 1) < 0.001;
 
+/** The known delays that the window must cover, and does not. */
+export const listMissed = ({ horizons, value, read }: RuleContext): readonly HorizonVerdict[] =>
+  horizons.filter(
+    ({ id, covered, unprotectedBy }) =>
+      !covered && unprotectedBy === undefined && !needsRepeatedTimeouts(value, id, read('window.effective')),
+  );
+
 export const windowRules: readonly Rule[] = [
   {
     id: 'window.not-covered',
@@ -116,8 +123,7 @@ export const windowRules: readonly Rule[] = [
     when: 'A duplicate can arrive after its key has expired.',
     why: 'The store treats the late duplicate as a new message. This happens in bursts, after outages and replays.',
     check: (context) => {
-      const open = context.horizons.filter(({ covered, unprotectedBy }) => !covered && unprotectedBy === undefined);
-      const sorted = open.toSorted((a, b) => b.seconds - a.seconds);
+      const sorted = listMissed(context).toSorted((a, b) => b.seconds - a.seconds);
       const [longest] = sorted;
       if (longest === undefined) return undefined;
       // A duplicate whose result is gone calls again, and the provider still knows its key.

@@ -45,8 +45,7 @@ const derived = {
   },
 } as const satisfies Record<string, LayoutInput>;
 
-const calculatedFrom = "Microsoft's documented row and index layout";
-const source = `calculated from ${calculatedFrom}`;
+const source = "calculated from Microsoft's documented row and index layout";
 const page = 'sqlserverPageBytes / sqlserverPageUsable';
 const withExpired = '(table.deletesRows > 0 ? 1 + table.dueShare : 1)';
 const churned = '(table.deletesRows > 0 ? randomChurnBase : 1)';
@@ -121,6 +120,6 @@ export const sqlserver: Store = {
       ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow'], 'table.sqlserver.rowData'),
     },
     derived,
-    calculatedFrom,
+    isCalculated: true,
   },
 };

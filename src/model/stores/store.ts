@@ -20,8 +20,8 @@ export interface SizeModel {
   readonly roles?: Readonly<Partial<Record<TableRole, Declarations>>>;
   /** The space needed during a rehash or compaction, relative to the data. */
   readonly spaceFactor?: number;
-  /** What the formulas rest on, if the size on disk was not compared with a server. */
-  readonly calculatedFrom?: string;
+  /** The formulas follow the store's manual, and were not compared with a server. */
+  readonly isCalculated?: true;
 }
 
 /** One engine at its default settings. Designs are matched against these capabilities, never against a name. */

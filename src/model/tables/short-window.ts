@@ -5,7 +5,7 @@ import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Lookup } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { choice, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, type Profile, quantity } from '../inputs/profile.ts';
 import type { CleanupMethod } from '../schema/layout.ts';
 import type { Store } from '../stores/store.ts';
 import { layOutKeys } from './inbox.ts';
@@ -164,18 +164,10 @@ export const shortTable: TableSpec = {
   name: 'inbox',
   label: 'dedup table',
   role: 'short-window',
-  from: [
-    'inbox.shortWindow.retention',
-    'inbox.shortWindow.length',
-    'inbox.retention.partitionBy',
-    'producer.stableEventTime',
-  ],
+  from: ['inbox.shortWindow.retention', 'inbox.shortWindow.length'],
   // A plain table is the default, because only there is the business key alone unique.
   cleanup: (profile, store) =>
-    store.timePartitions &&
-    choice(profile, 'inbox.shortWindow.retention') === 'drop-partitions' &&
-    choice(profile, 'inbox.retention.partitionBy') === 'event-time' &&
-    flag(profile, 'producer.stableEventTime') !== false
+    store.timePartitions && choice(profile, 'inbox.shortWindow.retention') === 'drop-partitions'
       ? 'drop-partitions'
       : chooseRemoval(store),
   partitionLength: {

@@ -112,7 +112,9 @@ function requireSettingsRead(context: DesignContext): readonly Need[] {
 function requireSetup({ id, text, setting, metBy, holds }: Setup): Need {
   const condition = { id, text: `${text}.`, holds, isPractice: true, ...(metBy && { input: metBy.path }) } as const;
   const need = requireCondition({ ...condition, ...(setting === undefined && { limit: text }) });
-  return { ...need, isSetup: true, ...(holds === false && { problem: `This condition is not met: ${text}.` }) };
+  if (holds !== false) return { ...need, isSetup: true };
+  const unreported = { ...need.unreported, ...(setting !== undefined && { advice: `Set ${setting}.` }) };
+  return { ...need, isSetup: true, problem: `This condition is not met: ${text}.`, unreported };
 }
 
 /** A design protects one effect. Without a transaction around the handler, even a stated kind of effect leaves that open. */

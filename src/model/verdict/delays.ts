@@ -11,7 +11,7 @@ import {
 } from '../delivery/delays.ts';
 import { isQueue } from '../delivery/deliveries.ts';
 import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
-import { assumesReplay, listUnknownDelays } from '../delivery/unknown-delays.ts';
+import { assumesReplay, listUnknownDelays, needsRepeatedTimeouts } from '../delivery/unknown-delays.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { checkShortWindow, retainsDeadLetters } from '../evaluation/resend-window.ts';
@@ -61,7 +61,8 @@ export function listUncovered(context: RuleContext, design: Design): readonly Un
   const compare = (known: KnownDelay): readonly UncoveredDelay[] => {
     const windows = short ? [read('narrowCheck.window')] : listWindows(context, design, known.id);
     const window = Math.min(Math.max(...windows), findKeyLifetime(context, known.id));
-    return windows.length > 0 && known.delay > window ? [{ ...known, cause: causeOf(known.id), window }] : [];
+    const isLate = known.delay > window && !needsRepeatedTimeouts(context.value, known.id, window);
+    return windows.length > 0 && isLate ? [{ ...known, cause: causeOf(known.id), window }] : [];
   };
   if (short === undefined) {
     const late = horizons.flatMap(({ id, label, seconds }) => compare({ id, label, delay: seconds }));
@@ -209,7 +210,9 @@ export function listDelayNeeds(context: RuleContext, design: Design): readonly N
     const late = uncovered.find(({ id }) => id === delay.id);
     const [seconds, known] = [late?.window ?? findLimit(context, design, delay), value(`horizon.${delay.id}`)];
     // Other requirements cover a sender that never retries, and an outage that loses messages.
-    const isExceeded = ((delay.id === 'outage' ? quantity(profile, 'horizons.outage') : known) ?? 0) > seconds;
+    const isExceeded =
+      ((delay.id === 'outage' ? quantity(profile, 'horizons.outage') : known) ?? 0) > seconds &&
+      !needsRepeatedTimeouts(value, delay.id, seconds);
     const isNotRetried = delay.id === 'outage' && value('sender.retryTime') === 0;
     if (late === undefined && (seconds === Infinity || isNotRetried || isExceeded)) return [];
     // A short window is made for resends, which therefore stay first.

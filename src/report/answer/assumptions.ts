@@ -31,6 +31,15 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
     }));
 }
 
+/** A fix can select another default, but the duplicates are counted with the one before it. */
+function addStatedValue(assumption: Assumption, stated: Plan, fixed: Plan): Assumption {
+  const { input, text } = assumption;
+  const [before, after] = [stated, fixed].map(({ profile }) => profile.inputs.get(input));
+  return before?.origin.kind === 'system' && before.written !== after?.written
+    ? { ...assumption, text: `${text} with the fix, and ${before.written} without it` }
+    : assumption;
+}
+
 /**
  * What the answer for a design assumes, the most influential first. Nearly equal weights keep their order.
  * @param stated the plan before its fixes, whose worst problem leads the answer
@@ -42,8 +51,8 @@ export function listAssumptions(
   withDetails = false,
 ): readonly ListedAssumption[] {
   const ofProblem = weighProblem(stated);
-  const others = weighAssumptions(fixed, design, withDetails).filter(({ input }) =>
-    ofProblem.every((each) => each.input !== input),
-  );
+  const others = weighAssumptions(fixed, design, withDetails)
+    .filter(({ input }) => ofProblem.every((each) => each.input !== input))
+    .map((each) => addStatedValue(each, stated, fixed));
   return [...describe(stated, ofProblem), ...describe(fixed, others)];
 }

@@ -1,10 +1,11 @@
 import {
   describeJointLimit,
-  type Design,
   hasShortWindow,
   inputDelays,
-  type Plan,
+  missesOnlyTimeouts,
   reliesOnWindow,
+  type Design,
+  type Plan,
   type Requirement,
 } from '../../model/index.ts';
 import { hasTrait, lowerFirst } from '../../model/inputs.ts';
@@ -84,7 +85,9 @@ export function describeDelays(plan: Plan, design: Design, delays: readonly Requ
     ? describeSum(covered)
     : `No duplicate arrives more than ${printEstimate(seconds, 's')} late, not even from ${delayOf(named)?.label}`;
   // A sentence about every duplicate would contradict a delay that is known to be longer.
-  const isGeneral = covered.length > 1 && (isShort || plan.horizons.every((each) => each.seconds <= seconds));
+  const isTimedOut = missesOnlyTimeouts((id) => plan.figures.get<string>(id)?.value, seconds);
+  const isGeneral =
+    covered.length > 1 && (isShort || isTimedOut || plan.horizons.every((each) => each.seconds <= seconds));
   const lookup = describeLookup(plan, design);
   const opening = lookup ?? withFlags(plan, isGeneral ? shared : (named.limit ?? limit), named.inputs);
   // A short window is tighter than any limit of an outage, which still matters if it is a day or less.

@@ -16,7 +16,9 @@ export function listSettings({ profile }: Plan, design: DesignVerdict): readonly
     holds === true ? [] : (setting ?? []),
   );
   const clauses = [...new Set(settings)].map((code) => ({ code }));
-  return clauses.length === 0 ? [] : [joinedByCommas(clauses)];
+  const stop = /auto\.offset\.reset=(none|error)/.exec(settings.join())?.[1];
+  if (stop === undefined) return clauses.length === 0 ? [] : [joinedByCommas(clauses)];
+  return [[...joinedByCommas(clauses), '.'], `With ${stop}, a new group fails to start until you set its offsets.`];
 }
 
 /** What a design leaves by construction, with the messages per day that it loses or lets through. */
@@ -27,7 +29,8 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
   const read = (metric: string | undefined): number => plan.figures.get(metric ?? '')?.value ?? 0;
   const hasClaims = hasTable(design, 'claims');
   const repeated = Math.max(read(figures.hop2Left), hasClaims ? read('claim.repeatedPerDay') : 0);
-  const [missed, lost] = [read(figures.hop1Left) + repeated, read(figures.lost)];
+  const retried = hasClaims ? Math.min(repeated, read('claim.retriedPerDay')) : 0;
+  const [missed, lost] = [read(figures.hop1Left) + repeated - retried, read(figures.lost)];
   // If a design removes nothing, the duplicates of the plan are its count.
   const isCounted = missed + lost > 0 && (lost > 0 || missed !== read('duplicates.total') || hasClaims);
   const isCertain = lost === 0 && guarantee !== 'separate-store';
@@ -47,5 +50,10 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
     gap ??
     (guarantee === 'partial' ? 'A message that its producer publishes twice is still applied twice.' : undefined);
   if (words === undefined) return count.length === 0 ? [] : [count];
-  return [count.length === 0 ? words : [`${words} `, ...count]];
+  const retries: Text = [
+    'A handler that fails or times out is retried, which repeats any effect that it already had: up to ',
+    { value: retried, unit: 'msg/day' },
+    '.',
+  ];
+  return [count.length === 0 ? words : [`${words} `, ...count], ...(retried > 0 ? [retries] : [])];
 }

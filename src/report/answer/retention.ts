@@ -1,19 +1,19 @@
 import {
-  type Design,
   designOf,
   findDelay,
   findKeyTable,
   hasShortWindow,
   hasTable,
-  ignoresDuplicates,
-  inputDelays,
   inputNumber,
+  listCoveredDelays,
+  missesOnlyTimeouts,
   nameBriefly,
-  type Plan,
   publishesOnly,
   reliesOnWindow,
   usesWindow,
   usualShortHours,
+  type Design,
+  type Plan,
 } from '../../model/index.ts';
 import { findOwner, hasOneWindow, hasTrait, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
@@ -34,6 +34,11 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
   if (longest === undefined || longest.seconds === 0) return undefined;
   const { id, label, figure, seconds, proviso } = longest;
   if (!figures.has(figure)) return { fit: 'short', delay: `${label} can come at any time` };
+  if (missesOnlyTimeouts((metric) => figures.get<string>(metric)?.value, window))
+    return {
+      fit: 'ample',
+      delay: `${label} after one timeout ({redelivery.oneTimeout}), but not a timeout of every delivery ({${figure}})`,
+    };
   if (seconds > window) return { fit: 'short', delay: `${label} can come {${figure}} late` };
   const condition = id === 'redelivery' && proviso !== undefined ? ` only if ${proviso}` : '';
   const [before = 0, kept = 0] = ['before', 'kept'].map((name) => inputNumber(profile, `deadLetter.${name}`));
@@ -56,7 +61,8 @@ function appendCoverage(coverage: Coverage | undefined, link: 'because' | 'and')
 }
 
 /** The reason for a window that no delay explains. */
-function describeOrigin({ profile }: Plan, input: 'inbox.window' | 'inbox.shortWindow.length'): string {
+function describeOrigin({ profile, corrected }: Plan, input: 'inbox.window' | 'inbox.shortWindow.length'): string {
+  if (corrected?.changes.some((each) => each.input === input)) return '';
   if (hasTrait(profile, 'source', 'answers-callers')) return ', the limit that you promise to callers (--window)';
   if (isStated(profile, input)) return ', as you stated';
   return isOpen(profile, input)
@@ -73,13 +79,13 @@ function describeResendDelay({ profile }: Plan, required: number): string {
 }
 
 /** Without a known resend delay, the size of the table chooses its window. */
-function explainShortWindow(plan: Plan, window: number): string {
+function explainShortWindow(stated: Plan, plan: Plan, window: number): string {
   const { figures, profile } = plan;
   const required = figures.get('narrowCheck.required')?.value ?? 0;
   if (required > window) return ', but a resend can come {narrowCheck.required} late';
   const isChosen = isOpen(profile, 'inbox.shortWindow.length');
   const isAssumed = plan.shortWindow?.assumed.includes('producer.upstreamHorizon') === true;
-  if (required === 0 || (isAssumed && !isChosen)) return describeOrigin(plan, 'inbox.shortWindow.length');
+  if (required === 0 || (isAssumed && !isChosen)) return describeOrigin(stated, 'inbox.shortWindow.length');
   const delay = describeResendDelay(plan, required);
   if (!isAssumed) return `, which covers a resend after ${delay}${isChosen ? ' with a margin' : ''}`;
   const target = `${isOpen(profile, 'inbox.small.bytes') ? 'the default' : 'your'} limit of {inbox.small.bytes}`;
@@ -92,7 +98,8 @@ function explainShortWindow(plan: Plan, window: number): string {
 }
 
 /** A user who gave another window learns that it is not the one that runs. */
-function describeShortWindow({ profile }: Plan, fixed: Plan): string {
+function describeShortWindow(stated: Plan, fixed: Plan): string {
+  const { profile } = stated;
   const window = fixed.figures.get('narrowCheck.window')?.value;
   if (window === undefined) return '';
   const asked =
@@ -101,7 +108,7 @@ function describeShortWindow({ profile }: Plan, fixed: Plan): string {
       : window;
   const flag = isOpen(fixed.profile, 'inbox.shortWindow.length') ? ' (inbox.shortWindow.length)' : '';
   const other = asked === window ? '' : ` Your window of ${printQuantity(asked, 's')} applies only to an inbox.`;
-  return `Keep keys for {narrowCheck.window}${flag}${explainShortWindow(fixed, window)}.${other}`;
+  return `Keep keys for {narrowCheck.window}${flag}${explainShortWindow(stated, fixed, window)}.${other}`;
 }
 
 /** A redrive long after the window looks unsafe unless the reason is given. */
@@ -146,7 +153,7 @@ export function describeRetention(stated: Plan, fixed: Plan, design: Design): st
       ? 'Keep keys for {window.effective}, which leaves time to redrive failed messages.'
       : 'Keep keys for {window.effective}, as a margin for duplicates that come later than expected.';
   return requested === undefined || requested.value === window.value
-    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(fixed, 'inbox.window')}.`
+    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(stated, 'inbox.window')}.`
     : `Keys last {window.effective} instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
 }
 
@@ -161,13 +168,12 @@ export function describeIdleWindow(plan: Plan, design: Design): string | undefin
 }
 
 /** A template with the delays that the user stated and that a safe plan covers, other than the reason for its window. */
-export function describeCovered({ profile, horizons }: Plan, design: Design): string | undefined {
+export function describeCovered(plan: Plan, design: Design): string | undefined {
+  const { profile, horizons } = plan;
   const [longest] = horizons.toSorted((one, other) => other.seconds - one.seconds);
   const named = hasShortWindow(design) ? 'upstream' : usesWindow(design) && longest?.id;
-  const covered = inputDelays
-    .filter(({ id, input }) => id !== named && isTyped(profile.inputs.get(input)) && inputNumber(profile, input) > 0)
+  const covered = listCoveredDelays(plan, design)
+    .filter(({ id, input }) => id !== named && isTyped(profile.inputs.get(input)))
     .map((delay) => `${nameBriefly(delay)} ({${delay.input}})`);
-  return covered.length === 0 || publishesOnly(profile) || ignoresDuplicates(design)
-    ? undefined
-    : `The design covers your ${joinWords(covered)}.`;
+  return covered.length === 0 ? undefined : `The design covers your ${joinWords(covered)}.`;
 }

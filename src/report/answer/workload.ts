@@ -71,6 +71,7 @@ function listStages({ profile, systems }: Plan): readonly string[] {
     usesOutbox(profile) && !findOwner(profile, 'outbox') ? 'outbox' : undefined,
     broker,
     isFunction ? (isOnAws ? 'Lambda' : 'function') : undefined,
+    profile.framework?.name,
     profile.library?.name,
     effect === undefined || isStore ? kind : shortenName(effect.name),
   ]).filter((stage, index, stages) => stage !== stages[index - 1]);

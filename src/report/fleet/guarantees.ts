@@ -56,6 +56,10 @@ function listCells(row: FleetRow): Cell[][] {
   if (selected === undefined || protection === undefined) return [];
   const design = isRecommended(row) ? `${selected.name}*` : selected.name;
   return [
-    [`${markVerdict(row)} ${profile}`, describeAtRisk(protection), `${describeGuarantee(protection)} (${design})`],
+    [
+      `${markVerdict(row)} ${row.subject ?? profile}`,
+      describeAtRisk(protection),
+      `${describeGuarantee(protection)} (${design})`,
+    ],
   ];
 }

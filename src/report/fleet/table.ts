@@ -37,7 +37,7 @@ export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]):
     ...(withBudgets ? [{ head: 'budgets', align: 'right' } as const] : []),
   ];
   const lines = shown.map((row): Cell[] => [
-    `${markVerdict(row)} ${row.profile}`,
+    `${markVerdict(row)} ${row.subject ?? row.profile}`,
     ...figures.map(({ print }) => print(row.headline ?? {})),
     ...(cost === undefined ? [] : [printCost(priceOf(row) ?? null, mayCostMore(row))]),
     findingsOf(row),

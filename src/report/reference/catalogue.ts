@@ -216,8 +216,13 @@ export function renderSystemsJson(shown: System | readonly System[], { version }
   return printJson(document);
 }
 
-const omitInternal = ({ traits: _traits, ids: _ids, ...published }: System): Omit<System, 'traits' | 'ids'> =>
-  published;
+const omitInternal = ({
+  traits: _traits,
+  ids: _ids,
+  clientOf: _broker,
+  shardQuota: _quota,
+  ...published
+}: System): Omit<System, 'traits' | 'ids' | 'clientOf' | 'shardQuota'> => published;
 
 const settingsDocument = (system: string): NonNullable<SystemsDocument['systems'][number]['settings']> =>
   settingsOf(system).map(({ id, name, settings }) => ({

@@ -2,10 +2,19 @@ shared:
   # What every reader of a Kafka topic inherits from the topic and from its group, whatever the client.
   - &topic-defaults
     - { path: source.retention, value: 7 d, fact: topic-retention }
+    # The limits of the broker, for a profile that states something to compare with them.
+    - { path: source.transactionalIdExpiration, value: 7 d, fact: id-expiration, onlyWith: [horizons.outage] }
+    - { path: source.producerIdExpiration, value: 1 d, fact: id-expiration, onlyWith: [horizons.producerRetry] }
+    - path: source.transactionMaximum
+      value: 15 min
+      fact: longest-transaction
+      onlyWith: [producer.transactionTimeout]
   - &topic-facts
     - official kafka:
         offsets-retention: >-
           The committed offsets of an empty group expire after offsets.retention.minutes = 10080 (7 days).
+        id-expiration: By default, the broker keeps an idle producer id for 1 day, and a transactional id for 7 days.
+        longest-transaction: The broker's transaction.max.timeout.ms defaults to 900000 (15 min).
         retention-bytes: retention.bytes applies per partition and is unlimited by default.
         topic-retention: The default topic retention is log.retention.hours = 168 (7 days).
     - derived:
@@ -15,6 +24,7 @@ shared:
   - &log-defaults
     - { path: source.kind, value: log, fact: single-owner }
     - { path: source.singleOwner, value: true, fact: single-owner }
+    - { path: source.offsetsRetention, value: 7 d, fact: offsets-retention, onlyWith: [horizons.outage] }
   - &log-facts
     - official kafka:
         single-owner: Within a consumer group, each partition is assigned to one member at a time.
@@ -316,6 +326,7 @@ systems:
             After an abort, the application must move the consumer back to its committed offsets.
 
   - id: kafka-streams
+    clientOf: kafka
     ids: { misleading: 'the record key, which many messages share' }
     name: Kafka Streams
     summary: Is at-least-once by default. With exactly_once_v2, it commits offsets, state and output in one transaction.
@@ -435,6 +446,7 @@ systems:
       - *commit-past-failure-fact
 
   - id: kafka-share-group
+    clientOf: kafka
     ids: { misleading: 'the record key, which many messages share' }
     name: Kafka share group
     summary: Consumes a topic like a queue, with a lock per record, and redelivers a record when its lock expires.
@@ -459,7 +471,7 @@ systems:
     costs: []
     window: { kind: none, scope: share group, sliding: false, onByDefault: false }
     designs: [at-least-once, keyed-inbox]
-    traits: [kafka-protocol]
+    traits: [kafka-protocol, no-dead-letter-queue]
     family: kafka
     settingNames:
       source.lease: { name: group.share.record.lock.duration.ms, unit: ms, maximum: 60 }
@@ -594,6 +606,7 @@ systems:
             misses earlier changes.
 
   - id: librdkafka
+    clientOf: kafka
     ids: { misleading: 'the record key, which many messages share' }
     name: librdkafka clients (C, .NET, Python, Go, Node.js)
     summary: Disables producer idempotence by default, and retries for up to five minutes.
@@ -671,6 +684,7 @@ systems:
           poll-interval: A consumer that does not poll for max.poll.interval.ms = 300000 loses its partitions.
 
   - id: kafkajs
+    clientOf: kafka
     ids: { misleading: 'the record key, which many messages share' }
     name: kafkajs (Node.js)
     summary: Disables producer idempotence by default, and commits offsets after each batch.
@@ -755,6 +769,7 @@ systems:
             fromBeginning = false, a group without a valid offset skips the backlog.
 
   - id: spring-kafka
+    clientOf: kafka
     ids: { misleading: 'the record key, which many messages share' }
     name: Spring for Apache Kafka (listener container)
     summary: Commits after each poll, so a crash redelivers that batch. A failing record is attempted ten times.

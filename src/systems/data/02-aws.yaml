@@ -355,6 +355,7 @@ systems:
       - { name: records/s per shard, value: 1000, fact: shard-throughput }
       - { name: bytes/s per shard, value: 1 MB/s, fact: shard-throughput }
       - { name: failover time, value: 10 s, fact: failover }
+    shardQuota: { records: 1000, bytes: 1000000 }
     costs: []
     window: { kind: none, scope: stream, sliding: false, onByDefault: false }
     traits: [shard-sequences]

@@ -28,7 +28,7 @@ systems:
       - { name: interval between syncs to disk, value: 2 min, fact: sync-interval }
     costs: []
     window: { kind: time, scope: stream, sliding: false, onByDefault: true, seconds: 120, minimumSeconds: 0.1 }
-    traits: [nanosecond-durations, window-within-retention]
+    traits: [nanosecond-durations, window-within-retention, no-dead-letter-queue]
     designs: [broker-dedup, at-least-once, keyed-inbox]
     settingNames:
       source.lease: { name: AckWait }

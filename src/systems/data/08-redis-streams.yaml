@@ -35,6 +35,7 @@ systems:
       maximumSeconds: 86400
       countLimit: 100
       countOf: id
+    traits: [no-dead-letter-queue]
     designs: [broker-dedup, at-least-once, keyed-inbox]
     family: redis
     settingNames:

@@ -3,6 +3,7 @@ shared:
   - &celery-defaults
     - { path: source.kind, value: queue, fact: redelivery }
     - { path: source.singleOwner, value: false, fact: redelivery }
+    - { path: consumer.framework, value: celery, fact: early-acknowledgement }
     - { path: practices.progress, value: after-effect, fact: assumed-late }
     - { path: consumer.retryLimit, value: 0, fact: failed-task }
   - &celery-facts
@@ -47,7 +48,7 @@ systems:
         id: retry-failed-task
         role: source
         skipsFailures: true
-        metBy: { path: source.deadLetters, is: [true] }
+        metBy: { path: practices.dropsFailedRecords, is: [false] }
         fact: failed-task
         text: >-
           The task retries temporary errors (autoretry_for, max_retries=None), because Celery acknowledges and drops a
@@ -56,6 +57,7 @@ systems:
         id: requeue-killed-task
         role: source
         setting: task_reject_on_worker_lost=true
+        metBy: { path: consumer.requeuesKilled, is: [true] }
         fact: worker-lost
         text: >-
           task_reject_on_worker_lost is on, because Celery otherwise acknowledges a task whose process is killed,

@@ -39,8 +39,6 @@ systems:
           The sink uses DeliveryGuarantee.EXACTLY_ONCE with checkpointing, because both are off by default, so a
           restart loses or repeats records
       - id: transaction-timeout
-        role: effect
-        designs: [broker-transactions]
         unless: [producer.transactionTimeout]
         fact: safe-timeout
         text: >-

@@ -180,6 +180,8 @@ systems:
       - official paypal:
           window-by-api: Each API reference states how long it retains a PayPal-Request-Id.
           simultaneous-request: A second request that arrives while the first is under way may fail.
+      - quoted paypalSdk:
+          key-retention: PayPal keeps it for 6 h for orders, and for 45 d for refunds.
       - derived:
           state-the-window: Set effect.idempotencyKeyWindow to the documented period, so that the plan can check it.
       - *call-facts

@@ -37,8 +37,8 @@ systems:
         designs: [keyed-inbox, stored-position]
         fact: cancellation-reasons
         text: >-
-          TransactWriteItems puts the key with attribute_not_exists, and only that failed condition counts as a
-          duplicate; otherwise, a conflict loses the message
+          TransactWriteItems puts the key with attribute_not_exists; taking any other failure for a duplicate loses
+          the message
     facts:
       - official awsApi:
           conditional-put: A put on the condition attribute_not_exists(key) succeeds for one caller only.

@@ -130,7 +130,7 @@ systems:
     costs: []
     window: { kind: time, scope: table and job id, sliding: false, onByDefault: true, seconds: 432000 }
     designs: [natural-idempotence, stored-position, at-least-once]
-    traits: [columnar, merges-batches]
+    traits: [columnar, merges-batches, table-format]
     requires:
       - *one-merge
       - id: keep-last-snapshot
@@ -173,7 +173,7 @@ systems:
     costs: []
     window: { kind: sequence, scope: application id, sliding: true, onByDefault: false }
     designs: [natural-idempotence, stored-position, at-least-once]
-    traits: [columnar, merges-batches]
+    traits: [columnar, merges-batches, table-format]
     requires:
       - id: one-merge
         role: effect
@@ -215,7 +215,7 @@ systems:
     limits: []
     costs: []
     designs: [natural-idempotence, at-least-once]
-    traits: [columnar]
+    traits: [columnar, table-format]
     upsert: Write each batch with the upsert operation, which replaces a row by its record key.
     requires:
       - id: record-key

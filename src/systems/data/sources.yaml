@@ -210,6 +210,8 @@ osiris:
   url: https://github.com/rabbitmq/osiris/blob/HEAD/src/osiris_tracking.erl
 paypal:
   title: PayPal REST API documentation, idempotency (excerpt)
+paypalSdk:
+  title: PayPal server SDK references, Orders and Payments
 postgresMeasured:
   title: measurements on PostgreSQL 15 and 18, two shared cores
 postgresTransactions:

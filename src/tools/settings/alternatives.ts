@@ -114,7 +114,8 @@ function alternativesOf(
       evaluations.some(
         ({ section, values, questions, dead, unlimited }) =>
           values.length + questions.length + dead.length + unlimited.length > 0 ||
-          // A listener or connection with default settings can still be planned.
+          // A consumer or connection with default settings can still be planned.
+          section.kind.part === 'consumer' ||
           (section.lines.length === 0 && section.ids.length === 0),
       ),
   );
@@ -152,11 +153,24 @@ function withoutNameless(all: readonly Alternative[]): readonly Alternative[] {
   const named = countOf(all.filter(isNamed).map(kindOf));
   const isAtHome = (alternative: Alternative): boolean => isNamed(alternative) || named.get(kindOf(alternative)) !== 1;
   const homeless = all.filter((alternative) => !isAtHome(alternative));
+  // A channel without settings of its own runs with the general ones of its file.
+  const general = all.filter((alternative) => !isNamed(alternative) && isAtHome(alternative));
+  const inherits = ({ part, evaluations }: Alternative, other: Alternative): boolean =>
+    part === 'consumer' &&
+    evaluations.every(
+      ({ section }) =>
+        section.lines.every(({ setting }) => setting === undefined) &&
+        section.place.file === other.evaluations[0]?.section.place.file,
+    );
   return all.filter(isAtHome).map((alternative) => ({
     ...alternative,
     evaluations: [
       alternative,
-      ...(isNamed(alternative) ? homeless.filter((other) => kindOf(other) === kindOf(alternative)) : []),
+      ...(isNamed(alternative)
+        ? [...homeless, ...general.filter((other) => inherits(alternative, other))].filter(
+            (other) => kindOf(other) === kindOf(alternative),
+          )
+        : []),
     ].flatMap(({ evaluations }) => evaluations),
   }));
 }

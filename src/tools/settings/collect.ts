@@ -28,7 +28,7 @@ import {
   serverlessSections,
 } from './shapes/serverless.ts';
 import { deployedProfiles } from './shapes/spring-profiles.ts';
-import { isSpring, springProfiles, springSections, springVariables, withoutSpring } from './shapes/spring.ts';
+import { isSpring, springProfiles, springSections, springVariables } from './shapes/spring.ts';
 import { applyStages } from './stages.ts';
 import {
   holdsSettings,
@@ -377,8 +377,7 @@ function sectionsOfDocument(
   if (isKubernetes(node)) return kubernetesSections(document, documents);
   if (parametersOf(node).length > 0 && documents.some((other) => isTemplate(other.node))) return [];
   const spring = document.syntax === 'env' && node.kind === 'mapping' ? springVariables(node) : [];
-  const rest = node.kind === 'mapping' && spring.length > 0 ? withoutSpring(node) : node;
-  return [...spring, ...flatSections(rest, { client: clientIn(document), environment: environmentOf(documents) })];
+  return [...spring, ...flatSections(node, { client: clientIn(document), environment: environmentOf(documents) })];
 }
 
 /** Files with sections are those of Python and C, whose clients of Kafka stand on librdkafka. */

@@ -22,9 +22,14 @@ export function identifySections(
   const named = sections.map((section) => {
     // An application that listens to two brokers is a consumer of each.
     const broker = section.kind.part === 'consumer' ? familyOf(section, links) : '';
-    const key = [section.identity ?? section.ids[0] ?? section.name, broker, links.target(section, 'stream')].join(
-      '\n',
-    );
+    // Spring runs a topology apart from its listeners, even under one name.
+    const isTopology = section.client === 'spring' && section.kind.id === 'kafka-streams';
+    const key = [
+      section.identity ?? section.ids[0] ?? section.name,
+      broker,
+      isTopology,
+      links.target(section, 'stream'),
+    ].join('\n');
     const application = findApplication(section);
     if (application !== undefined) applications.set(key, (applications.get(key) ?? new Set<string>()).add(application));
     return { section, key, application };

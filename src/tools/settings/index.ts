@@ -35,6 +35,7 @@ import { joinSelected, keepJoined, suggestJoins } from './joins.ts';
 import { linksOf } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
 import { misspelledIn } from './misspelled.ts';
+import { listSecondary, markRead } from './secondary.ts';
 import { suggestSelection } from './suggestion.ts';
 import type { SettingsFile } from './syntax.ts';
 import type { UnreadSetting } from './section.ts';
@@ -81,6 +82,8 @@ export interface SettingsReading {
 
 /** What the files say when every choice is made one way. */
 export interface SettingsVariant {
+  /** Its consumer has no settings of its own, and the same file declares another that a single plan can take. */
+  readonly isSecondary?: boolean;
   /** What was chosen. */
   readonly names: readonly string[];
   readonly layer: SettingsLayer;
@@ -162,13 +165,20 @@ function describe(
     paths,
     names: [...names].filter((name) => !name.includes('+')),
   });
+  const secondary = listSecondary(
+    readersIn(parts).filter((each) => between.includes(each)),
+    findUnread,
+  );
   const [firstFile] = collection.scanned;
   const build = (all: readonly Alternative[], fallback?: SettingsLayer): SettingsVariant => {
     const mixed = merge(all);
     const unknown = misspelled.filter(({ section }) => sectionsIn(all).includes(section));
-    const layer = layerOf(mixed, all, links, unknown);
+    const isSecondary = all.some((each) => secondary.has(each));
+    const read = layerOf(mixed, all, links, unknown);
+    const layer = isSecondary ? markRead(read) : read;
     const variant = {
       names: all.filter((alternative) => between.includes(alternative)).map(({ name }) => name),
+      isSecondary,
       layer: layer.size + mixed.conflicts.length === 0 ? (fallback ?? layer) : layer,
       conflicts: mixed.conflicts,
       findings: inOrder([...misspelledFindings(unknown), ...repeatFindings(findingsOf(layer), mixed)]),

@@ -122,4 +122,4 @@ export function familyOf(section: SettingsSection, links: Links): string | undef
 }
 
 /** The broker of a system: its clients and modes share their settings. */
-export const findFamily = (system: string): string => (system.includes('kafka') ? 'kafka' : system.replace(/-.*/, ''));
+export const findFamily = (system: string): string => /kafka|sqs/.exec(system)?.[0] ?? system.replace(/-.*/, '');

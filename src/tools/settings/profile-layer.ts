@@ -19,14 +19,17 @@ import {
   type Profile,
   type ResolvedInput,
 } from '../../model/inputs.ts';
+import { findFramework, selectSource } from '../../systems/clients.ts';
 import { printExact } from '../../units/index.ts';
 import type { SettingsValue } from '../../profile/index.ts';
 import { systemDefaults } from '../../profile/system-defaults.ts';
 import { findSystem } from '../../systems/index.ts';
 import type { Alternative } from './alternatives.ts';
+import { filledBy } from './links.ts';
 import type { Merged } from './merge.ts';
 import type { Misspelled } from './misspelled.ts';
-import { isPossible, type Links, viewOf } from './evaluate.ts';
+import { isPossible, type Links } from './evaluate.ts';
+import { type SettingsSection } from './section.ts';
 
 /** What the chosen parts of a configuration say of a profile, by path. */
 export type SettingsLayer = ReadonlyMap<string, SettingsValue>;
@@ -65,18 +68,14 @@ export function layerOf(
     const origin: Origin = { kind: 'setting', setting: first.setting, ...first.place };
     put(layer, 'practices.unknown', [...new Set(open.map(({ input }) => input))].toSorted(), origin);
   }
-  // A client says more of how messages are read than the broker or the queue beside it.
-  const clients = chosen.filter(({ part }) => part === 'consumer');
-  for (const { evaluations } of [...clients, ...chosen]) {
-    for (const { section, isDeadLetter } of evaluations) {
-      // What failed is kept by other queues: they do not say what the source is.
-      if (isDeadLetter === true) continue;
-      for (const [path, word] of Object.entries(section.kind.fills?.(viewOf(section, links)) ?? {})) {
-        if (layer.has(path) || word === undefined) continue;
-        put(layer, path, word, { kind: 'setting', setting: section.kind.name, ...section.place });
-      }
-    }
-  }
+  const implied = listImplied(chosen, links);
+  const client = selectSource(
+    undefined,
+    implied.filter(({ path }) => path === 'source.system'),
+    ({ word }) => word,
+  );
+  for (const { path, word, origin } of client ? [client, ...implied] : implied)
+    if (!layer.has(path)) put(layer, path, word, origin);
   const source = layer.get('source.system');
   const isDeclared = chosen.some(({ evaluations }) =>
     evaluations.some(
@@ -86,6 +85,32 @@ export function layerOf(
   );
   if (source !== undefined && !isDeclared) put(layer, 'practices.sourceRead', false, source.origin);
   return layer;
+}
+
+interface Implied {
+  readonly path: string;
+  readonly word: string;
+  readonly origin: Origin;
+}
+
+/** What follows from the kinds of the sections. A client says more than its queue, but a framework for many brokers says less. */
+function listImplied(chosen: readonly Alternative[], links: Links): readonly Implied[] {
+  const rank = (section: SettingsSection): number =>
+    'consumer.framework' in filledBy(section, links) ? 2 : Number(section.kind.part !== 'consumer');
+  return (
+    chosen
+      .flatMap(({ evaluations }) => evaluations)
+      // A dead-letter queue does not say what the source is.
+      .flatMap(({ section, isDeadLetter }) => (isDeadLetter === true ? [] : section))
+      .toSorted((one, other) => rank(one) - rank(other))
+      .flatMap((section) =>
+        Object.entries(filledBy(section, links)).map(([path, word]): Implied => ({
+          path,
+          word,
+          origin: { kind: 'setting', setting: section.kind.name, ...section.place },
+        })),
+      )
+  );
 }
 
 function put(
@@ -161,7 +186,8 @@ function addClientDefaults(layer: SettingsLayer): SettingsLayer {
   const source = findSystem(layer.get('source.system')?.written ?? '', 'source');
   // A Service Bus lock is never longer than the default renewal, whatever the queue sets.
   const lease = source?.traits?.includes('five-minute-lock') === true ? [] : ['source.lease'];
-  if (layer.has('practices.sourceRead')) unknown.push(...lease, 'source.retention', 'source.deliveries');
+  if (layer.has('practices.sourceRead'))
+    unknown.push(...lease, 'source.retention', 'source.deliveries', 'source.transactionMaximum');
   const { layers } = systemDefaults((path) => {
     const input = layer.get(path);
     return input && { ...input, place: path };
@@ -180,12 +206,17 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
   const known = addClientDefaults(layer);
   const profile = watched(known, asked);
   const source = findSystem(layer.get('source.system')?.written ?? '', 'source');
-  const context = { profile: { ...profile, ...(source && { systems: { source } }) } };
+  const runner = layer.get('consumer.framework');
+  const framework = findFramework(runner?.written, source?.id);
+  const context = { profile: { ...profile, ...(source && { systems: { source } }), ...(framework && { framework }) } };
   return [...own, ...others.map(withoutFigures)].flatMap((rule): SettingsFinding[] => {
     asked.length = 0;
     const found = runRule(rule, context);
     if (found === undefined) return [];
-    const named = (found.inputs ?? []).flatMap((path) => layer.get(path) ?? []);
+    // A framework decides when a message is acknowledged, so its default is reported where the framework is declared.
+    const named = (found.inputs ?? []).flatMap(
+      (path) => layer.get(path) ?? (path === 'practices.progress' ? runner : undefined) ?? [],
+    );
     const deciding = [...named, ...asked].find(({ origin }) => origin.kind === 'setting');
     if (deciding?.origin.kind !== 'setting') return [];
     const { setting, file, line, isDefault } = deciding.origin;

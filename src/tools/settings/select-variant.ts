@@ -8,9 +8,11 @@ import { nameKey } from '../../profile/input-names.ts';
  * Returns the settings for a single plan.
  * @throws InputError if the files describe several queues or consumers and none is selected.
  */
-export function selectVariant({ questions, variants: [variant] }: SettingsReading): SettingsVariant {
+export function selectVariant({ questions, variants }: SettingsReading): SettingsVariant {
   const choices = questions.filter(({ among }) => among !== undefined);
-  if (choices.length > 0 || variant === undefined) throw new InputError(choices.map(unchosen));
+  const [variant, rival] = variants.filter(({ isSecondary }) => isSecondary !== true);
+  const isClear = choices.length === 0 || (rival === undefined && variants.length > 1);
+  if (!isClear || variant === undefined) throw new InputError(choices.map(unchosen));
   return variant;
 }
 

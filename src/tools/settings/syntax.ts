@@ -167,11 +167,11 @@ const marks = new RegExp(
     // An extension in host.json.
     '"serviceBus"',
     ...new Set(
-      settingsKinds.flatMap(({ resources = [], identifyingKeys = [] }) => [
+      settingsKinds.flatMap(({ resources = [], identifyingKeys = [], below = [] }) => [
         ...resources.map((resource) =>
           resource.includes('/') ? (resource.split('/')[0] ?? '').replaceAll('.', '\\.') : resource,
         ),
-        ...identifyingKeys.map(anySeparator),
+        ...[...identifyingKeys, ...below].map(anySeparator),
       ]),
     ),
   ].join('|'),

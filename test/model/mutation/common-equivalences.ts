@@ -100,7 +100,8 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^design\..*\.hop[12]Left$/,
-    change: /→ either\((?:horizon\.\w+|longest\([^()]+\)), (?:noTime|longest\([^()]*noTime[^()]*\))\) <= /,
+    change:
+      /→ either\((?:horizon\.\w+|longest\((?:either\([^()]+\))?[^()]+\)), (?:noTime|longest\([^()]*noTime[^()]*\))\) <= /,
     because: 'a delay that is not set counts as covered, and so does no delay',
   },
   {

@@ -103,8 +103,8 @@ describe('the narrow key check', () => {
     expect(planOf({ ...example, ...given }).recommendation.parts).toContain('narrow-key-check');
   });
 
-  test('deletes row by row where no event time places a row', () => {
-    const planned = planOf({ ...example, 'inbox.retention.partitionBy': 'arrival-time' });
+  test('deletes row by row without partitions', () => {
+    const planned = planOf({ ...example, 'inbox.shortWindow.retention': 'delete' });
     expect(value(planned, 'narrowCheck.writesPerSecond')).toBe(4000);
     expect(value(planned, 'narrowCheck.peakRows')).toBe(1_584_000);
   });

@@ -95,7 +95,9 @@ describe('capacity', () => {
   });
 
   test('a shorter window is offered only if it covers every delay', () => {
-    const tight = { ...queue, 'inbox.freeDisk': '30 MB' };
+    const tight = { ...queue, 'inbox.freeDisk': '30 MB', 'producer.upstreamHorizon': 'none' };
+    // 3 min would not cover the assumed resend delay.
+    expect(planned({ ...queue, 'inbox.freeDisk': '30 MB' }).recommendation.changes).toHaveLength(1);
     expect(planned(tight).recommendation.changes).toMatchObject([
       // The plain table comes closest: 600,000 rows of 100 B, plus 20%, rounded up.
       { input: 'inbox.freeDisk', value: 80e6 },

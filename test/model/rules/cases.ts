@@ -235,6 +235,12 @@ const broker: readonly RuleCase[] = [
     says: '10 s',
   },
   {
+    rule: 'broker.shard-quota',
+    speaks: { ...log, 'source.system': 'kinesis', 'workload.throughput': '2001/s', 'source.partitions': '2' },
+    silent: { ...log, 'source.system': 'kinesis', 'workload.throughput': '2000/s', 'source.partitions': '2' },
+    says: '1,000 msg/s',
+  },
+  {
     rule: 'broker.narrow-scope',
     speaks: { 'producer.brokerWindow': '5 min', 'producer.brokerWindowScope': 'partition key' },
     silent: { 'producer.brokerWindow': '5 min', 'producer.brokerWindowScope': 'queue' },

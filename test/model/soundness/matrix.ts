@@ -48,7 +48,7 @@ export const listHarmfulFixes = (planned: Plan) =>
     );
 
 /** Every value of every choice and boolean input. */
-const allValues = Object.entries<InputDeclaration>(inputs).flatMap(([path, input]) => {
+export const allValues = Object.entries<InputDeclaration>(inputs).flatMap(([path, input]) => {
   if (input.kind !== 'choice' && input.kind !== 'switch') return [];
   const unsafe = new Set([input.unsafe ?? []].flat().map(String));
   return (input.kind === 'choice' ? input.choices : ['true', 'false']).map((value) => ({
@@ -63,8 +63,8 @@ const allValues = Object.entries<InputDeclaration>(inputs).flatMap(([path, input
 /** The loader rejects these where they name another design than `design` does. */
 const namesDesign = /^(?:practices\.reliesOn|inbox\.retention\.kind)$/;
 
-/** These describe another service: one with an outbox and its resends, or with a table that grows. */
-const addsDuty = /^outbox\.|^practices\.(?:publishes|expiry=none|streamsGuarantee=removed)/;
+/** These describe another service: one with an outbox and its resends, with claims, or with a table that grows. */
+const addsDuty = /^outbox\.|^practices\.(?:publishes|marker=claim|expiry=none|streamsGuarantee=removed)/;
 
 /** The designs on which each input is tried. Its values stay together, because a test compares them. */
 const listTrials = once(() => {

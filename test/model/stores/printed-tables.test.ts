@@ -21,7 +21,7 @@ describe('dedup table', () => {
     ['by default', {}, 2000],
     ['with a partitioned inbox', partitioned, 2000],
     ['with partitions requested', requested, 0],
-    ['without a stable event time', { ...requested, 'producer.stableEventTime': 'false' }, 2000],
+    ['as stated, even without a stable event time', { ...requested, 'producer.stableEventTime': 'false' }, 0],
     ['in a store without partitions', { ...requested, 'inbox.store': 'sqlite' }, 2000],
   ])('counts deletes %s', (_, inputs, deletes) => {
     expect(ledger(inputs)('narrowCheck.deletesPerSecond')).toBe(deletes);

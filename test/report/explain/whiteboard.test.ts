@@ -133,7 +133,11 @@ describe('every explanation is short, and its arithmetic gives its result', () =
   });
 
   it('for a load that leaves out an unbounded number of duplicates', () => {
-    const planned = planFully(drawService(2_000_011).given);
+    const planned = planFully({
+      ...drawService(2_000_011).given,
+      'consumer.workTime': '13h',
+      'consumer.slowTime': '14h',
+    });
     expect(planned.unbounded).toContain('duplicates.total');
     expect(findFaults(planned, 'provision.rejectedPerSecond', 40)).toEqual([]);
   });

@@ -40,20 +40,25 @@ describe('six numbers', () => {
       'retry-rate': '0.1%',
     });
     const rows = rate * seconds;
+    // A Kinesis shard takes 1,000 records/s, and the table shows the plan with enough of them.
+    const added = planned.corrected?.changes.find(({ input }) => input === 'source.partitions');
+    const shards = Object.values(named).includes('kinesis') && rate > 24_000 ? Number(added?.value) : 24;
     const page = renderDetails(planned, answerOf(planned))
       .text.replaceAll(/<\/t[dh]>/g, ' ')
       .replaceAll(/<[^>]+>/g, '');
     for (const text of [renderText(planned), renderMarkdown(planned).replaceAll('|', ''), page].map(unwrap)) {
       expect(text).toContain(`inbox table, ${window} ${rows.toLocaleString('en')} ${printEstimate(150 * rows, 'B')} `);
       expect(text).toMatch(
-        new RegExp(`stored offsets alone 24 3.6 kB \\S+ ${Math.round(86.4 * rate).toLocaleString('en')}/day`),
+        new RegExp(
+          `stored offsets alone ${shards} ${printEstimate(150 * shards, 'B')} \\S+ ${Math.round(86.4 * rate).toLocaleString('en')}/day`,
+        ),
       );
     }
     expect(JSON.parse(renderJson(planned))).toHaveProperty(
       'summary.comparison',
       expect.arrayContaining([
         expect.objectContaining({ name: 'inbox table', window: seconds, rows, size: 150 * rows }),
-        expect.objectContaining({ name: 'stored offsets alone', rows: 24, size: 3600 }),
+        expect.objectContaining({ name: 'stored offsets alone', rows: shards, size: 150 * shards }),
       ]),
     );
   });

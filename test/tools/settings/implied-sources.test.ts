@@ -13,8 +13,8 @@ test.each([
   ['main.tf', mapping, 'consumer.retryLimit', 0],
   ['main.tf', mapping, 'consumer.retryScope', 'item'],
   ['.env', 'CELERY_BROKER_URL=redis://cache\nCELERY_TASK_ACKS_LATE=true', 'source.system', 'celery'],
-  ['.env', 'CELERY_BROKER_URL=redis://cache\nCELERY_TASK_ACKS_LATE=false', 'source.system', undefined],
-  ['.env', 'CELERY_BROKER_URL=amqp://rabbit\nCELERY_TASK_ACKS_LATE=true', 'source.system', undefined],
+  ['.env', 'CELERY_BROKER_URL=redis://cache\nCELERY_TASK_ACKS_LATE=false', 'source.system', 'celery'],
+  ['.env', 'CELERY_BROKER_URL=amqp://rabbit\nCELERY_TASK_ACKS_LATE=true', 'source.system', 'rabbitmq'],
   ['host.json', '{"serviceBus": {"autoRenewTimeout": "00:10:00"}}', 'consumer.leaseRenewal', 600],
 ])('file %# (%s) is read', async (name, text, path, value) => {
   const { layer } = await readSettings([{ name, bytes: new TextEncoder().encode(text) }], []);

@@ -38,6 +38,8 @@ const words: Readonly<Record<string, string>> = {
   'cloud_storage_config.bucket': 'orders',
   sku: 'Basic',
   'errors.tolerance': 'all',
+  'failure-strategy': 'ignore',
+  'auto.offset.reset': 'latest',
   'execution.checkpointing.externalized-checkpoint-retention': 'RETAIN_ON_CANCELLATION',
   ackMode: 'BATCH',
   'ack-mode': 'BATCH',
@@ -70,7 +72,9 @@ const cases = settingsKinds.flatMap((kind) =>
 
 test.each(sampleCases(cases, 5))('--set $name sets an input of $id', async ({ name, kind, setting }) => {
   const { names, measure, reads = [], defaults } = setting;
-  const [text = words[names[0] ?? ''] ?? defaults?.[0]?.value, value] = samples[measure] ?? [];
+  const [text = words[names[0] ?? ''] ?? defaults?.[0]?.value, value] = name.endsWith('requeue-rejected')
+    ? ['false']
+    : (samples[measure] ?? []);
   const flags = ['workload.throughput=100/s', ...describeContext(kind, setting), `${name}=${text}`].map(readSetting);
   const profile = await loadWithNativeSettings({ flags }, sourcesOf({}), () => undefined);
   const set = [...profile.inputs.values()].filter(

@@ -122,7 +122,11 @@ test.each<[string, Files, string]>([
 
 test.each<[string, Files, string[]]>([
   ['a Spring typo', { 'application.properties': `${rabbit}.concurency=2` }, ['settings.misspelled:1']],
-  ['a Celery typo', { '.env': 'CELERY_WORKER_CONCURRENCY=2\nCELERY_TASK_ACK_LATE=true' }, ['settings.misspelled:2']],
+  [
+    'a Celery typo',
+    { '.env': 'CELERY_WORKER_CONCURRENCY=2\nCELERY_TASK_ACK_LATE=true' },
+    ['progress.on-receipt:1', 'settings.misspelled:2'],
+  ],
   [
     'a SAM key in Serverless',
     {

@@ -73,7 +73,10 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
     const first = judge(budgets);
     // Only a broken budget is worth the search for its line.
     const judged = first.gate.worst === undefined ? first : judge(checker.book.ofProfileByLine(planned.profile, text));
-    const row = fleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection);
+    const row = {
+      ...fleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection),
+      ...(text && name !== member?.name && { subject: name }),
+    };
     if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
     const renamedFrom = baseline.kind === 'plan' ? baseline.renamedFrom : undefined;
     const head = snapshotPlan(name, judged.plan, judged.protection);
@@ -125,8 +128,20 @@ async function planSubject(
   return plan(profile, { comparison: false });
 }
 
-async function findCounterpart({ name, member }: Subject, planned: Plan, checker: Checker): Promise<Counterpart> {
-  const earlier = checker.earlier.get(name);
+/** A consumer gains or loses its `#NAME` when a second one is added or removed. */
+function findOnlyEarlier({ name }: FleetMember, { earlier }: Checker): Subject | undefined {
+  const own = [...earlier.values()].filter(({ member, variant }) => member?.name === name && !variant?.isSecondary);
+  return own.length === 1 ? own[0] : undefined;
+}
+
+async function findCounterpart(
+  { name, member, variant }: Subject,
+  planned: Plan,
+  checker: Checker,
+): Promise<Counterpart> {
+  const earlier =
+    checker.earlier.get(name) ??
+    (member && variant && !variant.isSecondary ? findOnlyEarlier(member, checker) : undefined);
   if (member !== undefined || earlier?.variant === undefined) {
     return renewCounterpart(checker.baseline.find(member?.name ?? name, earlier?.variant?.layer), planned.profile);
   }

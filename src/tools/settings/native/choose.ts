@@ -53,11 +53,14 @@ function listMeanings(typed: FlagValue, stated: SystemInputs): readonly Candidat
   return isCovered ? candidates : [option];
 }
 
-/** The systems that a setting adds to a profile. A word of the planner's own, such as `partitions`, implies none. */
+/** A word of the planner's own, such as `partitions`, implies no system. */
+export const isOwnWord = (candidate: Candidate): boolean =>
+  listInputs(candidate).some((path) => lastWord(path) === candidate.typed.path);
+
+/** The systems that a setting adds to a profile. */
 export function listImplied(candidate: Candidate, inputs: SystemInputs, others: readonly Candidate[]): SystemInputs {
   const fit = judgeFit(candidate, inputs, others);
-  const isOwnWord = listInputs(candidate).some((path) => lastWord(path) === candidate.typed.path);
-  return fit.is === 'possible' && !isOwnWord ? fit.implies : new Map();
+  return fit.is === 'possible' && !isOwnWord(candidate) ? fit.implies : new Map();
 }
 
 const listInputs = ({ lines }: Candidate): readonly string[] =>

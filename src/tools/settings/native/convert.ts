@@ -2,11 +2,12 @@ import { printable } from '../../../errors/input-error.ts';
 import { inputAt } from '../../../model/inputs.ts';
 import { type Fault, type FlagValue, InputError } from '../../../profile/index.ts';
 import type { Layer } from '../../../profile/merge.ts';
+import { findFramework, selectSource } from '../../../systems/clients.ts';
 import { findSystem } from '../../../systems/index.ts';
 import { isInvalidValue, type SectionEvaluation } from '../evaluate.ts';
 import { valueOf } from '../measure.ts';
 import type { Candidate } from './candidates.ts';
-import { chooseMeanings, listImplied } from './choose.ts';
+import { chooseMeanings, isOwnWord, listImplied } from './choose.ts';
 import { evaluateCandidate, findImpliedInputs } from './evaluate.ts';
 import { describeInvalid } from './faults.ts';
 import { listNamedSystems, type SystemInputs } from './fit.ts';
@@ -67,6 +68,28 @@ interface Reading {
   readonly systems: readonly FlagValue[];
 }
 
+/** The client and the framework that the settings show, even if the profile names their broker. */
+function implyClient(chosen: readonly Candidate[], inputs: SystemInputs): readonly FlagValue[] {
+  const list = (path: string): readonly FlagValue[] =>
+    chosen.flatMap((candidate) => {
+      const text = findImpliedInputs(candidate, chosen).inputs[path];
+      return text === undefined || isOwnWord(candidate) ? [] : deriveFlag(candidate, path, text);
+    });
+  const source = inputs.get('source.system');
+  const clients = list('source.system').filter(
+    ({ text }) => text !== source && findSystem(text)?.clientOf !== undefined,
+  );
+  const selected = selectSource(
+    source,
+    clients.map(({ text }) => text),
+    String,
+  );
+  return [
+    ...clients.filter(({ text }) => text === selected),
+    ...list('consumer.framework').filter(({ path, text }) => !inputs.has(path) && findFramework(text, source)),
+  ];
+}
+
 /** One flag for each system that the profile does not name, or whose mode a setting selects. */
 function implySystems(chosen: readonly Candidate[], inputs: SystemInputs): readonly FlagValue[] {
   const source = inputs.get('source.system');
@@ -78,15 +101,14 @@ function implySystems(chosen: readonly Candidate[], inputs: SystemInputs): reado
     const isNamed = source === system || (system !== candidate.kind.system && source?.startsWith(system) === true);
     return isNamed ? [] : [deriveFlag(candidate, 'source.system', system)];
   });
-  // A client says more than its broker, and a framework more than its client.
-  const rank = ({ kind, client }: Candidate): number =>
-    kind.part === 'consumer' ? (client === undefined && kind.id === 'kafka-consumer' ? 1 : 0) : 2;
+  // A client says more than its broker.
+  const rank = ({ kind }: Candidate): number => Number(kind.part !== 'consumer');
   const implied = chosen
     .toSorted((left, right) => rank(left) - rank(right))
     .flatMap((candidate) =>
       [...listImplied(candidate, inputs, chosen)].map(([path, text]) => deriveFlag(candidate, path, text)),
     );
-  const all = [...modes, ...implied];
+  const all = [...modes, ...implyClient(chosen, inputs), ...implied];
   return all.filter((flag) => flag === all.find(({ path }) => path === flag.path));
 }
 

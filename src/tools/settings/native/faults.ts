@@ -46,7 +46,8 @@ export function describeUnused(typed: FlagValue, candidates: readonly Candidate[
     lines.some(({ setting }) => setting?.names.includes(typed.path) === true),
   );
   if (kind === undefined || isRead) return undefined;
-  return { place: locate(typed), message: `this ${kind.name} setting does not affect a plan; remove it` };
+  const assumption = typed.path === 'group.id' ? '. A plan assumes that all instances share one fixed group id' : '';
+  return { place: locate(typed), message: `this ${kind.name} setting does not affect a plan; remove it${assumption}` };
 }
 
 /** A misspelled setting, if the name is closer to one than to a profile key. */

@@ -45,11 +45,11 @@ export function judgeFit(candidate: Candidate, inputs: SystemInputs, others: rea
   return possible;
 }
 
-/** Lambda is filed under SQS and serves all its modes. A framework is named only by its own id. */
+/** Lambda is filed under SQS and serves all its modes. A framework is named only by its own records. */
 const isSameProduct = (system: string, { kind }: Candidate): boolean =>
   kind.part === 'link' || kind.part === 'function'
     ? findFamily(system) === findFamily(kind.system)
-    : system === kind.system;
+    : system === kind.system || system.startsWith(`${kind.system}-`);
 
 const findSourceKind = (system: string | undefined): string | undefined =>
   findSystem(system ?? '')?.defaults.source?.find(({ path }) => path === 'source.kind')?.value;

@@ -1,7 +1,9 @@
 import type { Fault } from '../../../errors/input-error.ts';
 import { findAffectedInput } from '../../../systems/delivery-keys.ts';
+import { findSystem } from '../../../systems/index.ts';
 import { kafkaConsumerKind } from '../../../systems/kafka-consumers-settings.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
+import { findFamily } from '../links.ts';
 import { type Line, settingNamed, type SettingsSection } from '../section.ts';
 import { at, itemsOf, mappings, type Place, type SettingMapping, type TextDocument, textOf } from '../tree.ts';
 import { nameOnly } from './placeholders.ts';
@@ -30,8 +32,15 @@ const connections: readonly (readonly [RegExp, SettingsKind])[] = [
   [/^spring.cloud.gcp.pubsub/i, connection('pubsub', 'Pub/Sub', 'queue')],
   [/^spring.pulsar|=pulsar(?:\+ssl)?:\/\//i, connection('pulsar', 'Pulsar', 'queue')],
   [/=nats:\/\//i, connection('jetstream', 'NATS', 'queue')],
+  [/^spring.kafka./i, { ...connection('spring-kafka', 'Spring Kafka', 'log'), part: 'consumer' }],
   [/bootstrap.?servers=|=smallrye-kafka/i, connection('kafka', 'Kafka', 'log')],
-  [/celery.broker.url=/i, { ...connection('celery', 'Celery', 'queue'), fills: () => ({ 'source.kind': 'queue' }) }],
+  [
+    /celery.broker.url=/i,
+    {
+      ...connection('celery', 'Celery', 'queue'),
+      fills: () => ({ 'source.kind': 'queue', 'consumer.framework': 'celery' }),
+    },
+  ],
 ];
 
 /** A quick test of whether a file is worth parsing for connection settings. */
@@ -40,24 +49,43 @@ export const mentionsBroker = (text: string): boolean =>
     text,
   );
 
-/** Identifies brokers from connection settings, unless a queue, consumer or broker was found. Addresses are not kept. */
+/** Keys that declare a consumer for which there is no table of settings. */
+const consumerKeys = /^mp\.messaging\.incoming\.[^=]+\.connector=|^spring\.[^=]*\.(?:listener|consumer|subscriber)\./;
+
+/** An address counts only if no queue, consumer or broker was found, or if it shows their client. */
+function addsSource({ system }: SettingsKind, text: string, found: readonly SettingsSection[]): boolean {
+  const isOwn = ({ kind, client }: SettingsSection): boolean =>
+    findFamily(client === 'rabbit' ? 'rabbitmq' : kind.system) === findFamily(system);
+  return (
+    found.every(({ kind }) => kind.system === findSystem(system)?.clientOf) ||
+    (consumerKeys.test(text) && !found.some(isOwn))
+  );
+}
+
+/** Identifies brokers and consumers from connection settings. Addresses are not kept. */
 export function connectionSections(
   documents: readonly TextDocument[],
   known: readonly SettingsSection[],
 ): readonly SettingsSection[] {
-  if (
-    known.some(({ kind }) => ['source', 'consumer', 'broker', 'link'].includes(kind.part) && kind.fills !== undefined)
-  )
-    return [];
+  // A binding without a binder leaves its broker open.
+  const sources = known.filter(
+    ({ kind, client }) =>
+      ['source', 'consumer', 'broker', 'link'].includes(kind.part) &&
+      kind.fills !== undefined &&
+      (kind.id !== 'spring-cloud-stream' || client !== undefined),
+  );
   // A producer's connection does not show where the service consumes from.
   const publishers = new Set(
-    known.filter(({ kind }) => ['producer', 'outbox', 'worker'].includes(kind.part)).map(({ place }) => place.file),
+    known
+      .filter(({ kind }) => ['producer', 'outbox', 'worker'].includes(kind.part))
+      .flatMap((section) => [section, ...section.lines].map(({ place }) => place.file)),
   );
   const found = new Map<SettingsKind, SettingsSection>();
   const all = documents.flatMap(({ node }) => [...mappings(node)]);
   for (const { text, place } of all.flatMap(([body, path]) => listAssignments(body, path))) {
     const kind = findConnection(text);
-    if (kind === undefined || found.has(kind) || (kind.system === 'kafka' && publishers.has(place.file))) continue;
+    if (kind === undefined || found.has(kind) || !addsSource(kind, text, sources)) continue;
+    if (findFamily(kind.system) === 'kafka' && publishers.has(place.file)) continue;
     const otherLines = all
       .flatMap(([body, path]) => listListenerLines(body, path, kind))
       .filter((line) => line.place.file === place.file);

@@ -1,12 +1,12 @@
 import type { SettingsSection } from '../section.ts';
 import { at, entriesOf, type SettingEntry, type SettingMapping, mapping, type Node, textOf } from '../tree.ts';
 import { flatSections } from './flat.ts';
-import { springVariables, withoutSpring } from './spring.ts';
+import { springVariables } from './spring.ts';
 
 /** What the variables of a container say, whoever starts it. */
 export const variablesSections = (variables: SettingMapping, name: string | undefined): readonly SettingsSection[] => [
   ...springVariables(variables).map((section) => ({ ...section, container: name })),
-  ...flatSections(withoutSpring(variables), { name }),
+  ...flatSections(variables, { name }),
 ];
 
 const isVariable = (name: string | undefined): name is string => /^[A-Z][A-Z0-9]*_[A-Z0-9_-]+$/.test(name ?? '');

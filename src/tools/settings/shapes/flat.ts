@@ -36,7 +36,7 @@ export function flatSections(
   { name, client: usual, environment }: About = {},
 ): readonly SettingsSection[] {
   const client = clientOf(document) ?? usual;
-  const resolved = withVariables(document, environment ?? new Map());
+  const resolved = withVariables(withoutSpring(document), environment ?? new Map());
   const together = withoutInner(
     [...mappings(resolved)].flatMap(([body, path, place]) =>
       sectionsIn({ ...body, place }, path.join('.'), client, name ?? nameAbove(path)),
@@ -44,6 +44,12 @@ export function flatSections(
   );
   return [...together, ...spreadSections(resolved, together, client, name)];
 }
+
+/** Spring's keys have a reader of their own. */
+export const isSpringKey = (key: string): boolean => /^(?:spring\.|SPRING_)/.test(key);
+
+const withoutSpring = (node: Node): Node =>
+  node.kind === 'mapping' ? { ...node, entries: node.entries.filter(({ key }) => !isSpringKey(key)) } : node;
 
 /** Finds clients below custom prefixes of flattened keys, such as `kafka-producer-config.linger-ms`. */
 export function prefixedSections(body: SettingMapping, { client, name }: About): readonly SettingsSection[] {
@@ -99,14 +105,20 @@ function sectionsIn(
 const onlyMeant = (sections: readonly SettingsSection[]): readonly SettingsSection[] =>
   sections.filter((section) => {
     const own = knownIn(section);
-    return !sections.some(({ kind, ...other }) => {
+    return !sections.some((other) => {
       const known = knownIn(other);
-      return kind.part === section.kind.part && known.size > own.size && [...own].every((node) => known.has(node));
+      return (
+        other.kind.part === section.kind.part && known.size > own.size && [...own].every((node) => known.has(node))
+      );
     });
   });
 
-const knownIn = ({ lines }: Pick<SettingsSection, 'lines'>): ReadonlySet<Node> =>
-  new Set(lines.flatMap(({ setting, node }) => (setting === undefined ? [] : [node])));
+const knownIn = ({ kind, lines }: SettingsSection): ReadonlySet<Node> =>
+  new Set(
+    lines.flatMap(({ setting, name, node }) =>
+      setting !== undefined || kind.identifyingKeys?.some((key) => plain(key) === plain(name)) ? [node] : [],
+    ),
+  );
 
 function sectionsOfKinds(
   body: SettingMapping,
@@ -118,7 +130,7 @@ function sectionsOfKinds(
     const { kind } = known;
     const about = { client: client ?? kind.id, name: called };
     const own = isIdentified(body, above, known) ? ownEntries(body, kind) : undefined;
-    const prefix = (kind.prefixes ?? []).find((each) => isPrefix(each, body, kind));
+    const prefix = (kind.prefixes ?? []).find((each) => isPrefix(each, body, kind)) ?? findDeclaringPrefix(body, known);
     // Images take variables with and without their prefix; files do not.
     const part = prefix === undefined || (own !== undefined && !prefix.endsWith('_')) ? undefined : below(body, prefix);
     if (part === undefined)
@@ -150,6 +162,12 @@ function isIdentified({ entries }: SettingMapping, above: string, { kind, identi
   const own = said.filter(({ key }) => !common.includes(plain(key)));
   return known.length > 1 || own.some(({ key }) => settingNamed(kind, key) !== undefined || settingBelow(kind, key));
 }
+
+/** A key such as `kafka-streams.application-id` declares a consumer, although it sets no input. */
+const findDeclaringPrefix = ({ entries }: SettingMapping, { kind, identifyingKeys }: Known): string | undefined =>
+  (kind.part === 'consumer' ? kind.prefixes : undefined)?.find((prefix) =>
+    entries.some(({ key }) => key.startsWith(prefix) && identifyingKeys.has(plain(key.slice(prefix.length)))),
+  );
 
 const isPrefix = (prefix: string, { entries }: SettingMapping, kind: SettingsKind): boolean =>
   entries.some(({ key }) => key.startsWith(prefix) && settingNamed(kind, key.slice(prefix.length)) !== undefined);
@@ -219,10 +237,11 @@ const javaWords = new Set([
 ]);
 
 /** Which Kafka client a document is for, as far as its names tell. */
-function clientOf(document: Node): string | undefined {
+export function clientOf(document: Node): string | undefined {
+  if (entriesOf(document).some(({ key }) => /^spring[._]kafka[._]/i.test(key))) return 'spring-kafka';
   for (const [body] of mappings(document)) {
     for (const { key } of body.entries) {
-      const word = key.replace(/^(?:spring\.kafka\.|kafka\.)?(?:consumer|producer|common)\./, '');
+      const word = key.replace(/^(?:kafka\.)?(?:consumer|producer|common)\./, '');
       if (javaWords.has(word)) return 'java';
       if (
         wordsOfClients.has(word) ||

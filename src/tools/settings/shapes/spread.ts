@@ -105,7 +105,11 @@ export function spreadSections(
       name: ownName(body) ?? name ?? own,
       label: (path) => labels.get(path.join('.')) ?? path.join('.'),
     });
-    return section.lines.some(({ setting }) => setting !== undefined) ? [section] : [];
+    const connector = textOf(loosely(body, 'connector'));
+    const isDeclared =
+      connector?.includes('kafka') ?? section.lines.some(({ name: key }) => /^topics?$|deserializer$/.test(key));
+    const isForeign = !isDeclared && connector?.startsWith('smallrye-') === true;
+    return isDeclared || (!isForeign && section.lines.some(({ setting }) => setting !== undefined)) ? [section] : [];
   });
 }
 

@@ -1,5 +1,4 @@
 import { disable } from '../disabled.ts';
-import { findAffectedInput } from '../../../systems/delivery-keys.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
 import { kindById, type Line, type SettingsSection, sectionOf, settingNamed, type UnreadSetting } from '../section.ts';
 import {
@@ -16,7 +15,7 @@ import {
   textOf,
 } from '../tree.ts';
 import { findNearestSetting } from '../misspelled.ts';
-import { flatSections, prefixedSections } from './flat.ts';
+import { clientOf, flatSections, isSpringKey, prefixedSections } from './flat.ts';
 import { springText } from './placeholders.ts';
 import { profilesOf, type SpringDocument, valuesInEffect } from './spring-profiles.ts';
 import { folderOf } from './terraform-variables.ts';
@@ -66,15 +65,31 @@ function withOwnNames(
   body: SettingMapping,
   name: string | undefined,
 ): readonly SettingsSection[] {
-  const entries = body.entries.filter(({ key }) => !key.startsWith('spring.'));
-  const found = flatSections({ ...body, entries }, { client: 'java', name });
+  const about = { client: clientOf(body) ?? 'java', name };
+  const found = flatSections(body, about);
   const taken = new Set(found.flatMap(({ lines }) => lines.map(({ place }) => place)));
-  const rest = { ...body, entries: entries.filter(({ place }) => !taken.has(place)) };
-  const own = [...found, ...prefixedSections(rest, { client: 'java', name })];
-  const hasConsumer = own.some(({ kind }) => kind.part === 'consumer');
-  const standard = sections.filter(({ lines }) => lines.length > 0 || !hasConsumer);
-  return [...standard, ...own.filter(({ kind }) => !standard.some((section) => section.kind.part === kind.part))];
+  const rest = { ...body, entries: body.entries.filter(({ key, place }) => !isSpringKey(key) && !taken.has(place)) };
+  const own = [...found, ...prefixedSections(rest, about)];
+  const standard = sections.filter((each) => each.lines.length > 0 || !own.some((other) => isSameClient(each, other)));
+  const added = own.filter((each) => !standard.some((other) => isSameClient(other, each)));
+  return [
+    ...standard,
+    ...added.map((each) => {
+      // What Spring says about retries still applies to a listener whose other settings are the application's.
+      const replaced = sections.find((other) => isSameClient(other, each));
+      return replaced
+        ? { ...replaced, ...each, otherLines: [...(replaced.otherLines ?? []), ...(each.otherLines ?? [])] }
+        : each;
+    }),
+  ];
 }
+
+/** Whether a section of Spring and one with the application's own keys configure the same client. A binding has only its own keys. */
+const isSameClient = ({ kind }: SettingsSection, { kind: own }: SettingsSection): boolean =>
+  kind === own ||
+  (kind.id.startsWith('spring-kafka')
+    ? kind.id === `spring-${own.id}`
+    : kind.part === own.part && own.fills === undefined);
 
 /** The profiles that the documents of applications are for. */
 export const springProfiles = (documents: readonly TextDocument[]): readonly string[] => [
@@ -162,17 +177,20 @@ export function springVariables(variables: SettingMapping): readonly SettingsSec
   return sectionsOf(mapping(entries, variables.place), label).map(deployed);
 }
 
-export const withoutSpring = (variables: SettingMapping): SettingMapping => ({
-  ...variables,
-  entries: variables.entries.filter(({ key }) => !key.startsWith('SPRING_')),
-});
-
 /** Keys that show a listener exists, even if all its relevant settings are defaults. */
 const listenerKeys: Readonly<Record<string, RegExp>> = {
   'spring-rabbitmq': /^spring\.rabbitmq\.listener\./,
   'spring-kafka-consumer': /^spring\.kafka\.(?:consumer|listener|retry)\./,
+  'kafka-streams': /^spring\.(?:cloud\.stream\.)?kafka\.streams\./,
   'spring-cloud-stream': /^spring\.cloud\.stream\.default\.consumer\./,
 };
+
+/** The Kafka binder also reads `spring.kafka.consumer`, so only these keys show a listener next to a binding. */
+const ownListener = /^spring\.kafka\.(?:consumer\.group.id|listener\.|retry\.)/;
+
+/** A binding reads if it has consumer settings or is named as an input. The groups are its binder and its name. */
+const inputBinding =
+  /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.)?bindings\.([^.]+(?=\.consumer\.)|[^.]+-in-\d+|input)\./;
 
 function misspelled(line: Line, kind: SettingsKind): Line {
   const belongs = line.setting === undefined ? findNearestSetting(kind, line.name) : undefined;
@@ -189,7 +207,11 @@ function sectionsOf(
   const group = ['spring.kafka.consumer.group-id', 'spring.kafka.consumer.group.id', 'spring.application.name'];
   const name = group.map((key) => textOf(at(body, key))).find((text) => text !== undefined) ?? fallback;
   const spring = { ...body, entries: body.entries.filter(({ key }) => key.startsWith('spring.')) };
-  const sections = kinds.map((id) => [id, { body: spring, name, client: 'spring' }] as const);
+  const topology =
+    textOf(at(body, 'spring.kafka.streams.application-id')) ?? textOf(at(body, 'spring.application.name')) ?? fallback;
+  const sections = kinds.map(
+    (id) => [id, { body: spring, name: id === 'kafka-streams' ? topology : name, client: 'spring' }] as const,
+  );
   const bindings = bindingsIn(body).map((binding) => ['spring-cloud-stream', binding] as const);
   return [...sections, ...bindings].flatMap(([id, part]): SettingsSection[] => {
     const kind = kindById(id);
@@ -204,14 +226,13 @@ function sectionsOf(
       ({ setting, name: key }) =>
         setting === undefined && (!key.startsWith('spring.') || listenerKeys[id]?.test(key) === true),
     );
-    const first =
-      inside[0] ??
-      (bindings.length > 0
-        ? otherLines.find(
-            (line) =>
-              id === 'spring-cloud-stream' && findAffectedInput(kind, line.name, textOf(line.node)) !== undefined,
-          )
-        : body.entries.find(({ key }) => listenerKeys[id]?.test(key)));
+    const declaration =
+      id === 'spring-cloud-stream'
+        ? inputBinding
+        : bindings.length > 0 && id === 'spring-kafka-consumer'
+          ? ownListener
+          : listenerKeys[id];
+    const first = inside[0] ?? part.body.entries.find(({ key }) => declaration?.test(key));
     return first === undefined
       ? []
       : [{ ...section, lines: inside, otherLines, unread: listRemoteImports(spring), place: first.place }];
@@ -231,13 +252,18 @@ const listRemoteImports = ({ entries }: SettingMapping): readonly UnreadSetting[
 function bindingsIn(
   body: SettingMapping,
 ): readonly { readonly body: SettingMapping; readonly name: string; readonly client: string | undefined }[] {
-  const own = /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.)?bindings\.([^.]+)\.consumer\./;
   const shared = /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.binder\.|default\.consumer\.(?:back|max.attempts))/;
-  const names = new Set(body.entries.flatMap(({ key }) => own.exec(key)?.[2] ?? []));
+  // With the Kafka Streams binder, an input belongs to the topology.
+  const isTopology = body.entries.some(({ key }) => key.startsWith('spring.cloud.stream.kafka.streams.'));
+  const declared = body.entries.filter(({ key }) => !isTopology || key.includes('.consumer.'));
+  const names = new Set(declared.flatMap(({ key }) => inputBinding.exec(key)?.[2] ?? []));
   return [...names].map((name) => {
-    const entries = body.entries.filter(({ key }) => shared.test(key) || own.exec(key)?.[2] === name);
-    const binder = entries.map(({ key }) => own.exec(key)?.[1] ?? shared.exec(key)?.[1]).find(Boolean);
-    return { body: { ...body, entries }, name, client: binder };
+    const entries = body.entries.filter(({ key }) => shared.test(key) || inputBinding.exec(key)?.[2] === name);
+    const binder = entries.map(({ key }) => inputBinding.exec(key)?.[1] ?? shared.exec(key)?.[1]).find(Boolean);
+    const connected = ['kafka', 'rabbit'].filter((each) =>
+      body.entries.some(({ key }) => key.startsWith(`spring.${each}`)),
+    );
+    return { body: { ...body, entries }, name, client: binder ?? (connected.length === 1 ? connected[0] : undefined) };
   });
 }
 

@@ -1,0 +1,27 @@
+import { type InputDelay, inputDelays } from '../delivery/delays.ts';
+import type { Design, DesignContext } from '../designs/design.ts';
+import { findKeyLimit } from '../evaluation/assumed-resend.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
+import { checkShortWindow } from '../evaluation/resend-window.ts';
+import { quantity } from '../inputs/profile.ts';
+import type { Plan } from '../results/plan.ts';
+import { needsOrder } from '../rules/harmless.ts';
+
+/** Whether the delay was compared with what stops its duplicates, and fits. */
+function covers(context: DesignContext, design: Design, { id, cause, metric, trigger }: InputDelay): boolean {
+  const { value } = context;
+  const [passage = 'all', seconds = Infinity] = [design.passes?.[cause], value(metric)];
+  if (typeof passage === 'object') return passage.within.some((window) => (value(window) ?? 0) >= seconds);
+  const short = checkShortWindow(context, design);
+  if (short !== undefined) return short.delays.some((each) => each.id === id && each.covered === true);
+  if (passage === 'all' || (design.hasIdempotentEffect && needsOrder(context))) return false;
+  // A replay or a redrive starts a new broker transaction.
+  if (design.id === 'broker-transactions' && trigger === 'operator') return false;
+  return (findKeyLimit(context, design)?.seconds ?? Infinity) >= seconds;
+}
+
+/** The delays in a profile that a design is known to cover. */
+export function listCoveredDelays({ profile }: Plan, design: Design): readonly InputDelay[] {
+  const context = contextOf(profile);
+  return inputDelays.filter((delay) => (quantity(profile, delay.input) ?? 0) > 0 && covers(context, design, delay));
+}

@@ -1,0 +1,56 @@
+// The same facts give the same systems, requirements and verdict, whether they come from flags, a profile, --set or --from.
+import { expect, test } from 'vitest';
+import { plan, unprinted } from '../../../src/model/index.ts';
+import { loadProfile, type ProfileRequest } from '../../../src/profile/load.ts';
+import { noSources } from '../../../src/profile/no-sources.ts';
+import { markRead } from '../../../src/tools/settings/secondary.ts';
+import { selectVariant } from '../../../src/tools/settings/select-variant.ts';
+import { combine, rotateCases } from '../../sample-cases.ts';
+import { consumers, planWith, readProperties } from './consumers.ts';
+import { designNames, routes, summarizeVerdict } from './services.ts';
+
+const judge = (request: ProfileRequest) => summarizeVerdict(plan(loadProfile(request, noSources), unprinted));
+
+test.each(rotateCases(combine(routes, designNames)))(
+  '%j with %s has one verdict as flags, a file and values',
+  (route, design) => {
+    const values = { ...route, throughput: '50/s', design, window: '7d' };
+    const flags = Object.entries(values).map(([path, text]) => ({ flag: '--set', path, text }));
+    const expected = judge({ flags });
+    const text = flags.map((flag) => `${flag.path}: ${flag.text}`).join('\n');
+    expect(judge({ profile: { name: 'service.yaml', text } })).toEqual(expected);
+    expect(judge({ values })).toEqual(expected);
+  },
+);
+
+const configured = consumers.flatMap((consumer) =>
+  ['', ...consumer.settings].map((setting) => ({ ...consumer, setting })),
+);
+const services = ['', 'consumer.errorRate=1%', ...designNames.map((name) => `design=${name}`)];
+
+test.each(rotateCases(combine(configured, services)).map(([consumer, service]) => ({ ...consumer, service })))(
+  '$name with $setting and $service has one verdict with --from and with --set',
+  async ({ declaration, flags, broker, prefix, setting, service }) => {
+    const variant = selectVariant(await readProperties(`${declaration}\n${setting && prefix + setting}`));
+    // The exception: files that only name a system get a warning that nothing else was read.
+    const layer = setting === '' ? markRead(variant.layer) : variant.layer;
+    const expected = summarizeVerdict(await planWith(`${flags} ${setting} ${service}`));
+    for (const source of broker === undefined ? [''] : ['', `source=${broker}`])
+      expect(summarizeVerdict(await planWith(`${source} ${service}`, layer)), source).toEqual(expected);
+  },
+);
+
+test.each([
+  ['spring.kafka.consumer.max-poll-records=50', 'kafka', 'source=spring-kafka'],
+  ['enable.auto.offset.store=false', 'kafka', 'source=librdkafka'],
+  ['processing.guarantee=exactly_once_v2', 'kafka', 'source=kafka-streams'],
+  ...['rabbitmq', 'sqs', 'sqs-fifo', 'pubsub', 'service-bus', 'queue'].map((broker) => [
+    'task_acks_late=true',
+    broker,
+    `source=${broker} consumer.framework=celery`,
+  ]),
+])('--set %s on %s means %s', async (setting, broker, flags) => {
+  expect(summarizeVerdict(await planWith(`source=${broker} ${setting}`))).toEqual(
+    summarizeVerdict(await planWith(`${flags} ${setting}`)),
+  );
+});
