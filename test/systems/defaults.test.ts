@@ -83,8 +83,9 @@ function listNewRisks(base: Plan, service: Service, values: Service) {
     .map(({ rule }) => `${JSON.stringify({ ...service, ...values })}: ${rule}`);
 }
 
-/** The exception: these defaults belong to Lambda, broker dedup or transactions, and typing one says that the service uses that. */
-const selectsFeature = /^(?:consumer\.(?:functionTimeout|batch)|producer\.(?:brokerWindow|transactionTimeout))$/;
+/** The exception: these defaults belong to Lambda, broker dedup, transactions or quorum queues, and typing one says that the service uses that. */
+const selectsFeature =
+  /(?:consumer\.(?:functionTimeout|batch)|producer\.(?:brokerWindow|transactionTimeout)|rabbitmq source\.deliveries)$/;
 
 /** A default is a risk only for a service that reaches it. */
 const strains: readonly Service[] = [
@@ -127,7 +128,7 @@ describe.each(systems.flatMap((system) => system.roles.map((role) => ({ id: syst
         const service = { ...listServices(system, role)[0], ...strain };
         const base = planQuickly(service);
         const typed = [...listFilled(base, id), ...readSettings(system, role, service)].filter((values) =>
-          Object.keys(values).every((path) => !(path in service) && !selectsFeature.test(path)),
+          Object.keys(values).every((path) => !(path in service) && !selectsFeature.test(`${id} ${path}`)),
         );
         // Without an exhaustive run, one plan has all of the defaults.
         const trials = isExhaustive ? typed : [Object.fromEntries(typed.flatMap((each) => Object.entries(each)))];

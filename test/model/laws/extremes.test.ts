@@ -60,7 +60,7 @@ const limits: readonly Limit[] = [
   { path: 'inbox.claim.expiry', binds: isDesign(/^claim/), event: work, ifLarge: /^claim\./ },
   {
     path: 'source.deliveries',
-    binds: (base) => !has('effect.harm', 'none')(base),
+    binds: (base) => !has('effect.harm', 'none')(base) && !has('source.deliveries', 1)(base),
     event: { 'horizons.deadLetter': 'none', 'consumer.crashRate': '1/day' },
     ifLarge: lateDuplicate,
   },
@@ -193,7 +193,7 @@ test.each(
       known.includes(message) ? [] : rule,
     ),
   );
-  expect(known.length + small.length).toBeGreaterThan(0);
+  expect(small).not.toEqual([]);
   expect(large.filter((rule) => !ofCapacity.test(rule) && ifLarge?.test(rule) !== true)).toEqual([]);
 });
 

@@ -291,6 +291,7 @@ const services: readonly Given[] = [
     'practices.publishes': 'outbox',
   },
   { ...queue, 'outbox.connectorExactlyOnce': 'required', 'outbox.workerExactlyOnce': 'enabled' },
+  { ...queue, 'consumer.framework': 'celery' },
 ];
 
 function trialsOf(path: string): readonly InputValue[] {
