@@ -66,7 +66,7 @@ test.each([
 });
 
 test('the size is said to be calculated, unless it is stated', () => {
-  expect(findingOf(store, 'store.size-calculated')?.message).toMatch(/calculated from Microsoft.*not measured/);
+  expect(findingOf(store, 'store.size-calculated')?.message).toMatch(/calculated from its manual, not measured/);
   expect(findingOf({ ...store, 'inbox.rowSize': '90 B' }, 'store.size-calculated')).toBeUndefined();
   expect(findingOf({ 'inbox.store': 'mongodb' }, 'store.size-calculated')).toBeUndefined();
 });
