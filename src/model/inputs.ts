@@ -98,3 +98,4 @@ export {
 } from './schema/layout.ts';
 export { columnDefaults, indexKinds, isUnique, valuePatterns } from './schema/shape.ts';
 export { isVariable, parseSqlType, sqlTypeNames } from './schema/sql-types.ts';
+export { isInputPath } from './inputs/ids.ts';

@@ -7,7 +7,7 @@ import { type Design, type DesignContext, otherEffects, type Rationale, when } f
 import { listClientSettings } from './log-conditions.ts';
 import { transactionCrossings } from './thresholds.ts';
 import { insertsRow } from './unique-row.ts';
-import { describeUpsert } from './warehouse.ts';
+import { describeUpsert, findMergeBound } from './warehouse.ts';
 
 /** Without dedup statements there is no overhead. */
 const undisturbed = { throughputLow: '1', throughputHigh: '1' } as const;
@@ -245,7 +245,7 @@ export const idempotentUpsert: Design = {
       holds: undefined,
     },
     orderIsKept(context),
-    ...listClientSettings(context, false, Infinity),
+    ...listClientSettings(context, false, findMergeBound(context.value)),
     ...listKeyLifetime(context),
   ],
   drawback: () => 'Requires a different data model: one row per business operation instead of an update in place.',

@@ -2,6 +2,7 @@ import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, type DerivedInput, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
+import type { DesignContext } from './design.ts';
 
 /** An update of an existing row can concern any date, so only a row for each message has these figures. */
 const ifAppended = (profile: Profile, isSo: boolean): number =>
@@ -47,3 +48,7 @@ export function describeUpsert(profile: Profile, window: string): string | undef
     ? `${method} Partition or cluster the target by event date, and limit each MERGE to the last ${window}. Extend that bound for a batch with older events, or they are inserted again.`
     : method;
 }
+
+/** How far back an upsert finds its key: the bound of its MERGE, or else without a limit. */
+export const findMergeBound = (value: DesignContext['value']): number =>
+  value('warehouse.mergeBytes') === undefined ? Infinity : (value('window.configured') ?? Infinity);

@@ -29,7 +29,7 @@ function isStatedDelay(context: DesignContext): boolean {
 /** A redelivery needs no operator, so nobody is there to look its call up. */
 const expiresBeforeRedelivery = ({ profile, value }: DesignContext): boolean =>
   isStated(profile, 'effect.idempotencyKeyWindow') &&
-  (value('horizon.redelivery') ?? 0) > (value('keys.window') ?? Infinity);
+  (value('redelivery.oneTimeout') ?? value('horizon.redelivery') ?? 0) > (value('keys.window') ?? Infinity);
 
 const adviseRecommended = (context: RuleContext): string =>
   `Use the recommended design: ${context.choice().recommended.name}.`;

@@ -12,10 +12,11 @@ import {
 } from '../../model/index.ts';
 import {
   inputAt,
-  type InputValue,
+  isInputPath,
   listPlaceholders,
-  type Origin,
   placeholder,
+  type InputValue,
+  type Origin,
   type Profile,
   type ResolvedInput,
 } from '../../model/inputs.ts';
@@ -199,6 +200,26 @@ function addClientDefaults(layer: SettingsLayer): SettingsLayer {
   return new Map([...defaults, ...layer]);
 }
 
+/** A framework requires its settings of every design, so no plan is needed to judge them. */
+const frameworkRule: SettingsRule = {
+  id: 'design.requirement-broken',
+  level: 'warning',
+  when: 'A setting contradicts a requirement of the framework.',
+  check: ({ profile: { inputs } }) => {
+    const broken = findFramework(inputs.get('consumer.framework')?.written)?.requires?.find(({ setting, metBy }) => {
+      const stated = metBy && inputs.get(metBy.path);
+      return setting !== undefined && stated !== undefined && !metBy?.is.includes(stated.written);
+    });
+    return (
+      broken && {
+        message: `This condition is not met: ${broken.text}.`,
+        inputs: [broken.metBy?.path ?? ''].filter(isInputPath),
+        advice: `Set ${broken.setting}.`,
+      }
+    );
+  },
+};
+
 /** What is wrong with the settings of one combination. Rules that need figures speak in the plan. */
 export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
   const own = settingsRules.filter(({ id }) => id !== misspelledRule);
@@ -209,7 +230,7 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
   const runner = layer.get('consumer.framework');
   const framework = findFramework(runner?.written, source?.id);
   const context = { profile: { ...profile, ...(source && { systems: { source } }), ...(framework && { framework }) } };
-  return [...own, ...others.map(withoutFigures)].flatMap((rule): SettingsFinding[] => {
+  return [...own, ...others.map(withoutFigures), frameworkRule].flatMap((rule): SettingsFinding[] => {
     asked.length = 0;
     const found = runRule(rule, context);
     if (found === undefined) return [];

@@ -48,6 +48,7 @@ test.each([
   [`${partitionedKeys} producer.stableEventTime=false`, 'failure design.unsuitable'],
   ['source=sqs effect=call practices.marker=same-transaction', 'warning reliance.call-outside-the-inbox'],
   ['source=sqs effect=call practices.marker=claim', ''],
+  ['source=rabbitmq effect=call effect.idempotencyKeyWindow=1h max-deliveries=5', ''],
 ])('%s: %j', async (assignments, problems) => {
   expect(
     listProblems(await planWith(assignments))
@@ -72,6 +73,8 @@ test.each<[Given, Given, number]>([
 
 test.each([
   ['--window 1h --set consumer.offsetReset=earliest', /✓.*retains records for at most 1 h/, /Harmless/],
+  ['--source kafka --database delta --window 1h --set auto.offset.reset=earliest', /! .*is earliest/, /Harmless/],
+  ['--source kafka --database snowflake --window 1h', /reset=none,/, /or earliest/],
   ['--window 10s', /Keys last 10 s/, /or earliest|as you stated/],
   [
     '--source kafka --database delta --window 1h --replay 3d --resend-delay 30min',
@@ -166,6 +169,12 @@ test.each([
 
 test.each([
   ['check --from a.properties --fail-on warning', 'CELERY_BROKER_URL=amqp://mq', 1, 'progress.on-receipt'],
+  [
+    'check --from a.properties --fail-on warning',
+    'CELERY_TASK_ACKS_LATE=true\nCELERY_TASK_REJECT_ON_WORKER_LOST=false',
+    1,
+    'Set task_reject_on_worker_lost=true',
+  ],
   [
     'plan s.yaml --from a.properties',
     'application.id=a\nauto.offset.reset=none\nsession.timeout.ms=45000',
