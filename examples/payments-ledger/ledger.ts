@@ -61,6 +61,8 @@ export class Ledger {
       );
     }
     await this.#run('commit');
+    if ('reason' in payment)
+      console.warn(`Dead-lettered offset ${offset} of partition ${at.partition}: ${payment.reason}`);
     return true;
   }
 

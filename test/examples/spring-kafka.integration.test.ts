@@ -98,6 +98,8 @@ const poison = [
   ...listPayments(9999, 9999, { amount: 'ten' }),
   tombstone,
   'not JSON',
+  `{"id":"huge","account":1,"amount":1e99999999999}`,
+  '['.repeat(2000),
 ];
 
 const designs = [
@@ -191,6 +193,7 @@ describe.each(designs)('$design', ({ design, window, readDeadLetters }) => {
     await topic.send(0, [...listPayments(101, 101), ...poison, ...listPayments(102, 102)]);
     await expectPaymentsUpTo(example, 102);
     expect(await readDeadLetters(example)).toEqual(poison);
+    expect(readLog()).toMatch(/Dead-lettered \S+-0@\d+: invalid JSON/);
 
     const { release } = await holdBatch(example, 103);
     // A fetch that is already waiting at the broker can still return the first batch.

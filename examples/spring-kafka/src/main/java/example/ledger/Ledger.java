@@ -45,7 +45,7 @@ class Ledger {
       return queries.execRows("insert_inbox_key", key) == 1;
     } catch (DataIntegrityViolationException e) {
       // The table also rejects placeholder keys, such as the nil UUID.
-      throw new PoisonRecordException("invalid key", null);
+      throw new PoisonRecordException("invalid key", null, e);
     }
   }
 
@@ -53,7 +53,7 @@ class Ledger {
     try {
       return JsonMapper.shared().readTree(payload == null ? new byte[0] : payload);
     } catch (JacksonException e) {
-      throw new PoisonRecordException("invalid JSON", null);
+      throw new PoisonRecordException("invalid JSON", null, e);
     }
   }
 }

@@ -13,7 +13,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Profile;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
@@ -101,7 +100,7 @@ class StoredOffsetsListener
   /** Dead-letters a record for the error handler. */
   @Override
   public void accept(ConsumerRecord<?, ?> record, Exception error) {
-    var poison = (PoisonRecordException) NestedExceptionUtils.getMostSpecificCause(error);
+    var poison = PoisonRecordException.findIn(error);
     var cursor = cursors.get().get(record.partition());
     Runnable insert = () -> queries.execRows("insert_dead_record", source.group, source.topic, record.partition(),
         cursor.logId(), record.offset(), poison.getMessage(), poison.key, record.value());
