@@ -8,6 +8,7 @@ import {
   type HealthColumn,
   selectBytes,
   selectCheckTime,
+  selectDeadLetters,
   selectFuturePartitions,
   selectInserts,
   selectOldest,
@@ -70,6 +71,16 @@ function watchLag({ plan, sql, side }: Context): Alert | undefined {
     description: `No key expires until it catches up. The disk is sized for ${outage > 0 ? `an outage of ${printTime(outage)}` : 'no outage'} (horizons.outage).`,
   };
 }
+
+const watchDeadLetters = ({ sql }: Context): Alert => ({
+  name: 'DedupDeadLetters',
+  severity: 'warning',
+  labels: {},
+  condition: (select) => `${select(selectDeadLetters(sql))} > 0`,
+  forSeconds: 0,
+  summary: 'dead_record has messages that were not applied.',
+  description: 'Their offsets have advanced, so they cause no lag. They stay unapplied until you redrive them.',
+});
 
 const missedRuns = 10;
 
@@ -202,6 +213,7 @@ function watchExporter({ sql, side }: Context, databases: number): Alert {
 export function listAlerts(plan: Plan, sql: Dialect, side: Side, tables: readonly SqlTable[]): readonly Alert[] {
   const context = { plan, sql, side };
   const alerts = tables.flatMap((table) => {
+    if (table.spec.role === 'offsets') return [watchDeadLetters(context)];
     const growing = listGrowingTables(plan, table);
     if (growing.length === 0) return [];
     const each = [watchOutbox, watchClaims, watchCleanup, watchPartitions].flatMap((watch) =>

@@ -34,6 +34,14 @@ export const selectProgressAge = (sql: Dialect): HealthColumn => ({
   sql: `${printNow(sql)} - coalesce(${sql.health.epoch(selectProgress(sql.qualify('consumer_position')))}, 0)`,
 });
 
+const mostDeadLetters = 1000;
+
+/** A bad release of a producer can dead-letter every record, so the count stops at a limit. */
+export const selectDeadLetters = ({ qualify }: Dialect): HealthColumn => ({
+  name: 'dead_letters',
+  sql: `(SELECT count(*) FROM (SELECT 1 FROM ${qualify('dead_record')} LIMIT ${mostDeadLetters}) counted)`,
+});
+
 /** A dead letter retains its key, so it would look like a cleanup that has stopped. */
 function skipDeadLetters({ qualify }: Dialect, { table, layout }: GrowingTable): string {
   const matches = layout.primaryKey.map(({ name }) => `dead.${name} = ${table}.${name}`).join(' AND ');

@@ -17,17 +17,18 @@ const queue = '--source sqs --database postgres --throughput 100/s';
 const growth = 'CleanupStalled TableTooLarge ThroughputAbovePlan DataMissing';
 
 const designs = [
-  ['--preset payments-ledger', `ConsumerBehind ${growth}`],
+  ['--preset payments-ledger', `ConsumerBehind DeadLetters ${growth}`],
   [`${queue} --design inbox-table`, growth],
   [`${queue} --design inbox-table --short`, growth],
   [`${queue} --design claim`, `ClaimStuck ${growth}`],
   ['--preset pubsub-to-payment-api --for postgres', growth],
   ['--preset sqs-to-postgres', 'CleanupStalled PartitionMissing TableTooLarge ThroughputAbovePlan DataMissing'],
-  ['--preset outbox-to-broker --for mysql', `ConsumerBehind ${growth} OutboxEventOld ${growth}`],
+  ['--preset outbox-to-broker --for mysql', `ConsumerBehind DeadLetters ${growth} OutboxEventOld ${growth}`],
   [
     '--source sqs --database postgres --throughput 100/day --design inbox-table',
     'CleanupStalled TableTooLarge DataMissing',
   ],
+  ['--preset payments-ledger --design stored-offsets-only', 'DeadLetters DataMissing'],
   ['--preset analytics-read-model --for postgres', ''],
   ['--preset sqs-fifo-to-dynamodb', ''],
 ] as const;
@@ -78,7 +79,7 @@ test('the manual and the runbook each have a row for every alert, and for no oth
   const rules = [];
   for (const [flags] of designs) rules.push(...(await listRules(flags)));
   const names = [...new Set(rules.map(({ alert }) => alert))].toSorted();
-  expect(names).toHaveLength(8);
+  expect(names).toHaveLength(9);
   for (const page of ['monitoring.md', 'runbook.md'])
     expect(
       readPage(page)

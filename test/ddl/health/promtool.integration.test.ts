@@ -119,6 +119,13 @@ test.each<[string, string, string, Record<string, string>, Record<string, number
     { consumer_checked_timestamp_seconds: '0+60x10 600x30' },
     { '14m': 0, '23m': 1 },
   ],
+  [
+    'DeadLetters',
+    'one row, until its redrive',
+    ledger,
+    { dead_letters: '0x5 1x99 0x5' },
+    { '5m': 0, '6m': 1, '100m': 1, '108m': 0 },
+  ],
   ['DataMissing', 'one of two shards', `${ledger} --set provision.shards=2`, clock, { '10m': 1 }],
 ])('%s detects %s', async (alert, _case, flags, columns, firing) => {
   const rules = (await writeFiles(flags)).read('alerts.yaml');

@@ -101,12 +101,23 @@ describe.each(servers)('the health query on $name', (server) => {
       VALUES ('ledger', 'payments', 0, 'log', 0, ${ago(10)}), ('ledger', 'payments', 1, 'log', 0, ${ago(5000)})`);
     const health = await readHealth();
     expectAge(health['progress_age_seconds'], 5000);
+    expect(health['dead_letters']).toBe(1);
     expectAge(findAge(health['inbox_oldest_timestamp_seconds']), rows - 1);
     expect(health['inbox_bytes']).toBeGreaterThan(rows * 30);
     await expectNoScan();
     expect(await countRead("SELECT max(concat(message_key, '')) FROM inbox")).toBeGreaterThanOrEqual(rows);
     await run('UPDATE consumer_position SET consumed_until = NULL WHERE partition_number = 0');
     expect((await readHealth())['progress_age_seconds']).toBeGreaterThan(1e9);
+  });
+
+  it('counts dead letters without a dedup table, and stops at 1,000', async () => {
+    const { readHealth, fill } = await install('--preset payments-ledger --design stored-offsets-only');
+    expect((await readHealth())['dead_letters']).toBe(0);
+    await fill(
+      'dead_record',
+      "(consumer_group, topic, partition_number, log_id, record_offset, reason) SELECT 'ledger', 'payments', 0, 'log', n, 'failed'",
+    );
+    expect((await readHealth())['dead_letters']).toBe(1000);
   });
 
   it('counts the claims that have just outlasted their expiry and a redelivery', async () => {
