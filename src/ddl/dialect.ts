@@ -53,6 +53,8 @@ export interface PartitionSql {
   readonly slot: (by: PartitionedBy, time?: string) => string;
   /** Creates the ensure, make and drop routines, from the one that creates a partition to the one that drops it. */
   readonly routines: (inbox: KeyTable, by: PartitionedBy) => readonly string[];
+  /** Like `rebuildCleanup`, for the drop routine. */
+  readonly rebuildDrop?: (inbox: KeyTable, window: string, condition: string) => string;
   /** The watermark before any partition is dropped. */
   readonly initialWatermark: string;
   readonly missingError: string;

@@ -7,7 +7,7 @@ import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { countShards, expiringTable, plainTable, type Plan } from '../model/index.ts';
 import { createTable, describeSizing, findTimeColumn } from './table.ts';
-import { upgradeCleanup } from './upgrade-window.ts';
+import { upgradeCleanup, upgradeDrop } from './upgrade-window.ts';
 import { shortenPaths } from '../profile/input-names.ts';
 
 /** A table of dedup keys and its maintenance. */
@@ -130,9 +130,10 @@ function buildPartitionMaintenance(sql: Dialect, plan: Plan, inbox: KeyTable, by
     title: `Partition maintenance of ${table}`,
     notes: [...partitions.maintenanceNotes, timeoutNote],
     setup: [...routines, make],
-    upgrade: [...routines.slice(0, 1), ...(inbox.keepsWindow === true ? [] : routines.slice(-1))].flatMap(
-      sql.replaceRoutine,
-    ),
+    upgrade: [
+      ...routines.slice(0, 1).flatMap(sql.replaceRoutine),
+      ...routines.slice(-1).flatMap((drop) => upgradeDrop(sql, inbox, drop)),
+    ],
     application: bind([
       {
         name: 'make',

@@ -29,7 +29,7 @@ const numbered: Log['notes'] = {
 const kafka: Log['notes'] = {
   ...numbered,
   identity:
-    'log_id is the Kafka topic id (Admin.describeTopics). It changes when the topic is recreated, and differs on a mirror. Clients print it in base64 or in hex: always pass the same form.',
+    'log_id is the Kafka topic id (Admin.describeTopics, or AdminClient.describe_topics in Python). It changes when the topic is recreated, and differs on a mirror. Clients print it in base64 or in hex: always pass the same form.',
   start:
     "Such a partition has no committed offset above 0. Use the partition's first offset minus 1, and store it before you commit any offset to Kafka.",
   adopt: "Use the group's committed offset minus 1.",

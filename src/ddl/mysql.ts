@@ -155,7 +155,10 @@ export function createDialect(schema: string | undefined): Dialect {
       tableNotes: [
         'Do not change LIST to RANGE: the lowest range would accept a key again after its partition was dropped. p_none stays empty; a table needs at least one partition.',
       ],
-      maintenanceNotes: ['Creating or dropping a partition briefly locks the whole table.'],
+      maintenanceNotes: [
+        'Creating or dropping a partition briefly locks the whole table.',
+        'Pause both jobs while mysqldump runs, because consumers queue behind a call that waits for it.',
+      ],
     },
     skipDuplicate: () => '',
     batchKeys: (keys) => batchKeys(dialect, keys),

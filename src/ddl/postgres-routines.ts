@@ -81,9 +81,9 @@ END $$`;
 }
 
 /** @param schemaName an expression */
-export const printRebuiltCleanup = (cleanup: Cleanup, window: string, condition: string, schemaName: string): string =>
+export const printRebuilt = (routine: string, window: string, condition: string, schemaName: string): string =>
   `DO $install$ BEGIN IF ${condition} THEN EXECUTE replace(replace($routine$
-${printCleanup(cleanup, '@window@').replace('CREATE ', 'CREATE OR REPLACE ')}
+${routine.replace('CREATE ', 'CREATE OR REPLACE ')}
 $routine$, '@schema@', quote_ident(${schemaName})), '@window@', ${window}::text); END IF; END $install$`;
 
 /** Rounds a time down to a multiple of the partition length since the Unix epoch. */
@@ -127,23 +127,44 @@ BEGIN
 END $$`;
 }
 
-export function printDrop({ table, windowSeconds, followsOffsets }: KeyTable): string {
+/**
+ * LOCK ... NOWAIT on the expired partition would also detect a dump. But it misses a query that reads only newer
+ * partitions, and it locks in the opposite order of a reader, so the two can deadlock.
+ */
+export function printDrop(inbox: KeyTable, windowSeconds = String(inbox.windowSeconds)): string {
+  const { table, followsOffsets } = inbox;
   return `CREATE FUNCTION @schema@.drop_${table}_partitions(${followsOffsets ? '' : 'progress timestamptz'}) RETURNS integer
 LANGUAGE plpgsql ${settings} AS $$
 DECLARE${followsOffsets ? `\n  progress timestamptz := ${storedProgress};` : ''}
   cutoff timestamptz := least(coalesce(progress, '-infinity'), now()) - interval '${windowSeconds} seconds';
-  child record;
-  dropped integer := 0;
-BEGIN
-  SELECT greatest(dropped_before, cutoff) INTO STRICT cutoff FROM @schema@.${table}_watermark FOR UPDATE;
-  FOR child IN
+  expired CURSOR FOR
     SELECT * FROM (
       SELECT c.oid::regclass AS name,
         substring(pg_get_expr(c.relpartbound, c.oid) FROM 'TO [(]''([^'']+)''') AS upper_bound
       FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid WHERE inhparent = '@schema@.${table}'::regclass
       OFFSET 0 -- keeps the cast below away from the bounds of unrelated tables
-    ) own WHERE upper_bound::timestamptz <= cutoff ORDER BY upper_bound LIMIT ${dropsPerCall}
+    ) own WHERE upper_bound::timestamptz <= cutoff ORDER BY upper_bound LIMIT ${dropsPerCall};
+  needed regclass[] := ARRAY['@schema@.${table}'::regclass];
+  holders text[];
+  deadline timestamptz := clock_timestamp() + interval '${lockTimeoutSeconds} seconds';
+  dropped integer := 0;
+BEGIN
+  SELECT greatest(dropped_before, cutoff) INTO STRICT cutoff FROM @schema@.${table}_watermark;
+  FOR child IN expired LOOP needed := needed || child.name; END LOOP;
+  IF cardinality(needed) = 1 THEN RETURN 0; END IF;
+  -- Writers queue behind a lock request, so first let the transactions that now use these tables end.
   LOOP
+    SELECT array_agg(virtualtransaction) INTO holders FROM pg_locks JOIN pg_database d ON d.oid = database
+    WHERE datname = current_database() AND relation = ANY (needed) AND mode <> 'SIReadLock'
+      AND pid IS DISTINCT FROM pg_backend_pid() AND (holders IS NULL OR virtualtransaction = ANY (holders));
+    EXIT WHEN holders IS NULL;
+    IF clock_timestamp() > deadline THEN
+      RAISE lock_not_available USING MESSAGE = 'A backup, vacuum or long transaction is using ${table}. Try again later.';
+    END IF;
+    PERFORM pg_sleep(0.05);
+  END LOOP;
+  PERFORM FROM @schema@.${table}_watermark FOR UPDATE;
+  FOR child IN expired LOOP
     UPDATE @schema@.${table}_watermark SET dropped_before = greatest(dropped_before, child.upper_bound::timestamptz);
     EXECUTE format('DROP TABLE %s', child.name);
     dropped := dropped + 1;

@@ -11,7 +11,7 @@ import {
   printDrop,
   printEnsure,
   printMake,
-  printRebuiltCleanup,
+  printRebuilt,
   printRoutine,
   roundToPartition,
   windowInRoutine,
@@ -78,7 +78,7 @@ export function createDialect(schema: string | undefined): Dialect {
     // JDBC has no numbered placeholders, so each one must occur only once.
     reuseParameter: (name, type) => ({
       value: `new_${name}`,
-      from: `\nFROM (SELECT :${name}::${type} AS new_${name}) AS given`,
+      from: `\nFROM (SELECT CAST(:${name} AS ${type}) AS new_${name}) AS given`,
     }),
     migration: createMigrationSql(qualify),
     quote: (name) => `"${name.replaceAll('"', '""')}"`,
@@ -125,11 +125,12 @@ export function createDialect(schema: string | undefined): Dialect {
     vacuum: (table, context) => configureVacuum(qualify(table), context),
     cleanup: (cleanup) => bindToSchema(printCleanup(cleanup), schema),
     windowInRoutine,
-    rebuildCleanup: (...parts) => printRebuiltCleanup(...parts, dialect.schemaName),
+    rebuildCleanup: (cleanup, ...parts) =>
+      printRebuilt(printCleanup(cleanup, '@window@'), ...parts, dialect.schemaName),
     deleteBatch: printDeleteBatch,
     partitions: {
       clause: (column) => `PARTITION BY RANGE (${column})`,
-      slot: (by, time = ':event_time::timestamptz') =>
+      slot: (by, time = 'CAST(:event_time AS timestamptz)') =>
         by.column === 'event_date' ? `(${time} AT TIME ZONE 'UTC')::date` : roundToPartition(time, by),
       routines: (inbox, by) => [
         bindToSchema(printEnsure(inbox, by), schema),
@@ -137,6 +138,7 @@ export function createDialect(schema: string | undefined): Dialect {
         bindToSchema(printMake(inbox, by), schema),
         bindToSchema(printDrop(inbox), schema),
       ],
+      rebuildDrop: (inbox, ...parts) => printRebuilt(printDrop(inbox, '@window@'), ...parts, dialect.schemaName),
       initialWatermark: '-infinity',
       missingError: 'Error 23514 without a constraint name',
       tableNotes: [
@@ -145,6 +147,7 @@ export function createDialect(schema: string | undefined): Dialect {
       ],
       maintenanceNotes: [
         'Dropping a partition briefly locks the whole table. Creating one does not block consumers.',
+        'While pg_dump or another long transaction uses the table, the drop fails without blocking consumers.',
         'Only the owner of the table can drop a partition.',
       ],
     },

@@ -4,7 +4,7 @@ import { printQuantity } from '../units/index.ts';
 import { dayInSeconds, type KeyTable } from './schedule.ts';
 
 export const highWatermarkNote =
-  'Use Admin.listOffsets with its default isolation level, READ_UNCOMMITTED. Do not use consumer.endOffsets: with read_committed it stops at an open transaction, and keys would expire while their resends wait behind it.';
+  'Use Admin.listOffsets (in Python, AdminClient.list_offsets) with its default isolation level, READ_UNCOMMITTED. Do not use consumer.endOffsets or the watermark offsets of a librdkafka consumer (get_watermark_offsets): with read_committed they stop at an open transaction, and keys would expire while their resends wait behind it.';
 
 const subtractAge = (metric: string): string =>
   `Take the latest data point of ${metric}, and subtract its value from its time.`;

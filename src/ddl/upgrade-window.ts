@@ -39,9 +39,10 @@ const fromRoutine = (sql: Dialect, keys: KeyTable): string =>
 export const selectWindow = (sql: Dialect, keys: KeyTable): string =>
   `(SELECT CASE WHEN count(*) = 1 THEN min(${sql.windowInRoutine}) END\n    ${fromRoutine(sql, keys)})`;
 
-/** The cleanup of 0.1.0 also deletes the keys of dead letters. */
+/** The cleanup of 0.1.0 also deletes the keys of dead letters. Up to 0.5.0, a drop blocks writers during a backup. */
 const isOutdated = (sql: Dialect, keys: KeyTable): string =>
-  `NOT EXISTS (SELECT 1 ${fromRoutine(sql, keys)}\n    AND routine_definition LIKE '%dead_record%')`;
+  `NOT EXISTS (SELECT 1 ${fromRoutine(sql, keys)}
+    AND routine_definition LIKE '%${keys.cleanup.kind === 'partitions' ? 'pg_locks' : 'dead_record'}%')`;
 
 const retainsDeadLetters = ({ followsOffsets, cleanup }: KeyTable): boolean =>
   followsOffsets && cleanup.kind === 'deletes';
@@ -51,6 +52,13 @@ export function upgradeCleanup(sql: Dialect, keys: KeyTable, cleanup: Cleanup): 
   if (keys.keepsWindow !== true) return sql.replaceRoutine(sql.cleanup(cleanup));
   if (!retainsDeadLetters(keys) || sql.rebuildCleanup === undefined) return [];
   return [sql.rebuildCleanup(cleanup, selectWindow(sql, keys), isOutdated(sql, keys))];
+}
+
+/** The same for the routine that drops partitions. */
+export function upgradeDrop(sql: Dialect, keys: KeyTable, create: string): readonly string[] {
+  if (keys.keepsWindow !== true) return sql.replaceRoutine(create);
+  const { rebuildDrop } = sql.partitions;
+  return rebuildDrop === undefined ? [] : [rebuildDrop(keys, selectWindow(sql, keys), isOutdated(sql, keys))];
 }
 
 function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: RoutineSql): readonly string[] {

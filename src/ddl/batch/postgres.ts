@@ -13,12 +13,12 @@ export function batchKeys(sql: Dialect, keys: KeyTable): KeyBatch {
   const names = listNames(layout.primaryKey);
   const key = names.join(', ');
   const printArray = (column: LayoutColumn): string =>
-    `:${column.name}s::${sql.types.key(column, keyColumns).replace(/ COLLATE .*/, '')}[]`;
+    `CAST(:${column.name}s AS ${sql.types.key(column, keyColumns).replace(/ COLLATE .*/, '')}[])`;
   const fields = listNames(keyColumns);
   const inputs =
     cleanup.kind === 'partitions'
       ? {
-          arrays: [':event_times::timestamptz[]', ...keyColumns.map(printArray)],
+          arrays: ['CAST(:event_times AS timestamptz[])', ...keyColumns.map(printArray)],
           fields: ['event_time', ...fields],
           values: [`${sql.partitions.slot(cleanup, 'event_time')} AS ${cleanup.column}`, ...fields],
         }
