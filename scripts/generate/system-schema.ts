@@ -172,6 +172,9 @@ export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<
     setting: v.exactOptional(text),
     metBy: applicability,
     unless: v.exactOptional(v.array(inputPath)),
+    onlyWith: v.exactOptional(v.array(inputPath)),
+    onlyWhen: applicability,
+    isOfBroker: v.exactOptional(v.literal(true)),
     isAboutAcks: v.exactOptional(v.literal(true)),
     skipsFailures: v.exactOptional(v.literal(true)),
   });
@@ -181,7 +184,17 @@ export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<
     ...description,
     roles: v.array(v.picklist(roles)),
     defaults: v.record(v.picklist(roles), spliced(defaultValue)),
-    requires: v.exactOptional(v.pipe(v.array(requirement), v.maxLength(2, 'has more than two entries'))),
+    requires: v.exactOptional(
+      v.pipe(
+        v.array(requirement),
+        v.check(
+          (entries) =>
+            entries.filter(({ setting, onlyWith, onlyWhen }) => (setting ?? onlyWith ?? onlyWhen) === undefined)
+              .length <= 2,
+          'has more than two entries that every summary prints as sentences',
+        ),
+      ),
+    ),
     unsettled: v.exactOptional(v.array(v.strictObject({ path: inputPath, values: v.array(scalar), fact }))),
     commits: v.exactOptional(v.record(v.picklist(['timer', 'count', 'fetch', 'each']), commit)),
     guesses: v.exactOptional(v.array(v.picklist(guessedInputs))),

@@ -47,11 +47,16 @@ export function describeShards(plan: Plan): readonly string[] {
 }
 
 /** What the named systems and the library require of the code on these sides. */
-export function describeSetup(plan: Plan, sides: readonly Side[] = ['consumer', 'producer']): readonly string[] {
+export function describeSetup(
+  plan: Plan,
+  sides: readonly Side[] = ['consumer', 'producer'],
+  isShort = false,
+): readonly string[] {
   // Without an outbox, the producer has no script of its own.
   const ofProducer = listSides(plan).at(-1) ?? 'consumer';
   return listSetup(plan.profile, designOf(plan.selected))
     .filter(({ role }) => role === undefined || sides.includes(role === 'producer' ? ofProducer : 'consumer'))
+    .filter(({ brief }) => !isShort || brief === undefined)
     .map(({ text }) => `Required: ${text}.`);
 }
 

@@ -1,5 +1,5 @@
 import { InputError } from '../errors/input-error.ts';
-import type { Plan, TableSpec } from '../model/index.ts';
+import { designOf, listSetup, type Plan, type TableSpec } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { readBatchSize } from './batch/size.ts';
 import { batchEffectNote } from './batch/transaction.ts';
@@ -139,11 +139,13 @@ function buildCleanup(plan: Plan, sql: Dialect, keys: KeyTable): readonly Applic
 /** What the full script says at length or has in addition, in one sentence each. */
 function listRemarks(plan: Plan): readonly string[] {
   const { selected, recommendation } = plan;
-  const required = selected.conditions.flatMap(({ brief }) => brief ?? []);
+  const required = [...selected.conditions, ...listSetup(plan.profile, designOf(selected))].flatMap(
+    ({ brief }) => brief ?? [],
+  );
   return [
     ...(selected.key === recommendation.key ? [] : [`The plan recommends: ${recommendation.name}.`]),
     ...(listSpecs(plan, 'producer').length > 0 ? ['The outbox is in the full script.'] : []),
-    ...describeSetup(plan, ['consumer']),
+    ...describeSetup(plan, ['consumer'], true),
     ...(required.length > 0 ? [`Required: ${required.join('; ')}.`] : []),
     ...describeNewGroup(plan),
     ...describeShards(plan),

@@ -43,9 +43,13 @@ export function systemDefaults(named: (path: string) => Statement | undefined): 
     found[role] = { ...system, settings: findSettingNames(system.id, role), selectors };
   }
   if (found.source !== undefined) layers.push(publishingDefaults(found.source, named));
-  const isLog = (named('source.kind') ?? merge(layers).get('source.kind'))?.value === 'log';
-  const framework = isLog ? undefined : findFramework(named('consumer.framework')?.written, found.source?.id);
-  if (framework !== undefined) layers.push(defaultsOf(framework, 'source', named));
+  const defaults = merge(layers);
+  const [runner, kind] = ['consumer.framework', 'source.kind'].map(
+    (path) => (named(path) ?? defaults.get(path))?.written,
+  );
+  const framework = findFramework(runner, found.source?.id, kind);
+  // A framework replaces the broker's own client.
+  if (framework !== undefined) layers.unshift(defaultsOf(framework, 'source', named));
   return { layers, faults, named: found, framework };
 }
 

@@ -17,16 +17,33 @@ export function selectSource<Named>(
   return implied.find((each) => findBroker(each) !== undefined) ?? implied[0];
 }
 
-/** Timeouts and retention are the broker's. */
-const isOfFramework = (path: string): boolean => path === 'source.kind' || !path.startsWith('source.');
+/** Each framework is described in the record of one of its brokers. */
+const frameworks = [
+  { id: 'celery', name: 'Celery', system: 'celery', kind: 'queue' },
+  { id: 'lambda', name: 'Lambda', system: 'dynamodb-streams', kind: 'log' },
+] as const;
 
-/** The part of a framework's record that holds on any broker. Undefined if the record of the source includes it. */
-export function findFramework(id: string | undefined, source = ''): (System & NamedSystem) | undefined {
-  const record = findSystem(id ?? '');
-  if (record === undefined || findFamily(source) === record.id) return undefined;
+/** Timeouts and retention are the broker's, and so is retrying until the retention ends. */
+const isOfFramework = (path: string): boolean =>
+  path === 'source.kind' || !(path.startsWith('source.') || path === 'consumer.poisonBatch');
+
+/**
+ * The part of a framework's record that holds on any broker. Undefined if the record of the source includes it, or the
+ * source is of another kind.
+ */
+export function findFramework(id: string | undefined, source = '', kind?: string): (System & NamedSystem) | undefined {
+  const framework = frameworks.find((each) => each.id === id && each.kind === (kind ?? each.kind));
+  const record = findSystem(framework?.system ?? '');
+  if (framework === undefined || record === undefined || [source, findFamily(source)].includes(record.id))
+    return undefined;
+  const { ids, requires = [], ...rest } = record;
   return {
-    ...record,
-    name: record.name.replace(/ on .*/, ''),
+    ...rest,
+    id: framework.id,
+    name: framework.name,
+    // A log gives its records their ids.
+    ...(framework.kind === 'queue' && ids && { ids }),
+    requires: requires.filter(({ isOfBroker }) => isOfBroker !== true),
     defaults: { source: (record.defaults.source ?? []).filter(({ path }) => isOfFramework(path)) },
     settings: Object.fromEntries(
       Object.entries(findSettingNames(record.id, 'source')).filter(([path]) => isOfFramework(path)),

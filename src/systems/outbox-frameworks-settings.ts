@@ -92,7 +92,7 @@ export const celeryKind: SettingsKind = {
   id: 'celery',
   name: 'Celery worker',
   system: 'celery',
-  // Results are not messages, and the hard time limit is the one that ends a task.
+  // Results are not messages.
   harmless: /result|soft time limit/,
   part: 'consumer',
   identifyingKeys: [
@@ -156,9 +156,30 @@ export const celeryKind: SettingsKind = {
       'switch',
       'consumer.requeuesKilled',
     ),
+    {
+      names: [...celery('task_acks_on_failure_or_timeout'), 'CELERY_ACKS_ON_FAILURE_OR_TIMEOUT'],
+      measure: 'switch',
+      // With the default, each task can still have its own soft limit.
+      reads: [{ input: 'consumer.onTimeLimit', as: (value) => (value === false ? 'requeue' : undefined) }],
+    },
+    {
+      names: [...celery('task_soft_time_limit'), 'CELERYD_TASK_SOFT_TIME_LIMIT'],
+      measure: 's',
+      reads: [
+        {
+          input: 'consumer.onTimeLimit',
+          as: (value, view) => {
+            const hard = number(view.value('task_time_limit'));
+            if (view.value('task_acks_on_failure_or_timeout') === false) return 'requeue';
+            if (hard === undefined || hard === 0 || value === 0) return undefined;
+            return Number(value) < hard ? 'soft-limit' : 'drop';
+          },
+        },
+      ],
+    },
     { names: celery('broker_url'), measure: 'word' },
   ],
-  others: celery('result_backend', 'task_soft_time_limit', 'task_serializer'),
+  others: celery('result_backend', 'task_serializer'),
   fills: ({ value }) => {
     const source = celeryTransports.find(([scheme]) => scheme.test(String(value('broker_url'))))?.[1];
     return { ...(source && { 'source.system': source }), 'source.kind': 'queue', 'consumer.framework': 'celery' };

@@ -34,6 +34,8 @@ export interface SectionView {
   readonly value: (name: string) => SettingValue | undefined;
   /** Whether the section says it at all, resolved or not. */
   readonly has: (name: string) => boolean;
+  /** Whether any key with a value matches, even one that is no known setting, as in a dynamic block. */
+  readonly hasKey: (pattern: RegExp) => boolean;
   /** The section that a setting of this one refers to: `queue`, `function`, `dead letter`, `worker`. */
   readonly linked: (relation: string) => SectionView | undefined;
   /** What that setting names, as the file writes it, also where it is in no file: `aws_sqs_queue.orders`. */
@@ -97,6 +99,8 @@ export interface Setting {
   readonly dead?: (view: SectionView) => string | undefined;
   /** What the names of variables say where no file gives their values: `HOSTNAME`, `random.uuid`. */
   readonly fromVariables?: (variables: readonly string[]) => SettingValue | undefined;
+  /** What the id of a resource says, if the value refers to one. */
+  readonly fromResource?: (id: string) => SettingValue | undefined;
   /** What stays open although it is set. */
   readonly asks?: (value: SettingValue, view: SectionView) => SettingQuestion | undefined;
   readonly defaults?: readonly SettingDefault[];

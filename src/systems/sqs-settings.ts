@@ -156,7 +156,16 @@ const hasNoStartingPosition = (view: SectionView): boolean =>
 const readsStream = (view: SectionView): boolean =>
   view.linked('queue')?.client === 'kinesis-stream' ||
   view.client === 'stream' ||
-  /kinesis|dynamodb/i.test(view.refersTo('queue') ?? '');
+  /kinesis|dynamodb/i.test(view.refersTo('queue') ?? '') ||
+  // The ARN can be a variable. Kafka needs topics, and DocumentDB a database.
+  (view.client === 'lambda-event-source' &&
+    view.has('starting_position') &&
+    !view.hasKey(/^(?:topics|document_?db)/i) &&
+    !/kafka|msk/i.test(view.refersTo('queue') ?? ''));
+
+const limitsRetries = (view: SectionView): boolean =>
+  !readsQueue(view) &&
+  ['maximum_retry_attempts', 'maximum_record_age_in_seconds'].some((name) => (number(view.value(name)) ?? -1) >= 0);
 
 const reportsItems = (value: SettingValue): boolean =>
   [value].flat().some((word) => String(word).toLowerCase() === 'reportbatchitemfailures');
@@ -220,10 +229,9 @@ export const lambdaMappingKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.poisonBatch',
-          as: (value, view) => {
+          as: (_value, view) => {
             if (readsQueue(view)) return undefined;
-            const age = number(view.value('maximum_record_age_in_seconds'));
-            return Number(value) < 0 && (age === undefined || age < 0) ? 'until-expiry' : 'bounded';
+            return limitsRetries(view) ? 'bounded' : 'until-expiry';
           },
         },
         {
@@ -234,7 +242,32 @@ export const lambdaMappingKind: SettingsKind = {
       absent: (view) => (readsStream(view) ? -1 : undefined),
       defaults: [byDefault('-1')],
     },
-    { names: ['maximum_record_age_in_seconds', 'MaximumRecordAgeInSeconds'], measure: 'count' },
+    {
+      names: ['maximum_record_age_in_seconds', 'MaximumRecordAgeInSeconds'],
+      measure: 'count',
+      reads: [{ input: 'consumer.poisonBatch', as: (_value, view) => (limitsRetries(view) ? 'bounded' : undefined) }],
+    },
+    {
+      names: [
+        'destination_config.on_failure.destination_arn',
+        'DestinationConfig.OnFailure.Destination',
+        'destinations.onFailure',
+        'destinations.onFailure.arn',
+      ],
+      measure: 'word',
+      fromResource: (id) => id,
+      // Another destination than S3 receives no records, so it leaves the requirement open.
+      reads: [
+        {
+          input: 'source.deadLetters',
+          as: (value) =>
+            value === false ? false : /^(?:arn:[^:]+:s3:|(?:data\.)?aws_s3_bucket\.)/.test(String(value)) || undefined,
+        },
+      ],
+      ignores: /./,
+      absent: (view) => (limitsRetries(view) && !view.hasKey(/destination/i) ? false : undefined),
+    },
+
     { names: ['starting_position'], measure: 'word' },
     { names: ['queues'], measure: 'words' },
     { names: ['topics'], measure: 'words' },
@@ -250,15 +283,16 @@ export const lambdaMappingKind: SettingsKind = {
         ]
       : [],
   fills: (view) => {
-    // A declared queue or stream identifies its own system.
-    if (['sqs-queue', 'kinesis-stream'].includes(view.linked('queue')?.client ?? '')) return {};
+    // A declared queue identifies its own system.
+    if (view.linked('queue')?.client === 'sqs-queue') return {};
     if (readsQueue(view)) {
       const system = view.refersTo('queue')?.endsWith('.fifo') === true ? 'sqs-fifo' : 'sqs-standard';
       return { 'source.system': system, 'source.kind': 'queue' };
     }
     if (/^(?:aws_dynamodb_table\.|arn:[\w-]+:dynamodb:)/.test(view.refersTo('queue') ?? ''))
       return { 'source.system': 'dynamodb-streams', 'source.kind': 'log' };
-    return { 'source.kind': view.has('queues') ? 'queue' : 'log' };
+    if (view.has('queues')) return { 'source.kind': 'queue' };
+    return { 'source.kind': 'log', ...(view.client !== undefined && { 'consumer.framework': 'lambda' }) };
   },
 };
 

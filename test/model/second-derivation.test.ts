@@ -324,7 +324,7 @@ const neither = words(`
 /** What brings in numbers that do not follow the throughput: counted commits, crashes, limits by count or bytes, capacities. */
 const apart: Inputs = Object.fromEntries(
   words(
-    `consumer.{commitEvery,commitBytes,crashRate,noCrashes,drainRate,atWork,buffer} commit.{count,fetch} producer.connectionCuts
+    `consumer.{commitEvery,commitBytes,crashRate,noCrashes,drainRate,atWork,buffer} commit.{count,fetch,ofInvocation} producer.connectionCuts
      run.{lateShare,lateShareWorst} consumer.errorRate outbox.restartRate producer.{brokerCountLimit,ceiling,batchedCeiling}
      inbox.{countLimit,sizeLimit,availableMemory,bloom.bytes,refusingPartition} effect.dedupBlocks source.{retentionCount,retentionBytes}`,
   ).map((name) => [name, Number.NaN]),

@@ -12,7 +12,7 @@ import { once } from '../../src/model/index.ts';
 async function print(command: string, service: Service) {
   const flags = Object.entries(service).flatMap(([path, value]) => ['--set', `${path}=${value}`]);
   const { stdout } = await runInMemory([...command.split(' '), ...flags]);
-  return stdout.replaceAll(/^(?:--|\/\/|#) |[\\`]/gm, '').replaceAll(/\s+/g, ' ');
+  return stdout.replaceAll(/^(?:--|\/\/|#) |[\\`]|&#8203;/gm, '').replaceAll(/\s+/g, ' ');
 }
 
 async function expectEverywhere(service: Service, text: string, setting?: string) {
@@ -31,42 +31,55 @@ const printed = rotateCases(entries, ({ text }) => [text]);
 const findState = (service: Service, id: string) =>
   planQuickly(service).verdict.requirements.find((each) => each.id === id);
 
-describe.each(entries)('$id', ({ id, system, role, fact, text, setting, metBy }) => {
-  const usual = listServices(system, role ?? (system.roles.includes('source') ? 'source' : 'effect'));
-  const stated = ['stored-offsets-only', 'inbox-table', 'natural-idempotence'].map((design) => ({
-    ...usual[0],
-    design,
-    resendDelay: 'none',
-  }));
-  const findService = once(
-    () => [...usual, { ...usual[1], 'source.system': 'kafka' }, ...stated].find((each) => findState(each, id)) ?? {},
-  );
+const triggers: Service = {
+  'consumer.retryLimit': '5',
+  'consumer.onTimeLimit': 'soft-limit',
+  'consumer.timeLimit': '1 min',
+  'outbox.workerExactlyOnce': 'enabled',
+};
 
-  it('is short, and rests on a source', () => {
-    expect(text.length).toBeLessThanOrEqual(170);
-    expect(system.facts.filter((each) => each.id === fact && !isAssumption(each))).toHaveLength(1);
-  });
+describe.each(entries)(
+  '$id',
+  ({ id, system, role, fact, text, setting, metBy, onlyWhen, onlyWith: [trigger] = [onlyWhen?.path] }) => {
+    const usual = listServices(system, role ?? (system.roles.includes('source') ? 'source' : 'effect'));
+    const stated = ['stored-offsets-only', 'inbox-table', 'natural-idempotence'].map((design) => ({
+      ...usual[0],
+      design,
+      resendDelay: 'none',
+    }));
+    const findService = once(
+      () =>
+        [...usual, { ...usual[1], 'source.system': 'kafka' }, ...stated]
+          .map((each) => ({ ...each, ...(trigger && { [trigger]: triggers[trigger] ?? '' }) }))
+          .find((each) => findState(each, id)) ?? {},
+    );
 
-  it('is open without a finding', () => {
-    const state = findState(findService(), id);
-    expect(state).toMatchObject({ state: 'open' });
-    expect(state).not.toHaveProperty('rule');
-  });
-
-  if (printed.some((each) => each.id === id))
-    it('is in the summary, the checklist and the code', () => expectEverywhere(findService(), text, setting));
-
-  if (setting !== undefined)
-    it('has a setting that --set accepts', async () => {
-      const [name = '', value = ''] = setting.split(/[= ]/);
-      expect(await print('plan', { ...findService(), [name]: value })).toContain('Safe if');
+    it('is short, and rests on a source', () => {
+      expect(text.length).toBeLessThanOrEqual(170);
+      expect(system.facts.filter((each) => each.id === fact && !isAssumption(each))).toHaveLength(1);
     });
 
-  for (const value of metBy?.is ?? [])
-    it(`is met by ${value}`, () => {
-      expect(findState({ ...findService(), [metBy?.path ?? '']: value }, id)?.state).toBe('met');
+    it('is open without a finding', () => {
+      const state = findState(findService(), id);
+      expect(state).toMatchObject({ state: 'open' });
+      expect(state).not.toHaveProperty('rule');
     });
-});
+
+    if (printed.some((each) => each.id === id))
+      it('is in the summary, the checklist and the code', () => expectEverywhere(findService(), text, setting));
+
+    if (setting !== undefined)
+      it('has a setting that --set accepts', async () => {
+        const [name = '', value = ''] = setting.split(/[= ]/);
+        expect(await print('plan', { ...findService(), [name]: value })).toContain('Safe if');
+      });
+
+    for (const value of metBy?.is ?? [])
+      it(`is met by ${value}`, () => {
+        expect(findState({ ...findService(), [metBy?.path ?? '']: value }, id)?.state).toBe('met');
+      });
+  },
+);
 
 it.each(libraries)(
   '$id has one or two requirements in the summary, the checklist and the code',

@@ -24,7 +24,7 @@ export function buildHealthQuery(sql: Dialect, alerts: readonly Alert[]): DdlPar
         hasResult: true,
         sql: `SELECT\n${[...columns.values()].join(',\n')}`,
         notes: [
-          'Have a SQL exporter run this every minute on the primary, for the rules in alerts.yaml. It scans no table.',
+          'Have a SQL exporter run this every minute on the primary, for the rules in alerts.yaml. It scans no large table.',
           `Columns: ${[...columns.keys()].join(', ')}`,
           ...sql.health.notes,
         ],

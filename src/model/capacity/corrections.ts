@@ -1,4 +1,5 @@
 import { printQuantity } from '../../units/index.ts';
+import { isReadByLambda } from '../delivery/commits.ts';
 import { isRenewed, slowWorkTime } from '../delivery/deliveries.ts';
 import { retriesBatch } from '../delivery/handler-errors.ts';
 import type { DesignContext } from '../designs/design.ts';
@@ -144,6 +145,14 @@ export function correctRetries(context: DesignContext): readonly Correction[] {
   const requeue = hasTrait(profile, 'source', 'amqp-queues')
     ? ' (since RabbitMQ 4.3, it counts basic.reject but not basic.nack)'
     : '';
+  const destination = isReadByLambda(profile)
+    ? 'an on-failure destination in S3, because SQS and SNS do not receive the discarded records'
+    : `a dead-letter destination${requeue}`;
+  const text = `${limit.text} with ${destination}`;
+  const limited = [
+    { ...limit, text },
+    ...(isReadByLambda(profile) ? [{ input: 'source.deadLetters', value: 'true', text }] : []),
+  ];
   return [
     ...(retriesBatch(profile)
       ? [
@@ -154,6 +163,6 @@ export function correctRetries(context: DesignContext): readonly Correction[] {
           },
         ]
       : []),
-    ...(isEndless ? [{ ...limit, text: `${limit.text} with a dead-letter destination${requeue}` }] : []),
+    ...(isEndless ? limited : []),
   ];
 }

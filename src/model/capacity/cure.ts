@@ -1,12 +1,12 @@
 import type { RuleId } from '../../generated/ids.ts';
 import { printCount, printEstimate } from '../../units/index.ts';
-import { requeuesForever, retriesBatch } from '../delivery/handler-errors.ts';
+import { requeuesForever, retriesBatch, retriesUntilExpiry } from '../delivery/handler-errors.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { causeFigures } from '../evaluation/causes.ts';
 import { evaluateProfile, evaluateWith, type FigureReader } from '../evaluation/evaluation.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import { inputAt } from '../inputs/index.ts';
-import { chosen, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
+import { type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
 import { sentenceCase } from '../inputs/template.ts';
 import type { Correction, Cure } from '../results/cure.ts';
 import { isExceeded } from './check.ts';
@@ -144,7 +144,7 @@ export function describeRetries({ profile, value }: DesignContext): string {
 function cureErrors(context: DesignContext): Cure | undefined {
   const { profile } = context;
   const rate = quantity(profile, 'consumer.errorRate');
-  const fails = rate === undefined ? chosen(profile, 'consumer.poisonBatch') === 'until-expiry' : rate > 0;
+  const fails = rate === undefined ? retriesUntilExpiry(profile) : rate > 0;
   const option =
     fails && (context.value('error.repeatedWorst') !== 0 || requeuesForever(profile)) ? correctRetries(context) : [];
   if (option.length === 0) return undefined;

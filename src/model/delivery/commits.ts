@@ -9,6 +9,8 @@ export const commitPaths = [
   'consumer.commitBytes',
   'consumer.fetch',
   'source.system',
+  'consumer.framework',
+  'consumer.batch',
 ] as const;
 
 const movePaths = [
@@ -20,6 +22,16 @@ const movePaths = [
   'consumer.commitsOnRevoke',
   'consumer.movedShare',
 ] as const;
+
+/** Whether an event source mapping reads a log for a function. It has none of the settings of a client. */
+export const isReadByLambda = (profile: Profile): boolean =>
+  chosen(profile, 'consumer.framework') === 'lambda' && choice(profile, 'source.kind') === 'log';
+
+const readFetch = (profile: Profile): number | undefined =>
+  quantity(
+    profile,
+    isReadByLambda(profile) && !isStated(profile, 'consumer.fetch') ? 'consumer.batch' : 'consumer.fetch',
+  );
 
 const hasRule = ({ systems }: Profile, rule: CommitRule): boolean => systems?.source?.commits?.[rule] !== undefined;
 
@@ -40,7 +52,7 @@ export function commitRule(profile: Profile): CommitRule | undefined {
 
 /** Whether the client commits after each fetch, but the fetch size is not set. */
 export const lacksFetch = (profile: Profile): boolean =>
-  commitRule(profile) === 'fetch' && quantity(profile, 'consumer.fetch') === undefined;
+  commitRule(profile) === 'fetch' && readFetch(profile) === undefined;
 
 /** If both an interval and a count are stated, both apply. */
 function timedCommit(profile: Profile): number {
@@ -53,6 +65,15 @@ function countedCommit(profile: Profile): number {
   const rule = commitRule(profile);
   if (rule === 'each') return 1;
   return rule === 'fetch' ? Number.NaN : (quantity(profile, 'consumer.commitEvery') ?? Number.NaN);
+}
+
+/** Lambda polls a Kinesis shard once per second, and other logs at least as often. */
+function countOfInvocation(profile: Profile): number {
+  if (!isReadByLambda(profile) || commitRule(profile) !== 'fetch') return Number.NaN;
+  const perShard =
+    (quantity(profile, 'workload.throughput') ?? Infinity) / (quantity(profile, 'source.partitions') ?? 1);
+  const gathered = perShard * Math.max(1, quantity(profile, 'consumer.batchWindow') ?? 0);
+  return Math.min(readFetch(profile) ?? Number.NaN, Math.max(1, gathered)) / 2;
 }
 
 /** The stated value, or the client's behavior under its commit rule. */
@@ -111,8 +132,14 @@ export const commitInputs = {
     unit: 'msg',
     note: 'consumer.fetch, if the client commits after each fetch: consumer.commitBy is fetch, or consumer.commitInterval is 0.',
     from: commitPaths,
-    value: (profile) =>
-      commitRule(profile) === 'fetch' ? (quantity(profile, 'consumer.fetch') ?? Number.NaN) : Number.NaN,
+    value: (profile) => (commitRule(profile) === 'fetch' ? (readFetch(profile) ?? Number.NaN) : Number.NaN),
+  },
+  'commit.ofInvocation': {
+    label: 'uncommitted messages of a Lambda invocation',
+    unit: 'msg',
+    note: 'Half of a batch. A batch has what reaches one shard in 1 s or in consumer.batchWindow: at least one message, and at most the batch size.',
+    from: [...commitPaths, 'workload.throughput', 'source.partitions', 'consumer.batchWindow'],
+    value: countOfInvocation,
   },
   'rebalance.movedShare': {
     label: 'fraction of partitions replayed per rebalance',

@@ -1,6 +1,6 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, chosen, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, chosen, flag, isStated, quantity, type DerivedInput, type Profile } from '../inputs/profile.ts';
 import { acknowledgesFirst, bareIntervals, intervalOf, intervalPaths, readList } from './deliveries.ts';
 import { keepsDeadLetters } from './loss.ts';
 import { limit } from './redelivery.ts';
@@ -37,6 +37,10 @@ export const requeuesForever = (profile: Profile): boolean =>
   profile.library?.acknowledges !== true &&
   !keepsDeadLetters(profile) &&
   !acknowledgesFirst(profile);
+
+/** A stated limit ends the retries, even if a file or a default says that they last until the records expire. */
+export const retriesUntilExpiry = (profile: Profile): boolean =>
+  chosen(profile, 'consumer.poisonBatch') === 'until-expiry' && !isStated(profile, 'consumer.retryLimit');
 
 /** Whether retries are said to be limited, but not to how many. */
 export const lacksRetryLimit = (profile: Profile): boolean =>

@@ -69,7 +69,7 @@ export const rebalances = cite(sections.rebalances, {
     label: 'replayed by one rebalance, mean',
     unit: 'msg',
     expression:
-      'either(commit.ofFetch, rebalance.movedShare * shortest(workload.throughput * commit.interval, commit.counted) / 2)',
+      'either(commit.ofInvocation, commit.ofFetch, rebalance.movedShare * shortest(workload.throughput * commit.interval, commit.counted) / 2)',
     note: 'Messages redelivered by a rebalance without a final commit. On average it comes halfway between two commits.',
   },
   'rebalance.replayWorst': {

@@ -1,4 +1,5 @@
 import { printEstimate } from '../../units/index.ts';
+import { isReadByLambda } from '../delivery/commits.ts';
 import { choice, chosen, flag, quantity, type Profile } from '../inputs/profile.ts';
 import { spellSetting } from '../inputs/setting-names.ts';
 import { hasTrait } from '../inputs/system.ts';
@@ -6,13 +7,22 @@ import type { Condition } from '../results/design.ts';
 import { because, isSourceUnknown, practice, unless } from './condition.ts';
 import type { DesignContext } from './design.ts';
 
-/** A log that is not named is described in Kafka's terms. */
+/** Whether Lambda reads Kinesis or DynamoDB Streams, and the files do not say which. */
+export const readsUnnamedStream = (profile: Profile): boolean =>
+  profile.systems?.source === undefined && isReadByLambda(profile) && profile.inputs.has('consumer.poisonBatch');
+
+/** Any other log that is not named is described in Kafka's terms. */
 export const readsKafka = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'log' &&
-  (profile.systems?.source === undefined || hasTrait(profile, 'source', 'kafka-protocol'));
+  (profile.systems?.source === undefined
+    ? !readsUnnamedStream(profile)
+    : hasTrait(profile, 'source', 'kafka-protocol'));
 
 const hasKafkaClient = (profile: Profile): boolean =>
-  readsKafka(profile) && !isSourceUnknown(profile) && !hasTrait(profile, 'effect', 'own-consumer');
+  readsKafka(profile) &&
+  !isReadByLambda(profile) &&
+  !isSourceUnknown(profile) &&
+  !hasTrait(profile, 'effect', 'own-consumer');
 
 /** Spark and Flink resume from their checkpoints, and Spark rejects a consumer's settings for offsets. */
 export const isReadByEngine = (profile: Profile): boolean =>

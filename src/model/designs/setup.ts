@@ -1,7 +1,9 @@
+import { isReadByLambda } from '../delivery/commits.ts';
 import { keepsDeadLetters } from '../delivery/loss.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
-import { findOwner, flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, findOwner, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait, type NamedSystem, type Role, type SystemRequirement } from '../inputs/system.ts';
+import { findStore } from '../stores/index.ts';
 import type { Design } from './design.ts';
 import { isReadByEngine } from './log-conditions.ts';
 
@@ -11,6 +13,8 @@ export interface Setup extends Pick<SystemRequirement, 'id' | 'role' | 'text' | 
   readonly holds: boolean | undefined;
   /** How the system drops messages, if the stated error rate shows that it does. */
   readonly skipping?: string | undefined;
+  /** Present if it concerns every database application. The summary leaves it out, and a short script has these words. */
+  readonly brief?: string;
 }
 
 /** The names by which a requirement can refer to a design. */
@@ -57,6 +61,27 @@ function listRoles(profile: Profile, design: Design): readonly (readonly [Role, 
   return [...(flag(profile, 'effect.transactional') === true ? consuming : consuming.toReversed()), ...publishing];
 }
 
+/** A stored offset is lost together with its effect, so a consumer that seeks reads those records again. */
+function requireDurableCommits(profile: Profile, design: Design): readonly Setup[] {
+  const { effect } = profile.systems ?? {};
+  const writesToDatabase =
+    !['external-call', 'broker-write', 'none'].includes(choice(profile, 'effect.kind')) &&
+    (effect === undefined ? flag(profile, 'effect.transactional') === true : findStore(effect.id)?.medium === 'disk');
+  const seeks = design.id === 'stored-position' && !isReadByLambda(profile);
+  if (!writesToDatabase || seeks || design.acknowledgesFirst) return [];
+  const rewind = choice(profile, 'source.kind') === 'log' ? ' until you rewind the consumer' : '';
+  const text = `Commits survive a database crash or failover (synchronous commit and replication); otherwise, acknowledged messages are lost${rewind}`;
+  return [
+    {
+      id: 'commits-survive-failover',
+      role: 'effect',
+      text,
+      holds: undefined,
+      brief: 'commits that survive a failover',
+    },
+  ];
+}
+
 /** What the library and the systems of a profile require for a design, the most important first. */
 export function listSetup(profile: Profile, design: Design): readonly Setup[] {
   const ofLibrary = (profile.library?.requires ?? []).map((text, at): Setup => ({
@@ -65,9 +90,11 @@ export function listSetup(profile: Profile, design: Design): readonly Setup[] {
     text,
     holds: undefined,
   }));
-  const concerns = ({ designs, unless = [], isAboutAcks }: SystemRequirement): boolean =>
+  const concerns = ({ designs, unless = [], onlyWith, onlyWhen, isAboutAcks }: SystemRequirement): boolean =>
     !(isAboutAcks && settlesAcks(profile)) &&
     (designs?.some((name) => listDesignNames(design).includes(name)) ?? true) &&
+    (onlyWith?.some((path) => isStated(profile, path)) ?? true) &&
+    (onlyWhen?.is.some((word) => word === profile.inputs.get(onlyWhen.path)?.value) ?? true) &&
     !unless.some((path) => isStated(profile, path));
   const ofSystems = listRoles(profile, design).flatMap(
     ([role, system]) =>
@@ -75,5 +102,7 @@ export function listSetup(profile: Profile, design: Design): readonly Setup[] {
         ?.filter((each) => (each.role ?? role) === role && concerns(each))
         .map((each) => judgeSetup(profile, system, each)) ?? [],
   );
-  return [...ofLibrary, ...ofSystems].filter(({ text }, at, all) => all.findIndex((each) => each.text === text) === at);
+  return [...ofLibrary, ...ofSystems, ...requireDurableCommits(profile, design)].filter(
+    ({ text }, at, all) => all.findIndex((each) => each.text === text) === at,
+  );
 }

@@ -7,7 +7,7 @@ import { type Design, type DesignContext, otherEffects, type Rationale, when } f
 import { listClientSettings } from './log-conditions.ts';
 import { transactionCrossings } from './thresholds.ts';
 import { insertsRow } from './unique-row.ts';
-import { describeUpsert, findMergeBound } from './warehouse.ts';
+import { describeUpsert, listMergeConditions } from './warehouse.ts';
 
 /** Without dedup statements there is no overhead. */
 const undisturbed = { throughputLow: '1', throughputHigh: '1' } as const;
@@ -245,7 +245,8 @@ export const idempotentUpsert: Design = {
       holds: undefined,
     },
     orderIsKept(context),
-    ...listClientSettings(context, false, findMergeBound(context.value)),
+    ...listClientSettings(context, false, Infinity),
+    ...listMergeConditions(context),
     ...listKeyLifetime(context),
   ],
   drawback: () => 'Requires a different data model: one row per business operation instead of an update in place.',

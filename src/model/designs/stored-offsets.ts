@@ -15,7 +15,7 @@ import {
 } from './condition.ts';
 import { letsThrough } from './coverage.ts';
 import type { Design, DesignContext, Rationale } from './design.ts';
-import { commitsInOrder, listClientSettings, staysOnOneLog } from './log-conditions.ts';
+import { commitsInOrder, listClientSettings, readsUnnamedStream, staysOnOneLog } from './log-conditions.ts';
 import { smallInboxCrossings } from './thresholds.ts';
 
 /** A queue passes, because `source-is-a-log` already reports it. */
@@ -25,6 +25,7 @@ const singleOwner = (context: DesignContext): Condition => ({
   ...unless(
     flag(context.profile, 'source.singleOwner') === false ? because('source.singleOwner') : undefined,
     refusedBy(context, 'source', 'stored-position'),
+    readsUnnamedStream(context.profile) ? 'the stream that Lambda reads is unknown; set source.system' : undefined,
   ),
 });
 

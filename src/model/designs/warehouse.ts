@@ -1,7 +1,9 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, type DerivedInput, type Profile } from '../inputs/profile.ts';
+import { choice, flag, quantity, type DerivedInput, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
+import type { Condition } from '../results/design.ts';
+import { because, unless } from './condition.ts';
 import type { DesignContext } from './design.ts';
 
 /** An update of an existing row can concern any date, so only a row for each message has these figures. */
@@ -41,14 +43,30 @@ export const warehouseFigures = cite(sections.warehouses, {
   },
 });
 
+const hasStableTimes = (profile: Profile): boolean => flag(profile, 'producer.stableEventTime') === true;
+
 /** How the system of the effect writes one row for each message, if its record says so. */
 export function describeUpsert(profile: Profile, window: string): string | undefined {
   const method = profile.systems?.effect?.upsert;
-  return hasTrait(profile, 'effect', 'merges-batches')
-    ? `${method} Partition or cluster the target by event date, and limit each MERGE to the last ${window}. Extend that bound for a batch with older events, or they are inserted again.`
-    : method;
+  if (!hasTrait(profile, 'effect', 'merges-batches')) return method;
+  // A resend that is replayed can be the oldest event of its batch, while its row has an even older time.
+  const variant = hasStableTimes(profile)
+    ? 'Your event times are stable, so the oldest event alone is a safe bound too, and usually reads far less.'
+    : `In a replay or backlog, start ${window} before that event, because a resend can have a later time than its row.`;
+  return `${method} Partition or cluster the target by event date. Limit each MERGE to the last ${window}, or go back to the batch's oldest event if that is earlier. ${variant}`;
 }
 
-/** How far back an upsert finds its key: the bound of its MERGE, or else without a limit. */
-export const findMergeBound = (value: DesignContext['value']): number =>
-  value('warehouse.mergeBytes') === undefined ? Infinity : (value('window.configured') ?? Infinity);
+/** Whether the window of a MERGE limits how late a resend can come. Any other duplicate keeps its event time. */
+export const limitsResends = ({ profile, value }: DesignContext): boolean =>
+  value('warehouse.mergeBytes') !== undefined && !hasStableTimes(profile);
+
+/** A stated resend after the window is found only by its event time. */
+export function listMergeConditions(context: DesignContext): readonly Condition[] {
+  const { profile, value } = context;
+  const isLate = (quantity(profile, 'producer.upstreamHorizon') ?? 0) > (value('window.configured') ?? Infinity);
+  if (!isLate || !limitsResends(context)) return [];
+  const input = 'producer.stableEventTime';
+  const limit = 'A resend keeps its event time, or you lengthen the window of the MERGE to cover the resend delay';
+  const verdict = flag(profile, input) === false ? unless(because(input)) : { holds: undefined };
+  return [{ id: 'merge-finds-resends', text: `${limit}.`, limit, input, isPractice: true, ...verdict }];
+}

@@ -4,7 +4,16 @@ import { derivedInputs } from '../evaluation/derived.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { withDerivedInputs } from '../evaluation/input-values.ts';
 import { inputAt } from '../inputs/index.ts';
-import { applies, hasOneWindow, isOpen, isTyped, type Profile, type Values, withValues } from '../inputs/profile.ts';
+import {
+  applies,
+  chosen,
+  hasOneWindow,
+  isOpen,
+  isTyped,
+  withValues,
+  type Profile,
+  type Values,
+} from '../inputs/profile.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
 import type { UnusedInput } from '../results/plan.ts';
 import { cleanupOf, placeTable } from '../tables/table.ts';
@@ -128,7 +137,8 @@ const readByAll =
 function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (readByAll.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
     return true;
-  if (path === 'consumer.framework') return true;
+  if (path === 'consumer.framework')
+    return (chosen(profile, path) === 'lambda') === (chosen(profile, 'source.kind') === 'log');
   if (path === 'inbox.window') return hasOneWindow(profile);
   // The printed code answers a sender that pushes, and has a delete job with its vacuum settings.
   if (path === 'source.pushes') return true;

@@ -4,6 +4,7 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import { dropsByKey } from '../designs/index.ts';
 import { keepsKeysInOwnRows } from '../designs/key-place.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
+import { limitsResends } from '../designs/warehouse.ts';
 import { constants } from '../formula/constants.ts';
 import { isStated, quantity } from '../inputs/profile.ts';
 import type { UncoveredDelay } from '../results/protection.ts';
@@ -30,11 +31,11 @@ function listWindow(context: DesignContext, { passes }: Design): readonly KeyLim
 }
 
 /** What first ends the keys of a design. The window of a dedup table next to offsets has its own check. */
-export function findKeyLimit(context: DesignContext, design: Design): KeyLimit | undefined {
-  const { profile, value } = context;
+export function findKeyLimit(context: DesignContext, design: Design, isResend = true): KeyLimit | undefined {
+  const { profile } = context;
   const isInRows = keepsKeysInOwnRows(profile, design);
   if (!isInRows && !dropsByKey(design)) return undefined;
-  const merged = value('warehouse.mergeBytes') === undefined ? [] : (['inbox.window'] as const);
+  const merged = isResend && limitsResends(context) ? (['inbox.window'] as const) : [];
   const lifetimes = (
     ['producer.keyLifetime', ...(isInRows ? (['inbox.rowRetention', ...merged] as const) : [])] as const
   ).map((input) => ({ input, seconds: quantity(profile, input) ?? Infinity }));

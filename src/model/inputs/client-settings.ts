@@ -21,16 +21,23 @@ export const clientSettings = {
   },
   'consumer.framework': {
     kind: 'choice',
-    choices: ['celery'],
+    choices: ['celery', 'lambda'],
     label: 'consumer framework',
-    note: 'A framework that acknowledges messages itself. Its defaults and requirements apply on any broker, and any of its settings implies it.',
-    onlyWhen: { path: 'source.kind', is: ['queue'] },
+    note: 'A framework that acknowledges messages itself: Celery on a queue, or AWS Lambda on a log. Its defaults and requirements apply on any such broker, and any of its settings implies it.',
   },
   'consumer.requeuesKilled': {
     kind: 'switch',
     unsafe: false,
     label: 'killed tasks requeued',
     note: 'Whether a task returns to the queue if its process is killed (task_reject_on_worker_lost).',
+    onlyWhen: { path: 'consumer.framework', is: ['celery'] },
+  },
+  'consumer.onTimeLimit': {
+    kind: 'choice',
+    choices: ['requeue', 'soft-limit', 'drop'],
+    unsafe: ['drop'],
+    label: 'handling of timed-out tasks',
+    note: 'Whether a task that runs out of time is requeued (task_acks_on_failure_or_timeout=false, Celery 5.5 or later), first gets an exception (a task_soft_time_limit below task_time_limit), or is dropped.',
     onlyWhen: { path: 'consumer.framework', is: ['celery'] },
   },
   'consumer.timeLimit': {

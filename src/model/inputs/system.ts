@@ -109,6 +109,12 @@ export interface SystemRequirement {
   readonly metBy?: Applicability;
   /** It is left out if one of these inputs is stated, because they show another variant or have a rule of their own. */
   readonly unless?: readonly string[];
+  /** It is left out unless one of these inputs is stated. */
+  readonly onlyWith?: readonly string[];
+  /** It is left out unless the input has one of these values. */
+  readonly onlyWhen?: Applicability;
+  /** In the record of a framework: it does not apply on another broker. */
+  readonly isOfBroker?: true;
   /** By default, a message whose handler fails is dropped, so an error rate breaks it. */
   readonly skipsFailures?: true;
   /** It is left out if a library acknowledges the messages, or the profile says how they are acknowledged and has dead letters. */

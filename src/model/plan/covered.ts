@@ -17,7 +17,7 @@ function covers(context: DesignContext, design: Design, { id, cause, metric, tri
   if (passage === 'all' || (design.hasIdempotentEffect && needsOrder(context))) return false;
   // A replay or a redrive starts a new broker transaction.
   if (design.id === 'broker-transactions' && trigger === 'operator') return false;
-  return (findKeyLimit(context, design)?.seconds ?? Infinity) >= seconds;
+  return (findKeyLimit(context, design, cause === 'upstreamResend')?.seconds ?? Infinity) >= seconds;
 }
 
 /** The delays in a profile that a design is known to cover. */

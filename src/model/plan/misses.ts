@@ -93,7 +93,8 @@ export function findExpiry(
   const seconds = Math.max(
     ...[isInRows ? findKeyLimit(context, design)?.seconds : window?.value, ...windows].map((each) => each ?? 0),
   );
-  const late = isInRows || typeof redelivery === 'object' ? 'any' : 'resends';
+  const endsAll = isInRows ? findKeyLimit(context, design, false)?.seconds === seconds : typeof redelivery === 'object';
+  const late = endsAll ? 'any' : 'resends';
   return seconds > 0 && seconds < Infinity
     ? { kind: 'late', id: 'window', text: `${late} after ${printEstimate(seconds, 's')}` }
     : undefined;

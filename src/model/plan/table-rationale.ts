@@ -1,3 +1,4 @@
+import { isReadByLambda } from '../delivery/commits.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
@@ -57,6 +58,10 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
     reason: weighUniqueKey(context, design) ?? (hasKeys ? undefined : withoutKeys),
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
+      ...when(
+        !hasSeparateKeys(profile, design) && !isReadByLambda(profile),
+        'Unlike an inbox, they need no rewind if a database failover loses commits.',
+      ),
       ...when(hasTable(design, 'offsets'), describeCode(context, design)),
       'The offsets take {position.rows}, never expire, and remove {duplicates.hop2}.',
       isIdempotent

@@ -1,4 +1,5 @@
 import { leaseOverFunction } from '../capacity/deadlines.ts';
+import { retriesUntilExpiry } from '../delivery/handler-errors.ts';
 import { joinWords } from '../inputs/template.ts';
 import {
   applies,
@@ -113,11 +114,12 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'A failed stream batch is retried until its records expire.',
     why: 'One poison record blocks the shard and repeats its whole batch for a day or more.',
-    applies: ({ profile }) => chosen(profile, 'consumer.poisonBatch') === 'until-expiry',
+    applies: ({ profile }) => retriesUntilExpiry(profile),
     message:
       '{subject consumer.poisonBatch} does not limit retries, so a failing batch is reprocessed until its records expire.',
     inputs: ['consumer.poisonBatch'],
-    advice: 'Limit the retry attempts and record age, bisect batches on error, and report partial batch failures.',
+    advice:
+      'Report partial batch failures, and limit the retries. Add an on-failure destination in S3, because Lambda then discards the batch.',
   },
   {
     id: 'consumer.offset-reset-earliest',

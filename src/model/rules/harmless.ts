@@ -3,7 +3,6 @@ import { type Design, hasTable, reliesOnWindow } from '../designs/design.ts';
 import { designs, dropsByKey, hasShortWindow } from '../designs/index.ts';
 import { statesCounter, toleratesDuplicates } from '../designs/stateless.ts';
 import { findRowLifetime } from '../designs/unique-row.ts';
-import { findMergeBound } from '../designs/warehouse.ts';
 import { choice, chosen, type Profile, text } from '../inputs/profile.ts';
 import { unhandledCauses } from '../recommend/guarantee.ts';
 import { findStore, storeOf } from '../stores/index.ts';
@@ -19,8 +18,7 @@ function findReach(
   cause: DuplicateCause,
 ): number {
   if (design.hasUniqueRow) return findRowLifetime(profile).seconds;
-  if (design.hasIdempotentEffect && statesCounter(profile)) return 0;
-  if (design.hasIdempotentEffect) return cause === 'redelivery' ? findMergeBound(value) : Infinity;
+  if (design.hasIdempotentEffect) return statesCounter(profile) ? 0 : Infinity;
   if (design === designs.outboxAlone) return unknownReach;
   if (reliesOnWindow(design, 'keys.window'))
     return Math.max(

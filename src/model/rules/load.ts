@@ -1,9 +1,10 @@
-import { printQuantity } from '../../units/index.ts';
+import { printEstimate, printQuantity } from '../../units/index.ts';
 import { defaultHeadroom } from '../capacity/demand-figures.ts';
 import { largestCache } from '../capacity/largest-size.ts';
 import { findTargetUtilization, sizeLoadAtLimit } from '../capacity/load.ts';
 import { statesDatabase } from '../capacity/machines.ts';
-import { roundAmount } from '../capacity/usual-values.ts';
+import { weighSnapshots } from '../capacity/snapshots.ts';
+import { roundAmount, roundCapacity } from '../capacity/usual-values.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { findKeyTable, usesWindow } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
@@ -107,6 +108,34 @@ export const loadRules: readonly Rule[] = [
       (profile.inputs.has('provision.existing.iopsUtilization') && !profile.inputs.has('provision.existing.iops')),
     message: 'The present utilization is not counted, because the size of the database is not set.',
     advice: 'Set provision.existing.vcpus, provision.existing.iops, or both.',
+  },
+  {
+    id: 'position.dead-rows',
+    level: 'warning',
+    needsConsumer: true,
+    concerns: 'design',
+    when: 'A stated long transaction adds more than 0.25 vCPUs to the updates of stored offsets on PostgreSQL. From a hundredth of that, it is a note for unbatched offsets.',
+    why: 'Each update reads through every version of its row since that transaction began, so consumers can fall behind during a backup.',
+    check: (context) => {
+      const load = weighSnapshots(context, context.choice().selected);
+      const seconds = quantity(context.profile, 'effect.longestTransaction');
+      if (load === undefined || seconds === undefined) return undefined;
+      const excess = seconds / load.tolerated;
+      if (excess <= (load.batch > 1 ? 1 : 0.01)) return undefined;
+      const batch = roundCapacity('inbox.messagesPerTransaction', Math.max(50, load.batch * Math.sqrt(excess)));
+      const cpu = printEstimate(Number((seconds * load.cpuPerSecond).toPrecision(2)), '1');
+      const outcome =
+        seconds > load.saturated
+          ? 'Within your {effect.longestTransaction}, the updates become too slow for the consumers to keep up'
+          : `After {effect.longestTransaction}, that takes roughly ${cpu} more vCPUs`;
+      return {
+        ...(excess > 1 ? { fix: { 'inbox.messagesPerTransaction': batch } } : { level: 'info' }),
+        message: `While a transaction or backup is open, PostgreSQL keeps every version of an offset row, and each update reads through them. ${outcome}${load.proviso}.`,
+        figures: context.value('position.deadRows') === undefined ? [] : ['position.deadRows'],
+        inputs: ['effect.longestTransaction'],
+        advice: `Batch ${printQuantity(batch, '1')} messages per transaction, so that each batch updates its offset once.`,
+      };
+    },
   },
   reportCheck({
     id: 'position.flush-ceiling',

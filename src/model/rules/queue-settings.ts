@@ -1,3 +1,4 @@
+import { isReadByLambda } from '../delivery/commits.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { usesWindow } from '../designs/design.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -129,12 +130,24 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     when: 'A delivery limit is set without a dead-letter destination.',
     why: 'Messages that reach the limit are dropped.',
     risk: 'no-dead-letters',
-    applies: ({ profile }) => flag(profile, 'source.deadLetters') === false,
-    message:
-      '{subject source.deadLetters} limits deliveries, but there is no dead-letter destination. Messages that reach the limit are dropped.',
-    inputs: ['source.deadLetters'],
-    advice:
-      'Configure a dead-letter destination. On RabbitMQ, that is a dead-letter exchange with a queue bound to it.',
+    check: ({ profile }) => {
+      if (flag(profile, 'source.deadLetters') !== false) return undefined;
+      const subject = subjectOf(profile, 'source.deadLetters');
+      return isReadByLambda(profile)
+        ? {
+            message: `${subject} is ${isLeftOut(profile, 'source.deadLetters') ? 'not set' : 'false'}, so Lambda discards a batch after its last retry. A short outage of your database loses those records.`,
+            inputs: ['source.deadLetters'],
+            fix: { 'source.deadLetters': true },
+            advice:
+              'Configure an on-failure destination in S3. One in SQS or SNS receives only the position of the records, which expire from the stream.',
+          }
+        : {
+            message: `${subject} limits deliveries, but there is no dead-letter destination. Messages that reach the limit are dropped.`,
+            inputs: ['source.deadLetters'],
+            advice:
+              'Configure a dead-letter destination. On RabbitMQ, that is a dead-letter exchange with a queue bound to it.',
+          };
+    },
   },
   {
     id: 'broker.dead-letters-at-most-once',

@@ -1,7 +1,11 @@
 import type { RuleId } from '../../generated/ids.ts';
+import { printEstimate } from '../../units/index.ts';
+import { weighSnapshots } from '../capacity/snapshots.ts';
+import { roundDuration } from '../capacity/usual-values.ts';
 import { hasProviderKey } from '../designs/condition.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { listSetup, type Setup } from '../designs/setup.ts';
+import { constants } from '../formula/constants.ts';
 import { chosen, isOpen } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
@@ -109,10 +113,10 @@ function requireSettingsRead(context: DesignContext): readonly Need[] {
   return [{ ...leaveOpen(heading, limit), doubtedBy: unreadRule.id }];
 }
 
-function requireSetup({ id, text, setting, metBy, holds }: Setup): Need {
+function requireSetup({ id, text, setting, metBy, holds, brief }: Setup): Need {
   const condition = { id, text: `${text}.`, holds, isPractice: true, ...(metBy && { input: metBy.path }) } as const;
   const need = requireCondition({ ...condition, ...(setting === undefined && { limit: text }) });
-  if (holds !== false) return { ...need, isSetup: true };
+  if (holds !== false) return brief === undefined ? { ...need, isSetup: true } : { ...need, minor: true };
   const unreported = { ...need.unreported, ...(setting !== undefined && { advice: `Set ${setting}.` }) };
   return { ...need, isSetup: true, problem: `This condition is not met: ${text}.`, unreported };
 }
@@ -137,6 +141,15 @@ function requireLateCommit({ profile }: DesignContext, design: Design): readonly
   return isInDoubt && !hasTable(design, 'offsets') ? [leaveOpen(heading, 'Processing ends before the next poll')] : [];
 }
 
+/** A stated transaction has its own rule. One that lasts for days is no backup or report. */
+function requireShortSnapshots(context: DesignContext, design: Design): readonly Need[] {
+  const { tolerated = Infinity, proviso = '' } = weighSnapshots(context, design) ?? {};
+  if (tolerated > constants.oneDay.value || !isOpen(context.profile, 'effect.longestTransaction')) return [];
+  const heading = { id: 'snapshots-are-short', kind: 'capacity', inputs: ['effect.longestTransaction'] } as const;
+  const limit = `No pg_dump or other transaction stays open for more than about ${printEstimate(roundDuration(tolerated), 's')}${proviso}, because it slows every offset update; batching raises that limit`;
+  return [leaveOpen(heading, limit, true)];
+}
+
 /** The conditions of a design, and the extent of its guarantee. */
 export function listDesignNeeds(context: RuleContext, design: Design): readonly Need[] {
   return [
@@ -147,5 +160,6 @@ export function listDesignNeeds(context: RuleContext, design: Design): readonly 
     ...requireOfTable(context, design),
     ...requireLateCommit(context, design),
     ...requireOneEffect(context, design),
+    ...requireShortSnapshots(context, design),
   ];
 }

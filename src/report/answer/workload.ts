@@ -65,7 +65,7 @@ function listStages({ profile, systems }: Plan): readonly string[] {
   const kind = effects[chosen(profile, 'effect.kind') ?? ''];
   // A database that is named for a call only holds the keys.
   const isStore = kind !== undefined && effect !== undefined && findStore(effect.id) !== undefined;
-  const isFunction = profile.inputs.has('consumer.functionTimeout');
+  const isFunction = profile.inputs.has('consumer.functionTimeout') && profile.framework === undefined;
   const isOnAws = /^(?:Amazon|AWS) /.test(source?.name ?? '');
   return present([
     usesOutbox(profile) && !findOwner(profile, 'outbox') ? 'outbox' : undefined,

@@ -544,8 +544,17 @@ systems:
         unless: [outbox.workerExactlyOnce]
         fact: worker-setting
         text: >-
-          The Connect workers enable exactly.once.source.support, because by default a crash republishes up to 60 s of
-          records
+          The Connect workers enable exactly.once.source.support, and the connector supports it; otherwise, a crash
+          republishes up to 60 s of records
+      - id: exactly-once-connector
+        role: producer
+        designs: [stored-position, broker-transactions]
+        onlyWith: [outbox.workerExactlyOnce]
+        unless: [outbox.connectorExactlyOnce]
+        fact: connector-setting
+        text: >-
+          The connector supports exactly-once delivery (exactly.once.support=required checks that); otherwise, a crash
+          republishes records
     facts:
       - official kafka:
           worker-setting: >-
@@ -579,8 +588,8 @@ systems:
         role: producer
         fact: slot-at-failover
         text: >-
-          On PostgreSQL, Debezium's slot is copied to the standby (slot.failover), because a new slot skips
-          unpublished events
+          On PostgreSQL, Debezium's slot is copied to the standby (slot.failover and synchronized_standby_slots, which
+          need version 17), because a new slot skips unpublished events
     facts:
       - official debezium:
           at-least-once: >-

@@ -60,6 +60,10 @@ shared:
         lease-extension: The visibility timeout cannot be extended beyond 12 h after the message is received.
     - official sqsDeadLetters:
         dead-letter-age: The enqueue time is reset when a message moves to a FIFO dead-letter queue.
+    - quoted lambdaGuide:
+        ordered-failures: >-
+          To keep the order of a group, a function must end its batch at the first failure, and report the rest as
+          failed too.
     - memory:
         redrive-id: A redrive assigns a new deduplication id.
     - derived:
@@ -104,8 +108,7 @@ systems:
     options:
       - queue-item-failures
     requires:
-      - &report-failures
-        id: report-failures
+      - id: report-failures
         role: source
         isAboutAcks: true
         fact: batch-deleted
@@ -210,7 +213,14 @@ systems:
     options:
       - queue-item-failures
     requires:
-      - *report-failures
+      - &stop-at-first-failure
+        id: report-failures
+        role: source
+        isAboutAcks: true
+        fact: ordered-failures
+        text: >-
+          On Lambda, the handler stops at the first failure, and throws or reports it and all later ones
+          (ReportBatchItemFailures); otherwise, messages are lost or reordered
       - *resend-failed-entries
     facts:
       - *fifo-api-facts
@@ -260,7 +270,7 @@ systems:
     options:
       - queue-item-failures
     requires:
-      - *report-failures
+      - *stop-at-first-failure
       - *resend-failed-entries
     facts:
       - *fifo-api-facts
@@ -343,12 +353,10 @@ systems:
         - { path: source.kind, value: log, fact: leases }
         - { path: source.singleOwner, value: true, fact: leases }
         - { path: source.retention, value: 24 h, fact: retention }
-        # The BatchSize of a stream is read as consumer.fetch.
-        - path: consumer.batch
-          value: 100 msg
+        - path: consumer.framework
+          value: lambda
           fact: lambda-batch
-          unless: consumer.fetch
-          onlyWith: [consumer.functionTimeout, consumer.poisonBatch]
+          onlyWith: [consumer.functionTimeout, consumer.poisonBatch, consumer.retryLimit, consumer.retryScope]
     limits:
       - { name: retention, value: 24 h, fact: retention }
       - { name: retention maximum, value: 365 d, fact: retention }
@@ -366,7 +374,8 @@ systems:
     requires:
       - id: retry-in-processor
         role: source
-        unless: [consumer.functionTimeout, consumer.poisonBatch, consumer.retryLimit, consumer.retryScope]
+        unless:
+          [consumer.framework, consumer.functionTimeout, consumer.poisonBatch, consumer.retryLimit, consumer.retryScope]
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: skipped-batch
@@ -418,6 +427,8 @@ systems:
         - { path: source.kind, value: log, fact: as-log }
         - { path: source.singleOwner, value: true, fact: as-log }
         - { path: source.retention, value: 24 h, fact: retention }
+        - { path: consumer.framework, value: lambda, fact: lambda-batch }
+        - { path: consumer.commitBy, value: fetch, fact: batch-checkpointed }
         # The BatchSize of a stream is read as consumer.fetch.
         - { path: consumer.batch, value: 100 msg, fact: lambda-batch, unless: consumer.fetch }
         - { path: consumer.poisonBatch, value: until-expiry, fact: lambda-retries, unless: consumer.retryLimit }
@@ -433,6 +444,14 @@ systems:
     options:
       - stream-item-failures
     requires:
+      - id: failure-destination
+        role: source
+        onlyWith: [consumer.retryLimit, consumer.poisonBatch]
+        metBy: { path: source.deadLetters, is: [true] }
+        fact: discarded-batch
+        text: >-
+          The mapping has an on-failure destination, because Lambda discards a batch after its last retry; unless it
+          is S3, you reread those records before they expire
       - id: report-failures
         role: source
         fact: batch-checkpointed
@@ -452,6 +471,10 @@ systems:
             With ReportBatchItemFailures, a retry starts at the first failed record and includes all later ones.
       - derived:
           as-log: With the default ParallelizationFactor of 1, each shard is a log with one reader.
+      - official lambdaDiscarded:
+          discarded-batch: >-
+            Lambda discards a batch that reaches the limit on retries or age. An on-failure destination in S3 receives
+            its records, but one in SQS or SNS receives only their position in the stream.
       - official lambdaBatchFailures:
           batch-checkpointed: >-
             Lambda checkpoints a successful batch, and ignores returned failures unless ReportBatchItemFailures is

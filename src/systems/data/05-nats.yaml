@@ -48,8 +48,8 @@ systems:
         role: producer
         fact: sync-interval
         text: >-
-          The stream has 3 replicas or sync_interval always, because JetStream syncs every 2 min, so a power failure
-          loses confirmed messages
+          The stream has sync_interval always, or 3 replicas that cannot lose power together, because a power failure
+          loses up to 2 min of confirmed messages
     facts:
       - official nats:
           window: duplicate_window defaults to 2 minutes, or to max_age if that is shorter.

@@ -12,6 +12,10 @@ shared:
         early-acknowledgement: A task is acknowledged just before it runs, unless task_acks_late is set.
         failed-task: A task that raises an error or is terminated is acknowledged, even with task_acks_late.
         prefetch: A worker reserves worker_prefetch_multiplier = 4 tasks for each of its processes.
+    - measured celeryMeasured:
+        hard-time-limit: task_time_limit kills the process, so autoretry_for does not apply and the task is acknowledged.
+        blocked-in-driver: The soft time limit interrupted a lock wait in psycopg 3, but not in psycopg2.
+        unlimited-retries: max_retries=None is unlimited only on the task. In retry_kwargs, it means the default of 3.
     - derived:
         assumed-late: >-
           The plan assumes task_acks_late. Without it, a crash loses the running task instead of repeating it.
@@ -51,8 +55,8 @@ systems:
         metBy: { path: practices.dropsFailedRecords, is: [false] }
         fact: failed-task
         text: >-
-          The task retries temporary errors (autoretry_for, max_retries=None), because Celery acknowledges and drops a
-          failed task
+          The task retries temporary errors (autoretry_for) with @task(max_retries=None), because Celery
+          acknowledges and drops a failed task
       - &requeue-killed-task
         id: requeue-killed-task
         role: source
@@ -62,9 +66,37 @@ systems:
         text: >-
           task_reject_on_worker_lost is on, because Celery otherwise acknowledges a task whose process is killed,
           which loses it
+      - &retry-timed-out-task
+        id: retry-timed-out-task
+        role: source
+        onlyWith: [consumer.timeLimit]
+        metBy: { path: consumer.onTimeLimit, is: [requeue, soft-limit] }
+        fact: hard-time-limit
+        text: >-
+          task_acks_on_failure_or_timeout is false (Celery 5.5 or later), or a lower task_soft_time_limit triggers a
+          retry; otherwise, task_time_limit drops the task
+      - &interruptible-task
+        id: interruptible-task
+        role: source
+        onlyWhen: { path: consumer.onTimeLimit, is: [soft-limit] }
+        fact: blocked-in-driver
+        text: >-
+          The soft time limit can interrupt the task, or the hard limit still drops it; during a psycopg2 query it
+          cannot, so set a lower statement_timeout
+      - id: durable-broker
+        role: source
+        isOfBroker: true
+        fact: lost-from-redis
+        text: >-
+          Redis has appendonly yes, because a crash otherwise loses waiting tasks; even then, a killed worker can lose
+          the task that it is fetching
     facts:
       - official celery:
           visibility-timeout: On Redis, visibility_timeout defaults to 1 hour.
+      - measured celeryMeasured:
+          lost-from-redis: >-
+            Without appendonly, a kill of Redis lost every waiting task. A worker also removes a task from Redis before
+            it records it as unacknowledged: 40 kills under overload lost 12 tasks, and 20 on RabbitMQ lost none.
       - derived:
           late-acknowledgement: The plan assumes that redeliveries end when the first run finishes.
       - *celery-facts
@@ -95,6 +127,8 @@ systems:
     requires:
       - *retry-failed-task
       - *requeue-killed-task
+      - *retry-timed-out-task
+      - *interruptible-task
     facts:
       - official celery:
           visibility-timeout: On SQS, visibility_timeout defaults to 30 minutes and is at most 12 hours.

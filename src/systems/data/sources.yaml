@@ -31,6 +31,8 @@ cassandraIdempotence:
 celery:
   title: Celery documentation, brokers and configuration
   url: https://github.com/celery/celery/tree/HEAD/docs
+celeryMeasured:
+  title: brokers and workers killed, and tasks timed out, on Celery 5.6
 celeryTask:
   title: Celery, task options
   url: https://github.com/celery/celery/blob/HEAD/celery/app/task.py
@@ -144,6 +146,9 @@ lambdaAsync:
 lambdaBatchFailures:
   title: AWS Lambda Developer Guide, partial batch responses with DynamoDB
   url: https://docs.aws.amazon.com/lambda/latest/dg/services-ddb-batchfailurereporting.html
+lambdaDiscarded:
+  title: AWS Lambda Developer Guide, retaining discarded records of a DynamoDB event source
+  url: https://docs.aws.amazon.com/lambda/latest/dg/services-dynamodb-errors.html
 lambdaGuide:
   title: AWS Lambda developer guide, SQS as an event source, as quoted in public repositories
 lambdaManaged:

@@ -9,7 +9,7 @@ import type {
 } from '../../systems/setting.ts';
 import { startsWithDays, valueOf } from './measure.ts';
 import type { Line, SettingsSection } from './section.ts';
-import { type Place, plain, textOf } from './tree.ts';
+import { isEmpty, plain, textOf, type Place } from './tree.ts';
 
 /** A value of a plan's input that a setting says. */
 export interface ReadValue extends Pick<Reads, 'prevails'> {
@@ -72,6 +72,7 @@ export function viewOf(section: SettingsSection, links: Links): SectionView {
       const setting = settingOf(section, name);
       return setting !== undefined && linesOf(section, setting).length > 0;
     },
+    hasKey: (pattern) => section.lines.some(({ name, node }) => pattern.test(name) && !isEmpty(node)),
     linked: (relation) => {
       const other = links.linked(section, relation);
       return other && viewOf(other, links);
@@ -222,6 +223,7 @@ function chosenLine(setting: Setting, lines: readonly Line[]): Chosen | undefine
 
 function meant(setting: Setting, { node }: Line): SettingValue | undefined {
   if (node.kind === 'unresolved') return setting.fromVariables?.(node.variables);
+  if (node.kind === 'resource' && setting.fromResource) return setting.fromResource(node.id);
   return valueOf(node, setting.measure);
 }
 

@@ -205,16 +205,19 @@ const frameworkRule: SettingsRule = {
   id: 'design.requirement-broken',
   level: 'warning',
   when: 'A setting contradicts a requirement of the framework.',
-  check: ({ profile: { inputs } }) => {
-    const broken = findFramework(inputs.get('consumer.framework')?.written)?.requires?.find(({ setting, metBy }) => {
+  check: (context) => {
+    const { inputs } = context.profile;
+    const hasOwnRule = (input: string): boolean =>
+      settingsRules.some((rule) => runRule(rule, context)?.inputs?.some((path) => path === input));
+    const broken = findFramework(inputs.get('consumer.framework')?.written)?.requires?.find(({ metBy }) => {
       const stated = metBy && inputs.get(metBy.path);
-      return setting !== undefined && stated !== undefined && !metBy?.is.includes(stated.written);
+      return stated !== undefined && !metBy?.is.includes(stated.written) && !hasOwnRule(stated.path);
     });
     return (
       broken && {
         message: `This condition is not met: ${broken.text}.`,
         inputs: [broken.metBy?.path ?? ''].filter(isInputPath),
-        advice: `Set ${broken.setting}.`,
+        advice: broken.setting === undefined ? 'Change the setting as that condition says.' : `Set ${broken.setting}.`,
       }
     );
   },

@@ -208,3 +208,6 @@ export const findCommonValue = ([first, ...others]: readonly (Node | undefined)[
   first?.kind === 'scalar' && first.value !== null && others.every((each) => textOf(each) === textOf(first))
     ? first
     : undefined;
+
+export const isEmpty = (node: Node): boolean =>
+  itemsOf(node).every((item) => item.kind === 'scalar' && (item.value ?? '') === '');

@@ -7,10 +7,7 @@ import { misspelledIn } from './misspelled.ts';
 import type { Line, SettingsSection, UnreadSetting } from './section.ts';
 import { nameOnly } from './shapes/placeholders.ts';
 import { findShortRetry } from './short-retries.ts';
-import { itemsOf, type Node, plain, textOf } from './tree.ts';
-
-const isEmpty = (node: Node): boolean =>
-  itemsOf(node).every((item) => item.kind === 'scalar' && (item.value ?? '') === '');
+import { isEmpty, type Node, plain, textOf } from './tree.ts';
 
 /** The variables of a process are those of all its libraries. */
 const isForeignVariable = ({ label }: Line): boolean =>
@@ -66,6 +63,7 @@ const deploymentInputs: ReadonlySet<SettingInput> = new Set([
   'source.deadLetters',
   'consumer.concurrency',
   'consumer.memberId',
+  'consumer.onTimeLimit',
   'practices.transactionalId',
 ]);
 

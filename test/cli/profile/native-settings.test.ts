@@ -22,7 +22,11 @@ test.each([
   ['ack_wait=30 --source=nats', 'ack_wait=30 read as ack-timeout = 30 s'],
   ['ack_wait=30000000000 --source=nats', 'ack_wait=30000000000 read as ack-timeout = 30 s'],
   ['BatchSize=10 --source=sqs', 'BatchSize=10 read as consumer.batch = 10 msg'],
-  ['BatchSize=10 --source=kinesis', 'BatchSize=10 read as consumer.fetch = 10 msg'],
+  [
+    'BatchSize=10 --source=kinesis',
+    'BatchSize=10 read as consumer.fetch = 10 msg; implies consumer.framework = lambda',
+  ],
+  ['BatchSize=10 --source=kafka', 'BatchSize=10 read as consumer.fetch = 10 msg'],
   ['maxmemory=2gb --database=redis', 'maxmemory=2gb read as inbox.memory = 2.15 GB'],
   ['concurrency=4', 'concurrency=4 read as consumer.concurrency = 4'],
   ['retention.ms=-1 --source=kafka', 'retention.ms=-1 read as no value for source-retention'],

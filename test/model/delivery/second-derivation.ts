@@ -246,7 +246,7 @@ export function commitsOf(inputs: Inputs, busy: Busy, runnable: number) {
 
   const moved = read(inputs, 'rebalance.movedShare');
   const movedWorst = read(inputs, 'rebalance.movedShareWorst');
-  const mean = firstGiven(ofFetch, (moved * uncommitted(rate)) / 2);
+  const mean = firstGiven(read(inputs, 'commit.ofInvocation'), ofFetch, (moved * uncommitted(rate)) / 2);
   const worst = firstGiven(fetch, movedWorst * uncommitted(peak));
   const draining = Number.isNaN(interval) ? Number.NaN : uncommitted(busy['drain.rate']);
   const graceful = read(inputs, 'consumer.gracefulShare');

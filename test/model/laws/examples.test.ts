@@ -73,12 +73,16 @@ test.each<[Given, Given, number]>([
 
 test.each([
   ['--window 1h --set consumer.offsetReset=earliest', /✓.*retains records for at most 1 h/, /Harmless/],
-  ['--source kafka --database delta --window 1h --set auto.offset.reset=earliest', /! .*is earliest/, /Harmless/],
-  ['--source kafka --database snowflake --window 1h', /reset=none,/, /or earliest/],
+  ['--source kafka --database delta --window 1h --set auto.offset.reset=earliest', /✓.*batch's oldest event/, /! /],
+  [
+    '--source kafka --database snowflake --window 1h',
+    /resends after 1 h.*reset=none or earliest/,
+    /oldest event alone/,
+  ],
   ['--window 10s', /Keys last 10 s/, /or earliest|as you stated/],
   [
     '--source kafka --database delta --window 1h --replay 3d --resend-delay 30min',
-    /covers your resends \(30 min\)\./,
+    /covers your resends \(30 min\) and replays \(3 d\)\./,
     /auto\.offset\.reset/,
   ],
   ['--source kafka --database paypal --redrive 2d', /6 h for orders/, /covers your/],

@@ -10,6 +10,14 @@ export interface RuleCase {
   readonly says: string;
 }
 
+const dumped = {
+  'source.system': 'kafka',
+  'source.partitions': '24',
+  'effect.system': 'postgres',
+  'workload.throughput': '2000/s',
+  'effect.longestTransaction': '10 min',
+};
+
 const duplicates: Given = {
   'consumer.crashRate': '10/day',
   'consumer.unacked': '100 msg',
@@ -52,6 +60,14 @@ const window: readonly RuleCase[] = [
     silent: { ...log, ...unscaled, 'inbox.store': 'postgres', 'workload.throughput': '3700/s' },
     says: 'only 3,750 msg/s',
   },
+  {
+    // 2,000 updates/s, each through 50,000 versions at 2.3 ms.
+    rule: 'position.dead-rows',
+    speaks: { ...dumped, 'inbox.messagesPerTransaction': '1' },
+    silent: { ...dumped, 'inbox.messagesPerTransaction': '50' },
+    says: 'roughly 4.6 more vCPUs',
+  },
+
   {
     rule: 'window.redrive-not-covered',
     speaks: { ...resent, 'horizons.deadLetter': '3 d', 'effect.system': 'mongodb' },

@@ -36,6 +36,7 @@ const words: Readonly<Record<string, string>> = {
   'push_config.push_endpoint': 'https://example.com/push',
   'bigquery_config.table': 'p.d.t',
   'cloud_storage_config.bucket': 'orders',
+  'destination_config.on_failure.destination_arn': 'arn:aws:s3:::discarded',
   sku: 'Basic',
   'errors.tolerance': 'all',
   'failure-strategy': 'ignore',
@@ -51,7 +52,8 @@ const words: Readonly<Record<string, string>> = {
 
 /** What a user of each kind would name, and the settings without which one says nothing. */
 function describeContext({ system, part, id }: SettingsKind, { names: [name] }: Setting): readonly string[] {
-  if (name === 'maximum_retry_attempts') return ['source.system=kinesis'];
+  if (/^(?:maximum_re|destination_config)/.test(name ?? '')) return ['source.system=kinesis'];
+  if (name === 'task_soft_time_limit') return ['task_time_limit=60'];
   if (name === 'worker_prefetch_multiplier') return ['worker_concurrency=2'];
   if (name?.endsWith('.batch-size') === true) return [name.replace('batch-size', 'consumer-batch-enabled=true')];
   if (name === 'mirror.name') return ['duplicate_window=2m'];
@@ -72,9 +74,8 @@ const cases = settingsKinds.flatMap((kind) =>
 
 test.each(sampleCases(cases, 5))('--set $name sets an input of $id', async ({ name, kind, setting }) => {
   const { names, measure, reads = [], defaults } = setting;
-  const [text = words[names[0] ?? ''] ?? defaults?.[0]?.value, value] = name.endsWith('requeue-rejected')
-    ? ['false']
-    : (samples[measure] ?? []);
+  const [text = words[names[0] ?? ''] ?? defaults?.[0]?.value, value] =
+    /(?:requeue-rejected|failure_or_timeout)$/i.test(name) ? ['false'] : (samples[measure] ?? []);
   const flags = ['workload.throughput=100/s', ...describeContext(kind, setting), `${name}=${text}`].map(readSetting);
   const profile = await loadWithNativeSettings({ flags }, sourcesOf({}), () => undefined);
   const set = [...profile.inputs.values()].filter(

@@ -14,7 +14,7 @@ const numbers = ['0', '1', '2', '5', '90', '7000', '100000'];
 const words = [
   'all read_committed earliest consumer range true poll initial required exactly_once_v2 record auto MANUAL none',
   'allkeys-lru everysec enabled EXACTLY_ONCE RETAIN_ON_CANCELLATION at-least-once drop-head messageGroup Basic',
-  'perMessageGroupId MessageGroup ReceiveAndDelete quorum ignore dead-letter-queue app-${random.uuid}',
+  'perMessageGroupId MessageGroup ReceiveAndDelete quorum ignore dead-letter-queue arn:aws:s3:::b app-${random.uuid}',
 ].flatMap((line) => line.split(' '));
 
 /** Texts that a setting of a measure may have; one of them means something for each input that it fills. */
@@ -71,7 +71,7 @@ const companions: Readonly<Record<string, readonly Readonly<Record<string, strin
     { type: 'direct', 'direct.consumer-batch-enabled': 'true' },
   ],
   'spring-cloud-stream': [{}, { 'quorum.enabled': 'true' }],
-  celery: [{ CELERY_WORKER_CONCURRENCY: '4' }],
+  celery: [{ CELERY_WORKER_CONCURRENCY: '4' }, { CELERY_TASK_TIME_LIMIT: '60' }],
   'kafka-producer': [{}, { acks: '1' }],
   'spring-kafka-producer': [{}, { acks: '1' }],
 };

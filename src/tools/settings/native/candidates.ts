@@ -68,7 +68,11 @@ function assumeSeconds(line: Line): Line {
 
 /** A file shows its client by its format and its other resources. Here only the name and the profile can. */
 function listClients(kind: SettingsKind, name: string, named: readonly string[]): readonly (string | undefined)[] {
-  if (kind === lambdaMappingKind) return ['sqs', 'stream'];
+  if (kind === lambdaMappingKind) {
+    // Many clients have a batch size, so it shows Lambda only on Kinesis, and as AWS spells it.
+    const showsLambda = !/^batch.?size$/i.test(name) || (name === 'BatchSize' && named.includes('kinesis'));
+    return ['sqs', showsLambda ? 'stream' : undefined];
+  }
   if (kind.id === 'spring-cloud-stream') {
     return [
       /stream[._](kafka|rabbit)[._]/i.exec(name)?.[1]?.toLowerCase() ??

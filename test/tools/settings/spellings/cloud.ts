@@ -260,8 +260,10 @@ Resources:
       'consumer.functionTimeout': [30, 11],
       'consumer.fetch': [200, 18],
       'consumer.poisonBatch': ['bounded', 19],
+      'source.deadLetters': [false, 13],
       'consumer.retryLimit': [5, 19],
     },
+    findings: [['broker.dead-letters-dropped', 13]],
   },
   {
     name: 'a FIFO topic of SNS with its queue',
@@ -573,8 +575,16 @@ functions:
           maximumRetryAttempts: 4
 `,
     },
-    values: { 'consumer.fetch': [40, 10], 'consumer.poisonBatch': ['bounded', 11], 'consumer.retryLimit': [4, 11] },
-    findings: [['settings.not-read', 9]],
+    values: {
+      'consumer.fetch': [40, 10],
+      'consumer.poisonBatch': ['bounded', 11],
+      'consumer.retryLimit': [4, 11],
+      'source.deadLetters': [false, 8],
+    },
+    findings: [
+      ['broker.dead-letters-dropped', 8],
+      ['settings.not-read', 9],
+    ],
   },
   {
     name: 'a topic of Kafka at Aiven in Terraform',
