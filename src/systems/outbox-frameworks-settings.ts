@@ -92,7 +92,7 @@ export const celeryKind: SettingsKind = {
   id: 'celery',
   name: 'Celery worker',
   system: 'celery',
-  // Results are not messages.
+  // Results are not messages, and the hard time limit is the one that ends a task.
   harmless: /result|soft time limit/,
   part: 'consumer',
   identifyingKeys: [

@@ -177,3 +177,9 @@ test.each([
   // 200 msg/s for 1 h, with keys of 30 B.
   expect(result.text).toContain('reads 21.6 MB');
 });
+
+test('stable event times are not listed as ignored beside a MERGE', async () => {
+  const { text } = await plan('--source kafka --database bigquery --set producer.stableEventTime=true');
+  expect(text).toContain('oldest event alone');
+  expect(text).not.toContain('Ignored');
+});

@@ -5,6 +5,7 @@ import { listUnknownDelays } from '../delivery/unknown-delays.ts';
 import { isCandidate } from '../designs/choices.ts';
 import { listTables } from '../designs/design.ts';
 import { allDesigns } from '../designs/index.ts';
+import { limitsResends } from '../designs/warehouse.ts';
 import { openCauses } from '../evaluation/causes.ts';
 import { evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { unprotectedBy } from '../evaluation/horizons.ts';
@@ -29,7 +30,7 @@ const describeDesigns: Aspect = (context) => {
     .listFigures()
     .filter(({ reads }) => reads.length > 0);
   return [
-    [recommended.key, selected.key, wantsShards(context, selected)],
+    [recommended.key, selected.key, wantsShards(context, selected), limitsResends(context)],
     // What rules out another table decides which one the summary compares.
     allDesigns
       .filter((design) => recommended.tables.length > 0 && design.tables.length > 0 && isCandidate(context, design))

@@ -81,8 +81,8 @@ systems:
         onlyWhen: { path: consumer.onTimeLimit, is: [soft-limit] }
         fact: blocked-in-driver
         text: >-
-          The soft time limit can interrupt the task, or the hard limit still drops it; during a psycopg2 query it
-          cannot, so set a lower statement_timeout
+          Calls into C code, such as psycopg2 queries, have their own timeout, because the soft time limit cannot
+          interrupt them and the hard limit drops the task
       - id: durable-broker
         role: source
         isOfBroker: true

@@ -161,6 +161,8 @@ const marks = new RegExp(
     'sqs',
     'batchSize',
     'startingPosition',
+    String.raw`- stream:\s`,
+    'maximumRe(?:tryAttempts|cordAge)',
     // Exported definitions of RabbitMQ.
     'rabbit_version',
     '"vhost"',
