@@ -44,12 +44,18 @@ export function systemDefaults(named: (path: string) => Statement | undefined): 
   }
   if (found.source !== undefined) layers.push(publishingDefaults(found.source, named));
   const defaults = merge(layers);
-  const [runner, kind] = ['consumer.framework', 'source.kind'].map(
-    (path) => (named(path) ?? defaults.get(path))?.written,
-  );
+  const selecting = ['consumer.framework', 'source.kind'];
+  const [runner, kind] = selecting.map((path) => (named(path) ?? defaults.get(path))?.written);
   const framework = findFramework(runner, found.source?.id, kind);
-  // A framework replaces the broker's own client.
-  if (framework !== undefined) layers.unshift(defaultsOf(framework, 'source', named));
+  // A framework replaces the broker's own client, but not the defaults that selected it.
+  if (framework !== undefined)
+    layers.unshift(
+      new Map(
+        [...defaultsOf(framework, 'source', named)].filter(
+          ([path]) => !selecting.includes(path) || !defaults.has(path),
+        ),
+      ),
+    );
   return { layers, faults, named: found, framework };
 }
 

@@ -69,7 +69,7 @@ systems:
       - &retry-timed-out-task
         id: retry-timed-out-task
         role: source
-        onlyWith: [consumer.timeLimit]
+        onlyWith: [consumer.timeLimit, consumer.onTimeLimit]
         metBy: { path: consumer.onTimeLimit, is: [requeue, soft-limit] }
         fact: hard-time-limit
         text: >-
