@@ -11,6 +11,7 @@ export interface RuleCase {
 }
 
 const dumped = {
+  ...log,
   'source.system': 'kafka',
   'source.partitions': '24',
   'effect.system': 'postgres',
