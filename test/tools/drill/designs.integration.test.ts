@@ -93,7 +93,7 @@ describe.concurrent('a drill', { timeout: 300_000 }, () => {
       }),
       mutate: (statement) => ({
         ...statement,
-        sql: statement.sql.replace(/(?<=epoch FROM |_partition\()\$\d+/, 'greatest(now(), $&::timestamptz)'),
+        sql: statement.sql.replace(/(?<=epoch FROM CAST\(|_partition\()\$\d+/, 'greatest(now(), $&::timestamptz)'),
       }),
     });
     expect(outcome.appliedTwice).toBeGreaterThan(0);
