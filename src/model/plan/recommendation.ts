@@ -73,11 +73,11 @@ function explainChoice(context: DesignContext, design: Design): Rationale {
   return { ...rationale, headline: library.summary, reason: undefined, reasons };
 }
 
+/** On a queue, the condition that the consumers keep up already names the missing input. */
 function uncheckedThroughput({ profile }: DesignContext, design: Design, { feasible }: Feasibility): readonly string[] {
   if (feasible !== null || (design.id !== 'keyed-inbox' && design.id !== 'stored-position')) return [];
-  const inputs =
-    choice(profile, 'source.kind') === 'log' ? 'effect.transactionTime' : 'consumer.workTime and consumer.instances';
-  return [`To check that the consumers keep up with {traffic.peakPerSecond} at peak, set ${inputs}.`];
+  if (choice(profile, 'source.kind') !== 'log') return [];
+  return ['To check that the consumers keep up with {traffic.peakPerSecond} at peak, set effect.transactionTime.'];
 }
 
 function qualify(instruction: string, { limits }: Feasibility, findings: readonly Finding[]): string {
