@@ -102,10 +102,14 @@ const poison = [
   '['.repeat(2000),
 ];
 
+/** Kafka's default limits accept this record, but not with the headers of a dead letter. */
+const largePoison = 'x'.repeat(1_048_000);
+
 const designs = [
   {
     design: 'inbox-table',
     window: '7 days',
+    largeDeadLetter: /^Too large to copy: \S+-0@\d+$/,
     readDeadLetters: async ({ deadLetters }: Deployment) => {
       const { stdout } = await run(programPath('kcat'), ['-Ceq', '-b', broker, '-t', deadLetters.name]);
       // Publishing a dead letter is at least once.
@@ -115,12 +119,13 @@ const designs = [
   {
     design: 'stored-offsets',
     window: '12 min',
+    largeDeadLetter: /^x{1048000}$/,
     readDeadLetters: ({ read }: Deployment) =>
       read(`SELECT coalesce(payload, '') FROM dedup.dead_record ORDER BY record_offset`),
   },
 ];
 
-describe.each(designs)('$design', ({ design, window, readDeadLetters }) => {
+describe.each(designs)('$design', ({ design, window, largeDeadLetter, readDeadLetters }) => {
   let built: Build;
   beforeAll(async () => {
     built = await build(design);
@@ -190,9 +195,9 @@ describe.each(designs)('$design', ({ design, window, readDeadLetters }) => {
     const { child, readLog } = await failOver(example, /Attempt 12 failed .*read-only transaction/);
     await expectPaymentsUpTo(example, 100);
 
-    await topic.send(0, [...listPayments(101, 101), ...poison, ...listPayments(102, 102)]);
+    await topic.send(0, [...listPayments(101, 101), ...poison, largePoison, ...listPayments(102, 102)]);
     await expectPaymentsUpTo(example, 102);
-    expect(await readDeadLetters(example)).toEqual(poison);
+    expect(await readDeadLetters(example)).toEqual([...poison, expect.stringMatching(largeDeadLetter)]);
     expect(readLog()).toMatch(/Dead-lettered \S+-0@\d+: invalid JSON/);
 
     const { release } = await holdBatch(example, 103);

@@ -1,6 +1,7 @@
 package example.ledger;
 
 import jakarta.annotation.PostConstruct;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -8,11 +9,15 @@ import java.util.List;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Profile;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.KafkaOperations;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.ConsumerRecordRecoverer;
 import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
@@ -39,7 +44,26 @@ class InboxListener {
   @Bean
   static ConsumerRecordRecoverer deadLetters(KafkaTemplate<?, ?> kafka) {
     // With -1 the producer chooses, so the topics need not have the same number of partitions.
-    return new DeadLetterPublishingRecoverer(kafka, (record, error) -> new TopicPartition(record.topic() + "-dlt", -1));
+    var publisher = new DeadLetterPublishingRecoverer(kafka, (record, error) -> new TopicPartition(record.topic() + "-dlt", -1)) {
+      /** Spring's own version drops the cause if the producer rejects the record. */
+      @Override
+      protected void publish(ProducerRecord<Object, Object> letter, KafkaOperations<Object, Object> template, ConsumerRecord<?, ?> record) {
+        template.send(letter).join();
+      }
+    };
+    return (record, error) -> {
+      try {
+        publisher.accept(record, error);
+      } catch (RuntimeException e) {
+        if (!(NestedExceptionUtils.getMostSpecificCause(e) instanceof RecordTooLargeException)) {
+          throw e;
+        }
+        // The added headers can take a record over the size limit, and no retry would succeed.
+        var reference = "Too large to copy: %s-%d@%d".formatted(record.topic(), record.partition(), record.offset());
+        publisher.accept(new ConsumerRecord<>(record.topic(), record.partition(), record.offset(), null,
+            reference.getBytes(StandardCharsets.UTF_8)), error);
+      }
+    };
   }
 
   @PostConstruct
