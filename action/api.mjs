@@ -8,6 +8,33 @@ const retryDelays = [1000, 2000, 4000];
 export class UnavailableError extends Error {}
 
 /**
+ * When each rate-limited token may be used again. GitHub may ban a client that does not wait.
+ * @type {Map<string, number>}
+ */
+const limitedUntil = new Map();
+
+const minute = 60_000;
+/** A limit can last an hour, so a job waits for only this many milliseconds in total. */
+let remainingWait = minute;
+
+/** @param {string} token */
+async function waitForLimit(token) {
+  const wait = (limitedUntil.get(token) ?? 0) - Date.now();
+  if (wait <= 0) return;
+  if (wait > remainingWait) throw new UnavailableError(`the API's rate limit ends in ${Math.ceil(wait / 1000)} s`);
+  remainingWait -= wait;
+  await setTimeout(wait);
+}
+
+/** @param {Headers} headers of a response that reports a rate limit */
+function readLimitEnd(headers) {
+  const after = headers.get('retry-after');
+  const reset = headers.get('x-ratelimit-remaining') === '0' ? Number(headers.get('x-ratelimit-reset')) * 1000 : 0;
+  const end = after === null ? reset : Date.now() + Number(after) * 1000 || Date.parse(after);
+  return end || Date.now() + minute;
+}
+
+/**
  * Starts again while the API is unavailable. A failed request may have been applied, so `run` must be idempotent.
  * @template T
  * @param {() => Promise<T>} run
@@ -50,6 +77,7 @@ export async function listPages(token, url) {
 /** @param {string} token @param {string} method @param {string} url @param {object} [body] */
 async function send(token, method, url, body) {
   const request = `${method} ${new URL(url).pathname}`;
+  await waitForLimit(token);
   const response = await fetch(url, {
     method,
     headers: new Headers({
@@ -69,6 +97,7 @@ async function send(token, method, url, body) {
   const { status, headers } = response;
   // GitHub also reports a rate limit as 403.
   const isLimited = status === 429 || headers.has('retry-after') || headers.get('x-ratelimit-remaining') === '0';
+  if (isLimited) limitedUntil.set(token, readLimitEnd(headers));
   const message = `${request} returned ${status}`;
   throw status >= 500 || isLimited ? new UnavailableError(message) : new Error(message);
 }

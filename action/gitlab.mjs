@@ -40,6 +40,12 @@ function openThread() {
   };
 }
 
+if (token === '' && mergeRequest !== '' && !/^false$/i.test(readInput('comment'))) {
+  console.error(
+    'warning: No comment is posted, because DEDUP_PLANNER_TOKEN is empty. If you have set it, clear "Protect variable".',
+  );
+}
+
 // Artifacts must be inside the checkout, where `check` skips hidden directories.
 const reports = resolve('.dedup-planner-reports');
 rmSync(reports, { recursive: true, force: true });

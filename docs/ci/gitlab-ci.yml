@@ -1,6 +1,18 @@
-# Copy this job into .gitlab-ci.yml. Set the URL of dedup-planner and the full SHA of one of its commits,
-# and replace `services` with your profile directory.
+# Copy both `workflow` and the job into .gitlab-ci.yml. The job alone would start a second pipeline without your
+# tests, and "Pipelines must succeed" would then allow a merge although they fail.
+# If you already have `workflow: rules`, put the first two rules before yours.
+# A test job with its own `rules` or `only` must also be allowed to run in merge request pipelines.
+workflow:
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH && $CI_OPEN_MERGE_REQUESTS
+      when: never
+    - when: always
+
+# Set the URL of dedup-planner and the full SHA of one of its commits, and replace `services` with your profile directory.
 # A comment needs an access token with the scope api, kept as the masked variable DEDUP_PLANNER_TOKEN.
+# The variable must not be protected, or ordinary merge requests cannot see it. Anyone who can push a branch can
+# therefore use the token, so give it only the Reporter role in this project.
 # Use a project access token or, on the free tier of GitLab.com, the personal access token of a bot account.
 deduplication:
   image: node:24

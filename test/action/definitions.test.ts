@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { action, readProjectFile, templateSteps } from './definitions.ts';
 
 test('inputs reach the shell only through environment variables', () => {
@@ -16,4 +17,13 @@ test('the manual names every input and output', () => {
   const page = readProjectFile('docs/ci.md');
   expect(page).toContain('OWNER/dedup-planner@COMMIT');
   for (const name of Object.keys({ ...action.inputs, ...action.outputs })) expect(page).toContain(`\`${name}\``);
+});
+
+// GitLab runs jobs without rules in a merge request pipeline only if the workflow has rules.
+test('the GitLab example moves the other jobs into the merge request pipeline, and keeps other pipelines', () => {
+  expect(parse(readProjectFile('docs/ci/gitlab-ci.yml'))).toHaveProperty('workflow.rules', [
+    { if: '$CI_PIPELINE_SOURCE == "merge_request_event"' },
+    { if: expect.stringMatching(/"push".*CI_OPEN_MERGE_REQUESTS/), when: 'never' },
+    { when: 'always' },
+  ]);
 });

@@ -25,6 +25,9 @@ export class Host {
   rejectWith: number | undefined;
   /** For each of the next writes, whether it is applied before a gateway answers 502. */
   readonly outages: ('lost' | 'applied')[] = [];
+  /** The answers to the next requests of the API. */
+  readonly limits: Answer[] = [];
+  readonly requestTimes: number[] = [];
   writes = 0;
   /** The host is also a proxy for itself. */
   tunnels = 0;
@@ -64,6 +67,9 @@ export class Host {
       const pack = this.#git(['upload-pack', '--stateless-rpc', ...(isFirst ? ['--advertise-refs'] : []), '.'], input);
       return [200, pack, { 'content-type': `application/x-git-upload-pack-${isFirst ? 'advertisement' : 'result'}` }];
     }
+    this.requestTimes.push(Date.now());
+    const limit = this.limits.shift();
+    if (limit !== undefined) return limit;
     const author = accounts.get(authorization);
     if (author === undefined) return [401, {}];
     const route = `${request.method} ${url.pathname}`

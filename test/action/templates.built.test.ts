@@ -78,6 +78,25 @@ describe.each(platforms)('the %s template', (platform) => {
     expect(pipeline.host.outages).toEqual([]);
   });
 
+  shared('sends nothing until a short rate limit has ended', async () => {
+    const pipeline = await Pipeline.open(unsafe);
+    pipeline.host.limits.push([403, {}, { 'retry-after': '3' }]);
+    await pipeline[platform]();
+    const [first = 0, second = 0] = pipeline.host.requestTimes;
+    expect(second - first).toBeGreaterThanOrEqual(3000);
+    expect(pipeline.comment).toContain('1 failed');
+  });
+
+  shared.each([{ 'retry-after': '600' }, { 'x-ratelimit-remaining': '0', 'x-ratelimit-reset': '9999999999' }])(
+    'does not retry after %j',
+    async (headers) => {
+      const pipeline = await Pipeline.open(unsafe);
+      pipeline.host.limits.push([429, {}, headers]);
+      expect(await pipeline[platform]()).toMatchObject({ code: 1, log: expect.stringContaining('rate limit ends in') });
+      expect(pipeline.host.requestTimes).toHaveLength(1);
+    },
+  );
+
   it('finds its comment on the third page, and leaves copies and other workflows alone', async () => {
     const pipeline = await Pipeline.open(safe);
     await pipeline[platform]();
@@ -117,6 +136,7 @@ describe('the GitLab job', () => {
     expect(code, log).toBe(0);
     expect(log).toContain(`Baseline: ${main}`);
     expect(log).not.toContain('Could not comment');
+    expect(log).toMatch(/DEDUP_PLANNER_TOKEN is empty.*Protect variable/);
   });
 
   it('asks for a baseline outside a merge request', async () => {
