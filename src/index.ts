@@ -5,14 +5,20 @@ import { profileSources, readProfile } from './files/profile-files.ts';
 import { pageAsset } from './generated/page-asset.ts';
 import type { Plan } from './model/index.ts';
 import type { Profile } from './model/inputs.ts';
-import { loadProfile as load, type ProfileRequest, type ProfileText, type ProfileValues } from './profile/index.ts';
+import {
+  loadProfile as load,
+  readStatedInputs,
+  type ProfileRequest,
+  type ProfileText,
+  type ProfileValues,
+} from './profile/index.ts';
 import { InputsWithFormerPaths } from './profile/migration.ts';
 import { renderFullText } from './report/plan/full-text.ts';
 import { renderExplanation } from './report/explain/explain.ts';
 import { renderPage } from './report/html/page.ts';
 import { renderJson as renderJsonAs } from './report/plan/json.ts';
 import { renderText as renderTextOn } from './report/plan/text.ts';
-import type { Settings } from './library/settings.ts';
+import { selectReading, type Settings } from './library/settings.ts';
 import { refuseConflicts, selectVariant } from './tools/settings/select-variant.ts';
 import { version } from './version.ts';
 import type { CheckedValues } from './profile/given-tree.ts';
@@ -119,15 +125,12 @@ export function loadProfile<const Values extends ProfileValues>({
   if (file !== undefined && text !== undefined) throw new TypeError('loadProfile takes a file or a text, not both');
   const cwd = process.cwd();
   const profile = file === undefined ? named(text) : readProfile(file, cwd);
-  const variant = settings && selectVariant(settings.reading);
+  const own = { ...(values === undefined ? {} : { values }), ...(profile === undefined ? {} : { profile }) };
+  const sources = profileSources(cwd);
+  const variant = settings && selectVariant(selectReading(settings, readStatedInputs(own, sources)));
   const loaded = load(
-    {
-      ...(variant && { settings: variant.layer }),
-      ...(values === undefined ? {} : { values }),
-      ...(profile === undefined ? {} : { profile }),
-      ...(preset === undefined ? {} : { preset }),
-    },
-    profileSources(cwd),
+    { ...own, ...(variant && { settings: variant.layer }), ...(preset === undefined ? {} : { preset }) },
+    sources,
   );
   if (variant !== undefined) refuseConflicts(variant, loaded);
   return { ...loaded, inputs: new InputsWithFormerPaths(loaded.inputs) };

@@ -6,7 +6,7 @@ export const slow: readonly string[] = [
   'cases/verify.built',
   'cli/process.built',
   'cli/commands/{accept,answer,catalogue,cost,headline,init,init-deploys,next-step}',
-  'cli/commands/{check,check-baseline,check-comment,check-evasion,check-files,check-guarantee}',
+  'cli/commands/{check,check-baseline,check-comment,check-evasion,check-files,check-from,check-guarantee,check-shared}',
   'cli/commands/{sensitivity,settings,solve-cost,store-figures,sweep}',
   'cli/help/{hostile-names,suggestions}',
   'cli/output/{broken-output.built,overwriting,save-profile,spared-inputs}',

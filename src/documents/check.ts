@@ -6,15 +6,16 @@ import {
   budget,
   count,
   described,
-  type DocumentOf,
   documentSchema,
   flag,
   level,
   namedDesign,
   number,
   protection,
+  replacedBudgets,
   text,
   texts,
+  type DocumentOf,
 } from './document.ts';
 import { summary } from './summary.ts';
 
@@ -65,6 +66,9 @@ const profile = v.object({
   name: v.exactOptional(text),
   summary: v.exactOptional(summary),
   status: described(v.picklist(['ok', 'warning', 'failure', 'error']), 'error: it could not be planned.'),
+  shards: v.exactOptional(
+    described(count, 'If there are several. In the summary, disk, ram, vcpus and iops are per shard.'),
+  ),
   passes: flag,
   safe: v.exactOptional(described(flag, 'As verdict.safe in its plan.')),
   figures,
@@ -88,7 +92,7 @@ const profile = v.object({
   ),
   protection: v.exactOptional(protection),
   subject: v.exactOptional(
-    v.pipe(v.string(), v.description('The file with #NAME, if --from gives it several queues or consumers.')),
+    v.pipe(v.string(), v.description('The file with #NAME, if its configuration has several queues or consumers.')),
   ),
   unpinned: v.exactOptional(
     described(
@@ -99,6 +103,7 @@ const profile = v.object({
   accepted: v.exactOptional(v.array(v.object({ ...acceptance.entries, place: remark.place }))),
   findings: v.array(v.object({ rule: text, level, message: text, advice: v.exactOptional(text), ...remark })),
   budgets: v.array(v.object({ ...budget.entries, ...remark })),
+  replacedBudgets,
   faults,
 });
 

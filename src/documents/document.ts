@@ -156,3 +156,10 @@ export const memoryWindow = v.object({
   countLimit: v.exactOptional(number),
   countOf: v.exactOptional(text),
 });
+
+export const replacedBudgets = v.exactOptional(
+  described(
+    v.array(budget),
+    'Inherited budgets that the profile replaced and exceeds. They do not affect the exit code.',
+  ),
+);

@@ -17,7 +17,6 @@ import {
   budget,
   described,
   designKey,
-  type DocumentOf,
   documentSchema,
   flag,
   guarantee,
@@ -27,9 +26,11 @@ import {
   namedDesign,
   number,
   origin,
+  replacedBudgets,
   spread,
   text,
   texts,
+  type DocumentOf,
   unit,
 } from './document.ts';
 import { cost, provisioning } from './cost.ts';
@@ -352,6 +353,7 @@ export const planSchema = documentSchema(
     ),
     unused: v.exactOptional(v.array(described(unusedInput, 'A stated input of which no value would change the plan.'))),
     budgets: v.exactOptional(v.array(budget)),
+    replacedBudgets,
     uncertainty: v.exactOptional(uncertainty),
   },
 );

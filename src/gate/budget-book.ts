@@ -1,4 +1,4 @@
-import type { Origin, Profile } from '../model/inputs.ts';
+import type { Origin, Profile, ResolvedInput } from '../model/inputs.ts';
 import { FaultList } from '../profile/fault-list.ts';
 import { type Fault, InputError, type ProfileText } from '../profile/index.ts';
 import type { SourcePosition, Tree } from '../profile/tree.ts';
@@ -22,7 +22,7 @@ export class BudgetBook {
    */
   ofProfile(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
     try {
-      return this.ofStatements(profileStatements(profile, []));
+      return this.ofStatements(profileStatements(profile.inputs.get('budgets'), []));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       return this.ofProfileByLine(profile, text);
@@ -31,9 +31,18 @@ export class BudgetBook {
 
   /** The same, each on its own line, which costs another reading of the text. */
   ofProfileByLine(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
-    const origin = profile.inputs.get('budgets')?.origin;
+    const input = profile.inputs.get('budgets');
+    const origin = input?.origin;
     const isOwn = origin?.kind === 'file' && origin.file === text?.name;
-    return this.ofStatements(profileStatements(profile, isOwn && text !== undefined ? positionsIn(text) : []));
+    return this.ofStatements(profileStatements(input, isOwn && text !== undefined ? positionsIn(text) : []));
+  }
+
+  /** The inherited budgets that the profile replaced. They are not enforced, so an invalid one is no error. */
+  listReplaced({ replacedBudgets = [] }: Profile): readonly Budget[] {
+    return replacedBudgets
+      .flatMap((input) => profileStatements(input, []))
+      .map((written) => this.#read(written))
+      .flatMap((reading) => (reading.ok ? reading.budgets : []));
   }
 
   ofStatements(statements: readonly PlacedStatement[]): readonly Budget[] {
@@ -49,8 +58,10 @@ export class BudgetBook {
   }
 }
 
-function profileStatements(profile: Profile, positions: readonly (SourcePosition | undefined)[]): PlacedStatement[] {
-  const input = profile.inputs.get('budgets');
+function profileStatements(
+  input: ResolvedInput | undefined,
+  positions: readonly (SourcePosition | undefined)[],
+): PlacedStatement[] {
   if (input === undefined || typeof input.value !== 'object') return [];
   const records = input.value.filter((item) => typeof item === 'object');
   return records.map((record, index): PlacedStatement => {

@@ -30,8 +30,16 @@ function listProposals({ findings, profile }: Plan): readonly Candidate[] {
 
 function undo({ path }: InputChange, base: Profile, head: Profile): FixStep {
   const before = base.inputs.get(path);
-  const isAdded =
-    head.inputs.get(path)?.origin.kind === 'file' && before?.origin.kind !== 'file' && before?.origin.kind !== 'preset';
+  const origin = head.inputs.get(path)?.origin;
+  // The old value in the profile would only hide the edit of the configuration.
+  if (origin?.kind === 'setting' && before?.origin.kind === 'setting')
+    return {
+      kind: 'restore',
+      path,
+      key: nameKey(path, base),
+      text: `undo the change to ${origin.setting} (${origin.file}:${origin.line})`,
+    };
+  const isAdded = origin?.kind === 'file' && before?.origin.kind !== 'file' && before?.origin.kind !== 'preset';
   // One spelling of a design can say more than its value, such as how its table is cleaned.
   const isWord = typeof before?.value === 'string';
   return before === undefined || isAdded

@@ -1,6 +1,15 @@
 import {
-  type Acceptance,
   assessProtection,
+  countShards,
+  headlineMetric,
+  listObjections,
+  publishesOnly,
+  readHeadline,
+  readResults,
+  summarize,
+  summarizeFindings,
+  summarizeProtection,
+  type Acceptance,
   type BudgetOutcome,
   type FilePlace,
   type Fleet,
@@ -14,14 +23,8 @@ import {
   type FleetStatus,
   type FleetTotals,
   type Gate,
-  headlineMetric,
   type Level,
-  listObjections,
   type Plan,
-  readHeadline,
-  summarize,
-  summarizeFindings,
-  summarizeProtection,
 } from '../model/index.ts';
 import { fleetFigures, isDefault, levels, summedFigures } from '../model/inputs.ts';
 import type { FailurePolicy } from './fail-on.ts';
@@ -74,6 +77,7 @@ export function fleetRow(
   const { assessment } = plan;
   const unpinned = listUnpinned(plan);
   const headlineCost = plan.figures.get(headlineMetric(plan.profile))?.value;
+  const shards = countShards(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
   const atLeast = kept.filter((id) => plan.figures.get(id)?.bound === 'at-least');
   return {
     profile,
@@ -84,6 +88,8 @@ export function fleetRow(
     safe: plan.verdict.safe,
     figures: figuresOf(plan),
     headline: readHeadline(plan),
+    results: readResults(plan),
+    ...(shards > 1 && { shards }),
     ...(headlineCost !== undefined && { headlineCost }),
     ...(atLeast.length > 0 && { atLeast }),
     recommendation: recommendationOf(plan),
@@ -93,6 +99,7 @@ export function fleetRow(
     findings,
     ...(plan.accepted && { accepted: plan.accepted.map((entry) => fleetAcceptance(entry, plan, options)) }),
     budgets,
+    ...(gate.replaced && { replacedBudgets: gate.replaced }),
     faults: [],
   };
 }

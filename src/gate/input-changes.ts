@@ -17,8 +17,15 @@ function counting(profile: Profile, path: string): ResolvedInput | undefined {
   return applies(profile, path) ? profile.inputs.get(path) : undefined;
 }
 
+/** Records from configuration files include their lines, which move when another service's part of the file is edited. */
+const describeValue = (input: ResolvedInput | undefined): string =>
+  JSON.stringify([input?.value, input?.range], Array.isArray(input?.value) ? omitPlaces : undefined);
+
+const omitPlaces = (key: string, value: unknown): unknown =>
+  key === 'at' ? undefined : typeof value === 'string' ? value.replaceAll(/\([^()]+:\d+\)/g, '') : value;
+
 const isSame = (one: ResolvedInput | undefined, other: ResolvedInput | undefined): boolean =>
-  JSON.stringify([one?.value, one?.range]) === JSON.stringify([other?.value, other?.range]);
+  describeValue(one) === describeValue(other);
 
 function isWritten(input: ResolvedInput | undefined): boolean {
   if (input === undefined) return false;

@@ -47,7 +47,12 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
   );
   const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
   const all = [...given, ...book.ofProfile(plan.profile, undefined)];
-  const judged = judgeGate(plan, all, base === undefined ? noBaseline : { kind: 'plan', ...base });
+  const judged = judgeGate(
+    plan,
+    all,
+    base === undefined ? noBaseline : { kind: 'plan', ...base },
+    book.listReplaced(plan.profile),
+  );
   const options = { policy: choosePolicy(failOn), fill: fillRounded };
   return fleetRow(plan.profile.name ?? 'profile', judged.plan, judged.gate, options, judged.protection);
 }

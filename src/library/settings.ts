@@ -1,3 +1,5 @@
+import { profileSources, readProfile } from '../files/profile-files.ts';
+import type { Layer } from '../profile/merge.ts';
 import type { SettingsDocument } from '../tools/settings/document.ts';
 import type { SettingsReading } from '../tools/settings/index.ts';
 import { version } from '../version.ts';
@@ -10,22 +12,32 @@ export interface Settings {
   readonly reading: SettingsReading;
 }
 
+/** Kept apart from `Settings`, which a program may clone or send to a worker. */
+const selectors = new WeakMap<SettingsReading, (stated: Layer) => SettingsReading>();
+
+/** The settings without those of other brokers than the stated one. */
+export const selectReading = ({ reading }: Settings, stated: Layer): SettingsReading =>
+  selectors.get(reading)?.(stated) ?? reading;
+
 /**
  * Reads configuration files, SQL migrations, directories, globs or a database URL. `tables` is like `--table`.
- * `FILE#NAME` selects one of several queues or consumers.
+ * `FILE#NAME` selects one of several queues or consumers. `profile` is a file whose key `from` names more paths.
  * @throws InputError if a named file is missing or invalid.
  */
 export async function readSettings(
   paths: string | readonly string[],
-  { cwd = process.cwd(), tables = [] }: { readonly cwd?: string; readonly tables?: readonly string[] } = {},
+  {
+    cwd = process.cwd(),
+    tables = [],
+    profile,
+  }: { readonly cwd?: string; readonly tables?: readonly string[]; readonly profile?: string } = {},
 ): Promise<Settings> {
-  const { readSettingsSources } = await import('../tools/settings/files/settings-sources.ts');
+  const { ProfileSettings } = await import('../tools/settings/files/profile-settings.ts');
   const { settingsDocument } = await import('../tools/settings/report.ts');
-  const { reading, unread } = await readSettingsSources([paths].flat(), {
-    cwd,
-    tables,
-    env: process.env,
-    filesRead: new Set(),
-  });
+  const { findStatedBroker } = await import('../tools/settings/stated-broker.ts');
+  const reader = new ProfileSettings({ cwd, tables, env: process.env, filesRead: new Set() });
+  const request = profile === undefined ? {} : { profile: readProfile(profile, cwd) };
+  const { reading, forBroker, unread } = await reader.read([paths].flat(), request, profileSources(cwd));
+  selectors.set(reading, (stated) => forBroker(findStatedBroker(stated)));
   return { document: settingsDocument(reading, unread, version), reading };
 }

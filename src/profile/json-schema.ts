@@ -19,12 +19,23 @@ export function profileShape(): Shape {
     ['description'],
     described(v.string(), { title: 'description', description: 'A one-sentence description of the workload.' }),
   );
+  const paths = v.union([v.string(), v.array(v.string())]);
   root.set(
     ['extends'],
-    described(v.string(), {
+    described(paths, {
       title: 'extends',
-      description: 'A preset, or a file relative to this one. Its values apply unless this profile overrides them.',
+      description:
+        'A preset, a file relative to this one, or a list in which later files win. This profile overrides their values.',
       examples: ['payments-ledger', './base.yaml'],
+    }),
+  );
+  root.set(
+    ['from'],
+    described(paths, {
+      title: 'from',
+      description:
+        'The configuration of this service: files, directories or globs relative to this file. #NAME selects a queue, client or environment.',
+      examples: ['../infra#orders'],
     }),
   );
   for (const [path, declaration] of Object.entries<InputDeclaration>(inputs)) {

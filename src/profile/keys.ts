@@ -2,14 +2,18 @@ import { inputAt, inputPaths } from '../model/inputs.ts';
 import { resolveKey } from './short-names.ts';
 
 /** What stands beside the sections at the top of a profile. */
-export const HEADINGS = ['name', 'description', 'extends'] as const;
+export const HEADINGS = ['name', 'description', 'extends', 'from'] as const;
+
+export type Heading = (typeof HEADINGS)[number];
+
+export const isHeading = (key: string): key is Heading => HEADINGS.some((heading) => heading === key);
 
 /** Every section of a profile: `workload`, `inbox`, `inbox.key`. */
 export const sections: ReadonlySet<string> = new Set(inputPaths.flatMap(sectionsAbove));
 
 /** Whether a path is an input, a section or a heading, in this release or an earlier one. */
 export const isProfileKey = (path: string): boolean =>
-  inputAt(resolveKey(path)) !== undefined || sections.has(path) || HEADINGS.some((heading) => heading === path);
+  inputAt(resolveKey(path)) !== undefined || sections.has(path) || isHeading(path);
 
 /** The keys that a section takes, in reading order; the top of the profile is the section ''. */
 export function keysOf(section: string): string[] {

@@ -31,11 +31,10 @@ export interface Chain {
   /** How many of the layers are files; presets come after them. */
   readonly files: number;
   readonly faults: readonly Fault[];
-  /** Some text of the chain could not be read, so what it says is unknown. */
-  readonly unreadable: boolean;
 }
 
 const LONGEST_CHAIN = 16;
+const MOST_EXTENDED = 100;
 
 interface Link {
   readonly name: string;
@@ -43,9 +42,19 @@ interface Link {
   readonly preset: boolean;
 }
 
-/** Reads a profile from a file, and whatever it extends. */
-export const readFileChain = (text: ProfileText, sources: ProfileSources): Chain =>
-  readChain({ ...text, preset: false }, sources);
+const chains = new WeakMap<ProfileText, { readonly sources: ProfileSources; readonly chain: Chain }>();
+
+/** Reads a profile from a file, and whatever it extends. It is parsed once, although `from` is needed before the rest. */
+export function readFileChain(text: ProfileText, sources: ProfileSources): Chain {
+  const known = chains.get(text);
+  const chain = known?.sources === sources ? known.chain : readChain({ ...text, preset: false }, sources);
+  chains.set(text, { sources, chain });
+  return chain;
+}
+
+/** The paths under `from`, each with the file that states it. As with other keys, the most specific file decides. */
+export const listFromPaths = ({ layers }: Chain): readonly ProfileHeading[] =>
+  layers.find(({ headings }) => headings.has('from'))?.headings.get('from') ?? [];
 
 /** Reads a preset, and whatever it extends. A name that no preset has is a fault of the `--preset` flag. */
 export function readPresetChain(name: string, sources: ProfileSources): Chain {
@@ -56,41 +65,51 @@ export function readPresetChain(name: string, sources: ProfileSources): Chain {
     layers: [],
     files: 0,
     faults: [unknownPreset(name, names, { place: '--preset' }, `--preset ${names[0] ?? 'payments-ledger'}`)],
-    unreadable: true,
   };
 }
 
+const isSameLink = (one: Link, other: Link): boolean => one.name === other.name && one.preset === other.preset;
+
+/** A base that several files share counts once, below all of them, so that it cannot undo what one of them overrides. */
 function readChain(first: Link, sources: ProfileSources): Chain {
-  const layers: Statements[] = [];
+  const files: Statements[] = [];
+  const presets: Statements[] = [];
   const faults: Fault[] = [];
-  const visited: Link[] = [];
-  let unreadable = false;
-  let next: Link | undefined = first;
-
-  while (next !== undefined) {
-    const link: Link = next;
-    visited.push(link);
-    next = undefined;
-    const { statements, faults: own } = visited.length > 1 || link.preset ? readBase(link, sources) : readLink(link);
+  const seen: Link[] = [];
+  const visit = (link: Link, above: readonly Link[]): void => {
+    if (seen.some((other) => isSameLink(link, other))) return;
+    seen.push(link);
+    const { statements, faults: own } = above.length > 0 || link.preset ? readBase(link, sources) : readLink(link);
     faults.push(...own);
-    if (statements === undefined) {
-      unreadable = true;
-      break;
-    }
-    layers.push(statements);
-
-    const base = statements.headings.get('extends');
-    if (base === undefined) break;
+    if (statements === undefined) return;
+    const path = [...above, link];
+    let hasFile = false;
     try {
-      next = follow(base, link, visited, sources);
+      for (const base of statements.headings.get('extends') ?? []) {
+        if (seen.length > MOST_EXTENDED) throw reject(base, `the profile extends more than ${MOST_EXTENDED} others`);
+        const next = follow(base, link, path, sources);
+        if (next.preset && hasFile) throw reject(base, 'a preset cannot override a file', 'presets first, then files');
+        hasFile ||= !next.preset;
+        visit(next, path);
+      }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       faults.push(...error.faults);
-      unreadable = true;
     }
-  }
-  return { layers, files: visited.filter(({ preset }) => !preset).length, faults, unreadable };
+    (link.preset ? presets : files).unshift(statements);
+  };
+  visit(first, []);
+  return { layers: [...files, ...presets], files: files.length, faults };
 }
+
+const reject = (
+  heading: ProfileHeading,
+  message: string,
+  expected = 'a short extends chain without cycles',
+): InputError =>
+  new InputError([
+    { ...whereOf(heading), given: heading.text, message, expected, example: 'extends: payments-ledger' },
+  ]);
 
 interface LinkReading {
   readonly statements: Statements | undefined;
@@ -136,24 +155,11 @@ function readBase(link: Link, sources: ProfileSources): LinkReading {
 
 /** The text that an `extends` names; throws an InputError when there is none or the chain bites its tail. */
 function follow(heading: ProfileHeading, from: Link, visited: readonly Link[], sources: ProfileSources): Link {
-  const { text: target } = heading;
   const next = find(heading, from, sources);
   const chain = [...visited, next].map(({ name }) => name).join(' → ');
-  const refuse = (message: string): never => {
-    throw new InputError([
-      {
-        ...whereOf(heading),
-        given: target,
-        message,
-        expected: 'a short extends chain without cycles',
-        example: 'extends: payments-ledger',
-      },
-    ]);
-  };
-  if (visited.some(({ name, preset }) => name === next.name && preset === next.preset)) {
-    refuse(`the profile extends itself: ${chain}`);
-  }
-  if (visited.length >= LONGEST_CHAIN) refuse(`the extends chain is longer than ${LONGEST_CHAIN} profiles: ${chain}`);
+  if (visited.some((link) => isSameLink(link, next))) throw reject(heading, `the profile extends itself: ${chain}`);
+  if (visited.length >= LONGEST_CHAIN)
+    throw reject(heading, `the extends chain is longer than ${LONGEST_CHAIN} profiles: ${chain}`);
   return next;
 }
 

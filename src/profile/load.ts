@@ -14,7 +14,14 @@ import { foreignCommitRule, inconsistencies, nothingGiven } from './consistency.
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';
 import { flagTree, type FlagValue, type ProfileValues, programTree } from './given-tree.ts';
-import { type Chain, type ProfileSources, type ProfileText, readFileChain, readPresetChain } from './layers.ts';
+import {
+  listFromPaths,
+  readFileChain,
+  readPresetChain,
+  type Chain,
+  type ProfileSources,
+  type ProfileText,
+} from './layers.ts';
 import { resolveLibrary, withoutReplaced } from './library-defaults.ts';
 import { contradictions, type Layer, merge, unifyTimeouts } from './merge.ts';
 import { withoutOutdated } from './derived-horizons.ts';
@@ -24,7 +31,7 @@ import { withTypedNames } from './typed-names.ts';
 import { defaultStore, designConflicts, unifyStore, withoutOverridden } from './reconcile.ts';
 import { findTableFaults } from './table-faults.ts';
 import { scalar } from './tree.ts';
-import { byDefault, inFile, inFlag, inProgram } from './provenance.ts';
+import { byDefault, inFile, inFlag, inProgram, whereOf } from './provenance.ts';
 import { type ProfileHeading, readStatements, type Statements } from './statements.ts';
 import { readValue } from './value.ts';
 import { readYaml } from './yaml-tree.ts';
@@ -94,6 +101,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const { store, ...prices } = resolvePricing(merged, sources, request.base);
   if (store !== undefined) merged.set(store.path, store);
   const named = withTypedNames(systems.named, request.flags ?? []);
+  const [, ...replacedBudgets] = written.flatMap((layer) => layer.get('budgets') ?? []);
   return {
     ...withMeasuredWindow(withoutOutdated(profileOf(merged, spoken, named, request.base))),
     ...(systems.framework && { framework: systems.framework }),
@@ -101,6 +109,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
     ...listVariants(named),
     ...library.records,
     ...prices,
+    ...(replacedBudgets.length > 0 && { replacedBudgets }),
   };
 }
 
@@ -147,7 +156,8 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   const faults = [
     ...chains.flatMap((chain) => chain.faults),
     ...found.inOrder(),
-    ...extendsElsewhere([...flags, ...(program ? [program] : [])]),
+    ...[...flags, ...(program ? [program] : [])].flatMap(rejectFileKeys),
+    ...(request.settings === undefined ? chains.flatMap(listFromPaths).slice(0, 1).map(reportUnread) : []),
   ];
   const written = withoutReplaced(omitInputs(unifyStore(settled.layers), request.unset ?? []));
   // A value that could not be read would seem to be missing.
@@ -186,7 +196,11 @@ export function isProfile(text: ProfileText): boolean {
   if (tree === undefined) return false;
   const { byPath, headings } = readStatements(tree, '', provenance, faults);
   const hasPath = [...byPath.values()].some(({ short }) => short === undefined || short.name === short.path);
-  if (hasPath || headings.has('extends')) return true;
+  // The configuration of a linter or compiler can extend a list too.
+  const bases = headings.get('extends') ?? [];
+  const isList =
+    tree.kind === 'mapping' && tree.entries.some(({ key, value }) => key === 'extends' && value.kind === 'list');
+  if (hasPath || (bases.length > 0 && (!isList || faults.inOrder().length === 0))) return true;
   // Other tools have keys such as `database` and `partitions` too, so those count only as the majority.
   const keys = tree.kind === 'mapping' ? tree.entries.filter(({ key }) => !headings.has(key)) : [];
   return byPath.has('workload.throughput') || 2 * byPath.size > keys.length;
@@ -196,7 +210,7 @@ export function isProfile(text: ProfileText): boolean {
 export function readProfileName({ name, text }: ProfileText): string | undefined {
   const faults = new FaultList();
   const tree = readYaml(text, inFile(name), faults);
-  return tree && readStatements(tree, '', inFile(name), faults).headings.get('name')?.text;
+  return tree && readStatements(tree, '', inFile(name), faults).headings.get('name')?.[0]?.text;
 }
 
 function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): Statements {
@@ -206,16 +220,31 @@ function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): 
   return { byPath: new Map(), headings: new Map(), deprecations: [] };
 }
 
-/** Only a text can extend: a flag has `--preset` for it, and a program passes a profile or a preset. */
-function extendsElsewhere(voices: readonly Statements[]): Fault[] {
-  return voices.flatMap(({ headings }) => {
-    const heading = headings.get('extends');
-    if (heading === undefined) return [];
-    const { place, text } = heading;
-    const message = 'extends can only be used in a profile file';
-    return [{ place, given: text, message, expected: 'a preset', example: `--preset ${quoteForShell(text)}` }];
-  });
+/** Their paths are relative to a file. A command line has flags for them, and a program has arguments. */
+function rejectFileKeys({ headings }: Statements): Fault[] {
+  return [
+    ...(headings.get('extends') ?? []).map(({ place, text }) => ({
+      place,
+      given: text,
+      message: 'extends can only be used in a profile file',
+      expected: 'a preset',
+      example: `--preset ${quoteForShell(text)}`,
+    })),
+    // The value is not quoted, because it may be a URL with a password.
+    ...(headings.get('from') ?? []).map(({ place }) => ({
+      place,
+      message: 'from can only be used in a profile file, so its files cannot be read here',
+      example: 'dedup-planner plan --from infra',
+    })),
+  ];
 }
+
+const reportUnread = (heading: ProfileHeading): Fault => ({
+  ...whereOf(heading),
+  message: 'names configuration files, which cannot be read here',
+  expected: 'the command line, or a program that reads them first',
+  example: 'loadProfile({ file, settings: await readSettings([], { profile: file }) })',
+});
 
 function profileOf(
   merged: ReadonlyMap<string, Statement>,
@@ -277,7 +306,7 @@ function layerOfSettings(inputs: ReadonlyMap<string, SettingsValue>, others: Lay
 }
 
 const headingOf = (heading: string, spoken: readonly Statements[]): ProfileHeading | undefined =>
-  spoken.map(({ headings }) => headings.get(heading)).find((found) => found !== undefined);
+  spoken.map(({ headings }) => headings.get(heading)?.[0]).find((found) => found !== undefined);
 
 const defaults: Layer = new Map(inputPaths.flatMap((path) => declaredDefault(path, inputAt(path))));
 

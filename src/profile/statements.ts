@@ -2,7 +2,7 @@ import { inputAt, type InputDeclaration, inputs } from '../model/inputs.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { type FaultList, MOST_KEPT } from './fault-list.ts';
-import { firstWord, HEADINGS, isProfileKey, keysOf, sections, splitAtKnownSection } from './keys.ts';
+import { firstWord, isHeading, isProfileKey, keysOf, sections, splitAtKnownSection, type Heading } from './keys.ts';
 import { type Entry, type Scalar, shapeName, type SourcePosition, type Tree, written } from './tree.ts';
 import type { Provenance, Where } from './provenance.ts';
 import { accepted, readSingle, readText, type ValueProblem } from './single-value.ts';
@@ -15,7 +15,7 @@ import { nameKey, writeArguments } from './input-names.ts';
 import { readRate } from './peak-rate.ts';
 import type { Statement } from './statement.ts';
 
-/** A heading of a profile (name, description, extends) as it was written. */
+/** A heading of a profile (name, description, extends, from), or one item of it, as it was written. */
 export interface ProfileHeading extends Where {
   readonly text: string;
 }
@@ -23,7 +23,7 @@ export interface ProfileHeading extends Where {
 /** All that one text, flag or program says. */
 export interface Statements {
   readonly byPath: ReadonlyMap<string, Statement>;
-  readonly headings: ReadonlyMap<string, ProfileHeading>;
+  readonly headings: ReadonlyMap<string, readonly ProfileHeading[]>;
   readonly deprecations: readonly Deprecation[];
 }
 
@@ -34,12 +34,19 @@ export function readStatements(tree: Tree, path: string, provenance: Provenance,
   return reader.statements();
 }
 
+const headingForms: Readonly<Record<Heading, { expected: string; example: string; takesList?: true }>> = {
+  name: { expected: 'a name', example: 'payments-ledger' },
+  description: { expected: 'a sentence', example: 'payments-ledger' },
+  extends: { expected: 'a preset or a file', example: 'payments-ledger', takesList: true },
+  from: { expected: 'a file, directory or glob', example: '../infra#orders', takesList: true },
+};
+
 class StatementReader {
   readonly #provenance: Provenance;
   readonly #byPath = new Map<string, Statement>();
   /** By the path of their key, which a value such as `source: queue` does not change. */
   readonly #byKey = new Map<string, Statement>();
-  readonly #headings = new Map<string, ProfileHeading>();
+  readonly #headings = new Map<string, readonly ProfileHeading[]>();
   readonly #deprecations: Deprecation[] = [];
   readonly #faults: FaultList;
   #knowsNothing = false;
@@ -60,7 +67,7 @@ class StatementReader {
       sections.has(path) && (tree.kind === 'mapping' || tree.kind === 'list') ? undefined : findShortName(path);
     if (short !== undefined) this.#short(tree, path, short);
     else if (declaration !== undefined) this.#value(tree, path, declaration);
-    else if (HEADINGS.some((heading) => heading === path)) this.#heading(tree, path);
+    else if (isHeading(path)) this.#heading(tree, path);
     else if (path.endsWith('.key') && sections.has(path) && tree.kind === 'list') this.read(tree, `${path}.columns`);
     else if (path === '' || sections.has(path)) this.#section(tree, path);
     else this.#unknown(path, keyPosition, tree);
@@ -174,16 +181,21 @@ class StatementReader {
     this.#byKey.set(key, statement);
   }
 
-  #heading(tree: Tree, path: string): void {
-    const expected = { name: 'a name', description: 'a sentence', extends: 'a preset or a file' }[path] ?? 'a text';
-    const reading = readSingle(tree, expected, (given: Scalar) => readText({}, given));
-    if (reading.ok) {
-      this.#headings.set(path, { text: reading.value, ...this.#provenance.where(tree.position, path) });
-      return;
-    }
-    for (const problem of reading.problems) {
-      this.#faults.add(tree.position, () => this.#fault(path, problem, tree, 'payments-ledger'));
-    }
+  #heading(tree: Tree, path: Heading): void {
+    const { expected, example, takesList } = headingForms[path];
+    const items = (takesList && tree.kind === 'list' ? tree.items : [tree]).flatMap((item) => {
+      const reading = readSingle(item, expected, (given: Scalar) => readText({}, given));
+      if (reading.ok) return { text: reading.value, ...this.#provenance.where(item.position, path) };
+      for (const problem of reading.problems) {
+        // A URL under `from` can hold a password.
+        const { given = '', ...unquoted } = problem;
+        this.#faults.add(item.position, () =>
+          this.#fault(path, given.includes('://') ? unquoted : problem, item, example),
+        );
+      }
+      return [];
+    });
+    if (items.length > 0 || (takesList && tree.kind === 'list')) this.#headings.set(path, items);
   }
 
   #fault(path: string, problem: ValueProblem, tree: Tree, example: string): Fault {

@@ -194,6 +194,8 @@ export interface TableColumn {
   readonly prose?: true;
   /** Its prose is only a few words, so its column can be narrower. */
   readonly terse?: true;
+  /** Makes the column optional. A terminal shows those that fit on one line, and prefers a higher priority. */
+  readonly priority?: number;
 }
 
 export interface Table {

@@ -13,7 +13,8 @@ import { printCost } from './sections/cost.ts';
 
 function toAmount({ value, unit, bound, metrics: [figure, ...others] }: HeadlineFigure): Amount {
   // The load is a rough estimate.
-  if (unit === '1') return { value: value < 10 ? Math.max(value, 0.01) : Math.ceil(value), unit, digits: 2 };
+  if (unit === '1' && value > 0)
+    return { value: value < 10 ? Math.max(value, 0.01) : Math.ceil(value), unit, digits: 2, ...(bound && { bound }) };
   return { value, unit, ...(bound && { bound }), ...(figure !== undefined && others.length === 0 && { figure }) };
 }
 

@@ -148,7 +148,7 @@ describe('the inputs', () => {
       comment: 'false',
     });
     expect(code, log).toBe(0);
-    expect(summary).toMatch(/2 passed.*77 msg\/s/s);
+    expect(summary).toMatch(/1 passed, 1 unsafe.*77 msg\/s/s);
     expect(pipeline.host.comments).toEqual([]);
   });
 

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { exitCodes } from '../../src/cli/verdict.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
+import { manyServices, shownCommand, shownOutput } from './many-services.ts';
 
 const docs = fileURLToPath(new URL('../../docs', import.meta.url));
 const read = (file: string): string => readFileSync(join(docs, file), 'utf8');
@@ -24,7 +25,7 @@ const blocks = (language: string): string[] =>
   [...page.matchAll(new RegExp(`^( *)\`\`\`${language}\n(.*?)^ *\`\`\``, 'gms'))].map(([, indent = '', code = '']) =>
     code.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
   );
-const [pins = '', , budgets = ''] = blocks('yaml');
+const [pins = '', , budgets = ''] = blocks('yaml').filter((block) => !block.startsWith('#'));
 
 /** A repository as the recipes expect it, with the base branch checked out below it. */
 const repository = (): string =>
@@ -47,6 +48,14 @@ describe('docs/ci.md', () => {
       expect(code, command).toBe(exitCodes.fine);
       if (file !== undefined) writeFileSync(join(cwd, file), stdout);
     }
+  });
+
+  it('shows the whole output for many services', async () => {
+    const outcome = await runInMemory(shownCommand.split(' '), {
+      cwd: folderWith(manyServices),
+      env: { COLUMNS: '80' },
+    });
+    expect(outcome).toEqual({ code: 0, stdout: shownOutput, stderr: '' });
   });
 
   it('pins a design and a window that pass', async () => {

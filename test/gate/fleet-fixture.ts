@@ -2,6 +2,12 @@ import { faultyRow, fleetOf } from '../../src/gate/index.ts';
 import type { Fleet, FleetBudget, FleetRow } from '../../src/model/results/check.ts';
 import { summarizeFindings } from '../../src/model/index.ts';
 
+const results = {
+  duplicates: { label: 'duplicates', unit: 'msg/day', metrics: [], value: 186_400 },
+  size: { label: 'size', unit: 'B', metrics: [], value: 2880 },
+  writes: { label: 'writes', unit: 'row/s', metrics: [], value: 2000 },
+} as const;
+
 /** A budget made by hand that does not hold. */
 export function brokenBudget(given: Partial<FleetBudget> = {}): FleetBudget {
   return {
@@ -34,12 +40,8 @@ export function row(profile: string, given: Partial<FleetRow> = {}): FleetRow {
       'provision.dataBytes': 2880,
       'provision.writesPerSecond': 2000,
     },
-    headline: {
-      design: 'stored offsets',
-      duplicates: { label: 'duplicates', unit: 'msg/day', metrics: [], value: 186_400 },
-      size: { label: 'size', unit: 'B', metrics: [], value: 2880 },
-      writes: { label: 'writes', unit: 'row/s', metrics: [], value: 2000 },
-    },
+    headline: { design: 'stored offsets', ...results },
+    results,
     recommendation: { design: 'stored-position', parts: ['narrow-key-check'], name: 'stored position', bytes: 2880 },
     selected: { design: 'stored-position', parts: ['narrow-key-check'], name: 'stored position' },
     protection: { guarantee: 'full', atRisk: 0 },

@@ -1,7 +1,7 @@
 import { lstatSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
-import { InputError, isProfile, type ProfileText } from '../../profile/index.ts';
+import { InputError, isProfile, noSources, type ProfileText } from '../../profile/index.ts';
 import { settingsDocument } from '../../tools/settings/report.ts';
 import { updatedProfile, writtenProfile } from '../../tools/settings/written-profile.ts';
 import { version } from '../../version.ts';
@@ -10,7 +10,7 @@ import { command } from '../command.ts';
 import { readProfile } from '../../files/profile-files.ts';
 import { failOnFlag, fromFlag, reportsFlags } from '../flags.ts';
 import { openOutput } from '../output/output.ts';
-import { readOperands } from '../profile/settings-files.ts';
+import { Configuration } from '../profile/settings-files.ts';
 import { report } from '../skeleton.ts';
 import { choosePolicy } from '../../gate/fail-on.ts';
 import { exitCodes } from '../verdict.ts';
@@ -60,7 +60,7 @@ export const settings = command({
             args.write === undefined
               ? undefined
               : openOutput(args.write, io, { force: args.force, edits: profile !== undefined, flag: '--write' });
-          const read = await readOperands(args.PATH, io, args.table);
+          const read = await new Configuration(args, io, noSources).read(args.PATH);
           for (const note of read.absenceNotes) io.stderr.write(`${note}\n`);
           target?.write(profile === undefined ? writtenProfile(read.reading) : updatedProfile(profile, read.reading));
           return { ...read, isUpdated: profile !== undefined };

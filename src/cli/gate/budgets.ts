@@ -55,6 +55,6 @@ export async function planGate(
   const budgets = [...readBudgetArguments(book, args, io), ...book.ofProfileByLine(profile, text)];
   const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
   const { find } = await openBaseline(request, io, profileSources(io.cwd, io.filesRead));
-  const baseline = renewCounterpart(find(text?.name), profile);
-  return (plan) => judgeGate(plan, budgets, baseline);
+  const baseline = renewCounterpart(await find(text?.name), profile);
+  return (plan) => judgeGate(plan, budgets, baseline, book.listReplaced(profile));
 }

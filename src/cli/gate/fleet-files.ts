@@ -5,7 +5,8 @@ import { type Fault, InputError, isProfile } from '../../profile/index.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
 import { displayName, readProfile } from '../../files/profile-files.ts';
 import type { Io } from '../io.ts';
-import { labelSource, readOperands } from '../profile/settings-files.ts';
+import { labelSource } from '../../tools/connections/database-url.ts';
+import type { Configuration } from '../profile/settings-files.ts';
 
 /** Something to plan: a profile in a file or on standard input, or a preset. */
 export interface FleetMember {
@@ -128,8 +129,6 @@ export interface Service {
 export interface Services {
   readonly profiles: readonly string[];
   readonly services: readonly Service[];
-  /** What `--from` says for every profile. */
-  readonly shared: readonly SettingsVariant[];
 }
 
 /**
@@ -140,36 +139,26 @@ export async function findServices(
   operands: readonly string[],
   from: readonly string[],
   io: Io,
-  tables?: readonly string[],
+  configuration: Configuration,
 ): Promise<Services> {
   const profiles = operands.filter((operand) => namesProfiles(operand, io));
   const configured = operands.filter((operand) => !profiles.includes(operand));
   const services: Service[] = [];
   for (const operand of configured)
-    services.push(...(await servicesOf([operand, ...from], labelSource(operand), io, tables)));
-  if (operands.length === 0) services.push(...(await servicesOf(from, from.map(labelSource).join(' '), io, tables)));
-  const shared = profiles.length === 0 ? [] : await readVariants(from, io, tables);
-  return { profiles, services, shared };
-}
-
-async function readVariants(
-  operands: readonly string[],
-  io: Io,
-  tables?: readonly string[],
-): Promise<readonly SettingsVariant[]> {
-  const { reading, skipNotes } = await readOperands(operands, io, tables);
-  for (const note of skipNotes) io.stderr.write(`${note}\n`);
-  return reading.variants;
+    services.push(...(await servicesOf([operand, ...from], labelSource(operand), configuration)));
+  if (operands.length === 0) services.push(...(await servicesOf(from, from.map(labelSource).join(' '), configuration)));
+  // An error in the flag is reported once, and not as that of each profile.
+  if (profiles.length > 0) await configuration.read(from);
+  return { profiles, services };
 }
 
 async function servicesOf(
   operands: readonly string[],
   name: string,
-  io: Io,
-  tables?: readonly string[],
+  configuration: Configuration,
 ): Promise<readonly Service[]> {
   try {
-    return (await readVariants(operands, io, tables)).map((variant) => ({
+    return (await configuration.listVariants({}, operands)).map((variant) => ({
       name: variant.names.length === 0 ? name : `${name.replace(/#.*$/, '')}#${variant.names.join('+')}`,
       variant,
       faults: [],

@@ -1,10 +1,18 @@
 import { readProfile, readStandardInput } from '../../files/profile-files.ts';
 import { readSavedPlan } from '../../gate/index.ts';
 import { assessProtection, plan, type PlanOptions, type PlanSnapshot } from '../../model/index.ts';
-import { type FlagValue, InputError, loadProfile, type ProfileSources, type ProfileText } from '../../profile/index.ts';
+import {
+  InputError,
+  loadProfile,
+  type FlagValue,
+  type ProfileRequest,
+  type ProfileSources,
+  type ProfileText,
+} from '../../profile/index.ts';
 import { snapshotPlan, snapshotSavedPlan } from '../../report/plan/snapshot.ts';
-import type { SettingsLayer } from '../../tools/settings/index.ts';
+import type { SettingsVariant } from '../../tools/settings/index.ts';
 import type { Io } from '../io.ts';
+import { refuseConflicts } from '../profile/settings-files.ts';
 
 /** What `diff` and `--baseline` take: the text of a profile or saved plan, or a preset. */
 export type OperandText = ProfileText | { readonly name: string; readonly preset: string };
@@ -15,7 +23,7 @@ export interface OperandOptions {
   /** `--cost` and `--prices`. */
   readonly prices: readonly FlagValue[];
   /** What configuration files say below a profile and above a preset; a saved plan has its own. */
-  readonly settings?: SettingsLayer;
+  readonly selectSettings: (request: ProfileRequest) => Promise<SettingsVariant | undefined>;
   readonly planning?: PlanOptions;
 }
 
@@ -34,14 +42,17 @@ export async function readOperandText(operand: string, io: Io): Promise<OperandT
  * Plans a profile or preset, or opens a saved plan.
  * @throws InputError if it is invalid, or is a plan in a format that this version does not know.
  */
-export function parseOperand(text: OperandText, options: OperandOptions): PlanSnapshot {
-  const { io, sources, prices, settings, planning } = options;
+export async function parseOperand(text: OperandText, options: OperandOptions): Promise<PlanSnapshot> {
+  const { io, sources, prices, selectSettings, planning } = options;
   const { name } = text;
   const reading = 'preset' in text ? undefined : readSavedPlan(text.text);
   if (reading === undefined) {
     const written = 'preset' in text ? { preset: text.preset } : { profile: text };
-    const request = { ...written, flags: prices, onDeprecation: io.deprecations.record, ...(settings && { settings }) };
-    return snapshotPlan(name, plan(loadProfile(request, sources), planning));
+    const request = { ...written, flags: prices, onDeprecation: io.deprecations.record };
+    const variant = await selectSettings(request);
+    const profile = loadProfile({ ...request, ...(variant && { settings: variant.layer }) }, sources);
+    if (variant !== undefined) refuseConflicts(variant, profile);
+    return snapshotPlan(name, plan(profile, planning));
   }
   if (reading.ok) return reprice(snapshotSavedPlan(name, reading.document), options);
   const { message, expected } = reading;

@@ -53,6 +53,9 @@ export async function saveProfile<Input extends { readonly profile: Profile }>(
     `Wrote the profile ${file}.`,
     ...(pinned.length > 0 ? [`Pinned ${pinned.join(', ')}.`] : []),
     ...notes,
+    ...([...input.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting')
+      ? ['Values from configuration files were copied. To follow later edits, replace them with the key from.']
+      : []),
     ...(unsaved.length > 0 ? [`Not saved, because a profile has no such key: ${unsaved.join(', ')}.`] : []),
     `Next: dedup-planner check ${quoteForShell(file.replace(/^-/, './-'))} --fail-on failure`,
   ];

@@ -3,11 +3,9 @@ import { resolve } from 'node:path';
 import {
   type FlagValue,
   type ProfileRequest,
-  type ProfileSources,
   type ProfileText,
   type ProfileValues,
   readSetting,
-  readStatedInputs,
 } from '../../profile/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import type { Flags } from '../command.ts';
@@ -17,13 +15,12 @@ import type { Io } from '../io.ts';
 import { loadWithNativeSettings } from './native-settings.ts';
 import { rejectRepeats } from '../parsing/repeated-flags.ts';
 import { findShortName, mayBeSameInput } from '../../profile/short-names.ts';
+import { Configuration, noteUnused, refuseConflicts, type SettingsArguments } from './settings-files.ts';
 
 /** What of the arguments makes a profile. */
-export interface ProfileArguments {
+export interface ProfileArguments extends SettingsArguments {
   readonly PROFILE?: string | undefined;
   readonly preset?: string | undefined;
-  readonly from?: readonly string[] | undefined;
-  readonly table?: readonly string[] | undefined;
   readonly set?: readonly string[] | undefined;
 }
 
@@ -35,13 +32,6 @@ interface Additions {
   readonly values?: ProfileValues;
 }
 
-/** The database that flags or the profile name. A preset describes someone else's, so it does not count. */
-function findStatedStore({ preset: _preset, ...request }: ProfileRequest, sources: ProfileSources): string | undefined {
-  const stated = readStatedInputs(request, sources);
-  const store = (stated.get('inbox.store') ?? stated.get('effect.system'))?.value;
-  return typeof store === 'string' ? store : undefined;
-}
-
 /** The profile that the arguments describe: flags over the file over settings over the preset over the defaults. */
 export async function profileOf(
   args: ProfileArguments,
@@ -51,7 +41,6 @@ export async function profileOf(
   const { preset, from } = args;
   const file = args.PROFILE ?? (preset === undefined ? profileHere(io) : undefined);
   const text = file === undefined ? undefined : await profileText(file, io);
-  const files = (from ?? args.table) === undefined ? undefined : await import('./settings-files.ts');
   const request: ProfileRequest = {
     flags: flagsOf(args, flags),
     ...(text === undefined ? {} : { profile: text }),
@@ -59,7 +48,7 @@ export async function profileOf(
     ...(values === undefined || [file, preset, from].some((each) => each !== undefined) ? {} : { values }),
   };
   const sources = profileSources(io.cwd, io.filesRead);
-  const settings = await files?.readLayer(from ?? [], io, args.table, findStatedStore(request, sources));
+  const settings = await new Configuration(args, io, sources).selectVariant(request, from ?? (args.table && []));
   const profile = await loadWithNativeSettings(
     {
       ...request,
@@ -70,8 +59,8 @@ export async function profileOf(
     (note) => io.stderr.write(`${note}\n`),
   );
   if (settings !== undefined) {
-    files?.refuseConflicts(settings, profile);
-    files?.noteUnused(settings, profile, io);
+    refuseConflicts(settings, profile);
+    noteUnused(settings, profile, io);
   }
   return profile;
 }

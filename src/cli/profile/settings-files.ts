@@ -1,51 +1,102 @@
-import { readSettingsSources, type SettingsSources } from '../../tools/settings/files/settings-sources.ts';
+import { printable } from '../../errors/input-error.ts';
 import type { Profile } from '../../model/inputs.ts';
+import { type ProfileRequest, type ProfileSources } from '../../profile/index.ts';
+import { nameKey } from '../../profile/input-names.ts';
+import { listFromPaths, readFileChain } from '../../profile/layers.ts';
+import type { ProfileSettings } from '../../tools/settings/files/profile-settings.ts';
+import type { SettingsSources } from '../../tools/settings/files/settings-sources.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
 import { selectVariant } from '../../tools/settings/select-variant.ts';
+import type { ProfileHeading } from '../../profile/statements.ts';
 import type { Io } from '../io.ts';
 import { Progress } from '../output/progress.ts';
-import { nameKey } from '../../profile/input-names.ts';
 
-export { labelSource } from '../../tools/connections/database-url.ts';
 export { refuseConflicts } from '../../tools/settings/select-variant.ts';
 
-/** Reads the configuration files named on the command line, and shows progress. */
-export function readOperands(
-  operands: readonly string[],
-  io: Io,
-  tables: readonly string[] = [],
-  store?: string,
-): Promise<SettingsSources> {
-  return readSettingsSources(operands, {
-    tables,
-    store,
-    env: io.env,
-    cwd: io.cwd,
-    filesRead: io.filesRead,
-    openStdin: () => io.stdin,
-    startProgress: (total, noun) => new Progress(total, io, noun),
-  });
+export interface SettingsArguments {
+  readonly from?: readonly string[] | undefined;
+  readonly table?: readonly string[] | undefined;
 }
 
-/** Reads the files named by `--from`, for a single plan. */
-export async function readLayer(
-  operands: readonly string[],
-  io: Io,
-  tables?: readonly string[],
-  store?: string,
-): Promise<SettingsVariant> {
-  const { reading, tableNotes, absenceNotes, skipNotes } = await readOperands(operands, io, tables, store);
-  for (const note of [...tableNotes, ...absenceNotes, ...skipNotes]) io.stderr.write(`${note}\n`);
-  const variant = selectVariant(reading);
-  const others = new Set(
-    reading.variants.flatMap(({ names }) => names).filter((name) => !variant.names.includes(name)),
-  );
-  if (others.size > 0)
-    io.stderr.write(
-      `This plan is for ${variant.names.join(', ')}. Other consumers have no settings of their own: ${[...others].join(', ')}. To plan one, append #NAME to the path. The check command covers all of them.\n`,
+/** The configuration files of one revision. The readers are loaded when the first file is needed, and each note is printed once. */
+export class Configuration {
+  readonly #args: SettingsArguments;
+  readonly #io: Io;
+  readonly #sources: ProfileSources;
+  readonly #base: string | undefined;
+  readonly #notes = new Set<string>();
+  #reader: ProfileSettings | undefined;
+
+  /** @param base the counterpart of the current directory in a baseline, whose notes are not printed */
+  constructor(args: SettingsArguments, io: Io, sources: ProfileSources, base?: string) {
+    this.#args = args;
+    this.#io = io;
+    this.#sources = sources;
+    this.#base = base;
+  }
+
+  async read(operands: readonly string[], request: ProfileRequest = {}): Promise<SettingsSources> {
+    const io = this.#io;
+    const files = await import('../../tools/settings/files/profile-settings.ts');
+    this.#reader ??= new files.ProfileSettings(
+      {
+        tables: this.#args.table ?? [],
+        env: io.env,
+        cwd: this.#base ?? io.cwd,
+        filesRead: io.filesRead,
+        openStdin: () => io.stdin,
+        startProgress: (total, noun) => new Progress(total, io, noun),
+      },
+      io.cwd,
     );
-  return variant;
+    return this.#reader.read(operands, request, this.#sources);
+  }
+
+  /** Every queue or consumer that can apply to a profile. Empty if neither it nor the operands name any files. */
+  async listVariants(request: ProfileRequest, operands = this.#args.from ?? []): Promise<readonly SettingsVariant[]> {
+    const key = this.#findKey(request);
+    if (key === undefined && operands.length === 0) return [];
+    const read = await this.read(operands, request);
+    const { variants } = read.reading;
+    this.#note(listSkipped(read));
+    if (request.profile && key === undefined && variants.filter(({ isSecondary }) => !isSecondary).length > 1)
+      this.#note([
+        '--from has several queues or clients, so profiles are checked with each. To select its own, give a profile the key from: PATH#NAME.',
+      ]);
+    return variants;
+  }
+
+  /** The settings of a single plan. */
+  async selectVariant(request: ProfileRequest, from = this.#args.from): Promise<SettingsVariant | undefined> {
+    const key = this.#findKey(request);
+    if ((key ?? from) === undefined) return undefined;
+    const read = await this.read(from ?? [], request);
+    this.#note([...read.tableNotes, ...read.absenceNotes, ...listSkipped(read)]);
+    const variant = selectVariant(read.reading, key);
+    const others = new Set(
+      read.reading.variants.flatMap(({ names }) => names).filter((name) => !variant.names.includes(name)),
+    );
+    if (others.size > 0)
+      this.#note([
+        `This plan is for ${variant.names.join(', ')}. Other consumers have no settings of their own: ${[...others].join(', ')}. To plan one, append #NAME to the path. The check command covers all of them.`,
+      ]);
+    return variant;
+  }
+
+  #findKey({ profile }: ProfileRequest): ProfileHeading | undefined {
+    return profile && listFromPaths(readFileChain(profile, this.#sources))[0];
+  }
+
+  #note(notes: readonly string[]): void {
+    for (const note of notes) {
+      if (this.#base === undefined && !this.#notes.has(note)) this.#io.stderr.write(`${note}\n`);
+      this.#notes.add(note);
+    }
+  }
 }
+
+const listSkipped = ({ skipNotes, reading: { mismatch } }: SettingsSources): readonly string[] =>
+  mismatch === undefined ? skipNotes : [...skipNotes, printable(`Ignored: ${mismatch}.`)];
 
 /** Says which settings of a store were left out because nobody says that the keys are there. */
 export function noteUnused({ layer }: SettingsVariant, { inputs }: Profile, { stderr }: Io): void {

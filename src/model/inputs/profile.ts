@@ -103,6 +103,8 @@ export interface Profile {
   readonly likelyLibrary?: Library | undefined;
   /** What a fix adds to each row of the inbox, and `inbox.measured` therefore lacks. */
   readonly addedBytesPerRow?: number;
+  /** The inherited lists that `budgets` replaced. */
+  readonly replacedBudgets?: readonly ResolvedInput[];
   /** Present if `cost.service` is set. */
   readonly pricing?: Pricing;
   /** The content of `cost.prices`, so that the profile can be loaded again without the file. */

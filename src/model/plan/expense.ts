@@ -1,4 +1,4 @@
-import type { HeadlineFigures } from '../results/headline.ts';
+import type { HeadlineFigures, HeadlineId } from '../results/headline.ts';
 
 /** What a design takes of a store. */
 export interface Expenses {
@@ -19,7 +19,8 @@ export type Measure = keyof typeof leastSavings;
 /** The column by which a comparison weighs its designs, besides their size. */
 export type LoadMeasure = Extract<Measure, 'bill' | 'cost' | 'iops' | 'writes'>;
 
-export const isPerShard = (measure: Measure): boolean => measure === 'iops' || measure === 'vcpus' || measure === 'ram';
+export const isPerShard = (measure: Measure | HeadlineId): boolean =>
+  ['iops', 'vcpus', 'ram', 'disk'].includes(measure);
 
 /** Over all shards. NaN if it is unknown, or if it is only a growth per month. */
 export function readExpense({ figures, shards, bill, isStateless }: Expenses, measure: Measure): number {

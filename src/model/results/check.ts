@@ -4,7 +4,7 @@ import type { DesignId } from '../inputs/system.ts';
 import type { ProfileChange, SnapshotAcceptance } from './diff.ts';
 import type { Level } from './finding.ts';
 import type { ProtectionSummary } from './protection.ts';
-import { type Headline, type PlanSummary } from './headline.ts';
+import { type Headline, type HeadlineFigures, type PlanSummary } from './headline.ts';
 
 export type BudgetLevel = Exclude<Level, 'info'>;
 
@@ -40,6 +40,8 @@ export interface BudgetVerdict {
 
 export interface Gate {
   readonly budgets: readonly BudgetVerdict[];
+  /** Inherited budgets that the profile replaced and exceeds. They fail nothing. */
+  readonly replaced?: readonly BudgetVerdict[];
   /** The most severe level among the budgets that fail. */
   readonly worst?: BudgetLevel;
 }
@@ -121,7 +123,7 @@ export interface FleetRecommendation {
 export interface FleetRow {
   /** The file, or `preset:NAME`. */
   readonly profile: string;
-  /** The file with `#NAME`, if `--from` gives it several queues or consumers. */
+  /** The file with `#NAME`, if its configuration has several queues or consumers. */
   readonly subject?: string;
   readonly name?: string;
   readonly summary: PlanSummary;
@@ -133,6 +135,10 @@ export interface FleetRow {
   /** In the units of `fleetFigures`; one that does not apply is absent. */
   readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
   readonly headline?: Headline;
+  /** The figures of `summary`, with their units. */
+  readonly results?: HeadlineFigures;
+  /** Present if there are several. Disk, RAM, vCPUs and IOPS are then those of one shard. */
+  readonly shards?: number;
   /** The price that a report leads with, in USD per month; absent if it is unknown. */
   readonly headlineCost?: number;
   /** The metrics that are lower bounds, because a cause has no rate. */
@@ -146,6 +152,7 @@ export interface FleetRow {
   readonly findings: readonly FleetFinding[];
   readonly accepted?: readonly FleetAcceptance[];
   readonly budgets: readonly FleetBudget[];
+  readonly replacedBudgets?: readonly BudgetVerdict[];
   readonly faults: readonly FleetFault[];
 }
 

@@ -16,7 +16,7 @@ import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
 import { joinedByCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
-import { budgetSentence, isBroken } from '../sections/budgets.ts';
+import { budgetSentence, describeReplaced, isBroken } from '../sections/budgets.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
@@ -72,13 +72,13 @@ function describeMeasured(stated: Plan, fixed: Plan): readonly Text[] {
 }
 
 /** The first budget that failed, by name. */
-function describeBudgets({ budgets }: Gate): readonly Text[] {
+function describeBudgets({ budgets, replaced = [] }: Gate): readonly Text[] {
   const [broken, ...others] = budgets.filter(isBroken);
   if (budgets.length === 0) return [];
   const text = broken === undefined ? `✓ ${budgets.length} passed` : `✗ ${budgetSentence(broken)}`;
   const more = others.length === 0 ? '' : `; ${others.length} more failed`;
   const notes = broken === undefined ? budgets.map(({ note }) => note) : [];
-  return [present([text + more, ...new Set(notes)]).join('. ')];
+  return [present([text + more, ...new Set(notes), ...replaced.map(describeReplaced)]).join('. ')];
 }
 
 /** How sure the recommendation is, and how far the metrics reach that a review asks for first. */

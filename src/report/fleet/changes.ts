@@ -137,7 +137,9 @@ export function tabulate(rows: readonly (readonly Cell[])[]): Block {
 }
 
 const compareInput = ({ path, base, head }: InputChange): Cell[] => [
-  { code: nameKey(path) },
+  head?.origin.kind === 'setting'
+    ? [{ code: nameKey(path) }, ` (${head.origin.file}:${head.origin.line})`]
+    : { code: nameKey(path) },
   ...[base, head].map(
     (input) => shorten(describeInput(input)) + (input?.origin.kind === 'default' ? ' (default)' : ''),
   ),

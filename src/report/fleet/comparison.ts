@@ -1,6 +1,6 @@
 import type { Fleet, FleetBudget, FleetFinding, FleetRow, SnapshotFinding } from '../../model/index.ts';
 import type { Section } from '../content.ts';
-import { isBroken } from '../sections/budgets.ts';
+import { describeReplaced, isBroken } from '../sections/budgets.ts';
 import { paragraph, present } from '../template.ts';
 import { reviewBudgets } from './budget-changes.ts';
 import { listChanged, remarkOnBudget, reviewEdits } from './entries.ts';
@@ -53,6 +53,7 @@ export function reviewComparison(
     main: present([
       ...(news.length === 0 ? [noChanges] : news),
       list(failsNewBudget ? 'Other failures' : 'Existing failures', (row) => listOthers(row, true)),
+      list('Replaced budgets', (row) => (changes.has(row) ? listReplaced(row) : [])),
       list('Unused entries under accept', (row) => (changes.has(row) ? listAccepted(row, false) : [])),
     ]),
     rest: present([
@@ -60,6 +61,7 @@ export function reviewComparison(
         ...listOthers(row, false),
         ...(changes.has(row) ? [] : listAccepted(row, false)),
       ]),
+      list('Replaced budgets', (row) => (changes.has(row) ? [] : listReplaced(row))),
       list('Accepted findings', (row) => listAccepted(row, true)),
       list('Budgets without a baseline', (row) => listBudgets(row, 'Budget', isNew)),
       list('Passed budgets with notes', (row) => listBudgets(row, 'Budget', isMetWithNote)),
@@ -67,7 +69,15 @@ export function reviewComparison(
   };
 }
 
-const remarkOnFinding = (profile: string, finding: FleetFinding): ProfileRemark => ({
+export const listReplaced = ({ profile, replacedBudgets = [] }: FleetRow): readonly ProfileRemark[] =>
+  replacedBudgets.map((budget) => ({
+    profile,
+    key: [budget.expression, budget.measured],
+    about: 'Not enforced',
+    text: describeReplaced(budget),
+  }));
+
+export const remarkOnFinding = (profile: string, finding: FleetFinding): ProfileRemark => ({
   profile,
   key: finding.level,
   about: finding.rule,

@@ -1,6 +1,13 @@
 import { stringify } from 'csv-stringify/sync';
 import type { CheckDocument } from '../../documents/check.ts';
-import type { Fleet, FleetBudget, FleetFigure, FleetRow } from '../../model/index.ts';
+import {
+  type Fleet,
+  type FleetBudget,
+  type FleetFigure,
+  type FleetRow,
+  headlineDeclarations,
+  headlineIds,
+} from '../../model/index.ts';
 import { fleetFigures } from '../../model/inputs.ts';
 import { changeDocument } from '../diff/json.ts';
 import { budgetDocument } from '../plan/json.ts';
@@ -10,10 +17,9 @@ import { jsonWithLines } from '../json.ts';
 
 type Column = readonly [head: string, cell: (row: FleetRow) => string | number | undefined];
 
-function toColumn(id: FleetFigure): Column {
-  const unit = fleetFigures[id];
-  return [unit === '1' ? id : `${id} [${unit}]`, ({ figures }) => figures[id]];
-}
+const nameColumn = (id: string, unit: string): string => (unit === '1' ? id : `${id} [${unit}]`);
+
+const toColumn = (id: FleetFigure): Column => [nameColumn(id, fleetFigures[id]), ({ figures }) => figures[id]];
 
 /** The columns, the unit of a number in brackets; they keep their order, and new ones come last. */
 const columns: readonly Column[] = [
@@ -47,6 +53,21 @@ const columns: readonly Column[] = [
   ['guarantee', ({ protection }) => protection?.guarantee],
   ['atRisk [msg/day]', ({ protection }) => protection?.atRisk],
   ['findings.accepted', ({ accepted = [] }) => accepted.filter(({ finding }) => finding !== undefined).length],
+  ['subject', ({ subject }) => subject],
+  ['design', ({ summary }) => summary.design ?? undefined],
+  ['safe', ({ safe }) => safe?.toString()],
+  ...headlineIds.map((id): Column => [
+    nameColumn(id, headlineDeclarations[id].unit),
+    ({ summary }) => summary[id] ?? undefined,
+  ]),
+  ['shards', ({ results, shards = 1 }) => results && shards],
+  [
+    'qualifiers',
+    ({ summary }) =>
+      Object.entries(summary.qualifiers)
+        .map((entry) => entry.join(': '))
+        .join('; '),
+  ],
 ];
 
 /**
@@ -82,8 +103,17 @@ export function renderFleetJson(
   return jsonWithLines(head, 'profiles', rows.map(profileDocument));
 }
 
-function profileDocument({ headline: _headline, ...row }: FleetRow): ProfileDocument {
-  return { ...row, budgets: row.budgets.map(budgetOf) };
+function profileDocument({
+  headline: _headline,
+  results: _results,
+  replacedBudgets,
+  ...row
+}: FleetRow): ProfileDocument {
+  return {
+    ...row,
+    budgets: row.budgets.map(budgetOf),
+    ...(replacedBudgets && { replacedBudgets: replacedBudgets.map(budgetDocument) }),
+  };
 }
 
 function budgetOf(budget: FleetBudget): ProfileDocument['budgets'][number] {

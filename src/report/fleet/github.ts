@@ -1,5 +1,5 @@
 import type { Fleet, FleetFinding, FleetRow, FilePlace } from '../../model/index.ts';
-import { budgetSentence, isBroken } from '../sections/budgets.ts';
+import { budgetSentence, describeReplaced, isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';
 import { joinSentences, plainText } from '../content.ts';
 import { listChanged } from './entries.ts';
@@ -30,7 +30,7 @@ export function renderFleetGithub(fleet: Fleet): string {
 }
 
 function annotationsOf(
-  { profile, faults, budgets, findings, accepted = [] }: FleetRow,
+  { profile, faults, budgets, findings, accepted = [], replacedBudgets = [] }: FleetRow,
   problems: readonly Problem[],
 ): Annotation[] {
   const whole: FilePlace = { file: profile };
@@ -63,6 +63,12 @@ function annotationsOf(
     ...findings
       .filter((finding) => finding.level !== 'info' && !problems.some((problem) => problem.findings.includes(finding)))
       .map(annotate),
+    ...replacedBudgets.map((budget): Annotation => ({
+      command: 'notice',
+      title: 'dedup-planner: replaced budget',
+      place: whole,
+      text: describeReplaced(budget),
+    })),
     ...accepted.map((entry): Annotation => ({
       command: 'notice',
       title: `dedup-planner: accept ${entry.rule}`,

@@ -1,8 +1,9 @@
-import { type FleetRow, guarantees, guaranteeWords, type ProtectionSummary } from '../../model/index.ts';
+import { type FleetRow, guaranteeWords, type ProtectionSummary } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { type Cell, type Section, type TableColumn, noteHidden } from '../content.ts';
+import { type Block } from '../content.ts';
 import { paragraph } from '../template.ts';
-import { markVerdict } from './verdict.ts';
+import { listNames, type ProfileRemark } from './groups.ts';
 
 export function describeGuarantee({ guarantee, brokenBy, exceededWindow }: ProtectionSummary): string {
   if (brokenBy !== undefined) return 'broken by a failure';
@@ -25,41 +26,27 @@ export function describeUnpinned({ unpinned = [], selected }: FleetRow): string 
   return `This checks ${subject}, which may not be what you run. Set ${unpinned.join(' and ')} in the profile.`;
 }
 
-const columns: readonly TableColumn[] = [
-  { head: 'profile', align: 'left' },
-  { head: 'at risk', align: 'right' },
-  { head: 'guarantee and design', align: 'left', prose: true },
-];
-
-/** What each profile protects. If there are too many, those that fail come first, then the weakest. */
-export function guaranteesSection(rows: readonly FleetRow[], most: number): Section | undefined {
-  const planned = rows.filter(({ protection }) => protection !== undefined);
-  if (planned.length === 0) return undefined;
-  const weigh = ({ passes, protection }: FleetRow): number =>
-    (passes ? 0 : guarantees.length) + guarantees.indexOf(protection?.guarantee ?? 'full');
-  const shown = planned.length <= most ? planned : planned.toSorted((a, b) => weigh(b) - weigh(a)).slice(0, most);
-  const note = '* The profile does not set design, so this checks the recommended one, which may not be what you run.';
-  return {
-    title: 'Guarantees',
-    blocks: [
-      { kind: 'table', columns, rows: shown.flatMap(listCells) },
-      ...(shown.some(isRecommended) ? [paragraph(note)] : []),
-      ...noteHidden(planned.length - shown.length, 'profiles are not shown'),
-    ],
-  };
+/** A full guarantee is the usual case, and needs no remark. */
+export function remarkOnGuarantee({ profile, subject = profile, protection }: FleetRow): readonly ProfileRemark[] {
+  if (
+    protection === undefined ||
+    (protection.guarantee === 'full' && !protection.atRisk && protection.exceededWindow === undefined)
+  )
+    return [];
+  const key = describeGuarantee(protection);
+  const risk = protection.atRisk === 0 ? '' : ` At risk: ${describeAtRisk(protection)}.`;
+  return [
+    {
+      profile: subject,
+      key,
+      about: 'Guarantee',
+      text: `${sentenceCase(key)}.${risk}`,
+    },
+  ];
 }
 
-const isRecommended = ({ unpinned = [] }: FleetRow): boolean => unpinned.includes('design');
-
-function listCells(row: FleetRow): Cell[][] {
-  const { profile, selected, protection } = row;
-  if (selected === undefined || protection === undefined) return [];
-  const design = isRecommended(row) ? `${selected.name}*` : selected.name;
-  return [
-    [
-      `${markVerdict(row)} ${row.subject ?? profile}`,
-      describeAtRisk(protection),
-      `${describeGuarantee(protection)} (${design})`,
-    ],
-  ];
+export function noteRecommended(rows: readonly FleetRow[]): readonly Block[] {
+  const names = rows.flatMap(({ profile, unpinned = [] }) => (unpinned.includes('design') ? profile : []));
+  const note = `No design is set in ${listNames(names)}, so the recommended one was checked, which may not be what you run.`;
+  return names.length === 0 ? [] : [paragraph(note)];
 }

@@ -31,11 +31,10 @@ const joinWithAnd = (parts: readonly Text[]): readonly Inline[] =>
   parts.flatMap((part, at) => [at === 0 ? [] : at === parts.length - 1 ? ' and ' : ', ', part].flat());
 
 function describeStep({ kind, path, key, value, text }: FixStep): Text {
+  if (text !== undefined) return text;
   if (value === undefined) return ['remove ', { code: key }];
   if (typeof value === 'object') return ['restore ', { code: key }];
-  return (
-    text ?? ['set ', { code: key }, `${kind === 'restore' ? ' back' : ''} to ${shorten(inputText({ path, value }))}`]
-  );
+  return ['set ', { code: key }, `${kind === 'restore' ? ' back' : ''} to ${shorten(inputText({ path, value }))}`];
 }
 
 const mostSteps = 4;

@@ -1,13 +1,14 @@
-import type { Fleet, FleetBudget, FleetRow, Level } from '../../model/index.ts';
-import { fleetStatuses, levels } from '../../model/inputs.ts';
+import type { Fleet, FleetBudget, FleetRow } from '../../model/index.ts';
+import { fleetStatuses } from '../../model/inputs.ts';
 import { type Block, type Section, noteHidden } from '../content.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { present } from '../template.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { mayAllowMore } from './budget-changes.ts';
-import { isMetWithNote, isNew, noChanges, reviewComparison } from './comparison.ts';
-import { guaranteesSection } from './guarantees.ts';
+import { isMetWithNote, isNew, listReplaced, noChanges, remarkOnFinding, reviewComparison } from './comparison.ts';
+import { mergeRemarks, type ProfileRemark } from './groups.ts';
+import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
 import {
   describeEntry,
   describeFault,
@@ -18,13 +19,18 @@ import {
   remarksSection,
   terminalExtent,
 } from './remarks.ts';
-import { fleetTable } from './table.ts';
+import { tabulateFleet } from './table.ts';
 import { countVerdicts, describeVerdict } from './verdict.ts';
 
 /** A check in any format. With a baseline, one folded section has everything that the change did not cause. */
 function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
   const { rows, changes } = fleet;
-  const overview = present([guaranteesSection(rows, extent.remarks), profilesSection(fleet, extent)]);
+  const list = (title: string, remarks: readonly Remark[]): Section | undefined =>
+    remarksSection(title, remarks, extent.remarks);
+  const overview = present([
+    profilesSection(fleet, extent),
+    list('Limited guarantees', mergeRemarks(rows.flatMap(remarkOnGuarantee))),
+  ]);
   if (changes !== undefined) {
     const { main, rest } = reviewComparison(fleet, extent);
     const blocks = [...overview, ...rest].flatMap((part): Block[] => [
@@ -33,8 +39,6 @@ function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
     ]);
     return [...main, { title: 'All profiles', blocks, reference: true }];
   }
-  const list = (title: string, remarks: readonly Remark[]): Section | undefined =>
-    remarksSection(title, remarks, extent.remarks);
   const invalid = list(
     'Invalid profiles',
     rows.flatMap(({ faults }) => faults.map(describeFault)),
@@ -44,27 +48,19 @@ function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
     list('Failed budgets', budgetsOf(rows, isBroken)),
     list('Budgets without a baseline', budgetsOf(rows, isNew)),
     list('Passed budgets with notes', budgetsOf(rows, isMetWithNote)),
-    findingsSection(rows),
-    list(rows.length === 1 ? 'Failures and warnings' : 'Failures', listProblems(rows)),
+    list('Replaced budgets', mergeRemarks(rows.flatMap(listReplaced))),
+    list('Failures', listFailures(rows)),
+    list('Warnings', mergeRemarks(rows.flatMap(listWarnings), Number(rows.length === 1))),
   ];
   const unmatched = list('Unused entries under accept', acceptancesOf(rows, false));
   return present([...overview, invalid, ...details, unmatched]);
 }
 
-function profilesSection(fleet: Fleet, { profiles: most }: Extent): Section {
-  const { rows } = fleet;
+function profilesSection({ rows }: Fleet, { profiles: most }: Extent): Section {
   // Everything in the order it was named; of too many the gravest, then the largest.
   const shown = rows.length <= most ? rows : gravestFirst(rows).slice(0, most);
-  const table = fleetTable(fleet, shown);
   const note = noteHidden(rows.length - shown.length, 'profiles are not shown; none has a worse status');
-  return { title: 'Profiles', blocks: [table, ...note, ...noteAcceptedFailures(rows)] };
-}
-
-function noteAcceptedFailures(rows: readonly FleetRow[]): Block[] {
-  if (!rows.some(({ passes, status }) => passes && status === 'failure')) return [];
-  return [
-    { kind: 'paragraph', text: 'Some failures count as warnings in this run. To fail on them, use --fail-on failure.' },
-  ];
+  return { title: 'Profiles', blocks: [...tabulateFleet(rows, shown), ...note, ...noteRecommended(rows)] };
 }
 
 function gravestFirst(rows: readonly FleetRow[]): FleetRow[] {
@@ -74,14 +70,18 @@ function gravestFirst(rows: readonly FleetRow[]): FleetRow[] {
   return rows.toSorted((one, other) => gravity(other) - gravity(one) || bytes(other) - bytes(one));
 }
 
-/** A report on one profile has room for its warnings too. */
-function listProblems(rows: readonly FleetRow[]): Remark[] {
+const listWarnings = ({ profile, subject = profile, findings }: FleetRow): readonly ProfileRemark[] =>
+  findings
+    .filter(({ level, refused }) => level === 'warning' && !refused)
+    .map((finding) => remarkOnFinding(subject, finding));
+
+function listFailures(rows: readonly FleetRow[]): Remark[] {
   const isSingle = rows.length === 1;
-  return rows.flatMap(({ profile, findings }) =>
+  return rows.flatMap(({ profile, subject = profile, findings }) =>
     findings
-      .filter(({ level, refused }) => refused || level === 'failure' || (isSingle && level === 'warning'))
+      .filter(({ level, refused }) => refused || level === 'failure')
       .map((finding) => ({
-        about: isSingle ? finding.rule : `${profile} ${finding.rule}`,
+        about: isSingle ? finding.rule : `${subject} ${finding.rule}`,
         text: describeFinding(finding),
       })),
   );
@@ -102,35 +102,6 @@ function acceptancesOf(rows: readonly FleetRow[], matches: boolean): Remark[] {
       .filter(({ finding }) => (finding !== undefined) === matches)
       .map((entry) => ({ about: `${profile} ${entry.rule}`, text: describeEntry(entry) })),
   );
-}
-
-/** Which rules spoke, and of how many profiles. */
-function findingsSection(rows: readonly FleetRow[]): Section | undefined {
-  const counts = new Map<string, { level: Level; profiles: number }>();
-  for (const { findings } of rows) {
-    for (const rule of new Set(findings.map((finding) => finding.rule))) {
-      const level = findings.find((finding) => finding.rule === rule)?.level ?? 'info';
-      counts.set(rule, { level, profiles: (counts.get(rule)?.profiles ?? 0) + 1 });
-    }
-  }
-  if (counts.size === 0) return undefined;
-  const inOrder = [...counts].toSorted(
-    ([, one], [, other]) => levels.indexOf(other.level) - levels.indexOf(one.level) || other.profiles - one.profiles,
-  );
-  return {
-    title: 'Findings',
-    blocks: [
-      {
-        kind: 'table',
-        columns: [
-          { head: 'rule', align: 'left' },
-          { head: 'level', align: 'left' },
-          { head: 'profiles', align: 'right' },
-        ],
-        rows: inOrder.map(([rule, { level, profiles }]) => [{ code: rule }, level, profiles.toLocaleString('en')]),
-      },
-    ],
-  };
 }
 
 /** A fleet for a terminal or a log; ends with a line break. */

@@ -1,92 +1,134 @@
 import {
-  type Fleet,
   type FleetRow,
-  type FleetTotals,
-  type Headline,
   headlineDeclarations,
   type HeadlineFigure,
   type HeadlineId,
+  isPerShard,
   toFigure,
 } from '../../model/index.ts';
-import type { Cell, Table, TableColumn } from '../content.ts';
+import { type Block, type Cell, isVacuous, type TableColumn, type Text } from '../content.ts';
+import { listHeadlineColumns, printHeadline } from '../headline.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { printCost } from '../sections/cost.ts';
+import { paragraph } from '../template.ts';
 import { markVerdict } from './verdict.ts';
-import { listHeadlineColumns } from '../headline.ts';
 
-/** What a table shows for a number that does not apply. */
-const absent = '–';
+interface Column extends TableColumn {
+  /** For one profile, or for all of them. */
+  readonly print: (rows: readonly FleetRow[]) => Cell;
+  readonly hasTotal: boolean;
+}
 
-/** One line a profile, and the sums of all profiles below, also of those that are not shown. */
-export function fleetTable({ rows, totals }: Fleet, shown: readonly FleetRow[]): Table {
-  const withBudgets = rows.some(({ budgets }) => budgets.length > 0);
-  // A budget on the change in the bill must agree with the column above it.
-  const isBudgeted = rows.some(({ budgets }) => budgets.some(({ figures }) => figures.includes('cost.monthly')));
-  const priceOf = ({ figures, headlineCost }: FleetRow | FleetTotals): number | undefined =>
-    isBudgeted ? figures['cost.monthly'] : headlineCost;
-  const cost = priceOf(totals);
-  const total = addHeadlines(rows);
-  const figures = listHeadlineColumns(shownFigures, [total]);
-  const columns: TableColumn[] = [
-    { head: 'profile', align: 'left' },
-    ...figures,
-    ...(cost === undefined
-      ? []
-      : [{ head: (isBudgeted ? 'added ' : '') + headlineDeclarations.cost.label, align: 'right' } as const]),
-    { head: 'findings', align: 'right' },
-    ...(withBudgets ? [{ head: 'budgets', align: 'right' } as const] : []),
-  ];
+/** Without a priority, a figure is shown at any width. */
+const figures: readonly (readonly [id: HeadlineId, priority?: number])[] = [
+  ['window', 7],
+  ['duplicates', 3],
+  ['size'],
+  ['disk', 1],
+  ['ram', 1],
+  ['writes', 1],
+  ['vcpus', 2],
+  ['iops', 5],
+  ['cost'],
+];
+
+/** A store has either of these, so the lack of one leaves no sum open. */
+const counterparts: Partial<Record<HeadlineId, HeadlineId>> = { disk: 'ram', ram: 'disk', iops: 'ram' };
+
+function readFigure({ results, shards = 1 }: FleetRow, id: HeadlineId): HeadlineFigure | undefined {
+  const figure = results?.[id];
+  return figure && isPerShard(id) ? { ...figure, value: figure.value * shards } : figure;
+}
+
+/** Over all profiles and their shards. An invalid profile or an unknown figure makes the sum a lower bound. */
+function addFigures(rows: readonly FleetRow[], id: HeadlineId): HeadlineFigure | undefined {
+  const known = rows.flatMap((row) => readFigure(row, id) ?? []);
+  if (known.length === 0 || rows.length === 1) return known[0];
+  const isOpen =
+    known.some(({ bound, basis }) => bound === 'at-least' || basis !== undefined) ||
+    rows.some(({ results = {} }) => (results[id] ?? results[counterparts[id] ?? id]) === undefined);
+  const value = known.reduce((sum, each) => sum + (isOpen && each.bound === 'at-most' ? 0 : each.value), 0);
+  const bound = isOpen ? 'at-least' : known.find((each) => each.bound !== undefined)?.bound;
+  return { ...toFigure(id, value), ...(bound && { bound }) };
+}
+
+const hasFigure = (rows: readonly FleetRow[], id: HeadlineId): boolean =>
+  rows.some(
+    ({ results: { [id]: figure } = {} }) =>
+      figure !== undefined && !isVacuous(figure) && (figure.value > 0 || id === 'size' || id === 'cost'),
+  );
+
+function printAddedCost(rows: readonly FleetRow[]): Cell {
+  const known = rows.flatMap((row) => row.figures['cost.monthly'] ?? []);
+  const isOpen = known.length < rows.length || rows.some(({ atLeast }) => atLeast?.includes('cost.monthly'));
+  return printCost(known.length === 0 ? null : known.reduce((sum, cost) => sum + cost), isOpen);
+}
+
+function countBudgets(rows: readonly FleetRow[]): string {
+  const all = rows.flatMap(({ budgets }) => budgets);
+  return all.length === 0 ? '–' : `${all.filter((budget) => !isBroken(budget)).length} of ${all.length}`;
+}
+
+function listColumns(rows: readonly FleetRow[]): readonly Column[] {
+  const results = rows.map((row) => row.results ?? {});
+  const columns = figures
+    .filter(([id]) => hasFigure(rows, id))
+    .flatMap(([id, priority]) =>
+      listHeadlineColumns([id], results).map((column): Column => ({
+        ...column,
+        ...(priority !== undefined && { priority }),
+        print: (some) => column.print({ [id]: addFigures(some, id) }),
+        hasTotal: id !== 'window',
+      })),
+    );
+  const budgets = rows.flatMap((row) => row.budgets);
+  if (rows.some(({ headline }) => headline !== undefined))
+    columns.unshift({
+      head: 'design',
+      align: 'left',
+      priority: 6,
+      print: ([row]) => row?.headline?.design ?? '–',
+      hasTotal: false,
+    });
+  // A budget on the change in the bill must agree with a column above it.
+  if (budgets.some((budget) => budget.figures.includes('cost.monthly')))
+    columns.push({ head: 'added to the bill', align: 'right', priority: 8, print: printAddedCost, hasTotal: true });
+  if (budgets.length > 0)
+    columns.push({ head: 'budgets', align: 'right', priority: 4, print: countBudgets, hasTotal: true });
+  return columns;
+}
+
+/** These totals size a database, so they are printed even if their columns do not fit. */
+function describeLoad(rows: readonly FleetRow[]): readonly Block[] {
+  const parts = (['disk', 'ram', 'vcpus', 'iops'] as const)
+    .filter((id) => hasFigure(rows, id))
+    .map((id, at): Text => {
+      const { label, unit } = headlineDeclarations[id];
+      return [
+        at === 0 ? '' : ', ',
+        printHeadline(addFigures(rows, id)),
+        unit === 'B' ? ` of ${label}` : ` ${label}`,
+      ].flat();
+    });
+  const caution =
+    rows.length > 1 ? ' Each profile is checked alone, so compare these totals with any database that they share.' : '';
+  return parts.length === 0 ? [] : [paragraph(['Total load: ', ...parts.flat(), `.${caution}`])];
+}
+
+/** One row for each profile. The totals include the profiles that are not shown. */
+export function tabulateFleet(rows: readonly FleetRow[], shown: readonly FleetRow[]): readonly Block[] {
+  const columns = listColumns(rows);
   const lines = shown.map((row): Cell[] => [
     `${markVerdict(row)} ${row.subject ?? row.profile}`,
-    ...figures.map(({ print }) => print(row.headline ?? {})),
-    ...(cost === undefined ? [] : [printCost(priceOf(row) ?? null, mayCostMore(row))]),
-    findingsOf(row),
-    ...(withBudgets ? [budgetsMet(row)] : []),
+    ...columns.map(({ print }) => print([row])),
   ]);
-  const { met, broken, unknown, new: unjudged } = totals.budgets;
-  const sum: Cell[] = [
-    `total (${rows.length.toLocaleString('en')})`,
-    ...figures.map(({ print }) => print(total)),
-    ...(cost === undefined ? [] : [printCost(cost, rows.some(mayCostMore))]),
-    remarkCounts(totals.findings.failure, totals.findings.warning),
-    ...(withBudgets ? [`${met + unjudged} of ${met + broken + unknown + unjudged}`] : []),
+  if (rows.length > 1 && columns.length > 0)
+    lines.push([
+      `total (${rows.length.toLocaleString('en')})`,
+      ...columns.map(({ print, hasTotal }) => (hasTotal ? print(rows) : '')),
+    ]);
+  return [
+    { kind: 'table', columns: [{ head: 'profile', align: 'left' }, ...columns], rows: lines },
+    ...describeLoad(rows),
   ];
-  return { kind: 'table', columns, rows: [...lines, sum] };
-}
-
-const mayCostMore = ({ figures, atLeast = [] }: FleetRow): boolean =>
-  figures['cost.monthly'] === undefined || atLeast.includes('cost.monthly');
-
-const shownFigures = ['duplicates', 'size', 'writes'] as const;
-
-/** A design without a table adds no size, but an invalid profile or an unknown count leaves a sum open. */
-function addHeadlines(rows: readonly FleetRow[]): Partial<Headline> {
-  const total: Partial<Record<HeadlineId, HeadlineFigure>> = {};
-  for (const id of shownFigures) {
-    const known = rows.flatMap(({ headline }) => headline?.[id] ?? []);
-    const isOpen = rows.some(({ headline, figures }) =>
-      headline?.[id]
-        ? (headline[id].bound ?? headline[id].basis) !== undefined
-        : id === 'duplicates' || figures['provision.dataBytes'] !== 0,
-    );
-    const value = known.reduce((sum, figure) => sum + figure.value, 0);
-    if (known.length > 0 || !isOpen) total[id] = { ...toFigure(id, value), ...(isOpen && { bound: 'at-least' }) };
-  }
-  return total;
-}
-
-function findingsOf({ findings }: FleetRow): string {
-  const count = (level: string): number => findings.filter((finding) => finding.level === level).length;
-  return remarkCounts(count('failure'), count('warning'));
-}
-
-/** Failures and warnings: `2 ✗ 1 !`. */
-function remarkCounts(failures: number, warnings: number): string {
-  const parts = [...(failures === 0 ? [] : [`${failures} ✗`]), ...(warnings === 0 ? [] : [`${warnings} !`])];
-  return parts.length === 0 ? absent : parts.join(' ');
-}
-
-function budgetsMet({ budgets }: FleetRow): string {
-  if (budgets.length === 0) return absent;
-  return `${budgets.filter((budget) => !isBroken(budget)).length} of ${budgets.length}`;
 }

@@ -1,15 +1,27 @@
-import type { Fleet, FleetRow, Level } from '../../model/index.ts';
+import { type Fleet, type FleetRow, isBaselineRule, type Level } from '../../model/index.ts';
 
-/** `2 passed (1 with warnings), 1 failed, 1 invalid`. It follows the exit code, so no format can contradict another. */
-export function countVerdicts({ rows, totals }: Fleet): string {
-  const { profiles, passing, statuses } = totals;
-  const warned = rows.filter(({ passes, status }) => passes && status !== 'ok').length;
-  const counts: readonly (readonly [count: number, words: string])[] = [
-    [passing, warned === 0 ? 'passed' : `passed (${warned.toLocaleString('en')} with warnings)`],
-    [profiles - passing - statuses.error, 'failed'],
-    [statuses.error, 'invalid'],
-  ];
-  const parts = counts.flatMap(([count, words]) => (count === 0 ? [] : `${count.toLocaleString('en')} ${words}`));
+const outcomes = ['passed', 'unsafe but accepted', 'over budget', 'unsafe', 'failed', 'invalid'] as const;
+
+/** Only `failed` and `invalid` affect the exit code, but a failure that the run allows is still no pass. */
+function classify({ status, passes, findings, accepted = [] }: FleetRow): (typeof outcomes)[number] {
+  if (!passes) return status === 'error' ? 'invalid' : 'failed';
+  if (status === 'failure') return findings.some(({ level }) => level === 'failure') ? 'unsafe' : 'over budget';
+  return accepted.some(({ rule, finding }) => finding?.level === 'failure' && !isBaselineRule(rule))
+    ? 'unsafe but accepted'
+    : 'passed';
+}
+
+/** `2 passed (1 with warnings), 1 failed, 1 invalid`. */
+export function countVerdicts({ rows }: Fleet): string {
+  const warned = rows.filter((row) => classify(row) === 'passed' && row.status !== 'ok').length;
+  const notes: Partial<Record<(typeof outcomes)[number], string>> = {
+    passed: warned === 0 ? '' : ` (${warned.toLocaleString('en')} with warnings)`,
+    unsafe: ' (to fail the run, use --fail-on failure)',
+  };
+  const parts = outcomes.flatMap((outcome) => {
+    const count = rows.filter((row) => classify(row) === outcome).length;
+    return count === 0 ? [] : `${count.toLocaleString('en')} ${outcome}${notes[outcome] ?? ''}`;
+  });
   return parts.join(', ') || 'none';
 }
 

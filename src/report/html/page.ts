@@ -37,6 +37,7 @@ export interface PageOptions {
 export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOptions): string {
   const part = regions(plan, answerOf(plan, gate));
   const fixed = present([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
+  const isConfigured = [...plan.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting');
   const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'`;
   const head = { title: titlePage(plan), version, styles: asset.styles, sources };
   const body = html` <a class="skip" href="#main" data-go="main">Skip to the plan</a>
@@ -53,6 +54,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
       <aside id="controls" class="controls" aria-label="Change the inputs" hidden></aside>
       <main id="main" tabindex="-1">
         <noscript><p class="notice">Enable JavaScript to change inputs and see formulas.</p></noscript>
+        ${isConfigured ? html`<p class="notice">Some inputs were copied from configuration files. This page and a profile that you download from it cannot read those files again.</p>` : undefined}
         <p id="kept" hidden>An input is invalid. The last valid plan is shown.</p>
         <p id="warning" class="fault general" role="alert" hidden></p>
         <section id="answer" class="card" aria-label="Answer">${part.answer}</section>

@@ -94,6 +94,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     missing: plan.missing,
     unused: plan.unused,
     ...(gate && gate.budgets.length > 0 && { budgets: gate.budgets.map(budgetDocument) }),
+    ...(gate?.replaced && { replacedBudgets: gate.replaced.map(budgetDocument) }),
     ...(plan.uncertainty && { uncertainty: uncertaintyDocument(plan.uncertainty) }),
   };
 }

@@ -48,6 +48,12 @@ export function budgetSentence(verdict: BudgetVerdict): string {
   return `${expression}: ${why.join('. ')}`;
 }
 
+export function describeReplaced(verdict: BudgetVerdict): string {
+  const { origin } = verdict;
+  const owner = origin.kind === 'file' ? `a budget of ${origin.file}` : 'an inherited budget';
+  return `The profile replaces and exceeds ${owner}, ${budgetSentence(verdict)}`;
+}
+
 /** Numbers of one budget, printed together so that a limit that is just passed does not read like the number itself. */
 function printMeasured(numbers: readonly (Measured | undefined)[]): string[] {
   const amounts = numbers.map((number) => number && { value: number.value, unit: number.unit ?? '1' });

@@ -33,6 +33,16 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
   const rows = printed.rows.map((row) =>
     row.map((pieces, index) => [...(index === 0 && isSetIn(pieces) ? setIn : []), ...wordsOf(pieces, color)]),
   );
+  const omitted = listOmitted(table, heads, rows, width - indent);
+  if (omitted.length > 0) {
+    const isKept = (_: unknown, index: number): boolean => !omitted.includes(index);
+    const narrower = {
+      ...table,
+      columns: table.columns.filter(isKept),
+      rows: table.rows.map((row) => row.filter(isKept)),
+    };
+    return renderTable(narrower, { width, color }, indent, title);
+  }
   const columns = fitColumns(table, heads, rows, width - indent);
   if (columns === undefined) {
     const head = title === undefined ? [] : [color.bold(title)];
@@ -106,6 +116,24 @@ const isLabelled = ({ columns }: Table): boolean =>
   columns.slice(1).every(({ align, prose }) => align === 'right' || prose);
 
 const longest = (words: Words): number => Math.max(0, ...words.map(({ width }) => width));
+
+/** The indexes of the optional columns that would make a row wrap. Heads may wrap. */
+function listOmitted(
+  { columns }: Table,
+  heads: readonly Words[],
+  rows: readonly (readonly Words[])[],
+  width: number,
+): readonly number[] {
+  const ranked = columns.map(({ priority = Infinity }, index) => ({ priority, index }));
+  const omitted: number[] = [];
+  let spare = width + gap;
+  for (const { priority, index } of ranked.toSorted((one, other) => other.priority - one.priority)) {
+    const needed = gap + Math.max(longest(heads[index] ?? []), ...rows.map((row) => lengthOf(row[index] ?? [])));
+    if (needed > spare && priority < Infinity) omitted.push(index);
+    else spare -= needed;
+  }
+  return omitted;
+}
 
 function fitColumns(
   table: Table,

@@ -1,5 +1,6 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../profile/index.ts';
+import { Cache } from './cache.ts';
 import { entriesOf, type Node, type TextDocument } from './tree.ts';
 import { describeFault } from './add-unread.ts';
 import type { SettingsSection, UnreadSetting } from './section.ts';
@@ -56,9 +57,12 @@ export interface Collection {
   readonly scanned: readonly string[];
   /** The environments and Spring profiles, of which somebody may choose one. */
   readonly profiles: readonly string[];
+  /** The names that would select a disabled section. */
+  readonly disabled: readonly string[];
 }
 
 interface Text {
+  readonly bytes: Uint8Array;
   readonly name: string;
   readonly text: string;
   readonly syntax: string;
@@ -86,7 +90,7 @@ export async function collect(
       if (text.includes('\0')) return;
       contents.set(file.name, text);
       const syntax = syntaxOf(file.name, text);
-      if (syntax !== undefined) texts.set(file.name, { name: file.name, text, syntax });
+      if (syntax !== undefined) texts.set(file.name, { ...file, text, syntax });
     });
   }
   const requested = [...names, ...findNamedEnvironment(files)];
@@ -136,6 +140,7 @@ export async function collect(
     ...(await sectionsOf(documents, texts, requested, faults)),
   ]);
   const { sections: configured, skipped: disabled } = skipDisabled(declared, names);
+  const enabled = new Set(configured);
   const sections = [
     ...configured,
     ...connectionSections(
@@ -172,6 +177,7 @@ export async function collect(
       ),
     ],
     profiles,
+    disabled: declared.flatMap((section) => (enabled.has(section) ? [] : (section.name ?? section.kind.id))),
     questions: [...included.missing.values()],
     scanned,
   };
@@ -277,14 +283,19 @@ function wanted(texts: readonly Text[]): readonly Text[] {
   return texts.filter((text) => relevant.has(text) || isBeside(text));
 }
 
+/** A file is parsed once, whichever environments and other files it is read with. */
+const parsedFiles = new WeakMap<Uint8Array, Cache<Promise<readonly Node[]>>>();
+
 async function documentsOf(
-  { name, text, syntax }: Text,
+  { name, bytes, text, syntax }: Text,
   texts: ReadonlyMap<string, Text>,
   requested: readonly string[],
 ): Promise<TextDocument[]> {
   const { text: plain, templates } =
     syntax === 'yaml' ? withoutTemplates(unifyParameters(text)) : { text, templates: [] };
-  const nodes = await readSyntax(syntax, plain, name);
+  const byName = parsedFiles.get(bytes) ?? new Cache();
+  parsedFiles.set(bytes, byName);
+  const nodes = await byName.get(name, () => readSyntax(syntax, plain, name));
   const values = templates.length === 0 ? [] : await chartValues(name, texts, requested);
   const documents = nodes.flatMap(listObjects).map((node): TextDocument => ({ file: name, syntax, node }));
   const embedded = syntax === 'yaml' || syntax === 'hcl' ? await embeddedDocuments(documents) : [];

@@ -47,6 +47,13 @@ export function chooseEnvironment(
   return { active, possible: active.length > 0 ? [] : available.filter((name) => !isForDevelopment(name)) };
 }
 
+/** The names that can affect `chooseEnvironment`. Of a queue such as `staging_orders`, only the prefix can. */
+export const listEnvironmentNames = (names: readonly string[], available: readonly string[]): readonly string[] =>
+  names.flatMap((name) => {
+    if (isStageName(name) || available.some((each) => isSame(each, name))) return name;
+    return isStage(name) ? name.replace(/(?<=[-_.]).*/s, '') : [];
+  });
+
 /** Stands in for a value that depends on an environment that nobody selected. */
 export const leaveOpen = (environment: string, { file, line }: Place, place: Place): Node =>
   unresolved(

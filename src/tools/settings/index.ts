@@ -12,7 +12,9 @@ import {
   reportFailureQueues,
   sectionsIn,
 } from './alternatives.ts';
+import { Cache } from './cache.ts';
 import { collect, type Collection, type OnRead } from './collect.ts';
+import { listEnvironmentNames } from './environments.ts';
 import {
   type DeadSetting,
   evaluate,
@@ -34,8 +36,9 @@ import {
 import { joinSelected, keepJoined, suggestJoins } from './joins.ts';
 import { linksOf } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
-import { misspelledIn } from './misspelled.ts';
+import { misspelledIn, type Misspelled } from './misspelled.ts';
 import { listSecondary, markRead } from './secondary.ts';
+import { keepBroker, type StatedBroker } from './stated-broker.ts';
 import { suggestSelection } from './suggestion.ts';
 import type { SettingsFile } from './syntax.ts';
 import type { UnreadSetting } from './section.ts';
@@ -78,12 +81,16 @@ export interface SettingsReading {
   readonly layer: SettingsLayer;
   /** Each combination of what there is to choose from; one without a name where nothing is. */
   readonly variants: readonly SettingsVariant[];
+  /** Says why no queue or consumer applies, if all of them are on another broker than the profile names. */
+  readonly mismatch?: string;
 }
 
 /** What the files say when every choice is made one way. */
 export interface SettingsVariant {
   /** Its consumer has no settings of its own, and the same file declares another that a single plan can take. */
   readonly isSecondary?: boolean;
+  /** The names of all its queues and clients, including those that needed no choice. */
+  readonly members?: readonly string[];
   /** What was chosen. */
   readonly names: readonly string[];
   readonly layer: SettingsLayer;
@@ -91,35 +98,95 @@ export interface SettingsVariant {
   readonly findings: readonly SettingsFinding[];
 }
 
+/** What the files say to a profile that names this broker, or none. */
+export type ReadingForBroker = (broker?: StatedBroker) => SettingsReading;
+
 /**
- * Reads settings files. `names` chooses among several queues, consumers or producers of the files. The files may come
- * in any order: the reading is the same.
+ * @param names chooses among several queues, clients and environments
  * @param paths the arguments that named the files, for suggestions
  */
-export async function readSettings(
+export type SettingsSelector = (
+  names: readonly string[],
+  paths: readonly string[],
+  onRead?: OnRead,
+) => Promise<ReadingForBroker>;
+
+interface Evaluated extends SortedSections {
+  readonly collection: Collection;
+  /** The names that only choose among the parts. Another can add one, such as a disabled queue. */
+  readonly choices: ReadonlySet<string>;
+}
+
+const mostEnvironments = 16;
+
+/** Opens settings files, in any order. They are evaluated once for each environment, however many queues are selected. */
+export function openSettings(files: readonly SettingsFile[]): SettingsSelector {
+  const cache = new Cache<Promise<Evaluated>>(mostEnvironments);
+  return async (names, paths, onRead) => {
+    const evaluateFor = (some: readonly string[]): Promise<Evaluated> =>
+      cache.get(some, () => evaluateFiles(files, some, onRead));
+    const environments = listEnvironmentNames(names, (await evaluateFor([])).collection.profiles);
+    const shared = await evaluateFor(environments);
+    const isShared = names
+      .flatMap((name) => name.split('+'))
+      .every((name) => environments.includes(name) || shared.choices.has(name));
+    return select(isShared ? shared : await evaluateFor(names), names, paths);
+  };
+}
+
+/** Reads settings files for one selection. */
+export const readSettings = async (
   files: readonly SettingsFile[],
   names: readonly string[] = [],
-  onRead?: OnRead,
-  paths: readonly string[] = files.map(({ name }) => name).toSorted(),
-): Promise<SettingsReading> {
+): Promise<SettingsReading> => (await openSettings(files)(names, files.map(({ name }) => name).toSorted()))();
+
+async function evaluateFiles(
+  files: readonly SettingsFile[],
+  names: readonly string[],
+  onRead: OnRead | undefined,
+): Promise<Evaluated> {
   const collection = await collect(files, names, onRead);
-  const declared = sortIntoParts(collection.sections, names);
+  const sorted = sortIntoParts(collection.sections, names);
+  const choices = new Set(listNames(sorted.parts));
+  for (const name of collection.disabled) choices.delete(name);
+  return { ...sorted, collection, choices };
+}
+
+const listNames = (parts: Parts): readonly string[] => [
+  ...new Set([...parts.values()].flat().flatMap(({ name, sourceName = name }) => [name, sourceName])),
+];
+
+function select(declared: Evaluated, names: readonly string[], paths: readonly string[]): ReadingForBroker {
+  const { collection } = declared;
   const join = joinSelected(collection.sections, declared.parts, declared.links, names);
   const sorted = join === undefined ? declared : sortIntoParts(join.sections, names);
-  const parts = join === undefined ? sorted.parts : keepJoined(sorted.parts, join);
+  const all = join === undefined ? sorted.parts : keepJoined(sorted.parts, join);
   const skipped = [
     ...collection.skipped,
     ...sorted.skipped,
-    ...suggestJoins(parts, sorted.links, { paths, names: names.filter((name) => !name.includes('+')) }),
+    ...suggestJoins(all, sorted.links, { paths, names: names.filter((name) => !name.includes('+')) }),
   ];
-  const sections = join?.sections ?? collection.sections;
-  return describe({ ...collection, sections, skipped }, parts, sorted, new Set(names), paths);
+  const selected = new Set(names);
+  return (broker) => {
+    const { parts = all, mismatch } = broker ? keepBroker(all, broker, selected, sorted.links) : {};
+    // Files that describe another service do have settings, so the plan must not warn that they have none.
+    const [firstFile] = mismatch === undefined ? collection.scanned : [];
+    const empty = firstFile === undefined ? undefined : emptyLayer(firstFile);
+    const reading = describe({ ...collection, skipped }, parts, sorted, selected, paths, empty);
+    if (broker === undefined || mismatch === undefined) return reading;
+    const { kind, place } = mismatch;
+    return {
+      ...reading,
+      mismatch: `the ${kind.name} at ${place.file}:${place.line} does not belong to the source ${broker.name}`,
+    };
+  };
 }
 
 interface SortedSections {
   readonly parts: Parts;
   readonly links: Links;
   readonly findUnread: UnreadFinder;
+  readonly misspelled: readonly Misspelled[];
   readonly skipped: readonly Fault[];
 }
 
@@ -128,17 +195,23 @@ function sortIntoParts(sections: Collection['sections'], names: readonly string[
   const evaluations = sections.map((section) => withoutImpossible(evaluate(section, links)));
   const findUnread = createUnreadFinder(sections, links);
   const parts = withOwnNames(partsOf(evaluations, links, findUnread, names), links);
-  return { parts, links, findUnread, skipped: reportFailureQueues(evaluations, parts, links) };
+  return {
+    parts,
+    links,
+    findUnread,
+    misspelled: misspelledIn(sections),
+    skipped: reportFailureQueues(evaluations, parts, links),
+  };
 }
 
 function describe(
   collection: Collection,
   parts: Parts,
-  { links, findUnread }: { readonly links: Links; readonly findUnread: UnreadFinder },
+  { links, findUnread, misspelled }: SortedSections,
   names: ReadonlySet<string>,
   paths: readonly string[],
+  empty: SettingsLayer | undefined,
 ): SettingsReading {
-  const misspelled = misspelledIn(collection.sections);
   const families = familiesOf(parts, names, links);
   const isOne = families.length < 2;
   const own = isOne ? withinFamily(parts, families[0], links) : besidesBrokers(parts);
@@ -169,7 +242,6 @@ function describe(
     readersIn(parts).filter((each) => between.includes(each)),
     findUnread,
   );
-  const [firstFile] = collection.scanned;
   const build = (all: readonly Alternative[], fallback?: SettingsLayer): SettingsVariant => {
     const mixed = merge(all);
     const unknown = misspelled.filter(({ section }) => sectionsIn(all).includes(section));
@@ -178,6 +250,7 @@ function describe(
     const layer = isSecondary ? markRead(read) : read;
     const variant = {
       names: all.filter((alternative) => between.includes(alternative)).map(({ name }) => name),
+      members: all.map(({ name }) => name),
       isSecondary,
       layer: layer.size + mixed.conflicts.length === 0 ? (fallback ?? layer) : layer,
       conflicts: mixed.conflicts,
@@ -187,7 +260,7 @@ function describe(
       mixed.overridden.every(({ place }) => place !== defaultAt);
     return addUnread(variant, dropAnswered(all).flatMap(findUnread).filter(isInEffect));
   };
-  const variants = together.map((all) => build(all, firstFile === undefined ? undefined : emptyLayer(firstFile)));
+  const variants = together.map((all) => build(all, empty));
   const reading: SettingsReading = {
     files: collection.files,
     filesScanned: collection.scanned.length,
@@ -212,10 +285,7 @@ function describe(
     ]),
     faults: collection.faults,
     skipped: collection.skipped,
-    names: [
-      ...new Set([...parts.values()].flat().flatMap(({ name, sourceName = name }) => [name, sourceName])),
-      ...collection.profiles,
-    ],
+    names: [...listNames(parts), ...collection.profiles],
     layer: build(chosen).layer,
     variants,
   };

@@ -1,18 +1,20 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { findStore } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
+import { type Where, whereOf } from '../../profile/provenance.ts';
 import type { SettingsReading, SettingsVariant, ShownQuestion } from './index.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
 /**
  * Returns the settings for a single plan.
+ * @param key the place of `from`, if a profile named the files
  * @throws InputError if the files describe several queues or consumers and none is selected.
  */
-export function selectVariant({ questions, variants }: SettingsReading): SettingsVariant {
+export function selectVariant({ questions, variants }: SettingsReading, key?: Where): SettingsVariant {
   const choices = questions.filter(({ among }) => among !== undefined);
   const [variant, rival] = variants.filter(({ isSecondary }) => isSecondary !== true);
   const isClear = choices.length === 0 || (rival === undefined && variants.length > 1);
-  if (!isClear || variant === undefined) throw new InputError(choices.map(unchosen));
+  if (!isClear || variant === undefined) throw new InputError(choices.map((choice) => unchosen(choice, key)));
   return variant;
 }
 
@@ -31,11 +33,11 @@ export function refuseConflicts({ conflicts }: SettingsVariant, { inputs }: Prof
   if (open.length > 0) throw new InputError(open.map(contradiction));
 }
 
-const unchosen = ({ place, among = [], example }: ShownQuestion): Fault => ({
-  place: `--from ${place.file}`,
+const unchosen = ({ place, among = [], example }: ShownQuestion, key: Where | undefined): Fault => ({
+  ...(key ? whereOf(key) : { place: `--from ${place.file}` }),
   message: `describes several queues or clients: ${among.join(', ')}`,
   expected: 'one of these names, appended to the path as #NAME',
-  ...(example !== undefined && { example }),
+  ...(example !== undefined && key === undefined && { example }),
 });
 
 const contradiction = ({ input, places }: SettingsVariant['conflicts'][number]): Fault => ({

@@ -29,7 +29,7 @@ const readCheck = async (cwd: string, line: string): Promise<CheckDocument> =>
 
 describe('the verdict', () => {
   it.each([
-    ['never', 0, '1 passed (1 with warnings)'],
+    ['never', 0, '1 unsafe'],
     ['failure', 1, '1 failed'],
   ])('is the same in every format with --fail-on %s', async (level, code, words) => {
     const cwd = createChange(priced, priced + unsafe);
@@ -43,7 +43,7 @@ describe('the verdict', () => {
       read('github').includes('::error'),
       read('junit').includes('<failure'),
       /"level": "error",\s+"message"/.test(read('sarif')),
-      read('csv').includes(',false,'),
+      read('csv').includes(',failure,false,'),
     ];
     expect(fails).toEqual(fails.map(() => code === 1));
   });
@@ -110,8 +110,14 @@ describe('prices', () => {
 });
 
 it('adds up the selected designs, so a stateless service stores nothing', async () => {
-  const { stdout } = await runInMemory(['check', 'preset:analytics-read-model', '--format', 'markdown']);
-  expect(stdout).toMatch(/\| total \(1\) \|[^|]+\| 0 B \|/);
+  const { stdout } = await runInMemory([
+    'check',
+    'preset:analytics-read-model',
+    'preset:telemetry',
+    '--format',
+    'markdown',
+  ]);
+  expect(stdout).toMatch(/\| total \(2\) \| +\|[^|]+\| 0 B \|/);
 });
 
 describe('a baseline directory', () => {

@@ -83,7 +83,7 @@ describe('a lower impact', () => {
 
   it('does not excuse a weaker design', async () => {
     const { code, text, rules, changes } = await edit(refunds, unprotected);
-    expect(text).toContain('no protection (at-least-once, no dedup)');
+    expect(text).toMatch(/at-least-once, no dedup.*No protection/);
     expect([code, rules]).toEqual([1, ['baseline.weaker-guarantee']]);
     expect(changes?.[0]?.head?.protection?.guarantee).toBe('none');
     expect((await edit(refunds, unprotected + accept('baseline.weaker-guarantee'))).code).toBe(0);
@@ -170,7 +170,7 @@ it('passes an accepted failure without a tick, and without its guarantee', async
   });
   const { code, stdout } = await runInMemory(['check', 'a.yaml', '--fail-on', 'warning'], { cwd });
   expect(code).toBe(0);
-  expect(stdout).toMatch(/→ a\.yaml .*broken by a failure/);
+  expect(stdout).toMatch(/→ a\.yaml .*Broken by a failure/s);
   expect(stdout).not.toContain('✓');
 });
 

@@ -235,14 +235,15 @@ describe('the comment', () => {
 
 it('shows the guarantee, the messages at risk and the design by its name', async () => {
   const { stdout } = await run(createChange(hook, inRedis), 'check services --format markdown');
-  expect(stdout).toContain('| 2,500 msg/day | applied once, except in a crash (claimed keys) |');
+  expect(stdout).toMatch(/\| claims \|.*Applied once, except in a crash. At risk: 2,500 msg\/day/s);
   expect((await run(createChange(hook, hook), 'check services --format markdown')).stdout).not.toContain('keyed-inbox');
 });
 
-it('prints slow writes in the unit of their column, and unknown duplicates as unknown', async () => {
+it('prints slow writes in the unit of their column, and no column of unknown duplicates', async () => {
   const { stdout } = await run(createChange(hook, hook), 'check services --format markdown');
   // 3,000 inserts and 3,000 deletes.
-  expect(stdout).toMatch(/writes\/day.*\| . services\/a.yaml \| unknown \|[^|]+\| 6,000 \|/s);
+  expect(stdout).toMatch(/writes\/day.*\| . services\/a.yaml [^\n]+MB \| 6,000 \|/s);
+  expect(stdout).not.toContain('duplicates per day');
 });
 
 describe('a growth budget with a floor', () => {

@@ -43,7 +43,7 @@ it('gives each profile one line in 80 columns, beside two budgets', async () => 
   });
   const budgets = ['--budget', 'inbox.bytes <= 250 GB', '--budget', 'inbox.rows <= 2G'];
   const { stdout } = await runInMemory(['check', 'services', ...budgets], { cwd });
-  expect(stdout).toMatch(/^ {2}✓ services\/orders\.yaml +≥ 186,400 +190 MB +6,000 .* 2 of 2$/m);
+  expect(stdout).toMatch(/^ {2}✓ services\/orders\.yaml +offsets \+ dedup table +12 min +190 MB .* 2 of 2$/m);
 });
 
 describe('the exit code of a check', () => {

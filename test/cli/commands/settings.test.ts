@@ -162,7 +162,7 @@ test('diff plans both of two profiles with the files', async () => {
   const cwd = folderWith({ 'service.yaml': slowQueue, 'queue.tf': hidden(60) });
   const other = slowQueue.replace(', lease: 30 s', '');
   const { stdout } = await runInMemory(['diff', 'service.yaml', '-', '--from', 'queue.tf'], { cwd, stdin: other });
-  expect(stdout).toMatch(/ack-timeout +30 s +1 min/);
+  expect(stdout).toMatch(/ack-timeout \(queue.tf:2\) +30 s +1 min/);
 });
 
 test('a Redis server says nothing of keys that are elsewhere', async () => {

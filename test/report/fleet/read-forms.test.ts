@@ -17,8 +17,8 @@ describe('the text of a fleet', () => {
     }
   });
 
-  it('gives the guarantee and the design in words', () => {
-    expect(text(80)).toMatch(/services\/fine.yaml +none +applied once \(stored position\)/);
+  it('gives the design in words', () => {
+    expect(text(80)).toMatch(/services\/fine.yaml +stored offsets/);
   });
 
   it('of very many profiles shows the gravest, and says how many it leaves out', () => {
@@ -52,7 +52,7 @@ describe('the Markdown of a fleet', () => {
     for (const few of [rows, rows.slice(0, 30), rows.slice(0, 1)]) {
       const printed = renderFleetMarkdown(fleetOf(few));
       expect(printed.length).toBeLessThan(65_536);
-      expect(printed).toContain(`total (${few.length.toLocaleString('en')})`);
+      expect(printed).toContain(few.length === 1 ? '1 failed' : `total (${few.length.toLocaleString('en')})`);
       if (few.length > 1) expect(printed).toMatch(/more profiles are not shown/);
     }
   });

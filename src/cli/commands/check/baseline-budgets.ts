@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { displayName } from '../../../files/profile-files.ts';
+import { isInside } from '../../../files/repository.ts';
 import { type Budget, type BudgetBook, compareBudgets } from '../../../gate/index.ts';
 import type { BudgetChange } from '../../../model/index.ts';
 import { InputError } from '../../../profile/index.ts';
 import { readBudgetArguments } from '../../gate/budgets.ts';
 import type { Io } from '../../io.ts';
-import { type DirectoryPair, isInside, movePath } from './baseline-directory.ts';
+import { type DirectoryPair, movePath } from './baseline-directory.ts';
 
 /** Undefined if the budgets are missing or invalid, which must not keep their repair from passing. */
 export function readEarlierBudgets(read: () => readonly Budget[]): readonly Budget[] | undefined {

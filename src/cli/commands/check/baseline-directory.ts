@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
+import { isInside, listAncestors } from '../../../files/repository.ts';
 import { pairRenames, type UnpairedProfile } from '../../../gate/index.ts';
 import { InputError, isProfile, readProfileName } from '../../../profile/index.ts';
 import { findMembers } from '../../gate/fleet-files.ts';
@@ -12,9 +13,6 @@ export interface DirectoryPair {
   readonly base: string;
   readonly head: string;
 }
-
-export const isInside = (path: string, directory: string): boolean =>
-  path === directory || path.startsWith(directory.endsWith(sep) ? directory : directory + sep);
 
 /** The path of a file in the other directory; undefined for a file outside `from`. */
 export const movePath = (path: string, from: string, to: string): string | undefined =>
@@ -52,10 +50,6 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
     },
   ]);
 }
-
-/** From the root down to the path itself. */
-const listAncestors = (path: string): readonly string[] =>
-  dirname(path) === path ? [path] : [...listAncestors(dirname(path)), path];
 
 /** Undefined if the file is no profile. */
 function readUnpaired(file: string, cwd: string): Pick<UnpairedProfile, 'name'> | undefined {

@@ -1,12 +1,15 @@
 import { existsSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
 import { type Counterpart, noBaseline } from '../../../gate/index.ts';
 import type { PlanOptions } from '../../../model/index.ts';
 import type { Profile } from '../../../model/inputs.ts';
 import { type FlagValue, InputError, type ProfileSources } from '../../../profile/index.ts';
 import { renewBaseline } from '../../../report/plan/snapshot.ts';
-import type { SettingsLayer } from '../../../tools/settings/index.ts';
+import { Cache } from '../../../tools/settings/cache.ts';
+import type { SettingsVariant } from '../../../tools/settings/index.ts';
+import type { Service } from '../../gate/fleet-files.ts';
+import { Configuration, type SettingsArguments } from '../../profile/settings-files.ts';
 import type { DirectoryPair } from './baseline-directory.ts';
 import type { Io } from '../../io.ts';
 import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
@@ -17,8 +20,10 @@ export interface BaselineSource {
   readonly directories?: DirectoryPair;
   /** The earlier path of each renamed profile. Both are absolute, and in the current tree. */
   readonly renames?: ReadonlyMap<string, string>;
-  /** @param settings what `--from` says in the baseline directory */
-  readonly find: (profile: string | undefined, settings?: SettingsLayer) => Counterpart;
+  /** The services without a profile that `--from` finds in a baseline directory, by name. */
+  readonly services?: ReadonlyMap<string, Service>;
+  /** @param variant the queue or consumer that the profile is checked with */
+  readonly find: (profile: string | undefined, variant?: SettingsVariant) => Promise<Counterpart>;
 }
 
 export interface BaselineRequest {
@@ -30,6 +35,8 @@ export interface BaselineRequest {
   /** The flags of the run. Only those that select prices apply to the baseline; the others are changes to judge. */
   readonly flags: readonly FlagValue[];
   readonly planning?: PlanOptions;
+  /** A baseline directory reads these too; otherwise every setting would count as a change. */
+  readonly settings?: SettingsArguments;
 }
 
 /**
@@ -38,13 +45,19 @@ export interface BaselineRequest {
  * @throws InputError if it does not exist, matches no profile, or is a single plan that cannot be read.
  */
 export async function openBaseline(
-  { operand, profiles, operands = [], flags, planning }: BaselineRequest,
+  { operand, profiles, operands = [], flags, planning, settings = {} }: BaselineRequest,
   io: Io,
   sources: ProfileSources,
 ): Promise<BaselineSource> {
-  if (operand === undefined) return { find: () => noBaseline };
+  if (operand === undefined) return { find: () => Promise.resolve(noBaseline) };
   const prices = flags.filter(({ path }) => resolveKey(path) === 'cost.service' || resolveKey(path) === 'cost.prices');
-  const options: OperandOptions = { io, sources, prices, ...(planning && { planning }) };
+  const prepare = (configuration: Configuration, from: readonly string[], head?: SettingsVariant): OperandOptions => ({
+    io,
+    sources,
+    prices,
+    ...(planning && { planning }),
+    selectSettings: async (request) => matchVariant(await configuration.listVariants(request, from), head),
+  });
   const path = resolve(io.cwd, operand);
   const isPath = operand !== '-' && !operand.includes(':');
   if (isPath && !existsSync(path)) throw reportMissing(operand);
@@ -53,21 +66,63 @@ export async function openBaseline(
     const { findRenames, matchDirectory, movePath } = await import('./baseline-directory.ts');
     const directories = matchDirectory(operand, profiles, io);
     const renames = findRenames(directories, profiles, operands, io);
+    const cwd = resolve(directories.base, relative(directories.head, io.cwd));
+    const configuration = new Configuration(settings, io, sources, cwd);
+    const { from, services } = await readEarlierFlag(operands, settings.from ?? [], { ...io, cwd }, configuration);
     return {
       directories,
       renames,
-      find: (profile, settings) => {
+      services: new Map(services.map((service) => [service.name, service])),
+      find: async (profile, variant) => {
         const own = profile === undefined ? undefined : resolve(io.cwd, profile);
         const earlier = renames.get(own ?? '');
         const file = own === undefined ? undefined : movePath(earlier ?? own, directories.head, path);
-        const counterpart = readCounterpart(path, file, { ...options, ...(settings && { settings }) });
+        const counterpart = await readCounterpart(path, file, prepare(configuration, from, variant));
         const isRenamed = earlier !== undefined && counterpart.kind === 'plan';
         return isRenamed ? { ...counterpart, renamedFrom: displayName(earlier, io.cwd) } : counterpart;
       },
     };
   }
-  const single = planBaseline(await readOperandText(operand, io), options);
-  return { find: () => single };
+  const text = await readOperandText(operand, io);
+  const configuration = new Configuration({}, io, sources, io.cwd);
+  const plans = new Cache<Promise<Counterpart>>();
+  const find: BaselineSource['find'] = (_profile, variant) =>
+    plans.get(variant?.names ?? [], () => planBaseline(text, prepare(configuration, [], variant)));
+  // Unlike one in a directory, this baseline must be valid.
+  await find(undefined);
+  return { find };
+}
+
+async function readEarlierFlag(
+  operands: readonly string[],
+  from: readonly string[],
+  io: Io,
+  configuration: Configuration,
+): Promise<{ readonly from: readonly string[]; readonly services: readonly Service[] }> {
+  if (from.length === 0) return { from, services: [] };
+  const { findServices } = await import('../../gate/fleet-files.ts');
+  try {
+    return { from, ...(await findServices(operands, from, io, configuration)) };
+  } catch (error) {
+    // The change may add or repair these settings.
+    if (error instanceof InputError) return { from: [], services: [] };
+    throw error;
+  }
+}
+
+/** The earlier settings of a consumer, which gains or loses its `#NAME` when a second one is added or removed. */
+function matchVariant(
+  earlier: readonly SettingsVariant[],
+  head: SettingsVariant | undefined,
+): SettingsVariant | undefined {
+  if (earlier.length === 0) return undefined;
+  const primary = earlier.filter(({ isSecondary }) => !isSecondary);
+  const match =
+    earlier.find(({ names }) => names.join('+') === head?.names.join('+')) ??
+    (primary.length === 1 && !head?.isSecondary ? primary[0] : undefined) ??
+    earlier.find(({ names }) => names.length > 0 && names.every((name) => head?.members?.includes(name)));
+  // A conflict must not keep the change that resolves it from being compared.
+  return { names: [], layer: new Map(), findings: [], ...match, conflicts: [] };
 }
 
 const reportMissing = (operand: string): InputError =>
@@ -98,7 +153,7 @@ export function markInvalid({ faults: [fault] }: InputError): Counterpart {
   return { kind: 'missing', outcome: 'new', reason, isInvalid: true };
 }
 
-function readCounterpart(base: string, path: string | undefined, options: OperandOptions): Counterpart {
+async function readCounterpart(base: string, path: string | undefined, options: OperandOptions): Promise<Counterpart> {
   const { cwd, filesRead } = options.io;
   if (path === undefined) {
     return markNew(`${displayName(base, cwd)} can only be matched with profiles under the current directory`);
@@ -107,7 +162,7 @@ function readCounterpart(base: string, path: string | undefined, options: Operan
     return markNew(`there is no ${displayName(path, cwd)} to compare with yet`);
   }
   try {
-    return planBaseline(readProfile(path, cwd, filesRead), options);
+    return await planBaseline(readProfile(path, cwd, filesRead), options);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return markInvalid(error);
@@ -115,9 +170,9 @@ function readCounterpart(base: string, path: string | undefined, options: Operan
 }
 
 /** The service of `--cost` may not run the store that the baseline used. Its other metrics must still be compared. */
-function planBaseline(text: OperandText, options: OperandOptions): Counterpart {
+async function planBaseline(text: OperandText, options: OperandOptions): Promise<Counterpart> {
   try {
-    return { kind: 'plan', ...parseOperand(text, options) };
+    return { kind: 'plan', ...(await parseOperand(text, options)) };
   } catch (error) {
     if (!(error instanceof InputError) || !options.prices.some(({ path }) => resolveKey(path) === 'cost.service'))
       throw error;

@@ -1,4 +1,6 @@
+import { resolve } from 'node:path';
 import { readProfile, readStandardInput } from '../../../files/profile-files.ts';
+import { findRepository, isInside, resolveLinks } from '../../../files/repository.ts';
 import {
   type Budget,
   type BudgetBook,
@@ -29,7 +31,7 @@ import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
-import { refuseConflicts } from '../../profile/settings-files.ts';
+import { refuseConflicts, type Configuration } from '../../profile/settings-files.ts';
 import type { Subject } from './subjects.ts';
 import { resolveKey } from '../../../profile/short-names.ts';
 
@@ -43,32 +45,68 @@ export interface Checker {
   /** How native settings were read; most profiles repeat the same lines. */
   readonly notes: Set<string>;
   readonly baseline: BaselineSource;
-  /** What `--from` finds in a baseline directory, by name. */
-  readonly earlier: ReadonlyMap<string, Subject>;
+  readonly configuration: Configuration;
   readonly row: FleetRowOptions;
 }
 
 export interface SubjectResult {
+  readonly subject: Subject;
   readonly row: FleetRow;
   readonly change?: CheckedChange | undefined;
   readonly budgetChanges?: readonly BudgetChange[];
 }
 
+/** A profile has one result for each queue or consumer in its configuration. */
+export async function checkSubject(subject: Subject, checker: Checker): Promise<readonly SubjectResult[]> {
+  const { name, member } = subject;
+  try {
+    const text = await readMember(member, checker.io);
+    const variants = member
+      ? await checker.configuration.listVariants({ flags: checker.flags, ...(text && { profile: text }) })
+      : [];
+    const configured = variants.map((variant) => ({
+      ...subject,
+      variant,
+      name: variant.names.length === 0 ? name : `${name}#${variant.names.join('+')}`,
+    }));
+    const results: SubjectResult[] = [];
+    for (const each of configured.length === 0 ? [subject] : configured)
+      results.push({ subject: each, ...(await checkVariant(each, text, checker)) });
+    return results;
+  } catch (error) {
+    return [{ subject, row: reportError(error, subject, checker.io) }];
+  }
+}
+
+/** A pull request can point `extends` or `prices` at any file of the runner, and an error would quote that file. */
+function reportError(error: unknown, { name, member }: Subject, { cwd }: Io): FleetRow {
+  if (!(error instanceof InputError)) throw error;
+  const root = findRepository(member?.name ?? name, cwd);
+  const files = error.faults.flatMap(({ place }) => /^(.+?):\d+/.exec(place)?.[1] ?? []);
+  const outside = files.find((file) => !isInside(resolveLinks(resolve(cwd, file)), root));
+  const message =
+    'is invalid, and is not quoted because it is outside the repository. The plan command shows the error';
+  return faultyRow(name, outside === undefined ? error.faults : [{ place: outside, message }]);
+}
+
 /** Neither plan outlives the call. */
-export async function checkSubject(subject: Subject, checker: Checker): Promise<SubjectResult> {
+async function checkVariant(
+  subject: Subject,
+  text: ProfileText | undefined,
+  checker: Checker,
+): Promise<Omit<SubjectResult, 'subject'>> {
   const { name, member, variant, faults = [] } = subject;
   if (faults.length > 0) return { row: faultyRow(name, faults) };
   if (member === undefined && !checker.flags.some(({ path }) => resolveKey(path) === 'workload.throughput')) {
     const findings = (variant?.findings ?? []).map((finding) => judgeFinding(finding, checker.row));
-    const before = checker.earlier.get(name)?.variant;
+    const before = checker.baseline.services?.get(name)?.variant;
     return { row: findingsRow(name, findings), change: compareVersions(name, before, { findings }) };
   }
   try {
-    const text = await readMember(member, checker.io);
     const planned = await planSubject(subject, text, checker);
     const baseline = await findCounterpart(subject, planned, checker);
     const judge = (own: readonly Budget[]): ReturnType<typeof judgeGate> =>
-      judgeGate(planned, [...checker.budgets, ...own], baseline);
+      judgeGate(planned, [...checker.budgets, ...own], baseline, checker.book.listReplaced(planned.profile));
     const budgets = checker.book.ofProfile(planned.profile, text);
     const first = judge(budgets);
     // Only a broken budget is worth the search for its line.
@@ -89,8 +127,7 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
         baseline.kind === 'plan' ? compareBudgets(row.profile, readOwnBudgets(baseline, checker) ?? [], budgets) : [],
     };
   } catch (error) {
-    if (error instanceof InputError) return { row: faultyRow(name, error.faults) };
-    throw error;
+    return { row: reportError(error, subject, checker.io) };
   }
 }
 
@@ -98,10 +135,9 @@ const readOwnBudgets = ({ profile }: Pick<Plan, 'profile'>, { book }: Checker): 
   readEarlierBudgets(() => book.ofProfile(profile, undefined));
 
 /** Whether the baseline has this subject too, and it is invalid there. */
-export function wasInvalid({ name, member }: Subject, checker: Checker): boolean {
-  const earlier = checker.earlier.get(name);
-  if (member === undefined) return (earlier?.faults ?? []).length > 0;
-  const baseline = checker.baseline.find(member.name, earlier?.variant?.layer);
+export async function wasInvalid({ name, member, variant }: Subject, checker: Checker): Promise<boolean> {
+  if (member === undefined) return (checker.baseline.services?.get(name)?.faults ?? []).length > 0;
+  const baseline = await checker.baseline.find(member.name, variant);
   return baseline.kind === 'plan' ? readOwnBudgets(baseline, checker) === undefined : baseline.isInvalid === true;
 }
 
@@ -128,22 +164,14 @@ async function planSubject(
   return plan(profile, { comparison: false });
 }
 
-/** A consumer gains or loses its `#NAME` when a second one is added or removed. */
-function findOnlyEarlier({ name }: FleetMember, { earlier }: Checker): Subject | undefined {
-  const own = [...earlier.values()].filter(({ member, variant }) => member?.name === name && !variant?.isSecondary);
-  return own.length === 1 ? own[0] : undefined;
-}
-
 async function findCounterpart(
   { name, member, variant }: Subject,
   planned: Plan,
   checker: Checker,
 ): Promise<Counterpart> {
-  const earlier =
-    checker.earlier.get(name) ??
-    (member && variant && !variant.isSecondary ? findOnlyEarlier(member, checker) : undefined);
+  const earlier = checker.baseline.services?.get(name);
   if (member !== undefined || earlier?.variant === undefined) {
-    return renewCounterpart(checker.baseline.find(member?.name ?? name, earlier?.variant?.layer), planned.profile);
+    return renewCounterpart(await checker.baseline.find(member?.name ?? name, variant), planned.profile);
   }
   // Without a profile the flags take its place, so both sides need all of them.
   try {

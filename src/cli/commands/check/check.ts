@@ -1,19 +1,18 @@
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { readProfile, remembering } from '../../../files/profile-files.ts';
 import { choosePolicy } from '../../../gate/fail-on.ts';
 import { affectsPlan, BudgetBook, compareVersions, faultyRow, fleetOf } from '../../../gate/index.ts';
 import type { Fleet, FleetRow } from '../../../model/index.ts';
 import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
 import { fillRounded, present } from '../../../report/template.ts';
+import { Configuration } from '../../profile/settings-files.ts';
 import { compareBudgetFile } from './baseline-budgets.ts';
 import { listRemovedFiles, wasProfile } from './baseline-directory.ts';
-import { type BaselineSource, openBaseline } from './baseline.ts';
+import { openBaseline } from './baseline.ts';
 import { readBudgetArguments } from '../../gate/budgets.ts';
 import { type Checker, checkSubject, type SubjectResult, toVersion, wasInvalid } from './check-subject.ts';
 import { command } from '../../command.ts';
 import { budgetFlags, costFlags, gateFlag, fromFlag, readInputFlags, reportsFlags, setFlag } from '../../flags.ts';
-import type { Io } from '../../io.ts';
-import type { ProfileArguments } from '../../profile/profile-arguments.ts';
 import { Progress } from '../../output/progress.ts';
 import { report } from '../../skeleton.ts';
 import { findSubjects, type Subject } from './subjects.ts';
@@ -62,7 +61,8 @@ export const check = command({
             args.budgets,
             flags.findLast(({ path }) => resolveKey(path) === 'cost.prices')?.text,
           ]);
-          const { subjects, faults } = await findSubjects(args.PROFILE ?? [], args, others, io);
+          const configuration = new Configuration(args, io, sources);
+          const { subjects, faults } = await findSubjects(args.PROFILE ?? [], args.from, configuration, others, io);
           const book = new BudgetBook();
           const budgets = readBudgetArguments(book, args, io);
           const baseline = await openBaseline(
@@ -72,6 +72,7 @@ export const check = command({
               operands: args.PROFILE ?? [],
               flags,
               planning: { comparison: false },
+              settings: args,
             },
             io,
             sources,
@@ -84,7 +85,7 @@ export const check = command({
             budgets,
             flags,
             baseline,
-            earlier: await findEarlierSubjects(args.PROFILE ?? [], args, baseline, io),
+            configuration,
             row: {
               // Whoever checks settings wants to hear of failures.
               policy: choosePolicy(args['fail-on'] ?? (args.from === undefined ? undefined : 'failure')),
@@ -97,7 +98,7 @@ export const check = command({
           const results: SubjectResult[] = [];
           const progress = new Progress(subjects.length, io);
           for (const [index, subject] of subjects.entries()) {
-            results.push(await checkSubject(subject, checker));
+            results.push(...(await checkSubject(subject, checker)));
             progress.at(index + 1);
           }
           progress.end();
@@ -112,12 +113,12 @@ export const check = command({
           const invalid = new Set(rows.filter(({ status }) => status === 'error').map(({ profile }) => profile));
           return {
             ...fleet,
-            ...collectChanges(
+            ...(await collectChanges(
               results,
-              subjects.filter(({ name }) => invalid.has(name)),
+              results.map(({ subject }) => subject).filter(({ name }) => invalid.has(name)),
               args,
               checker,
-            ),
+            )),
           };
         },
         verdict: (fleet) => fleetVerdict(fleet, args.format),
@@ -130,25 +131,6 @@ export const check = command({
 const listFiles = (subjects: readonly Subject[]): readonly string[] =>
   subjects.flatMap(({ member }) => (member?.kind === 'file' ? member.name : []));
 
-/** Reads `--from` in the baseline directory too; otherwise every setting would count as a change. */
-async function findEarlierSubjects(
-  operands: readonly string[],
-  args: Pick<ProfileArguments, 'from' | 'table'>,
-  { directories }: BaselineSource,
-  io: Io,
-): Promise<ReadonlyMap<string, Subject>> {
-  if (args.from === undefined || directories === undefined) return new Map();
-  const cwd = resolve(directories.base, relative(directories.head, io.cwd));
-  try {
-    const { subjects } = await findSubjects(operands, args, [], { ...io, cwd });
-    return new Map(subjects.map((subject) => [subject.name, subject]));
-  } catch (error) {
-    // The change may add or repair these settings.
-    if (error instanceof InputError) return new Map();
-    throw error;
-  }
-}
-
 /** A price file is never a valid profile, so the profiles are read again only if some row is invalid. */
 function dropPriceFiles(
   rows: readonly FleetRow[],
@@ -160,17 +142,17 @@ function dropPriceFiles(
   return rows.filter(({ profile }) => !priceFiles.has(profile));
 }
 
-function collectChanges(
+async function collectChanges(
   results: readonly SubjectResult[],
   invalid: readonly Subject[],
   args: { readonly PROFILE?: readonly string[] | undefined; readonly budgets?: string | undefined },
   checker: Checker,
-): Pick<Fleet, 'changes' | 'budgetChanges' | 'differs'> {
+): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs'>> {
   const { directories, find } = checker.baseline;
   const removed = listRemovals(args.PROFILE ?? [], checker);
   const changes = present([
     ...results.map(({ change, row }) => change && { ...change, row }),
-    ...removed.map((name) => compareVersions(name, toVersion(find(name)), undefined)),
+    ...(await Promise.all(removed.map(async (name) => compareVersions(name, toVersion(await find(name)), undefined)))),
   ]);
   const budgetChanges = [
     ...compareBudgetFile(args.budgets, directories, checker),
@@ -179,7 +161,7 @@ function collectChanges(
   const differs =
     budgetChanges.length > 0 ||
     changes.some(affectsPlan) ||
-    invalid.some((subject) => !wasInvalid(subject, checker)) ||
+    (await Promise.all(invalid.map((subject) => wasInvalid(subject, checker)))).includes(false) ||
     removed.some((name) => directories !== undefined && wasProfile(name, directories, checker.io.cwd));
   return { changes, budgetChanges, differs };
 }

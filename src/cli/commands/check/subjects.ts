@@ -2,7 +2,7 @@ import { noteRead } from '../../../files/profile-files.ts';
 import type { Fault } from '../../../profile/index.ts';
 import { findMembers, findServices, type FleetMember, type Service, type Services } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
-import type { ProfileArguments } from '../../profile/profile-arguments.ts';
+import type { Configuration } from '../../profile/settings-files.ts';
 
 /** Something to check: a profile, what configuration files say, or both. */
 export interface Subject extends Partial<Service> {
@@ -13,23 +13,16 @@ export interface Subject extends Partial<Service> {
 /** @param outputs files that are no profiles, even if a directory or glob selects them */
 export async function findSubjects(
   operands: readonly string[],
-  { from, table }: Pick<ProfileArguments, 'from' | 'table'>,
+  from: readonly string[] | undefined,
+  configuration: Configuration,
   outputs: readonly string[],
   io: Io,
 ): Promise<{ readonly subjects: readonly Subject[]; readonly faults: readonly Fault[] }> {
-  const { profiles, services, shared }: Services =
-    from === undefined
-      ? { profiles: operands, services: [], shared: [] }
-      : await findServices(operands, from, io, table);
+  const { profiles, services }: Services =
+    from === undefined ? { profiles: operands, services: [] } : await findServices(operands, from, io, configuration);
   if (profiles.length === 0 && services.length > 0) return { subjects: services, faults: [] };
   const { members, faults } = findMembers(profiles, outputs, io);
   for (const { kind, name } of members) if (kind === 'file') noteRead(name, io.cwd, io.filesRead);
-  const variants = shared.length === 0 ? [undefined] : shared;
-  const planned = members.flatMap((member): Subject[] =>
-    variants.map((variant) => {
-      const chosen = variant?.names.join('+') ?? '';
-      return { name: `${member.name}${chosen && `#${chosen}`}`, member, ...(variant && { variant }) };
-    }),
-  );
+  const planned = members.map((member): Subject => ({ name: member.name, member }));
   return { subjects: [...planned, ...services], faults };
 }

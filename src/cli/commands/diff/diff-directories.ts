@@ -9,6 +9,8 @@ import { readYaml } from '../../../profile/yaml-tree.ts';
 import { findMembers } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 
+type Parse = (text: ProfileText) => Promise<PlanSnapshot>;
+
 interface Side {
   readonly text?: ProfileText;
   readonly snapshot?: PlanSnapshot;
@@ -19,23 +21,24 @@ interface Side {
  * Compares the profiles that have the same path in two directories. An invalid one does not hide the others.
  * @throws InputError if neither directory has a profile.
  */
-export function diffDirectories(
-  base: string,
-  head: string,
-  parse: (text: ProfileText) => PlanSnapshot,
-  io: Io,
-): DirectoryDiff {
+export async function diffDirectories(base: string, head: string, parse: Parse, io: Io): Promise<DirectoryDiff> {
   const [before, after] = [listFiles(base, io), listFiles(head, io)];
   const changes: ProfileChange[] = [];
   const faults: FleetFault[] = [];
   let unchanged = 0;
-  const renames = pairRenames(listUnpaired(after, before, parse, io), listUnpaired(before, after, parse, io));
+  const renames = pairRenames(
+    await listUnpaired(after, before, parse, io),
+    await listUnpaired(before, after, parse, io),
+  );
   const renamed = new Set(renames.values());
   for (const path of [...new Set([...before.keys(), ...after.keys()])].toSorted()) {
     if (renamed.has(path)) continue;
     const earlier = renames.get(path);
     const name = displayName(resolve(io.cwd, head, path), io.cwd);
-    const [old, now] = [readSide(before.get(earlier ?? path), parse, io), readSide(after.get(path), parse, io)];
+    const [old, now] = [
+      await readSide(before.get(earlier ?? path), parse, io),
+      await readSide(after.get(path), parse, io),
+    ];
     if (now.error !== undefined) {
       if (isBrokenByChange(old, now)) faults.push(...faultyRow(name, now.error.faults).faults);
       continue;
@@ -66,12 +69,12 @@ function listFiles(directory: string, io: Io): ReadonlyMap<string, string> {
   return new Map(findMembers([root], [], io).members.map(({ name }) => [relative(root, resolve(io.cwd, name)), name]));
 }
 
-function readSide(file: string | undefined, parse: (text: ProfileText) => PlanSnapshot, io: Io): Side {
+async function readSide(file: string | undefined, parse: Parse, io: Io): Promise<Side> {
   if (file === undefined) return {};
   let text: ProfileText | undefined;
   try {
     text = readProfile(file, io.cwd, io.filesRead);
-    return { text, snapshot: parse(text) };
+    return { text, snapshot: await parse(text) };
   } catch (error) {
     if (error instanceof InputError) return { error, ...(text && { text }) };
     throw error;
@@ -87,13 +90,16 @@ function isBrokenByChange(old: Side, { text }: Side): boolean {
 }
 
 /** The valid profiles that only one of two directories has. */
-const listUnpaired = (
+async function listUnpaired(
   own: ReturnType<typeof listFiles>,
   other: ReturnType<typeof listFiles>,
-  parse: (text: ProfileText) => PlanSnapshot,
+  parse: Parse,
   io: Io,
-): readonly UnpairedProfile[] =>
-  [...own].flatMap(([path, file]) => {
-    const snapshot = other.has(path) ? undefined : readSide(file, parse, io).snapshot;
-    return snapshot === undefined ? [] : { path, name: snapshot.profile.name };
-  });
+): Promise<readonly UnpairedProfile[]> {
+  const unpaired: UnpairedProfile[] = [];
+  for (const [path, file] of own) {
+    const { snapshot } = await readSide(other.has(path) ? undefined : file, parse, io);
+    if (snapshot !== undefined) unpaired.push({ path, name: snapshot.profile.name });
+  }
+  return unpaired;
+}

@@ -5,13 +5,14 @@ import { designKey, diffPlans } from '../../../gate/index.ts';
 import { type DirectoryDiff, plan, type PlanOptions, type PlanSnapshot } from '../../../model/index.ts';
 import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
+import { labelSource } from '../../../tools/connections/database-url.ts';
 import { command } from '../../command.ts';
 import { diffDirectories } from './diff-directories.ts';
 import { costFlags, fromFlag, fullFlag, type InputArguments, readCostFlags, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import { type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
-import { labelSource, readLayer, refuseConflicts } from '../../profile/settings-files.ts';
+import { Configuration, refuseConflicts } from '../../profile/settings-files.ts';
 import { report } from '../../skeleton.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 
@@ -82,14 +83,14 @@ async function createParser(
   args: DiffArguments,
   io: Io,
   planning: PlanOptions = {},
-): Promise<(text: OperandText) => PlanSnapshot> {
-  const variant = args.from === undefined ? undefined : await readLayer(args.from, io, args.table);
-  const options = { io, sources: remembering(io.cwd, io.filesRead), prices: readCostFlags(args), planning };
-  return (text) => {
-    const snapshot = parseOperand(text, { ...options, ...(variant && { settings: variant.layer }) });
-    if (variant !== undefined && snapshot.savedBy === undefined) refuseConflicts(variant, snapshot.profile);
-    return snapshot;
-  };
+): Promise<(text: OperandText) => Promise<PlanSnapshot>> {
+  const sources = remembering(io.cwd, io.filesRead);
+  const configuration = new Configuration(args, io, sources);
+  // An error in the flag is reported once, and not as that of each profile.
+  if (args.from !== undefined) await configuration.read(args.from);
+  const options = { io, sources, prices: readCostFlags(args), planning };
+  return (text) =>
+    parseOperand(text, { ...options, selectSettings: (request) => configuration.selectVariant(request) });
 }
 
 async function readSides(
@@ -107,11 +108,14 @@ async function readSides(
     return bothSides([base, head], async (operand) => parse(await readOperandText(operand, io)));
   }
   if (args.from === undefined) throw new InputError([oneIsMissing(false)]);
-  const variant = await readLayer(args.from, io, args.table);
+  const parse = await createParser({ ...args, from: undefined, table: undefined }, io);
+  const text = await readOperandText(base, io);
+  const written = await parse(text);
   const sources = remembering(io.cwd, io.filesRead);
-  const written = parseOperand(await readOperandText(base, io), { io, sources, prices: readCostFlags(args) });
-  const profile = loadProfile({ settings: variant.layer, base: written.profile }, sources);
-  refuseConflicts(variant, profile);
+  const stated = 'preset' in text ? {} : written.savedBy === undefined ? { profile: text } : { base: written.profile };
+  const variant = await new Configuration(args, io, sources).selectVariant(stated);
+  const profile = loadProfile({ ...(variant && { settings: variant.layer }), base: written.profile }, sources);
+  if (variant !== undefined) refuseConflicts(variant, profile);
   const name = `${written.name} with ${args.from.map(labelSource).join(', ')}`;
   return { base: written, head: snapshotPlan(name, plan(profile)) };
 }
@@ -136,7 +140,8 @@ async function bothSides(
     if (result.reason instanceof InputError) return result.reason.faults;
     throw result.reason;
   });
-  throw new InputError(faults);
+  // Both sides can fail on the same configuration.
+  throw new InputError([...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]);
 }
 
 const onlyOneDirectory = (directory: string): Fault => ({

@@ -48,12 +48,12 @@ const looksLikeCompose = (path: string, text: string): boolean =>
   /^services:/m.test(text) &&
   /^[ \t]+(?:image:[ \t]*[^\s#]|build:)/m.test(text);
 
+export const isTestEnvironment = (name: string): boolean => /^(?:tests?|testing|ci)$/i.test(name);
+
 /** Files of a test environment that nobody selected. Next to a base file, the choice of environment excludes them. */
 export function findTestEnvironments(paths: readonly string[], requested: readonly string[]): ReadonlySet<string> {
   const files = paths.map((path) => ({ path, ...findEnvironment(path.replaceAll('\\', '/')) }));
-  const tests = new Set(
-    files.filter(({ name = '' }) => /^(?:tests?|testing|ci)$/i.test(name) && !requested.includes(name)),
-  );
+  const tests = new Set(files.filter(({ name = '' }) => isTestEnvironment(name) && !requested.includes(name)));
   const bases = new Set(files.flatMap((file) => (tests.has(file) ? [] : file.base)));
   return new Set([...tests].flatMap(({ path, base }) => (bases.has(base) ? [] : path)));
 }

@@ -1,56 +1,34 @@
-import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
-import { dirname, relative, resolve, sep } from 'node:path';
-import { globSync, isDynamicPattern } from 'tinyglobby';
+import { existsSync } from 'node:fs';
+import { dirname, relative } from 'node:path';
 import { type Fault, InputError } from '../../../profile/index.ts';
-import { mostBytes, readSettings, type SettingsFile, type SettingsReading } from '../index.ts';
+import { Cache } from '../cache.ts';
+import {
+  mostBytes,
+  openSettings,
+  type ReadingForBroker,
+  type SettingsFile,
+  type SettingsReading,
+  type SettingsSelector,
+} from '../index.ts';
 import { addUnreadSources, describeFault } from '../add-unread.ts';
 import { isCodeMigration } from '../table/code-migrations.ts';
-import { findTestEnvironments, leaveOut, leaveOutCopy, marksProgram, reportProgram } from './left-out.ts';
+import {
+  findTestEnvironments,
+  isTestEnvironment,
+  leaveOut,
+  leaveOutCopy,
+  marksProgram,
+  reportProgram,
+} from './left-out.ts';
 import { couldAffectPlan } from './relevance.ts';
 import { nearest } from '../../../units/index.ts';
 import { boundedBytes } from '../../../files/bounded-bytes.ts';
 import { boundedText, displayName, noteRead, reasonOf } from '../../../files/profile-files.ts';
-
-/** What a configuration is never written in; a file that is named itself is read whatever its name. */
-const noSettings = new RegExp(
-  `\\.(?:${[
-    'lock|log|map|md|mdx|rst|adoc|txt|csv|tsv|proto|xsd|xml|html?|s?css|less|svg|png|jpe?g|gif|webp|ico|pdf|woff2?',
-    '[cm]?[jt]sx?|vue|svelte|java|kts?|scala|groovy|gradle|go|rs|py|rb|php|cs|fs|vb|c|h|cc|cpp|hpp|m|swift|sh|ps1|bat',
-    'zip|t?gz|jar|war|class|exe|dll|so|dylib|a|o|wasm|bin|db|sqlite|parquet|avro|snap|diff|patch|ipynb|tfstate(?:\\.backup)?',
-    'pem|crt|key|p12|jks|mp[34]|ttf|otf|eot',
-  ].join('|')})$|(?:^|/)(?:package|pnpm|yarn|composer)-lock\\.`,
-  'i',
-);
+import { filesOf, type Found, noSettings, partsOf } from './search.ts';
+import type { FoundTables } from './sql-files.ts';
 
 /** Of files that cannot be read in a folder only these are worth a word. */
 const couldConfigure = /\.(?:properties|ya?ml|jsonc?|tf|tfvars|hcl|bicep|conf|cfg|config|env|sql)$/i;
-
-/** Copies and downloads, such as the baseline and the cache of the CI job, and the configuration of tests. */
-const neverBelow = [
-  'node_modules',
-  '.git',
-  '.terraform',
-  '.serverless',
-  '.aws-sam',
-  '.gradle',
-  '.venv',
-  '.dedup-planner-*',
-].map((folder) => `**/${folder}/**`);
-const copies = ['**/target/classes/**', '**/build/resources/**', '**/target/test-classes/**', '**/src/test/**'];
-
-/** Test source sets of Maven, Gradle and sbt, .NET test projects, and common fixture directories. */
-const testDirectories = [
-  /\/src\/(?:it|itest|test[A-Z]\w*|\w+Tests?|[\w-]+-tests?)\//,
-  /\/(?:it|jmh|integration|acceptance|functional|\w+Tests?)\/resources\//,
-  /\/(?:tests?|__tests__|testdata|e2e|(?:integration|e2e|acceptance)[-_]tests?|[^/]+\.\w*Tests?)\//,
-];
-
-/** In Terraform, a directory named `test` is usually a deployed environment. */
-const isTestFile = (path: string): boolean =>
-  !/\.tf(?:vars)?$/.test(path) && testDirectories.some((pattern) => pattern.test(`/${path.replaceAll(sep, '/')}`));
-
-/** More files than this are no configuration: somebody named a disk. */
-const mostFiles = 200_000;
 
 /** A dump on standard input or from a pipe has no file extension. */
 const isSql = ({ name, bytes }: SettingsFile): boolean =>
@@ -65,7 +43,23 @@ interface Progress {
   end(): void;
 }
 
+/** Each set holds all of its evaluated queues, so only a few are kept. */
+const mostFileSets = 8;
+
+/** What one run has read. */
+export class FileCache {
+  readonly #listings = new Cache<readonly Found[]>();
+  readonly contents = new Cache<Promise<Uint8Array>>();
+  readonly opened = new Cache<Promise<OpenedFiles>>(mostFileSets);
+  readonly tables = new Cache<Promise<FoundTables>>();
+
+  listFiles(path: string, cwd: string): readonly Found[] {
+    return this.#listings.get([path, cwd], () => filesOf(path, cwd));
+  }
+}
+
 export interface ReadContext {
+  readonly cache: FileCache;
   readonly cwd: string;
   /** Receives the real path of every file that is read. */
   readonly filesRead: Set<string>;
@@ -73,17 +67,10 @@ export interface ReadContext {
   readonly startProgress?: (total: number, noun: string) => Progress;
 }
 
-interface Found {
-  readonly path: string;
-  /** Named itself, not found in a folder: then it has to be readable. */
-  readonly isNamed: boolean;
-  /** The directory that was searched for it. */
-  readonly root?: string;
-}
-
 /** Settings read, and the files of folders that could not be. */
 export interface ReadOperands {
   readonly reading: SettingsReading;
+  readonly forBroker: ReadingForBroker;
   readonly unread: readonly Fault[];
   /** What is valid, but was not read. */
   readonly leftOut: readonly Fault[];
@@ -94,33 +81,35 @@ export interface ReadOperands {
   readonly codeMigrations: readonly string[];
 }
 
-/**
- * Reads the configuration files that arguments name: files, folders with everything below them, globs, `-` for standard
- * input, each with `#NAME` behind it to choose one of several queues or consumers.
- * @throws InputError for a file that cannot be read and was named itself, for a name that the files do not have, and
- * where an argument names nothing.
- */
-export async function readSettingsFiles(operands: readonly string[], io: ReadContext): Promise<ReadOperands> {
+interface OpenedFiles extends Omit<ReadOperands, 'reading' | 'forBroker'> {
+  readonly files: readonly SettingsFile[];
+  /** The names of the files that were not found by a search. */
+  readonly named: ReadonlySet<string>;
+  readonly select: SettingsSelector;
+}
+
+/** @param tests the test environments that were selected */
+async function openFiles(paths: readonly string[], tests: readonly string[], io: ReadContext): Promise<OpenedFiles> {
+  const { cache, openStdin } = io;
   const faults: Fault[] = [];
   const unread: Fault[] = [];
   const leftOut: Fault[] = [];
-  const names = new Map<string, string>();
   const found = new Map<string, Found>();
   const files: SettingsFile[] = [];
   const codeMigrations: string[] = [];
-  for (const operand of operands) {
-    const { path, name } = partsOf(operand, io.cwd);
-    if (name !== undefined) names.set(name, operand);
-    if (path === '-' && io.openStdin !== undefined) {
-      const text = await boundedText(io.openStdin(), mostBytes);
-      files.push({ name: 'standard input', bytes: new TextEncoder().encode(text) });
+  for (const path of paths) {
+    if (path === '-' && openStdin !== undefined) {
+      const bytes = await cache.contents.get(path, async () =>
+        new TextEncoder().encode(await boundedText(openStdin(), mostBytes)),
+      );
+      files.push({ name: 'standard input', bytes });
       continue;
     }
-    const named = filesOf(path, io.cwd);
-    if (named.length === 0) faults.push(nothingNamed(operand));
+    const named = cache.listFiles(path, io.cwd);
+    if (named.length === 0) faults.push(nothingNamed(path));
     for (const each of named) if (found.get(each.path)?.isNamed !== true) found.set(each.path, each);
   }
-  const forTests = findTestEnvironments([...found.keys()], [...names.keys()].flatMap(splitNames));
+  const forTests = findTestEnvironments([...found.keys()], tests);
   const opened = io.startProgress?.(found.size, 'files');
   for (const { path, isNamed, root } of found.values()) {
     opened?.at(files.length);
@@ -133,7 +122,8 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
       if (noSettings.test(path)) continue;
     }
     try {
-      const file = { name: displayName(path, io.cwd), bytes: boundedBytes(path, mostBytes), isNamed };
+      const bytes = await cache.contents.get(path, () => Promise.resolve(boundedBytes(path, mostBytes)));
+      const file = { name: displayName(path, io.cwd), bytes, isNamed };
       const reasons =
         (isNamed ? undefined : leaveOutCopy(file, path, root ?? dirname(path))) ??
         (root === undefined ? undefined : leaveOut(file, relative(root, path), forTests.has(path)));
@@ -147,19 +137,36 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   }
   opened?.end();
   if (faults.length > 0) throw new InputError(faults);
-  const paths = operands.map((operand) => partsOf(operand, io.cwd).path);
-  let progress: Progress | undefined;
-  const reading = await readSettings(
-    files.filter((file) => !isSql(file)),
-    [...new Set([...names.keys()].flatMap((name) => [name, ...splitNames(name)]))],
-    (done, total) => {
-      progress ??= io.startProgress?.(total, 'settings files');
-      progress?.at(done);
-    },
-    paths,
-  );
-  progress?.end();
   const named = new Set([...found.values()].flatMap(({ path, isNamed }) => (isNamed ? displayName(path, io.cwd) : [])));
+  const sqlFiles = files.filter(isSql).map((file) => ({ ...file, isNamed: named.has(file.name) }));
+  const select = openSettings(files.filter((file) => !isSql(file)));
+  return { files, named, select, sqlFiles, declarations: files.filter(isDeclaration), codeMigrations, leftOut, unread };
+}
+
+/**
+ * Reads the configuration files that arguments name: files, folders with everything below them, globs, `-` for standard
+ * input, each with `#NAME` behind it to choose one of several queues or consumers.
+ * @throws InputError for a file that cannot be read and was named itself, for a name that the files do not have, and
+ * where an argument names nothing.
+ */
+export async function readSettingsFiles(operands: readonly string[], io: ReadContext): Promise<ReadOperands> {
+  const parts = operands.map((operand) => ({ operand, ...partsOf(operand, io.cwd) }));
+  const paths = [...new Set(parts.map(({ path }) => path))];
+  const names = new Map(parts.flatMap(({ name, operand }) => (name === undefined ? [] : [[name, operand] as const])));
+  const selected = [...new Set([...names.keys()].flatMap((name) => [name, ...splitNames(name)]))];
+  const tests = selected.filter(isTestEnvironment);
+  const { files, named, select, ...opened } = await io.cache.opened.get([io.cwd, paths, tests], () =>
+    openFiles(paths, tests, io),
+  );
+  let progress: Progress | undefined;
+  const forBroker = await select(selected, paths, (done, total) => {
+    progress ??= io.startProgress?.(total, 'settings files');
+    progress?.at(done);
+  });
+  progress?.end();
+  const reading = forBroker();
+  const faults: Fault[] = [];
+  const unread = [...opened.unread];
   for (const fault of reading.faults) {
     const file = fault.position?.file ?? fault.place;
     (named.has(file) || file === 'standard input' ? faults : unread).push(fault);
@@ -170,84 +177,21 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
       : [unknownName(operand, name, reading.names)],
   );
   if (faults.length > 0 || unknown.length > 0) throw new InputError([...faults, ...unknown]);
-  const sqlFiles = files.filter(isSql).map((file) => ({ ...file, isNamed: named.has(file.name) }));
   const failed = unread.filter(({ place, position }) => couldConfigure.test(position?.file ?? place));
   const missed = failed
     .map((fault) => describeFault('a file', fault))
     .filter(({ place }) => !files.some((file) => file.name === place.file && !couldAffectPlan(file)));
   return {
+    ...opened,
     reading: addUnreadSources(reading, missed),
-    sqlFiles,
-    declarations: files.filter(isDeclaration),
-    codeMigrations,
-    leftOut: [...leftOut, ...reading.skipped],
+    forBroker: (broker) => addUnreadSources(broker ? forBroker(broker) : reading, missed),
+    leftOut: [...opened.leftOut, ...reading.skipped],
     unread: failed,
   };
 }
 
 /** `check` names a combination of a queue and a client as `orders+producer`. */
 const splitNames = (name: string): readonly string[] => name.split('+');
-
-/** `main.tf#orders`; a file whose own name has such a sign in it is meant as it is. */
-function partsOf(operand: string, cwd: string): { readonly path: string; readonly name?: string } {
-  const sign = operand.lastIndexOf('#');
-  if (sign <= 0 || statSync(resolve(cwd, operand), { throwIfNoEntry: false }) !== undefined) return { path: operand };
-  return { path: operand.slice(0, sign), name: operand.slice(sign + 1) };
-}
-
-function filesOf(operand: string, cwd: string): readonly Found[] {
-  const path = resolve(cwd, operand);
-  const status = statSync(path, { throwIfNoEntry: false });
-  if (status?.isDirectory() === true) {
-    return below(
-      path,
-      '**/*',
-      [...neverBelow, ...copies],
-      (file) =>
-        (!noSettings.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
-        !isTestFile(relative(path, file)),
-    ).map((file) => ({ ...found(file), root: path }));
-  }
-  if (status !== undefined || !isDynamicPattern(operand)) return [{ path, isNamed: true }];
-  return below(cwd, operand, neverBelow).map(found);
-}
-
-const found = (path: string): Found => ({ path, isNamed: false });
-
-function below(
-  folder: string,
-  pattern: string,
-  ignore: readonly string[],
-  counts: (file: string) => boolean = () => true,
-): readonly string[] {
-  const files = globSync(pattern, {
-    cwd: folder,
-    absolute: true,
-    dot: true,
-    ignore: [...ignore],
-    expandDirectories: false,
-    followSymbolicLinks: false,
-  });
-  if (files.length > mostFiles) {
-    throw new InputError([
-      {
-        place: folder,
-        message: `contains ${files.length} files`,
-        expected: `a directory with at most ${mostFiles} files`,
-      },
-    ]);
-  }
-  const root = realpathSync(folder);
-  return files.filter((file) => counts(file) && staysIn(root, file)).toSorted();
-}
-
-/** A link that leads out of the folder is not followed: whoever named the folder did not name that file. */
-function staysIn(root: string, file: string): boolean {
-  const status = lstatSync(file, { throwIfNoEntry: false });
-  if (status?.isSymbolicLink() !== true) return status?.isFile() === true;
-  const target = statSync(file, { throwIfNoEntry: false });
-  return target?.isFile() === true && realpathSync(file).startsWith(root.endsWith(sep) ? root : `${root}${sep}`);
-}
 
 const example = 'dedup-planner settings src/main/resources infra/';
 

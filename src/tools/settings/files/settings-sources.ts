@@ -3,6 +3,7 @@ import { isDatabaseUrl } from '../../connections/database-url.ts';
 import { parseStore } from '../../connections/store-url.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { addUnreadSources, describeFault } from '../add-unread.ts';
+import type { SettingsReading } from '../index.ts';
 import { addTable, listFiles, listNotes } from '../table/add-table.ts';
 import { reportCodeMigrations } from '../table/code-migrations.ts';
 import { qualifyName } from '../table/definition.ts';
@@ -10,7 +11,7 @@ import { sanitizeName } from '../table/table-inputs.ts';
 import { type ReadContext, type ReadOperands, readSettingsFiles } from './settings-files.ts';
 import type { FoundTables } from './sql-files.ts';
 
-interface SourceContext extends ReadContext {
+export interface SourceContext extends ReadContext {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The values of `--table`. */
   readonly tables: readonly string[];
@@ -30,11 +31,14 @@ export interface SettingsSources extends ReadOperands {
 async function findTables(
   url: string | undefined,
   { sqlFiles, reading, declarations, codeMigrations }: ReadOperands,
-  { env, tables, store }: SourceContext,
+  { env, tables, store, cache, cwd }: SourceContext,
 ): Promise<FoundTables> {
   if (url !== undefined) {
     const { readDatabase } = await import('../table/live/read-database.ts');
-    return { readings: await readDatabase(parseStore(url, env, '--from'), tables), skipped: [] };
+    return cache.tables.get([url, tables], async () => ({
+      readings: await readDatabase(parseStore(url, env, '--from'), tables),
+      skipped: [],
+    }));
   }
   if (sqlFiles.length === 0) {
     if (codeMigrations.length > 0 && (tables.length > 0 || reading.filesScanned === 0))
@@ -48,7 +52,14 @@ async function findTables(
     tables.length > 0 || sqlFiles.some(({ isNamed }) => isNamed) || reading.filesScanned === declarations.length;
   const { readSqlFiles } = await import('./sql-files.ts');
   try {
-    return await readSqlFiles(sqlFiles, { tables, isRequired, store, declarations });
+    const key = [
+      cwd,
+      [...sqlFiles, ...declarations].map(({ name, bytes }) => [name, bytes.length]),
+      tables,
+      isRequired,
+      store,
+    ];
+    return await cache.tables.get(key, () => readSqlFiles(sqlFiles, { tables, isRequired, store, declarations }));
   } catch (error) {
     const hasSettings = reading.files.some(({ kinds }) => kinds.length > 0);
     if (isRequired || !hasSettings || !(error instanceof InputError)) throw error;
@@ -89,12 +100,15 @@ export async function readSettingsSources(
     ),
   );
   const isRequested = context.tables.length > 0;
+  const addTables = (settings: SettingsReading): SettingsReading =>
+    addUnreadSources(
+      [...readings].reduce((reading, [role, source]) => addTable(reading, role, source, isRequested), settings),
+      missed.map((fault) => describeFault('SQL', fault)),
+    );
   return {
     ...files,
-    reading: addUnreadSources(
-      [...readings].reduce((reading, [role, source]) => addTable(reading, role, source, isRequested), files.reading),
-      missed.map((fault) => describeFault('SQL', fault)),
-    ),
+    reading: addTables(files.reading),
+    forBroker: (broker) => addTables(files.forBroker(broker)),
     unread: [...files.unread, ...files.leftOut, ...skipped, ...inCode],
     tableNotes: [...readings].flatMap(([role, source]) => [
       `Found the ${role} table ${sanitizeName(qualifyName(source.table))} in ${listFiles(source)}`,

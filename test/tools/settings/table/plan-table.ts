@@ -1,5 +1,6 @@
 import { loadProfile, readSetting } from '../../../../src/profile/index.ts';
 import { profileSources } from '../../../../src/files/profile-files.ts';
+import { FileCache } from '../../../../src/tools/settings/files/settings-files.ts';
 import { readSettingsSources } from '../../../../src/tools/settings/files/settings-sources.ts';
 import { plan } from '../../../../src/model/plan/plan.ts';
 import { fillTemplate } from '../../../../src/report/template.ts';
@@ -17,6 +18,7 @@ export async function planTable(
   const { reading, tableNotes, skipNotes } = await readSettingsSources([typeof source === 'string' ? source : '.'], {
     cwd,
     env: {},
+    cache: new FileCache(),
     filesRead,
     tables,
     store,

@@ -1,0 +1,100 @@
+import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
+import { InputError } from '../../../errors/input-error.ts';
+import { displayName } from '../../../files/profile-files.ts';
+import { findRepository, isInside, resolveLinks } from '../../../files/repository.ts';
+import { type ProfileRequest, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
+import { listFromPaths, readFileChain } from '../../../profile/layers.ts';
+import { whereOf } from '../../../profile/provenance.ts';
+import type { ProfileHeading } from '../../../profile/statements.ts';
+import { isDatabaseUrl } from '../../connections/database-url.ts';
+import { Cache } from '../cache.ts';
+import { findStatedBroker } from '../stated-broker.ts';
+import { partsOf } from './search.ts';
+import { FileCache } from './settings-files.ts';
+import { readSettingsSources, type SettingsSources, type SourceContext } from './settings-sources.ts';
+
+const reject = (heading: ProfileHeading, message: string): InputError =>
+  new InputError([{ ...whereOf(heading), message }]);
+
+/** `.git` can hold the token of a CI job, and the job keeps its baseline and its cache in `.dedup-planner-*`. */
+const isInRepository = (path: string, root: string): boolean =>
+  isInside(path, root) &&
+  !relative(root, path)
+    .split(sep)
+    .some((part) => /^\.git$|^\.dedup-planner-/i.test(part));
+
+/** Without the key, there is one reading for each broker and store. */
+const mostReadings = 16;
+
+/** Reads the configuration of profiles in one revision: the files under their key `from`, together with those of `--from`. */
+export class ProfileSettings {
+  readonly #context: SourceContext;
+  readonly #cwd: string;
+  readonly #readings = new Cache<Promise<SettingsSources>>(mostReadings);
+  readonly #confined = new Cache<{ readonly isConfined: boolean }>();
+
+  /** @param cwd where the names of profiles start. In a baseline, those of configuration files start elsewhere. */
+  constructor(context: Omit<SourceContext, 'cache'>, cwd = context.cwd) {
+    this.#context = { ...context, cache: new FileCache() };
+    this.#cwd = resolveLinks(resolve(cwd));
+  }
+
+  /** The flag `--preset` describes someone else's systems, so they do not count. */
+  async read(
+    operands: readonly string[],
+    { preset: _preset, ...request }: ProfileRequest,
+    sources: ProfileSources,
+  ): Promise<SettingsSources> {
+    const { profile } = request;
+    const paths = profile ? listFromPaths(readFileChain(profile, sources)) : [];
+    const own = paths.map((path) => this.#toOperand(path, findRepository(profile?.name ?? '', this.#cwd)));
+    const stated = readStatedInputs(request, sources);
+    const broker = findStatedBroker(stated);
+    const store = (stated.get('inbox.store') ?? stated.get('effect.system'))?.written;
+    const [key] = paths;
+    const read = await this.#readings
+      .get([own, operands, broker, store], async () => {
+        const all = await readSettingsSources([...own, ...operands], { ...this.#context, store });
+        return { ...all, reading: all.forBroker(broker) };
+      })
+      .catch((error: unknown) => {
+        if (!(error instanceof InputError) || key === undefined) throw error;
+        throw new InputError(
+          error.faults.map(({ example: _command, ...fault }) =>
+            fault.position ? fault : { ...fault, ...whereOf(key), message: `${fault.place}: ${fault.message}` },
+          ),
+        );
+      });
+    const { mismatch, layer } = read.reading;
+    // A service's own directory can have its table, and a queue to which it only publishes.
+    const isMistake = layer.size === 0 || own.some((each) => each.includes('#'));
+    if (key !== undefined && mismatch !== undefined && isMistake) throw reject(key, mismatch);
+    return read;
+  }
+
+  /** Anyone who can open a pull request can write this path, and reports quote what it leads to. */
+  #toOperand(heading: ProfileHeading, root: string): string {
+    const { cache, cwd } = this.#context;
+    const directory = dirname(resolve(this.#cwd, heading.position?.file ?? '.'));
+    if (isDatabaseUrl(heading.text) || heading.text === '-' || /\p{Cc}/u.test(heading.text))
+      throw reject(heading, 'takes only paths. To read a database or standard input, use --from');
+    const { path, name } = partsOf(heading.text, directory);
+    // A baseline would otherwise read the files of the change.
+    if (isAbsolute(path)) throw reject(heading, 'must be relative to this file');
+    const [target, start] = [resolve(directory, path), resolveLinks(cwd)];
+    const shown = target === start ? '.' : displayName(target, start);
+    const operand = shown === '-' || isDatabaseUrl(shown) ? `./${shown}` : shown;
+    const selection = name === undefined ? operand : `${operand}#${name}`;
+    const { path: searched } = partsOf(selection, cwd);
+    const isOwn = (file: string): boolean => isInRepository(resolveLinks(file), root);
+    const { isConfined } = this.#confined.get([searched, root], () => ({
+      isConfined: isOwn(resolve(cwd, searched)) && cache.listFiles(searched, cwd).every((file) => isOwn(file.path)),
+    }));
+    if (!isConfined || isDatabaseUrl(selection))
+      throw reject(
+        heading,
+        'leads outside the files of the repository. Use --from for such a path. If this is not a git repository, run the command from its top directory',
+      );
+    return selection;
+  }
+}

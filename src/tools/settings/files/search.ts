@@ -1,0 +1,115 @@
+import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
+import { relative, resolve, sep } from 'node:path';
+import { globSync, isDynamicPattern } from 'tinyglobby';
+import { InputError } from '../../../profile/index.ts';
+import { isCodeMigration } from '../table/code-migrations.ts';
+import { marksProgram } from './left-out.ts';
+import { displayName } from '../../../files/profile-files.ts';
+
+/** What a configuration is never written in; a file that is named itself is read whatever its name. */
+export const noSettings = new RegExp(
+  `\\.(?:${[
+    'lock|log|map|md|mdx|rst|adoc|txt|csv|tsv|proto|xsd|xml|html?|s?css|less|svg|png|jpe?g|gif|webp|ico|pdf|woff2?',
+    '[cm]?[jt]sx?|vue|svelte|java|kts?|scala|groovy|gradle|go|rs|py|rb|php|cs|fs|vb|c|h|cc|cpp|hpp|m|swift|sh|ps1|bat',
+    'zip|t?gz|jar|war|class|exe|dll|so|dylib|a|o|wasm|bin|db|sqlite|parquet|avro|snap|diff|patch|ipynb|tfstate(?:\\.backup)?',
+    'pem|crt|key|p12|jks|mp[34]|ttf|otf|eot',
+  ].join('|')})$|(?:^|/)(?:package|pnpm|yarn|composer)-lock\\.`,
+  'i',
+);
+
+/** Copies and downloads, such as the baseline and the cache of the CI job, and the configuration of tests. */
+const neverBelow = [
+  'node_modules',
+  '.git',
+  '.terraform',
+  '.serverless',
+  '.aws-sam',
+  '.gradle',
+  '.venv',
+  '.dedup-planner-*',
+].map((folder) => `**/${folder}/**`);
+const copies = ['**/target/classes/**', '**/build/resources/**', '**/target/test-classes/**', '**/src/test/**'];
+
+/** Test source sets of Maven, Gradle and sbt, .NET test projects, and common fixture directories. */
+const testDirectories = [
+  /\/src\/(?:it|itest|test[A-Z]\w*|\w+Tests?|[\w-]+-tests?)\//,
+  /\/(?:it|jmh|integration|acceptance|functional|\w+Tests?)\/resources\//,
+  /\/(?:tests?|__tests__|testdata|e2e|(?:integration|e2e|acceptance)[-_]tests?|[^/]+\.\w*Tests?)\//,
+];
+
+/** In Terraform, a directory named `test` is usually a deployed environment. */
+const isTestFile = (path: string): boolean =>
+  !/\.tf(?:vars)?$/.test(path) && testDirectories.some((pattern) => pattern.test(`/${path.replaceAll(sep, '/')}`));
+
+/** More files than this are no configuration: somebody named a disk. */
+const mostFiles = 200_000;
+
+export interface Found {
+  readonly path: string;
+  /** Named itself, not found in a folder: then it has to be readable. */
+  readonly isNamed: boolean;
+  /** The directory that was searched for it. */
+  readonly root?: string;
+}
+
+/** `main.tf#orders`; a file whose own name has such a sign in it is meant as it is. */
+export function partsOf(operand: string, cwd: string): { readonly path: string; readonly name?: string } {
+  const sign = operand.lastIndexOf('#');
+  if (sign <= 0 || existsSync(resolve(cwd, operand))) return { path: operand };
+  return { path: operand.slice(0, sign), name: operand.slice(sign + 1) };
+}
+
+export function filesOf(operand: string, cwd: string): readonly Found[] {
+  const path = resolve(cwd, operand);
+  // `statSync` throws for a circular link or a name that is too long. Reading the file reports those.
+  const status = existsSync(path) ? statSync(path) : undefined;
+  if (status?.isDirectory() === true) {
+    return below(
+      path,
+      '**/*',
+      [...neverBelow, ...copies],
+      (file) =>
+        (!noSettings.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
+        !isTestFile(relative(path, file)),
+    ).map((file) => ({ ...found(file), root: path }));
+  }
+  if (status !== undefined || !isDynamicPattern(operand)) return [{ path, isNamed: true }];
+  return below(cwd, operand, neverBelow).map(found);
+}
+
+const found = (path: string): Found => ({ path, isNamed: false });
+
+function below(
+  folder: string,
+  pattern: string,
+  ignore: readonly string[],
+  counts: (file: string) => boolean = () => true,
+): readonly string[] {
+  const files = globSync(pattern, {
+    cwd: folder,
+    absolute: true,
+    dot: true,
+    ignore: [...ignore],
+    expandDirectories: false,
+    followSymbolicLinks: false,
+  });
+  if (files.length > mostFiles) {
+    throw new InputError([
+      {
+        place: folder,
+        message: `contains ${files.length} files`,
+        expected: `a directory with at most ${mostFiles} files`,
+      },
+    ]);
+  }
+  const root = realpathSync(folder);
+  return files.filter((file) => counts(file) && staysIn(root, file)).toSorted();
+}
+
+/** A link that leads out of the folder is not followed: whoever named the folder did not name that file. */
+function staysIn(root: string, file: string): boolean {
+  const status = lstatSync(file, { throwIfNoEntry: false });
+  if (status?.isSymbolicLink() !== true) return status?.isFile() === true;
+  const target = statSync(file, { throwIfNoEntry: false });
+  return target?.isFile() === true && realpathSync(file).startsWith(root.endsWith(sep) ? root : `${root}${sep}`);
+}
