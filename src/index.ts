@@ -7,10 +7,10 @@ import type { Plan } from './model/index.ts';
 import type { Profile } from './model/inputs.ts';
 import {
   loadProfile as load,
-  readStatedInputs,
   type ProfileRequest,
   type ProfileText,
   type ProfileValues,
+  readStatedInputs,
 } from './profile/index.ts';
 import { InputsWithFormerPaths } from './profile/migration.ts';
 import { renderFullText } from './report/plan/full-text.ts';

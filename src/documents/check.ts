@@ -6,6 +6,7 @@ import {
   budget,
   count,
   described,
+  type DocumentOf,
   documentSchema,
   flag,
   level,
@@ -15,7 +16,6 @@ import {
   replacedBudgets,
   text,
   texts,
-  type DocumentOf,
 } from './document.ts';
 import { summary } from './summary.ts';
 

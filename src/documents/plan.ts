@@ -17,6 +17,7 @@ import {
   budget,
   described,
   designKey,
+  type DocumentOf,
   documentSchema,
   flag,
   guarantee,
@@ -30,7 +31,6 @@ import {
   spread,
   text,
   texts,
-  type DocumentOf,
   unit,
 } from './document.ts';
 import { cost, provisioning } from './cost.ts';

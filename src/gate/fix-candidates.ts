@@ -61,10 +61,12 @@ function listReverts(base: Profile, head: Profile): readonly Candidate[] {
   const revert = (undone: readonly InputChange[]): Candidate => {
     // A choice, such as a system, brings its own defaults.
     const hasChoice = undone.some((edit) => typeof (edit.head ?? edit.base)?.value === 'string');
+    const steps = undone.map((edit) => undo(edit, base, head));
     const led = written.filter((edit) => findLeadingEdit(edit, undone) !== undefined);
     const paths = [...undone, ...led, ...(hasChoice || undone === edits ? implied : [])].map(({ path }) => path);
     return {
-      steps: undone.map((edit) => undo(edit, base, head)),
+      // One setting can give several inputs.
+      steps: [...new Map(steps.map((step) => [step.text ?? step.path, step])).values()],
       apply: (current) => swapped(current, base, paths),
     };
   };

@@ -14,7 +14,7 @@ import { isAsStrict } from './budget-changes.ts';
 import type { Budget } from './budget.ts';
 import { isListed, judgeAgainst, spentAdvice } from './judge-change.ts';
 import { judgePlan } from './judge-plan.ts';
-import { holds, judgeBudgets, summarizeBudgets, type Baseline } from './judge.ts';
+import { type Baseline, holds, judgeBudgets, summarizeBudgets } from './judge.ts';
 import { readFigures } from './results.ts';
 
 /** The plan that a profile is compared with, or why there is none. */

@@ -15,12 +15,12 @@ import { type Fault, InputError } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';
 import { flagTree, type FlagValue, type ProfileValues, programTree } from './given-tree.ts';
 import {
-  listFromPaths,
-  readFileChain,
-  readPresetChain,
   type Chain,
+  listFromPaths,
   type ProfileSources,
   type ProfileText,
+  readFileChain,
+  readPresetChain,
 } from './layers.ts';
 import { resolveLibrary, withoutReplaced } from './library-defaults.ts';
 import { contradictions, type Layer, merge, unifyTimeouts } from './merge.ts';

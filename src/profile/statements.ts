@@ -2,7 +2,7 @@ import { inputAt, type InputDeclaration, inputs } from '../model/inputs.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { type FaultList, MOST_KEPT } from './fault-list.ts';
-import { firstWord, isHeading, isProfileKey, keysOf, sections, splitAtKnownSection, type Heading } from './keys.ts';
+import { firstWord, type Heading, isHeading, isProfileKey, keysOf, sections, splitAtKnownSection } from './keys.ts';
 import { type Entry, type Scalar, shapeName, type SourcePosition, type Tree, written } from './tree.ts';
 import type { Provenance, Where } from './provenance.ts';
 import { accepted, readSingle, readText, type ValueProblem } from './single-value.ts';

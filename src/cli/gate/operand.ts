@@ -2,9 +2,9 @@ import { readProfile, readStandardInput } from '../../files/profile-files.ts';
 import { readSavedPlan } from '../../gate/index.ts';
 import { assessProtection, plan, type PlanOptions, type PlanSnapshot } from '../../model/index.ts';
 import {
+  type FlagValue,
   InputError,
   loadProfile,
-  type FlagValue,
   type ProfileRequest,
   type ProfileSources,
   type ProfileText,

@@ -182,12 +182,12 @@ export const clientSettings = {
   'practices.settingsFound': {
     kind: 'switch',
     label: 'settings found',
-    note: 'Whether the files given with --from contain any relevant setting.',
+    note: 'Whether the configuration files contain any relevant setting.',
   },
   'practices.sourceRead': {
     kind: 'switch',
     label: 'queue or topic read',
-    note: 'Whether the files given with --from declare the queue or topic. If not, a failure that rests on its defaults is a warning.',
+    note: 'Whether the configuration files declare the queue or topic. If not, a failure that rests on its defaults is a warning.',
   },
   'practices.timeSpanInDays': {
     kind: 'switch',

@@ -201,7 +201,7 @@ export const inputRules: readonly Rule[] = [
   {
     id: 'settings.nothing-read',
     level: 'warning',
-    when: 'The files given with --from contain no relevant settings, no broker, or only the name of the broker.',
+    when: 'The configuration files contain no relevant settings, no broker, or only the name of the broker.',
     why: 'The plan then uses only defaults and your other inputs, and may assume the wrong kind of broker.',
     check: ({ profile }) => {
       const read = [...profile.inputs.values()]
@@ -210,8 +210,7 @@ export const inputRules: readonly Rule[] = [
       const isEmpty = flag(profile, 'practices.settingsFound') === false;
       if (isEmpty && read.every((path) => path === 'practices.settingsFound'))
         return {
-          message:
-            'No relevant settings were found in the files given with --from. Nothing in this plan comes from them.',
+          message: 'No relevant settings were found in the configuration files. Nothing in this plan comes from them.',
           inputs: ['practices.settingsFound'],
           advice:
             'Check the path with the settings command. If the service is configured in code, set source.system yourself.',
@@ -220,7 +219,7 @@ export const inputRules: readonly Rule[] = [
         return {
           // Whoever passes only a table does not expect it to name a broker.
           level: isEmpty ? 'warning' : 'info',
-          message: 'The files given with --from name no broker, so the plan assumes a partitioned log.',
+          message: 'The configuration files name no broker, so the plan assumes a partitioned log.',
           advice: 'Set source.system.',
         };
       const isOnlyNamed = read.includes('source.system') && read.every((path) => namingInputs.has(path));
@@ -228,8 +227,7 @@ export const inputRules: readonly Rule[] = [
       const timeout = flag(profile, 'practices.sourceRead') === false ? profile.inputs.get('source.lease') : undefined;
       return isOnlyNamed && (profile.inputs.get('source.retention') ?? timeout)?.origin.kind === 'system'
         ? {
-            message:
-              'The files given with --from only name the broker. Its retention and timeouts are assumed defaults.',
+            message: 'The configuration files only name the broker. Its retention and timeouts are assumed defaults.',
             advice: `Set ${profile.inputs.has('source.retention') ? 'source.retention' : 'source.lease'}, or add the files that configure the queue or topic and its consumer.`,
           }
         : undefined;

@@ -36,7 +36,7 @@ import {
 import { joinSelected, keepJoined, suggestJoins } from './joins.ts';
 import { linksOf } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
-import { misspelledIn, type Misspelled } from './misspelled.ts';
+import { type Misspelled, misspelledIn } from './misspelled.ts';
 import { listSecondary, markRead } from './secondary.ts';
 import { keepBroker, type StatedBroker } from './stated-broker.ts';
 import { suggestSelection } from './suggestion.ts';

@@ -23,7 +23,7 @@ const relatives = new Map([
   ['redis', 'celery'],
 ]);
 
-const openSources: ReadonlySet<string> = new Set(['celery', 'generic-queue', 'generic-log']);
+const openSources: ReadonlySet<string> = new Set(['generic-queue', 'generic-log']);
 
 export function findStatedBroker(stated: Layer): StatedBroker | undefined {
   const [source, producer] = [stated.get('source.system'), stated.get('producer.system')];
@@ -41,7 +41,13 @@ export function findStatedBroker(stated: Layer): StatedBroker | undefined {
 }
 
 function isForeign(section: SettingsSection, { families, kind, producer }: StatedBroker, links: Links): boolean {
-  const { 'source.kind': ownKind = kind, 'producer.system': client } = filledBy(section, links);
+  const {
+    'source.kind': ownKind = kind,
+    'producer.system': client,
+    'consumer.framework': framework,
+  } = filledBy(section, links);
+  // `source: celery` names the worker, whichever broker its settings give it.
+  if (framework !== undefined && families?.[0] === framework) return false;
   if (section.kind.part === 'producer')
     return client !== undefined && families !== undefined && ![...families, producer].includes(findFamily(client));
   const family = familyOf(section, links);

@@ -130,6 +130,22 @@ describe('the key from', () => {
     expect(stdout + stderr).not.toContain('secret');
   });
 
+  it('shows the syntax error that hides its queue', async () => {
+    const cwd = repository(editFile('infra/queues.tf', '432000', '= ='));
+    expect((await run('check services', cwd)).stdout).toContain('infra/queues.tf:8');
+  });
+
+  it('does not advise hiding an edited setting with a value in the profile', async () => {
+    const cwd = repository(changedQueue);
+    const { stdout } = await run('check services --baseline .base --budget window<=7d', cwd);
+    expect(stdout).toContain('Fix: undo the change to message_retention_seconds (infra/queues.tf:8).');
+  });
+
+  it('keeps a report from overwriting its files', async () => {
+    const outcome = await run('check services --force --output text=infra/queues.tf', repository({}));
+    expect(outcome).toMatchObject({ code: 2, stderr: expect.stringContaining('infra/queues.tf') });
+  });
+
   it('must be read before the library loads the profile', async () => {
     const file = join(repository(changedQueue), 'services/shipping.yaml');
     expect(() => loadProfile({ file })).toThrow(/cannot be read here/);
@@ -152,22 +168,26 @@ describe('--from and the broker of a profile', () => {
     'infra/application.properties': 'spring.kafka.consumer.max-poll-records=7\nspring.kafka.producer.acks=0',
   };
 
-  it.each(['source: kafka', 'source: rabbitmq', 'source: kinesis', 'source: ibm-mq', 'extends: kafka-to-postgres'])(
-    'leaves %j alone',
-    async (line) => {
-      const cwd = repository({
-        ...changedQueue,
-        'a.yaml': `${line}\nthroughput: 100/s\ndesign: inbox-table\nwindow: 7d`,
+  it.each([
+    'source: kafka',
+    'source: rabbitmq',
+    'source: kinesis',
+    'source: celery',
+    'source: ibm-mq',
+    'extends: kafka-to-postgres',
+  ])('leaves %j alone', async (line) => {
+    const cwd = repository({
+      ...changedQueue,
+      'a.yaml': `${line}\nthroughput: 100/s\ndesign: inbox-table\nwindow: 7d`,
+    });
+    const [alone, configured] = [await check('a.yaml', cwd), await check('a.yaml --from infra', cwd)];
+    expect(configured.profiles.map(({ summary }) => summary)).toEqual(alone.profiles.map(({ summary }) => summary));
+    for (const command of ['plan', 'diff'])
+      expect(await run(`${command} a.yaml --from infra`, cwd)).toMatchObject({
+        code: 0,
+        stderr: expect.stringContaining('Ignored: the SQS queue'),
       });
-      const [alone, configured] = [await check('a.yaml', cwd), await check('a.yaml --from infra', cwd)];
-      expect(configured.profiles.map(({ summary }) => summary)).toEqual(alone.profiles.map(({ summary }) => summary));
-      for (const command of ['plan', 'diff'])
-        expect(await run(`${command} a.yaml --from infra`, cwd)).toMatchObject({
-          code: 0,
-          stderr: expect.stringContaining('Ignored: the SQS queue'),
-        });
-    },
-  );
+  });
 
   it.each([
     ['kafka', ['application.properties']],

@@ -87,7 +87,7 @@ export async function openBaseline(
   const configuration = new Configuration({}, io, sources, io.cwd);
   const plans = new Cache<Promise<Counterpart>>();
   const find: BaselineSource['find'] = (_profile, variant) =>
-    plans.get(variant?.names ?? [], () => planBaseline(text, prepare(configuration, [], variant)));
+    plans.get([variant?.names, variant?.members], () => planBaseline(text, prepare(configuration, [], variant)));
   // Unlike one in a directory, this baseline must be valid.
   await find(undefined);
   return { find };

@@ -31,7 +31,7 @@ import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
-import { refuseConflicts, type Configuration } from '../../profile/settings-files.ts';
+import { type Configuration, refuseConflicts } from '../../profile/settings-files.ts';
 import type { Subject } from './subjects.ts';
 import { resolveKey } from '../../../profile/short-names.ts';
 

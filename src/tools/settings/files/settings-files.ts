@@ -176,8 +176,10 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
       ? []
       : [unknownName(operand, name, reading.names)],
   );
-  if (faults.length > 0 || unknown.length > 0) throw new InputError([...faults, ...unknown]);
   const failed = unread.filter(({ place, position }) => couldConfigure.test(position?.file ?? place));
+  // The name may be in a file that could not be parsed.
+  if (unknown.length > 0) throw new InputError([...faults, ...unknown, ...failed.slice(0, 3)]);
+  if (faults.length > 0) throw new InputError(faults);
   const missed = failed
     .map((fault) => describeFault('a file', fault))
     .filter(({ place }) => !files.some((file) => file.name === place.file && !couldAffectPlan(file)));
