@@ -134,12 +134,6 @@ export function openSettings(files: readonly SettingsFile[]): SettingsSelector {
   };
 }
 
-/** Reads settings files for one selection. */
-export const readSettings = async (
-  files: readonly SettingsFile[],
-  names: readonly string[] = [],
-): Promise<SettingsReading> => (await openSettings(files)(names, files.map(({ name }) => name).toSorted()))();
-
 async function evaluateFiles(
   files: readonly SettingsFile[],
   names: readonly string[],

@@ -1,7 +1,8 @@
 import { loadWithNativeSettings } from '../../../src/cli/profile/native-settings.ts';
 import { plan, unprinted } from '../../../src/model/index.ts';
 import { noSources } from '../../../src/profile/no-sources.ts';
-import { readSettings, type SettingsLayer } from '../../../src/tools/settings/index.ts';
+import { type SettingsLayer } from '../../../src/tools/settings/index.ts';
+import { readSettings } from '../../tools/settings/read-settings.ts';
 
 interface Consumer {
   readonly name: string;

@@ -1,9 +1,10 @@
 // If a configuration file gains an unrelated key, no consumer, framework or requirement disappears.
 import { expect, test } from 'vitest';
 import { designOf, listSetup } from '../../../src/model/index.ts';
-import { readSettings, type SettingsReading } from '../../../src/tools/settings/index.ts';
+import { type SettingsReading } from '../../../src/tools/settings/index.ts';
 import { combine, rotateCases } from '../../sample-cases.ts';
 import { caseNames, filesOfCase } from '../../tools/settings/read-files.ts';
+import { readSettings } from '../../tools/settings/read-settings.ts';
 import { consumers, planWith, readProperties } from './consumers.ts';
 
 /** One line for each consumer, with its client and what that requires. */

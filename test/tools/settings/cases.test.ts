@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readSettings } from '../../../src/tools/settings/index.ts';
 import { caseNames, expectedOfCase, filesOfCase, printable } from './read-files.ts';
+import { readSettings } from './read-settings.ts';
 
 const isAt = (one: { file: string; line: number }, other: { file: string; line: number } | undefined): boolean =>
   one.file === other?.file && one.line === other.line;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readSettings } from '../../../src/tools/settings/index.ts';
+import { readSettings } from './read-settings.ts';
 
 const read = (files: Readonly<Record<string, string>>, ...names: readonly string[]) =>
   readSettings(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readSettings } from '../../../src/tools/settings/index.ts';
+import { readSettings } from './read-settings.ts';
 
 /** Files in which a rule has something to say at a line, and the same files as they should be. */
 interface Review {

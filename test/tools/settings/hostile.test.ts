@@ -1,12 +1,12 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readSettings } from '../../../src/tools/settings/index.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { readCpuTime } from '../../cpu-time.ts';
 import { printable } from './read-files.ts';
 import { sampleCases } from '../../sample-cases.ts';
+import { readSettings } from './read-settings.ts';
 
 const read = (name: string, text: string | Uint8Array) =>
   readSettings([{ name, bytes: typeof text === 'string' ? new TextEncoder().encode(text) : text }]);

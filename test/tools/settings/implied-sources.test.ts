@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readSettings } from '../../../src/tools/settings/index.ts';
+import { readSettings } from './read-settings.ts';
 
 const mapping = `resource "aws_lambda_event_source_mapping" "orders" {
   event_source_arn        = aws_dynamodb_table.orders.stream_arn

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { readSettings, type SettingsReading } from '../../../src/tools/settings/index.ts';
+import { type SettingsReading } from '../../../src/tools/settings/index.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
+import { readSettings } from './read-settings.ts';
 
 type Files = Readonly<Record<string, string>>;
 

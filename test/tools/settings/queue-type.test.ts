@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { quantity } from '../../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
-import { readSettings } from '../../../src/tools/settings/index.ts';
 import { nothing } from '../../model/given.ts';
+import { readSettings } from './read-settings.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -3,12 +3,12 @@ import { inputAt } from '../../../src/model/inputs/index.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { InputValue, Profile, ResolvedInput } from '../../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
-import { readSettings } from '../../../src/tools/settings/index.ts';
 import { plain } from '../../../src/tools/settings/tree.ts';
 import type { Setting, SettingsKind } from '../../../src/systems/setting.ts';
 import { settingsKinds } from '../../../src/systems/settings-registry.ts';
 import { type Given, nothing, profileOf } from '../../model/given.ts';
 import { sampleCases } from '../../sample-cases.ts';
+import { readSettings } from './read-settings.ts';
 
 const numbers = ['0', '1', '2', '5', '90', '7000', '100000'];
 const words = [

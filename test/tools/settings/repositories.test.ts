@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readSettings, type SettingsReading } from '../../../src/tools/settings/index.ts';
+import { type SettingsReading } from '../../../src/tools/settings/index.ts';
+import { readSettings } from './read-settings.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -1,6 +1,7 @@
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
+import { isInside } from '../../../files/repository.ts';
 import { InputError } from '../../../profile/index.ts';
 import { isCodeMigration } from '../table/code-migrations.ts';
 import { marksProgram } from './left-out.ts';
@@ -111,5 +112,5 @@ function staysIn(root: string, file: string): boolean {
   const status = lstatSync(file, { throwIfNoEntry: false });
   if (status?.isSymbolicLink() !== true) return status?.isFile() === true;
   const target = statSync(file, { throwIfNoEntry: false });
-  return target?.isFile() === true && realpathSync(file).startsWith(root.endsWith(sep) ? root : `${root}${sep}`);
+  return target?.isFile() === true && isInside(realpathSync(file), root);
 }

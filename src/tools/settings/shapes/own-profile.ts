@@ -1,5 +1,5 @@
 import { inputAt } from '../../../model/inputs.ts';
-import { HEADINGS } from '../../../profile/keys.ts';
+import { isHeading } from '../../../profile/keys.ts';
 import { entriesOf, type Node } from '../tree.ts';
 
 /**
@@ -8,7 +8,7 @@ import { entriesOf, type Node } from '../tree.ts';
  */
 export const isOwnProfile = (document: Node): boolean =>
   areInputs(
-    entriesOf(document).filter(({ key }) => !HEADINGS.some((heading) => heading === key)),
+    entriesOf(document).filter(({ key }) => !isHeading(key)),
     '',
   );
 

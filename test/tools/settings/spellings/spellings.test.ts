@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readSettings } from '../../../../src/tools/settings/index.ts';
 import { printable } from '../read-files.ts';
+import { readSettings } from '../read-settings.ts';
 import { cloudSpellings } from './cloud.ts';
 import { kafkaSpellings } from './kafka.ts';
 import { otherSpellings } from './others.ts';
