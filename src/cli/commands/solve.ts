@@ -35,10 +35,7 @@ export const solve = command({
       "solve window --throughput 2000/s --design inbox --such-that 'size <= 50 GB'",
       'Find the longest window that fits in 50 GB',
     ],
-    [
-      "solve throughput service.yaml --such-that 'cleanup.utilisation <= 80%'",
-      'Find the highest rate that cleanup can sustain',
-    ],
+    ["solve throughput service.yaml --such-that 'iops <= 3000'", 'Find the highest rate within 3,000 IOPS'],
     ["solve window --throughput 2000/s --design inbox --such-that 'size * 2 <= 50 GB'", 'Allow for one replica'],
   ],
   epilogue: 'Results are rounded so that the printed values still satisfy the condition.',

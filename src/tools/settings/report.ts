@@ -1,6 +1,7 @@
 import type { SettingsDocument } from './document.ts';
 import type { Level } from '../../model/index.ts';
 import type { SettingsReading } from '../settings/index.ts';
+import { nameKey, shortenPaths } from '../../profile/input-names.ts';
 import type { Block, Cell, Section, Table } from '../../report/content.ts';
 import { commandLine } from '../../report/fleet/github.ts';
 import { markdownSections } from '../../report/markdown/blocks.ts';
@@ -108,13 +109,13 @@ export function settingsReview(document: SettingsDocument): Section[] {
       'Open questions',
       questions.map(({ setting, why, input, among, ...place }) => ({
         about: among === undefined ? `${setting} (${at(place)})` : among.join(', '),
-        text: `${why}${input === undefined ? '' : ` (input: ${input})`}`,
+        text: `${why}${input === undefined ? '' : ` (input: ${nameKey(input)})`}`,
       })),
     ),
     listSection(
       'Conflicts',
       conflicts.map(({ input, places }) => ({
-        about: input,
+        about: nameKey(input),
         text: `conflicting values at ${places.map(at).join(' and ')}`,
       })),
     ),
@@ -154,7 +155,7 @@ function groupByRule(findings: SettingsDocument['findings']): Block[] {
     if (first === undefined) return [];
     const { level, advice } = first;
     const message = first.message.includes(at(first)) ? first.message : `${at(first)}: ${first.message}`;
-    const block: Block = { kind: 'finding', level, rule, message, advice };
+    const block: Block = { kind: 'finding', level, rule, message, advice: shortenPaths(advice) };
     const items = others.slice(0, mostRows).map((other) => ({
       mark: '•',
       about: `Also at ${at(other)}`,
@@ -201,7 +202,7 @@ function fileSection(
       ...(from === undefined ? [] : [`from ${at(from)}`]),
     ];
     const name = notes.length === 0 ? setting : `${setting} (${notes.join(', ')})`;
-    return [String(line), name, inputText({ path: input, value }, printExact), { code: input }];
+    return [String(line), name, inputText({ path: input, value }, printExact), { code: nameKey(input) }];
   });
   const table: Table = {
     kind: 'table',

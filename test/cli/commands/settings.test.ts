@@ -21,7 +21,7 @@ test('shows what the files say, what they leave open and what is wrong, each wit
   const { code, stdout } = await runInMemory(['settings', '.'], { cwd: terraform, terminal: 120 });
   expect(code).toBe(0);
   expect(stdout).toMatch(/infra\/queue\.tf \(sqs-queue\)/);
-  expect(stdout).toMatch(/7 +visibility_timeout_seconds \(from infra\/terraform\.tfvars:2\) +2 min +source\.lease/);
+  expect(stdout).toMatch(/7 +visibility_timeout_seconds \(from infra\/terraform\.tfvars:2\) +2 min +ack-timeout/);
   expect(stdout).toContain('maxReceiveCount (infra/queue.tf:13)');
   expect(stdout).toContain('lease.below-function');
 });

@@ -17,6 +17,7 @@ import { unicodeText } from '../../../files/unicode.ts';
 import { version } from '../../../version.ts';
 import { command, type Flag } from '../../command.ts';
 import { boundedBytes } from '../../../files/bounded-bytes.ts';
+import { nameKey } from '../../../profile/input-names.ts';
 import { boundedText, noteRead, readProfile, reasonOf } from '../../../files/profile-files.ts';
 import { failOnFlag, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
@@ -307,7 +308,7 @@ function writerOf(file: string, io: Io): (document: ObserveDocument) => readonly
     target.write(values.toReversed().reduce((text, value) => writeValue(profile.name, text, value), profile.text));
     const repeats = countRepeatsSetAside(document.setAside);
     return [
-      `Updated ${profile.name}: ${values.map(({ path }) => path).join(', ')}.`,
+      `Updated ${profile.name}: ${values.map(({ path }) => nameKey(path)).join(', ')}.`,
       hasRepeatedLines(document) && `The retry rate and delay were not saved. ${repeatedLinesWarning}`,
       repeats > 0 &&
         `The saved values exclude ${printCount(repeats, 'set-aside repeat')}. To count repeats as duplicates, add --count-repeats.`,

@@ -200,7 +200,7 @@ function notesSection({ notes, sample, setAside }: ObserveDocument): Section {
   const items = [
     ...(sample > 1 ? [sampled] : []),
     ...notes.filter((note) => !setAside.some(({ message }) => message === note)),
-    'A log cannot show future outages or manual replays. Set their maximum delays under "horizons" in the profile.',
+    'A log cannot show future outages or manual replays. Set their maximum delays as "outage" and "replay" in the profile.',
   ];
   return { title: 'Notes', blocks: [list(items)] };
 }
