@@ -28,6 +28,7 @@ export {
   type Change,
   type CheckOutcome,
   type Choice,
+  type ComparisonRow,
   type DelayCheck,
   type DesignCost,
   type DesignReview,
@@ -72,7 +73,7 @@ export { type Fault, InputError, type ProfileText, type ProfileValue, type Profi
 export type { PlanDocument } from './documents/plan.ts';
 export type * from './documents/plan-parts.ts';
 export { planDocument } from './report/plan/json.ts';
-export { type MarkdownOptions, renderMarkdown } from './report/plan/design-note.ts';
+export { type MarkdownOptions, renderMarkdown } from './report/note/design-note.ts';
 export type { DdlDialect, DdlFile } from './ddl/index.ts';
 export type { DdlOptions } from './ddl/schema.ts';
 export type { DdlTarget } from './ddl/targets.ts';

@@ -22,7 +22,7 @@ import {
   publishesOnly,
   readHeadline,
   readResults,
-  summarize,
+  summarizeDesign,
   summarizeFindings,
   summarizeProtection,
 } from '../model/index.ts';
@@ -82,7 +82,7 @@ export function fleetRow(
   return {
     profile,
     ...(name === undefined ? {} : { name }),
-    summary: summarize(plan),
+    summary: summarizeDesign(plan),
     status: statusOf(worst),
     passes: refusals.length === 0 && !budgets.some(({ refused }) => refused),
     safe: plan.verdict.safe,

@@ -51,7 +51,7 @@ export { readSyntax } from './formula/syntax.ts';
 export type { Constant } from './formula/store-constants.ts';
 export { listAcceptEntries } from './diagnosis/acceptance.ts';
 export { findUnselectedTable } from './plan/assessment.ts';
-export { measureResults, readResults, summarize, summarizeComparison, summarizeFindings } from './plan/summary.ts';
+export { measureResults, readResults, summarize, summarizeDesign, summarizeFindings } from './plan/summary.ts';
 export { headlineDeclarations, keepsExpired, measureHeadline, measureTables, readHeadline } from './plan/headline.ts';
 export {
   type Headline,
@@ -61,6 +61,7 @@ export {
   headlineIds,
   isHeadlineId,
   type Miss,
+  type ComparisonRow,
   type PlanSummary,
   spellFigure,
 } from './results/headline.ts';
@@ -69,7 +70,14 @@ export { findResources, measureDesign, toFigure } from './plan/design-headline.t
 export { type Expenses, isPerShard, type LoadMeasure, type Measure } from './plan/expense.ts';
 export { findLargeSaving, type LargeSaving } from './plan/large-saving.ts';
 export { findRival, type Rival } from './plan/rival.ts';
-export { describeBillGap, describeGains, isOnlySimpler, shortenInbox, weighRival } from './plan/trade-off.ts';
+export {
+  describeBillGap,
+  describeGains,
+  isOnlySimpler,
+  isSimpler,
+  shortenInbox,
+  weighRival,
+} from './plan/trade-off.ts';
 export { provenCommits } from './capacity/load-checks.ts';
 export { once } from './evaluation/once.ts';
 export { type Assumption, isDecisive, weighAssumptions, weighProblem } from './plan/assumptions.ts';

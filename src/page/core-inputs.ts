@@ -1,10 +1,9 @@
-import { designOf, findKeyTable, measureDesign, publishesOnly } from '../model/index.ts';
+import { designOf, findKeyTable, measureDesign, publishesOnly, usesWindow } from '../model/index.ts';
 import { applies, inputAt, type InputPath } from '../model/inputs.ts';
 import type { FullAnswer } from '../report/answer/index.ts';
 
-/** The input that sets each kind of window. */
+/** The input that sets each window other than that of an inbox. */
 const windowInputs: Readonly<Record<string, InputPath>> = {
-  'window.effective': 'inbox.window',
   'narrowCheck.window': 'inbox.shortWindow.length',
   'keys.window': 'effect.idempotencyKeyWindow',
   'broker.window': 'producer.brokerWindow',
@@ -12,8 +11,9 @@ const windowInputs: Readonly<Record<string, InputPath>> = {
 };
 
 /** The fields that are open. Each place keeps its meaning, and is empty if no input has that meaning for this answer. */
-export function listCoreInputs({ plan, key }: Pick<FullAnswer, 'plan' | 'key'>): readonly (InputPath | undefined)[] {
+export function listCoreInputs({ plan, key, comparison }: FullAnswer): readonly (InputPath | undefined)[] {
   const design = designOf({ key });
+  const shown = [design, ...comparison.rows.map((row) => row.design)];
   const findApplicable = (...paths: readonly InputPath[]): InputPath | undefined =>
     paths.find((path) => applies(plan.profile, path) && !(publishesOnly(plan.profile) && path.startsWith('consumer.')));
   return [
@@ -24,8 +24,9 @@ export function listCoreInputs({ plan, key }: Pick<FullAnswer, 'plan' | 'key'>):
     findApplicable('consumer.commitInterval'),
     findApplicable('consumer.rebalanceRate', 'consumer.crashRate'),
     findApplicable('producer.retryRate'),
+    shown.some(usesWindow) ? 'inbox.window' : undefined,
     design.hasUniqueRow ? 'inbox.rowRetention' : windowInputs[measureDesign(plan, design).window?.metrics[0] ?? ''],
-    findKeyTable(design) && 'inbox.rowSize',
+    shown.some(findKeyTable) ? 'inbox.rowSize' : undefined,
   ];
 }
 

@@ -9,7 +9,7 @@ import { element } from './element.ts';
 import { buildField, buildSelector, type Field, type OnChange } from './field.ts';
 import { mainInputs } from './main-inputs.ts';
 import { goTo, unfold } from './navigation.ts';
-import { presetSources } from './presets.ts';
+import { presetSources } from '../profile/embedded-presets.ts';
 import type { Edits } from './replan.ts';
 
 /** What the reader can do in the form. */
@@ -61,10 +61,12 @@ export function buildForm(place: HTMLElement, { change, undo, choosePreset }: Fo
   undoAll.addEventListener('click', () => undo());
   const changesGroup = element('fieldset', {}, element('legend', {}, 'Changes'), changed, undoAll);
 
+  // Whoever is sent a report wants its answer, which the form would push down on a screen with one column.
+  const isFolded = place.dataset['saved'] === 'true' && getComputedStyle(place).position !== 'sticky';
   place.append(
     element(
       'details',
-      { class: 'panel', open: '' },
+      { class: 'panel', ...(!isFolded && { open: '' }) },
       element('summary', {}, element('h2', {}, 'Inputs')),
       core,
       ...groups,

@@ -1,7 +1,7 @@
 import type { Plan } from '../model/index.ts';
 import { isExplicit } from '../model/inputs.ts';
 import { answerOf } from '../report/answer/index.ts';
-import { renderMarkdown } from '../report/plan/design-note.ts';
+import { renderMarkdown } from '../report/note/design-note.ts';
 import { titlePage } from '../report/html/heading.ts';
 import { regions } from '../report/html/regions.ts';
 import { byId, element } from './element.ts';
@@ -10,8 +10,8 @@ import { describeFault } from './field.ts';
 import { buildForm } from './form.ts';
 import { fromFragment, toFragment } from './link.ts';
 import { followLinksWithinPage, goTo, makeScrollersFocusable } from './navigation.ts';
-import { presetSources } from './presets.ts';
-import { listProfileFiles } from './profile-files.ts';
+import { presetSources } from '../profile/embedded-presets.ts';
+import { listProfileFiles } from '../report/plan/profile-files.ts';
 import { type Edits, embeddedIn, findBase, replan } from './replan.ts';
 import { buildTools } from './tools.ts';
 

@@ -4,7 +4,7 @@ import { inputAt, isExplicit, type Profile } from '../model/inputs.ts';
 import { plan, type Plan } from '../model/index.ts';
 import { type Sampling, withUncertainty } from '../model/explore.ts';
 import { type Fault, InputError, loadProfile } from '../profile/index.ts';
-import { detachPreset, findExtendedPreset, loadPreset, presetSources } from './presets.ts';
+import { detachPreset, findExtendedPreset, loadPreset, presetSources } from '../profile/embedded-presets.ts';
 
 const input = v.object({
   path: v.string(),

@@ -1,5 +1,5 @@
 import { byId, element } from './element.ts';
-import type { Download } from './profile-files.ts';
+import type { Download } from '../report/plan/profile-files.ts';
 
 /** What the buttons hand out, each for the plan that is shown then. */
 export interface Exports {

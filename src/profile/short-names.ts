@@ -159,7 +159,7 @@ type ValueAt<Path> = Path extends ChoicePath
     ? string | number
     : string;
 
-/** Inputs by their short names. A quantity is a text such as `7d`, or a number in base units. */
+/** Inputs by their short names. A quantity is a text such as `7d`, or a number of seconds, bytes, messages per second, or rebalances or crashes per day. */
 export type ShortValues = {
   readonly [Name in ShortNameId as SpellingOf<Name>]?: ValueAt<Records[Name]['path']> | undefined;
 };

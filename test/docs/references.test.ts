@@ -73,7 +73,7 @@ const renderShortNames = (): string =>
 test('docs/inputs.md matches the declared inputs', () => {
   expectPage('inputs.md', [
     '# Input reference',
-    'Set an input in a [profile](profiles.md) or with `--set KEY=VALUE`. A named system can replace a default. A profile also accepts `name`, `description` and `extends`.',
+    'Set an input in a [profile](profiles.md) or with `--set KEY=VALUE`. A named system can replace a default. A profile also accepts `name`, `description`, `extends` and `from`.',
     '## Short names',
     'Most services need only some of these. Each [works](profiles.md#short-names) as a flag and as a key. The sections below describe every input in full, with its default.',
     renderShortNames(),

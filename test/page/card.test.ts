@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { plan, type Plan } from '../../src/model/index.ts';
-import { presetSources } from '../../src/page/presets.ts';
+import { presetSources } from '../../src/profile/embedded-presets.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { answerOf } from '../../src/report/answer/index.ts';
 import { plainText } from '../../src/report/content.ts';
@@ -55,8 +55,8 @@ it('a number that the fix changes does not lead to the formula of the stated pla
 });
 
 const drawComparison = (planned: Plan): string =>
-  /Design rows .*? Key /.exec(
-    stripTags({ text: renderDetails(planned, answerOf(planned)).text.replaceAll(/<\/t[dh]>/g, ' ') }),
+  /Design rows .*? (?:Trade-off|Safe if) /.exec(
+    stripTags({ text: renderCard(planned, answerOf(planned)).text.replaceAll(/<\/t[dh]>/g, ' ') }),
   )?.[0] ?? '';
 
 it('a design without state has no comparison and no window', () => {
@@ -89,7 +89,7 @@ it("stored results claim no margin beyond the provider's key", () => {
 
 it('the size of an alternative leads to its formula', () => {
   const planned = planPreset('payments-ledger');
-  expect(renderDetails(planned, answerOf(planned)).text).toMatch(/<button[^>]*>145 GB</);
+  expect(renderCard(planned, answerOf(planned)).text).toMatch(/<button[^>]*>145 GB</);
 });
 
 it('the large figures are those with the fix, and say so', () => {
@@ -108,6 +108,7 @@ it('the timeline adds up the delays of one resend', () => {
 it.each([
   ['Set inbox.window to 5 d.', 'Set Inbox window to 5 d.'],
   ['Add --peak for more.', 'Add Peak factor for more.'],
+  ['(--design time-partitioned-inbox)', '(time-partitioned inbox)'],
   ['(--effect insert)', '(What the handler does: inserts a row)'],
   ['Set max.poll.records in app.yaml (--from).', 'Set max.poll.records in app.yaml (--from).'],
 ])('"%s" reads "%s" next to the form', (text, words) => {
@@ -131,4 +132,9 @@ it('the chart of a slow service counts messages per day', () => {
   expect(stripTags(renderSizeChart(planned, answerOf(planned)))).toMatch(
     /1k\s*10k\s*100k\s*1M\s*10M\s*100M messages per day/,
   );
+});
+
+it('the chart reaches ten times the rate', () => {
+  const planned = planPreset('payments-ledger', { 'workload.throughput': '90000/s', 'consumer.drainRate': '300000/s' });
+  expect(stripTags(renderSizeChart(planned, answerOf(planned)))).toContain('1M messages per second');
 });

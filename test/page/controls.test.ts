@@ -3,7 +3,7 @@ import { inputAt } from '../../src/model/inputs/index.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { plan } from '../../src/model/index.ts';
 import { mainInputs } from '../../src/page/main-inputs.ts';
-import { loadPreset } from '../../src/page/presets.ts';
+import { loadPreset } from '../../src/profile/embedded-presets.ts';
 import { findNearestStop, listStops } from '../../src/page/stops.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { type ShownInput, showInput } from '../../src/report/html/input-value.ts';

@@ -20,14 +20,24 @@ const measure = (locator: Locator) =>
     return { right, bottom, width };
   });
 
-it('shows the verdict and both pictures on the first screen, and folds the details', async () => {
+it('shows the verdict, the comparison and the window on the first screen, and folds the details', async () => {
   const { page, close } = await openPlan(browser, preset);
-  for (const id of ['#answer', '#timeline', '#size-chart'])
+  for (const id of ['#answer', '#answer table', '[id="input-inbox.window"]'])
     expect((await measure(page.locator(id))).bottom, id).toBeLessThan(900);
+  expect(await page.locator('.core').getByLabel('Inbox window', { exact: true }).inputValue()).toBe('7 d');
   expect(await page.locator('.stage strong').allInnerTexts()).toEqual(['Producer', 'Broker', 'Consumer', 'Store']);
   expect(await page.locator('main details[open]').count()).toBe(0);
   await page.getByRole('link', { name: 'Findings' }).click();
   expect(await page.locator('.finding').first().isVisible()).toBe(true);
+  await close();
+});
+
+it('opens with the answer on a phone, and unfolds the form for a link to a field', async () => {
+  const { page, close } = await openPlan(browser, preset, { viewport: { width: 390, height: 700 } });
+  expect((await measure(page.locator('.key-figures'))).bottom).toBeLessThan(700);
+  expect((await measure(page.locator('#answer table'))).right).toBeLessThan(360);
+  await page.locator('#answer').getByRole('link', { name: 'Resend window' }).click();
+  expect(await page.getByLabel('Resend window', { exact: true }).isVisible()).toBe(true);
   await close();
 });
 
@@ -94,8 +104,8 @@ it("shows the monthly cost, and replans with the user's price file", async () =>
   expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...args, '--window=3d'])));
   await page.getByText('Capacity and cost').click();
   expect(await page.locator('#cost-with-the-fix table').isVisible()).toBe(true);
-  const price = await page.locator('#answer-details tr', { hasText: '→ inbox table' }).innerText();
-  expect(await page.locator('#answer').innerText()).toContain(/\$[\d,.]+/.exec(price)?.[0] ?? 'a price');
+  const price = await page.locator('#answer tr', { hasText: '→ inbox table' }).innerText();
+  expect(await page.locator('.key-figures').innerText()).toContain(/\$[\d,.]+/.exec(price)?.[0] ?? 'a price');
   await close();
 });
 
@@ -106,7 +116,7 @@ it('draws the recommendation with its fix, and explains it with that fix', async
   );
   const size = page.locator('.legend li', { hasText: 'Time-partitioned' }).locator('[data-explain]');
   const text = await size.innerText();
-  expect(await page.locator('#answer-details tr', { hasText: 'partitioned inbox' }).innerText()).toContain(text);
+  expect(await page.locator('#answer tr', { hasText: 'partitioned inbox' }).innerText()).toContain(text);
   await size.click();
   expect(await page.locator('#explanation-title').innerText()).toContain('with the fix');
   expect(await page.locator('#explanation .value').innerText()).toBe(text);

@@ -70,7 +70,7 @@ describe('the figures of the page', () => {
 
   it('are in the file before any program runs', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { javaScriptEnabled: false });
-    expect(await opened.page.locator('#answer-details').innerText()).toContain('145 GB');
+    expect(await opened.page.locator('#answer').innerText()).toContain('145 GB');
     expect(await opened.page.locator('noscript').innerText()).toContain('Enable JavaScript');
     await opened.close();
   });

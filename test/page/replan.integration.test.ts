@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { plan as planProfile } from '../../src/model/index.ts';
-import { loadPreset } from '../../src/page/presets.ts';
+import { loadPreset } from '../../src/profile/embedded-presets.ts';
 import { regions } from '../../src/report/html/regions.ts';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';

@@ -60,7 +60,7 @@ it('has no broken link in its manual', () => {
   expect(links.filter((link) => !isWhole(link)).map(String)).toEqual([]);
 });
 
-it('opens with nine fields, each defined, and four figures', async () => {
+it('opens with ten fields, each defined, and four figures', async () => {
   const page = await openSite();
   expect(await listOpenFields(page)).toEqual([
     'Source',
@@ -70,10 +70,11 @@ it('opens with nine fields, each defined, and four figures', async () => {
     'Commit interval',
     'Rebalance rate',
     'Producer retry rate',
+    'Inbox window',
     'Resend window',
     'Row size',
   ]);
-  expect(await page.locator('.hint:visible').count()).toBe(9);
+  expect(await page.locator('.hint:visible').count()).toBe(10);
   expect(await page.locator('.key-figures .value').allInnerTexts()).toEqual(['6 h', '9.9 GB', 'about 5,000', '$141']);
   expect(await page.getByLabel('Resend window', { exact: true }).inputValue()).toBe('6 h');
   const databases = page.getByLabel('Database or service').locator('optgroup').first();

@@ -6,7 +6,7 @@ import { planQuickly } from '../model/soundness/matrix.ts';
 import { systemNames } from '../../src/model/inputs.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';
 import { knownWords } from '../../src/profile/value.ts';
-import { listProfileFiles } from '../../src/page/profile-files.ts';
+import { listProfileFiles } from '../../src/report/plan/profile-files.ts';
 import { embeddedIn, replan } from '../../src/page/replan.ts';
 import { faultsOf } from './sources.ts';
 import { folderWith } from '../cli/folder.ts';

@@ -15,14 +15,18 @@ import {
 } from '../flags.ts';
 import { samplingOf } from '../parsing/whole-numbers.ts';
 import { profileOf } from '../profile/profile-arguments.ts';
-import type { Io } from '../io.ts';
-import type { PlanSteps, SaveArguments } from '../output/save-profile.ts';
-import { report } from '../skeleton.ts';
-import type { ExitCode } from '../verdict.ts';
+import { reportOrSave } from '../output/plan-outputs.ts';
 import { planVerdict } from '../gate/plan-verdict.ts';
 
+const output = {
+  ...reportFlags('plan').output,
+  array: true,
+  describe:
+    'Write to this file instead of standard output. Its extension selects the format unless --format is set, and .yaml saves a profile. Repeatable: several files, each a FILE or FORMAT=FILE, are written in addition to standard output.',
+} as const;
+
 /** The flags that do not describe the service. */
-const planFlags = { ...samplingFlags, ...budgetFlags, ...reportFlags('plan'), ...fullFlag, ...gateFlag };
+const planFlags = { ...samplingFlags, ...budgetFlags, ...reportFlags('plan'), output, ...fullFlag, ...gateFlag };
 
 const listOwnFlags = (args: object): readonly string[] =>
   Object.entries(args).flatMap(([name, value]) => (name in planFlags && value !== undefined ? `--${name}` : []));
@@ -47,7 +51,7 @@ export const plan = command({
     ['plan service.yaml --retry-rate 0.02%..0.2%', 'Give a range for an uncertain input'],
     ['plan --preset telemetry --output metrics.yaml', 'Save the flags and the design as a profile'],
     ['plan service.yaml --output plan.md', 'Write Markdown for a pull request'],
-    ['plan service.yaml --output plan.html', 'Write an interactive HTML report'],
+    ['plan service.yaml -o plan.md -o plan.html', 'Also write an interactive HTML report'],
     ['plan service.yaml --format json --fail-on failure', 'Fail a build on serious findings'],
     ["plan service.yaml --budget 'size <= 50 GB'", 'Fail a build if a budget is exceeded'],
   ],
@@ -79,16 +83,6 @@ export const plan = command({
       io,
     ),
 });
-
-async function reportOrSave<Input extends { readonly profile: Profile }>(
-  steps: PlanSteps<Input>,
-  args: SaveArguments,
-  io: Io,
-): Promise<ExitCode> {
-  const { output, format } = args;
-  if (format !== undefined || typeof output !== 'string' || !/\.ya?ml$/i.test(output)) return report(steps, args, io);
-  return (await import('../output/save-profile.ts')).saveProfile(output, steps, args, io);
-}
 
 /** Budgets need an evaluator that a plan without any does not wait for. */
 function hasBudgets({ budget = [], budgets, baseline }: BudgetArguments, profile: Profile): boolean {

@@ -203,7 +203,7 @@ async function renderPlanJson({ plan, gate }: Documents['plan'], { version }: Re
 }
 
 async function renderPlanMarkdown({ plan, gate, full }: Documents['plan']): Promise<string> {
-  return (await import('../../report/plan/design-note.ts')).renderMarkdown(plan, gate, { full });
+  return (await import('../../report/note/design-note.ts')).renderMarkdown(plan, gate, { full });
 }
 
 async function renderPlanHtml({ plan, gate }: Documents['plan'], { version }: ReportLayout): Promise<string> {

@@ -1,6 +1,6 @@
 import type { BudgetStatement } from '../../gate/budget.ts';
 import { listRecords, type Profile, type ResolvedInput } from '../../model/inputs.ts';
-import { createDocument, listStatedLines } from '../../page/profile-files.ts';
+import { createDocument, listStatedLines } from '../../report/plan/profile-files.ts';
 import type { Pin } from '../../profile/pins.ts';
 import { onOneLine } from '../../report/text/wrap.ts';
 import { describeAnswer } from '../commands/init/first-profile.ts';

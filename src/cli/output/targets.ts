@@ -13,10 +13,17 @@ interface Target {
 /** Reads the values of a repeatable `--output`. */
 export function readTargets(kind: DocumentKind, output: readonly string[], io: Io): readonly Target[] {
   const targets = output.map((argument) => readTarget(kind, argument));
-  const paths = targets.map(({ file }) => resolve(io.cwd, file));
-  const twice = targets.find((_target, index) => paths.indexOf(paths[index] ?? '') !== index);
-  if (twice !== undefined) throw new InputError([writtenTwice(twice.file)]);
+  rejectSharedFile(
+    targets.map(({ file }) => file),
+    io,
+  );
   return targets;
+}
+
+export function rejectSharedFile(files: readonly string[], { cwd }: Io): void {
+  const paths = files.map((file) => resolve(cwd, file));
+  const twice = files.find((_file, index) => paths.indexOf(paths[index] ?? '') !== index);
+  if (twice !== undefined) throw new InputError([writtenTwice(twice)]);
 }
 
 /** `FORMAT=FILE`, or a file whose ending tells the form. */
@@ -38,7 +45,7 @@ function readTarget(kind: DocumentKind, argument: string): Target {
       given: argument,
       message: `cannot determine the format and file from "${argument}"`,
       expected: `FORMAT=FILE, with one of ${names.join(', ')}`,
-      example: '--output junit=report.xml',
+      example: '--output markdown=report.txt',
     },
   ]);
 }

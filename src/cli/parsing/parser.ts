@@ -59,7 +59,8 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
       (inner) => declareArguments(inner, command),
       async (args) => {
         // JSON on standard output goes to a program, and has each input both as written and as read.
-        const isForProgram = args['format'] === 'json' && typeof args['output'] !== 'string';
+        const isRedirected = name === 'plan' ? args['output'] !== undefined : typeof args['output'] === 'string';
+        const isForProgram = args['format'] === 'json' && !isRedirected;
         if (!isForProgram) for (const note of describeBareNumbers(args, command.flags)) io.stderr.write(`${note}\n`);
         code = await command.run(args, io);
       },

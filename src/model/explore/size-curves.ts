@@ -1,21 +1,26 @@
 import { makesInfeasible } from '../capacity/check.ts';
-import { listChecks } from '../capacity/checks.ts';
+import { listStoreChecks } from '../capacity/checks.ts';
+import { listLoadChecks } from '../capacity/load-checks.ts';
 import { isCandidate } from '../designs/choices.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { allDesigns } from '../designs/index.ts';
-import type { Profile } from '../inputs/profile.ts';
+import { allDesigns, designOf, hasShortWindow } from '../designs/index.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
+import { isOpen, isStated, type Profile, quantity, withValues } from '../inputs/profile.ts';
 import { measureTables } from '../plan/headline.ts';
-import { type Configuration, reconfigure } from '../recommend/configuration.ts';
+import { plan, unprinted } from '../plan/plan.ts';
+import { type Configuration, configure, reconfigure } from '../recommend/configuration.ts';
 import { deployDesign } from '../recommend/deployment.ts';
+import { shortWindowInput } from '../recommend/fitting-window.ts';
 import { compareWith } from '../recommend/review.ts';
 import type { Headline } from '../results/headline.ts';
+import type { Plan } from '../results/plan.ts';
 import { findFirstChange } from './first-change.ts';
 
 /** The designs at one throughput. They are named by what they store, so variants with the same tables count once. */
 export interface SizeStep {
   readonly rate: number;
   readonly recommended: string;
-  /** Those that protect as well as the recommended one and exceed no limit. */
+  /** Those that protect as well as the recommended one and exceed no limit of the store. */
   readonly safe: ReadonlyMap<string, Headline>;
 }
 
@@ -42,23 +47,47 @@ function listSafe({ context, choice: { recommended } }: Configuration): SizeStep
     if (!size?.value || safe.has(name)) continue;
     if (design !== recommended && compareWith(context, design, recommended)?.step !== 'cost') continue;
     const own = deployDesign(context, design).context;
-    if (!listChecks(own.profile, design).some((check) => makesInfeasible(own, check)))
-      safe.set(name, measure(own, design));
+    // The limits of the broker and the consumers would end every line alike, so only those of the store count.
+    const checks = [...listLoadChecks(own.profile, design), ...listStoreChecks(own.profile, design)];
+    if (!checks.some((check) => makesInfeasible(own, check))) safe.set(name, measure(own, design));
   }
   return safe;
 }
 
 /**
- * Sizes the safe designs at each of these ascending rates. It only decides and sizes, because a whole plan per rate
- * would be too slow for a slider.
+ * The service at another throughput. Its consumers grow with it, and it keeps this resend window where that is safe.
+ * The planner would shorten the window, which hides the growth of the table.
+ */
+function growTo(profile: Profile, rate: number, window: number | undefined): Profile {
+  const factor = Math.max(1, rate / (quantity(profile, 'workload.throughput') ?? rate));
+  const consumers = (['consumer.drainRate', 'consumer.instances'] as const)
+    .filter((path) => factor > 1 && isStated(profile, path))
+    .map((path) => [path, Math.ceil(factor * (quantity(profile, path) ?? 1))] as const);
+  const grown = withValues(profile, { 'workload.throughput': rate, ...Object.fromEntries(consumers) });
+  if (window === undefined || !isOpen(profile, shortWindowInput)) return grown;
+  return withValues(grown, {
+    [shortWindowInput]: Math.max(window, contextOf(grown).value('narrowCheck.safeWindow') ?? 0),
+  });
+}
+
+/** The plan of the same service at another throughput, with the window that its design has today. */
+export function planAtRate({ profile, assessment, figures }: Plan, rate: number): Plan {
+  const window = hasShortWindow(designOf(assessment)) ? figures.get('narrowCheck.window')?.value : undefined;
+  return plan(growTo(profile, rate, window), unprinted);
+}
+
+/**
+ * Sizes the safe designs at each of these ascending rates, with today's window. It only decides and sizes, because a
+ * whole plan per rate would be too slow for a slider.
  */
 export function traceSizes(profile: Profile, rates: readonly number[]): SizeCurves {
-  const configureAt = (rate: number): Configuration => reconfigure(profile, { 'workload.throughput': rate });
-  const nameAt = (rate: number): string => nameRecommended(configureAt(rate));
-  const steps = rates.map((rate): SizeStep => {
-    const configuration = configureAt(rate);
-    return { rate, recommended: nameRecommended(configuration), safe: listSafe(configuration) };
-  });
+  const nameAt = (rate: number): string => nameRecommended(reconfigure(profile, { 'workload.throughput': rate }));
+  const window = contextOf(profile).value('narrowCheck.window');
+  const steps = rates.map((rate): SizeStep => ({
+    rate,
+    recommended: nameAt(rate),
+    safe: listSafe(configure(growTo(profile, rate, window))),
+  }));
   const listChanges = (from: Omit<SizeStep, 'safe'>, to: SizeStep | undefined): SizeCurves['changes'] => {
     if (to === undefined || from.recommended === to.recommended) return [];
     const rate = findFirstChange(nameAt, from.rate, to.rate);

@@ -102,16 +102,15 @@ export function summarizeFindings(
   };
 }
 
-/** The `summary` of a plan in JSON. It describes the service as stated, before any fix. */
-export const summarize = (plan: Plan): PlanSummary => ({
+/** The summary without its comparison. It describes the service as stated, before any fix. */
+export const summarizeDesign = (plan: Plan): PlanSummary => ({
   ...summarizeFindings(plan.findings, readResults(plan)),
   design: nameChoice(designOf(plan.assessment), chosen(plan.profile, 'design')) ?? null,
   recommended: nameChoice(designOf(plan.recommendation)) ?? null,
   safe: plan.verdict.safe,
 });
 
-/** The comparison in the JSON summary of a plan. */
-export const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
+const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
   compareDesigns(stated).rows.map(
     ({ design, plan, name, figures, shards, bill, misses, expiry, isOwn, isFixed, isRecommended }) => {
       const asked = isStated(stated.profile, 'inbox.window') ? quantity(stated.profile, 'inbox.window') : undefined;
@@ -136,3 +135,9 @@ export const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
       };
     },
   );
+
+/** The `summary` of a plan in JSON: the figures of its design before any fix, and the designs that it is compared with. */
+export const summarize = (plan: Plan): PlanSummary & { readonly comparison: readonly ComparisonRow[] } => ({
+  ...summarizeDesign(plan),
+  comparison: summarizeComparison(plan),
+});

@@ -48,15 +48,16 @@ function explainSaving(one: ComparedDesign, other: ComparedDesign): string {
     : '';
 }
 
+export const isSimpler = (one: Design, other: Design): boolean => rateCode(one) < rateCode(other);
+
 /** What one design has over another, as a predicate such as `is simpler and saves space`. Empty if nothing. */
 export function describeGains(one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): string {
   const saved = (['size', load] as const)
     .filter((measure) => needsLess(one, other, measure))
     .map((measure) => (measure === 'size' ? 'space' : loadNames[measure]));
-  const isSimpler = rateCode(one.design) < rateCode(other.design);
   const outlastsReplays = hasTable(one.design, 'offsets') && hasTable(other.design, 'keys');
   const gains = [
-    isSimpler && (listOwnTables(one.design).length === 0 ? 'needs no table' : 'is simpler'),
+    isSimpler(one.design, other.design) && (listOwnTables(one.design).length === 0 ? 'needs no table' : 'is simpler'),
     one.design.hasUniqueRow === true && one.expiry === undefined && 'catches duplicates of any age',
     other.figures.size?.basis === 'per 30 d' && one.expiry !== undefined && 'stops growing after its window',
     outlastsReplays && 'covers replays of any age',
@@ -67,7 +68,7 @@ export function describeGains(one: ComparedDesign, other: ComparedDesign, load: 
 
 export const isOnlySimpler = (one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): boolean =>
   hasTable(one.design, 'keys') &&
-  rateCode(one.design) < rateCode(other.design) &&
+  isSimpler(one.design, other.design) &&
   !needsLess(one, other, load) &&
   !needsLess(one, other, 'size');
 

@@ -44,6 +44,8 @@ export interface FullAnswer extends Answer {
   /** The design that the labelled lines describe. */
   readonly key: string;
   readonly comparison: DesignComparison;
+  /** The design that the trade-off weighs. */
+  readonly rivalKey: string | undefined;
   readonly savingInput: string | undefined;
   /** Those that are neither details nor under "Safe if". The line "Assumed" has the first few. */
   readonly mainAssumptions: readonly ListedAssumption[];
@@ -146,6 +148,7 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
     plan: fixed,
     key: design.key,
     comparison,
+    rivalKey: rival?.row.design.key,
     savingInput: saving?.change.input,
     mainAssumptions: assumed,
     get assumptions() {

@@ -1,5 +1,5 @@
 import { evaluateProfile, inputNumber, type Plan } from '../../model/index.ts';
-import { hasTrait, isOpen, isStated, withValues } from '../../model/inputs.ts';
+import { hasTrait, isOpen, isStated, type Profile, withValues } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { Inline } from '../content.ts';
 import { nameFlagOrKey } from '../../profile/input-names.ts';
@@ -8,6 +8,8 @@ import { nameFlagOrKey } from '../../profile/input-names.ts';
 export interface Interruption {
   /** The metric of the cause, which is unknown. */
   readonly figure: string;
+  /** Where the count is computed. */
+  readonly source: { readonly profile: Profile; readonly metric: string };
   /** Such as `about 5,000`. */
   readonly count: string;
   /** Such as `per crash`. */
@@ -19,14 +21,15 @@ export interface Interruption {
 const printAbout = (count: number): string =>
   count < 1 ? 'fewer than 1' : `about ${printEstimate(Number(Math.round(count).toPrecision(3)), '1')}`;
 
-type Count = Pick<Interruption, 'count' | 'per'>;
+type Count = Pick<Interruption, 'source' | 'count' | 'per'>;
 
 function countOnQueue({ profile }: Plan): Count | undefined {
-  const { read } = evaluateProfile(withValues(profile, { 'consumer.crashRate': 1 }));
-  const count = read('crash.duplicates');
+  const source = { profile: withValues(profile, { 'consumer.crashRate': 1 }), metric: 'crash.duplicates' } as const;
+  const { read } = evaluateProfile(source.profile);
+  const count = read(source.metric);
   // The default of one message at a time says nothing about the service.
   const isUnknown = isOpen(profile, 'consumer.concurrency') && count === read('crash.mostRunning');
-  return count > 0 && !isUnknown ? { count: printAbout(count), per: 'per crash' } : undefined;
+  return count > 0 && !isUnknown ? { source, count: printAbout(count), per: 'per crash' } : undefined;
 }
 
 const commitInputs = [
@@ -41,6 +44,7 @@ function countOnLog({ figures, profile }: Plan): Count | undefined {
   // A system that reads the log itself resumes from its own checkpoints, not from the commits of a client.
   const isUnknown = hasTrait(profile, 'effect', 'own-consumer') && !isStated(profile, 'consumer.commitInterval');
   if (mean === undefined || isUnknown) return undefined;
+  const counted = { source: { profile, metric: 'rebalance.replayMean' }, count: printAbout(mean) };
   const { source } = profile.systems ?? {};
   // Such a client has no commit rule, so the interval is a guess, and nothing saves a checkpoint before a rebalance.
   if (
@@ -50,14 +54,11 @@ function countOnLog({ figures, profile }: Plan): Count | undefined {
     commitInputs.every((path) => isOpen(profile, path))
   ) {
     const interval = printEstimate(inputNumber(profile, 'consumer.commitInterval'), 's');
-    return {
-      count: printAbout(mean),
-      per: `per restart, with ${interval} checkpoints`,
-    };
+    return { ...counted, per: `per restart, with ${interval} checkpoints` };
   }
   const backlog = figures.has('commit.ofBacklog') ? ` (up to ${printEstimate(worst, '1')} in a backlog)` : '';
   const others = inputNumber(profile, 'rebalance.gracefulReplay') > 0 ? ' or rebalance' : ', none per graceful stop';
-  return { count: printAbout(mean), per: `per crash${backlog}${others}` };
+  return { ...counted, per: `per crash${backlog}${others}` };
 }
 
 /** Undefined if the plan has a rate for crashes. */

@@ -98,7 +98,7 @@ function listStated({ profile }: Plan, { name = '', value }: Operand): readonly 
 }
 
 /** Splits off the table with which a label begins, so that it is said once. */
-function splitLabel(label: string): readonly [table: string | undefined, words: string] {
+export function splitLabel(label: string): readonly [table: string | undefined, words: string] {
   const table = allTables.find((each) => label.startsWith(`${each.label}: `))?.label;
   return [table, label.slice(table === undefined ? 0 : table.length + 2).replace(': ', ', ')];
 }

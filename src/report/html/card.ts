@@ -65,23 +65,25 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
   </dl>`;
 }
 
-/** A tick must stay next to its conditions, and an ignored input must be seen. */
-const isVerdict = ({ kind, topic }: Part): boolean =>
-  kind === 'statement' || topic === 'safe-if' || topic === 'ignored';
+/** A tick must stay next to its comparison and its conditions, and an ignored input must be seen. */
+const isVerdict = ({ kind, topic }: Part, parts: readonly Part[]): boolean =>
+  topic === 'size' || topic === 'trade-off'
+    ? parts.some((part) => part.topic === 'size' && part.kind === 'table')
+    : kind === 'statement' || topic === 'safe-if' || topic === 'ignored';
 
 /** The heading of the card already names its design. */
 const namesRecommended = ({ plan, key }: FullAnswer): boolean =>
   key === plan.recommendation.key && plan.review?.rejection === undefined;
 
-/** The first card of the page: the design, its figures, and the verdict in the words of the terminal. */
+/** The first card of the page: the design, its figures, the comparison, and the verdict in the words of the terminal. */
 export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
   html`<p class="workload">
       <span>${textHtml(plan, answer.workload)}</span>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
     ${scopeTo(answer.plan, plan, renderKeyFigures(plan, answer))}
-    ${answer.parts.filter(isVerdict).map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;
+    ${answer.parts.filter((part) => isVerdict(part, answer.parts)).map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;
 
 /** The other parts of the answer, which follow the pictures. */
 export const renderDetails = (plan: Plan, { parts, plan: fixed }: FullAnswer): Html =>
-  html`${parts.filter((part) => !isVerdict(part)).map((part) => renderPart(plan, fixed, part))}${fixed === plan ? undefined : html`<p class="notice">The parts below include the fix only where they say so.</p>`}`;
+  html`${parts.filter((part) => !isVerdict(part, parts)).map((part) => renderPart(plan, fixed, part))}${fixed === plan ? undefined : html`<p class="notice">The parts below include the fix only where they say so.</p>`}`;

@@ -19,7 +19,9 @@ function linkName(text: string, { profile }: Plan): Html | undefined {
   if (input === undefined) return undefined;
   if (value === undefined) return linkField(path);
   const choice = (input.kind === 'choice' ? input.synonyms?.[value] : undefined) ?? value;
-  return linkField(path, `${labelInput(path)}: ${listOptions(path)?.get(choice) ?? value}`);
+  const words = listOptions(path)?.get(choice) ?? value;
+  // The name of a design reads as part of the sentence.
+  return linkField(path, path === 'design' ? words : `${labelInput(path)}: ${words}`);
 }
 
 function linkPiece(piece: Piece, plan: Plan): readonly (Piece | Html)[] {

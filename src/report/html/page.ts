@@ -5,7 +5,7 @@ import { acceptedSection } from '../sections/accepted.ts';
 import { budgetsSection } from '../sections/budgets.ts';
 import { findingBlock } from '../sections/findings.ts';
 import { present } from '../template.ts';
-import { renderMarkdown } from '../plan/design-note.ts';
+import { renderMarkdown } from '../note/design-note.ts';
 import { sectionHtml } from './blocks.ts';
 import { titlePage } from './heading.ts';
 import { Html, html, pageFile, scriptData } from './markup.ts';
@@ -44,14 +44,26 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
     <header class="top">
       <div id="heading">${part.heading}</div>
       <div id="tools" class="tools" hidden></div>
-      <p class="purpose screen-only">
-        Find out how many duplicate messages your consumer gets, which design removes them, and what it costs.
-        ${manual && html`<span class="together"><a href="${manual}/docs/tutorial.html">Tutorial</a> · <a href="${manual}/README.html#manual">Manual</a></span>`}
-      </p>
+      ${
+        manual &&
+        html`<p class="purpose screen-only">
+          Find out how many duplicate messages your consumer gets, which design removes them, and what it costs.
+          <span class="together"
+            ><a href="${manual}/docs/tutorial.html">Tutorial</a> ·
+            <a href="${manual}/README.html#manual">Manual</a></span
+          >
+        </p>`
+      }
     </header>
     <nav id="brief" class="screen-only" aria-label="The answer in brief">${part.brief}</nav>
     <div class="columns">
-      <aside id="controls" class="controls" aria-label="Change the inputs" hidden></aside>
+      <aside
+        id="controls"
+        class="controls"
+        aria-label="Change the inputs"
+        data-saved="${String(manual === undefined)}"
+        hidden
+      ></aside>
       <main id="main" tabindex="-1">
         <noscript><p class="notice">Enable JavaScript to change inputs and see formulas.</p></noscript>
         ${isConfigured ? html`<p class="notice">Some inputs were copied from configuration files. This page and a profile that you download from it cannot read those files again.</p>` : undefined}

@@ -14,11 +14,11 @@ const decades = 5;
 const choosePeriod = (rate: number): { readonly name: string; readonly seconds: number; readonly start: number } =>
   rate < 1 ? { name: 'day', seconds: 86_400, start: 3 } : { name: 'second', seconds: 1, start: 0 };
 
-/** The axis moves only if the rate is outside it, so that it stands still under a slider. */
+/** The axis holds the rate and ten times as much. It moves only for that, so that it stands still under a slider. */
 function listRateTicks(rate: number): readonly number[] {
   const { seconds, start } = choosePeriod(rate);
-  const exponent = Math.floor(Math.log10(rate * seconds));
-  const first = Math.max(Math.min(start, exponent), exponent + 1 - decades);
+  const exponent = Math.log10(rate * seconds);
+  const first = Math.max(Math.min(start, Math.floor(exponent)), Math.ceil(exponent) + 1 - decades);
   return Array.from({ length: decades + 1 }, (_, index) => 10 ** (first + index) / seconds);
 }
 
@@ -45,14 +45,12 @@ function describeChanges({ steps: [first], changes }: SizeCurves, isFixed: boole
   return `${scope} recommendation changes from ${first?.recommended ?? ''} ${later.join(', and ')}.`;
 }
 
-/** Explains the lines that are not straight or not whole. */
+/** What the lines assume, and why one is not whole. */
 function describeLines(names: readonly string[], steps: readonly SizeStep[]): readonly string[] {
-  const isShortened = (name: string): boolean =>
-    steps
-      .flatMap(({ safe }) => safe.get(name)?.window?.value ?? [])
-      .some((window, _index, [first = 0]) => window < first / 2);
+  const windows = names.map((name) => new Set(steps.flatMap(({ safe }) => safe.get(name)?.window?.value ?? [])).size);
+  const exception = Math.max(...windows) > 1 ? ', unless a backlog or a limit changes it' : '';
   return present([
-    names.some(isShortened) ? 'A line bends down where its window gets shorter.' : undefined,
+    windows.some(Boolean) ? `Each design keeps today's window${exception}.` : undefined,
     steps.some(({ safe }) => safe.size < names.length) ? 'Lines stop where a design exceeds a limit.' : undefined,
   ]);
 }

@@ -38,9 +38,18 @@ function piecesMarkdown(pieces: readonly Piece[], printCode: (code: string) => s
 /** Escapes would undo the quoting of a suggested argument, or add an invisible character to it. */
 const isChangedByEscapes = (argument: string): boolean => argument.includes("'") || argument.search(linked) !== -1;
 
+const countBackticks = (code: string): number =>
+  (code.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 0);
+
+/** Lines of code, in a fence that they cannot close. */
+export function codeBlock(language: string, code: string): string {
+  const fence = '`'.repeat(Math.max(3, countBackticks(code) + 1));
+  return `${fence}${language}\n${code.trimEnd()}\n${fence}`;
+}
+
 /** Code on one line, between more backticks than it has in a row. */
 function fenceCode(code: string): string {
-  const longest = (code.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 0);
+  const longest = countBackticks(code);
   const [fence, padding] = ['`'.repeat(longest + 1), longest > 0 ? ' ' : ''];
   return fence + padding + code.replaceAll(/[\p{Control}\s]+/gu, ' ') + padding + fence;
 }

@@ -23,7 +23,6 @@ import {
   type Requirement,
   type SnapshotAcceptance,
   summarize,
-  summarizeComparison,
   type Uncertainty,
   withUsedDefaults,
 } from '../../model/index.ts';
@@ -46,7 +45,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
   return {
     schema: 'dedup-planner/plan/v1',
     version,
-    summary: { ...summarize(plan), comparison: summarizeComparison(plan) },
+    summary: summarize(plan),
     profile: {
       ...(name !== undefined && { name }),
       ...(description !== undefined && { description }),

@@ -29,12 +29,7 @@ export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): S
   );
   const groups = [...new Set(present(given.map(nameGroup)))].map((group) => {
     const inputs = given.filter((input) => nameGroup(input) === group);
-    const values = inputs.map((input): Text => [
-      { code: nameKey(input.path, plan.profile) },
-      ' ',
-      { stated: input.range ? input.written : inputText(input), path: input.path },
-    ]);
-    return toItem([`${group}: `, ...joinedByCommas(values), '.']);
+    return toItem(describeGroup(plan, group, inputs));
   });
   const { description } = plan.profile;
   return sectionOf('Inputs', [
@@ -45,6 +40,15 @@ export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): S
       ...(others.length === 0 ? [] : [toItem(['Also assumed:', ...others.flatMap((text) => [' ', text].flat())])]),
     ]),
   ]);
+}
+
+export function describeGroup({ profile }: Plan, title: string, inputs: readonly ResolvedInput[]): Text {
+  const values = inputs.map((input): Text => [
+    { code: nameKey(input.path, profile) },
+    ' ',
+    { stated: input.range ? input.written : inputText(input), path: input.path },
+  ]);
+  return [`${title}: `, ...joinedByCommas(values), '.'];
 }
 
 /** What the user did not write takes a paragraph for each source. `explain` has the line or the fact. */

@@ -4,6 +4,7 @@ import {
   designOf,
   findRequirements,
   haveSameTables,
+  isSimpler,
   omitOutbox,
   type DesignVerdict,
   measureDesign,
@@ -11,9 +12,10 @@ import {
   type Plan,
   type QueueAlternative,
 } from '../../model/index.ts';
-import { findOwner } from '../../model/inputs.ts';
+import { findOwner, lowerFirst, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { listOtherLimits, listUnmet } from '../answer/safe-if.ts';
+import { nameRival } from '../answer/trade-off.ts';
 import type { ListItem, Section, Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { inputText, listOf, sectionOf, templateText, toItem } from '../template.ts';
@@ -45,13 +47,14 @@ const listDistinct = (plan: Plan): readonly DesignVerdict[] =>
   );
 
 /** A size alone does not say why a correct design lost. */
-function explainLoss({ rows, load }: DesignComparison, verdict: DesignVerdict): string {
+function explainLoss({ rows, advised, load }: DesignComparison, verdict: DesignVerdict): string {
   const recommended = rows.find(({ isRecommended }) => isRecommended);
-  const row = rows.find(
-    ({ design, isFixed }) => haveSameTables(design, designOf(verdict)) && isFixed === recommended?.isFixed,
-  );
-  const gains = recommended && row && describeGains(recommended, row, load);
-  return gains ? ` The recommended design ${gains}.` : '';
+  if (recommended === undefined) return '';
+  const lost = designOf(verdict);
+  const row = rows.find(({ design, isFixed }) => haveSameTables(design, lost) && isFixed === recommended.isFixed);
+  const gains = row ? describeGains(recommended, row, load) : isSimpler(recommended.design, lost) && 'is simpler';
+  const name = advised === recommended ? 'the recommended design' : nameRival(recommended);
+  return gains ? ` ${sentenceCase(name)} ${gains}.` : '';
 }
 
 function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: DesignVerdict): ListItem {
@@ -77,26 +80,36 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
   };
 }
 
-/** Each other design with the reason against it. A library leaves no choice. */
-export function alternativesSection(plan: Plan, comparison: DesignComparison): Section | undefined {
+/**
+ * Each other design with the reason against it. A library leaves no choice.
+ * @param withConditions whether to say what each impossible design needs, for a reader who does not know the inputs
+ */
+export function listAlternatives(
+  plan: Plan,
+  comparison: DesignComparison,
+  withConditions = false,
+): readonly ListItem[] {
   const distinct = listDistinct(plan);
   const others = findOwner(plan.profile) ? [] : distinct.filter(({ rejected }) => rejected !== undefined);
-  const obstacleOf = ({ rejection, conditions }: DesignVerdict): string | undefined =>
-    conditions.find(({ id }) => id === rejection?.condition)?.instead;
+  const obstacleOf = ({ rejection, conditions }: DesignVerdict): string | undefined => {
+    const { text = '', instead } = conditions.find(({ id }) => id === rejection?.condition) ?? {};
+    const isExplained = withConditions && !instead?.startsWith('not supported');
+    return instead && `Ruled out (${instead}).${isExplained ? ` Possible only if ${lowerFirst(text)}` : ''}`;
+  };
   const impossible = [...new Set(others.flatMap((verdict) => obstacleOf(verdict) ?? []))].map((obstacle): ListItem => {
     const names = others.filter((verdict) => obstacleOf(verdict) === obstacle).map(({ name }) => name);
     const plain = names.filter((name) => !name.split(' + ').some((part) => part !== name && names.includes(part)));
     return {
       mark: '✗',
-      text: [{ strong: `${plain.join('; ')}: ` }, templateText(`Ruled out (${obstacle}).`, plan)].flat(),
+      text: [{ strong: `${plain.join('; ')}: ` }, templateText(obstacle, plan)].flat(),
     };
   });
   const possible = others.filter((verdict) => obstacleOf(verdict) === undefined);
-  return sectionOf(
-    'Alternatives',
-    listOf(undefined, [...possible.map((verdict) => describeAlternative(plan, comparison, verdict)), ...impossible]),
-  );
+  return [...possible.map((verdict) => describeAlternative(plan, comparison, verdict)), ...impossible];
 }
+
+export const alternativesSection = (plan: Plan, comparison: DesignComparison): Section | undefined =>
+  sectionOf('Alternatives', listOf(undefined, listAlternatives(plan, comparison)));
 
 /** What the design with this key rests on, beyond the limits in the summary. */
 export function conditionsSection(plan: Plan, key: string): Section | undefined {

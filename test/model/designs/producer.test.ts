@@ -5,7 +5,7 @@ import { selectedSheetFor } from '../../../src/model/explore/selected-sheet.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { Plan } from '../../../src/model/results/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
-import { renderMarkdown } from '../../../src/report/plan/design-note.ts';
+import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { renderFullText } from '../../../src/report/plan/full-text.ts';
 import { renderText } from '../../../src/report/plan/text.ts';
 import { type Given, nothing } from '../given.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { Plan } from '../../../src/model/results/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
-import { renderMarkdown } from '../../../src/report/plan/design-note.ts';
+import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { presetSources } from '../../profile/presets.ts';
 import type { Given } from '../given.ts';
 

@@ -16,6 +16,7 @@ import { planDocument } from '../../../src/report/plan/json.ts';
 import { printExact } from '../../../src/units/index.ts';
 import { byEffort } from '../../effort.ts';
 import { countLines, isOrdinary, summaryLines } from '../../report/plan/length.ts';
+import { listWrongLines, readNoteProfile } from '../../report/note/reader.ts';
 import type { Given } from '../given.ts';
 import { type Dice, listServices, type Service } from './services.ts';
 import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
@@ -58,6 +59,11 @@ const isClose = (a?: number, b?: number) => a === b || Math.abs((a ?? Number.NaN
 const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
 const listChosen = ({ decisions }: Plan) => decisions.filter(({ kind }) => kind === 'chosen');
 const nameOf = ({ assessment }: Plan) => designOf(assessment).choices?.[0] ?? assessment.design;
+
+const checkNoteLength = (note: string) => [
+  note.replaceAll(/### (?:Alternatives|Thresholds|Inputs).*?(?=### |$)/gs, '').length > 8000 && 'the note is too long',
+  note.length > 12_000 && 'its alternatives and inputs are too long',
+];
 
 /** What a gate or a reader acts on. */
 const summarize = (planned: Plan, except: readonly string[] = []) =>
@@ -275,7 +281,16 @@ export const properties: Readonly<Record<string, Property>> = {
     return [
       isOrdinary(planned) && countLines(text) > summaryLines.most && `the summary has ${lines.length} lines`,
       lines.some((line) => line.length > 80) && 'a line is too long',
-      renderMarkdown(planned).length > 8000 && 'the note is too long',
+      ...checkNoteLength(renderMarkdown(planned)),
+    ];
+  },
+
+  'a reader of the design note can repeat its arithmetic and its plan': ({ planned }) => {
+    const note = renderMarkdown(planned);
+    const again = plan(loadProfile({ profile: { name: 'service.yaml', text: readNoteProfile(note) } }, sources));
+    return [
+      ...listWrongLines(note),
+      summarize(again) !== summarize(planned) && `its profile gives ${summarize(again)}`,
     ];
   },
 

@@ -9,7 +9,7 @@ import { loadProfile } from '../../../src/profile/index.ts';
 import { renderMermaid } from '../../../src/report/diagram/mermaid.ts';
 import { listSubjects } from '../../../src/report/diagram/subjects.ts';
 import { regions } from '../../../src/report/html/regions.ts';
-import { renderMarkdown } from '../../../src/report/plan/design-note.ts';
+import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 
 function planWith(values: Record<string, string>, preset?: string): Plan {
   const flags = Object.entries(values).map(([path, text]) => ({ flag: '--set', path, text }));
@@ -64,7 +64,7 @@ describe('the message flow', () => {
 });
 
 it('does not advertise zero missed duplicates for a design whose conditions fail', () => {
-  const { text } = regions(ledger({ 'inbox.window': '1 d' }))['answer-details'];
+  const { text } = regions(ledger({ 'inbox.window': '1 d' })).answer;
   expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/inbox table[^<]*older replays/);
 });
 
@@ -101,6 +101,7 @@ it.each(presetNames())('%s has complete diagrams', (preset) => {
     parts.flow,
     parts.timeline,
     parts['size-chart'],
+    parts.answer,
     parts['answer-details'],
     parts.brief,
   ]) {

@@ -8,7 +8,7 @@ import { profileSources } from '../../../src/files/profile-files.ts';
 import type { Plan } from '../../../src/model/results/plan.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
-import { renderMarkdown } from '../../../src/report/plan/design-note.ts';
+import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { renderFullText } from '../../../src/report/plan/full-text.ts';
 import { fillRounded } from '../../../src/report/template.ts';
 import { renderText } from '../../../src/report/plan/text.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { loadProfile, plan, renderJson, renderMarkdown, renderText } from '../../../src/index.ts';
-import { compareDesigns, nameChoice, readHeadline, summarizeComparison } from '../../../src/model/index.ts';
+import { compareDesigns, nameChoice, readHeadline, summarize } from '../../../src/model/index.ts';
 import { inputAt, inputs } from '../../../src/model/inputs/index.ts';
 import { withValues } from '../../../src/model/inputs/profile.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
-import { renderDetails } from '../../../src/report/html/card.ts';
+import { renderCard } from '../../../src/report/html/card.ts';
 import { systems } from '../../../src/systems/index.ts';
 import { printEstimate } from '../../../src/units/index.ts';
 import { runInMemory } from '../../cli/program.ts';
@@ -43,7 +43,7 @@ describe('six numbers', () => {
     // A Kinesis shard takes 1,000 records/s, and the table shows the plan with enough of them.
     const added = planned.corrected?.changes.find(({ input }) => input === 'source.partitions');
     const shards = Object.values(named).includes('kinesis') && rate > 24_000 ? Number(added?.value) : 24;
-    const page = renderDetails(planned, answerOf(planned))
+    const page = renderCard(planned, answerOf(planned))
       .text.replaceAll(/<\/t[dh]>/g, ' ')
       .replaceAll(/<[^>]+>/g, '');
     for (const text of [renderText(planned), renderMarkdown(planned).replaceAll('|', ''), page].map(unwrap)) {
@@ -88,7 +88,7 @@ describe('the summary', () => {
   });
 
   it.each(ordinary)('of %j sizes a stated window, however short', (named) => {
-    const rows = summarizeComparison(planWith({ ...named, throughput: '20/s', window: '1 min' }));
+    const rows = summarize(planWith({ ...named, throughput: '20/s', window: '1 min' })).comparison;
     expect(rows).toContainEqual(expect.objectContaining({ window: 60, rows: 1200 }));
     expect(rows.filter(({ recommended }) => recommended)).toHaveLength(1);
   });

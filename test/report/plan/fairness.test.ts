@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadProfile, plan, renderText, summarize } from '../../../src/index.ts';
-import { designOf, hasShortWindow, nameChoice, planCorrected, summarizeComparison } from '../../../src/model/index.ts';
+import { designOf, hasShortWindow, nameChoice, planCorrected } from '../../../src/model/index.ts';
 import { combine, selectPairs } from '../../sample-cases.ts';
 
 type Values = Record<string, string>;
@@ -52,7 +52,7 @@ describe.each(grid)('%j', (service) => {
     const { window, ...rest } = service;
     const state = (row: { fixed: boolean }, design: string, more: Values = {}) =>
       planWith({ ...rest, ...(window && { 'inbox.window': window }), ...(row.fixed && fixes), design, ...more });
-    const rows = summarizeComparison(planned);
+    const rows = summarize(planned).comparison;
     for (const row of rows) {
       const design = designOf(row);
       const own = state(

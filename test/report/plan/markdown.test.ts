@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { renderMarkdown } from '../../../src/report/plan/design-note.ts';
+import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { codeSpan, markdownText } from '../../../src/report/markdown/blocks.ts';
 import { emptyPlan, figure, figuresById, input, planFixture } from '../plan-fixture.ts';
 
@@ -51,18 +51,14 @@ describe('the Markdown report', () => {
       const borders = table.split('\n').map((row) => row.match(/(?<!\\)\|/g)?.length);
       expect(new Set(borders).size, table).toBe(1);
     }
-    expect(report).not.toContain('<i>');
+    expect(report.replace(/^```yaml\n.*?^```$/ms, '')).not.toContain('<i>');
   });
 
   it('gives the answer first and folds everything else away', () => {
     const report = renderMarkdown(planFixture(), undefined, full);
     const [answer = ''] = report.split('<details>');
     expect(answer).toMatch(/\*\*Failure:\*\* .*→ \*\*Recommended: .*Store the position with the effect/s);
-    expect(answer.replace('### Details', '').trim()).toBe(
-      renderMarkdown(planFixture())
-        .replace(/`dedup-planner plan --full`.*/, '')
-        .trim(),
-    );
+    expect(answer.replace('### Details', '').trim()).toBe(renderMarkdown(planFixture()).trim());
     const folded = [...report.matchAll(/<details>\n<summary>(.*)<\/summary>\n\n/g)].map(([, title]) => title);
     expect(folded).toEqual(expect.arrayContaining(['Inputs', 'Alternatives', 'Findings', 'Delays']));
     expect(report.match(/<\/details>/g)).toHaveLength(folded.length);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { plan } from '../../../src/model/plan/plan.ts';
 import { withUncertainty } from '../../../src/model/explore/uncertainty.ts';
 import { planDocument } from '../../../src/report/plan/json.ts';
-import { renderMarkdown } from '../../../src/report/plan/design-note.ts';
+import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { planSchema } from '../../../src/documents/plan.ts';
 import { jsonSchemaOf } from '../../../src/documents/json-schema.ts';
 import { printRounded, printRoundedTogether } from '../../../src/report/content.ts';

@@ -1,10 +1,10 @@
 import { Document, isScalar } from 'yaml';
-import { spellDesign } from '../model/index.ts';
-import { isExplicit, listMeanings, type Profile, type ResolvedInput } from '../model/inputs.ts';
-import { inputUnit } from '../report/template.ts';
-import { printExact } from '../units/index.ts';
-import { findExtendedPreset } from './presets.ts';
-import { assignKeys } from '../profile/written-keys.ts';
+import { spellDesign } from '../../model/index.ts';
+import { isExplicit, listMeanings, type Profile, type ResolvedInput } from '../../model/inputs.ts';
+import { inputUnit } from '../template.ts';
+import { printExact } from '../../units/index.ts';
+import { findExtendedPreset } from '../../profile/embedded-presets.ts';
+import { assignKeys } from '../../profile/written-keys.ts';
 
 /** A file for the browser to save. */
 export interface Download {

@@ -1,6 +1,6 @@
 import { presetTexts } from '../generated/bare-presets.ts';
 import type { Profile, ResolvedInput } from '../model/inputs.ts';
-import { loadProfile, noSources, type ProfileSources } from '../profile/index.ts';
+import { loadProfile, noSources, type ProfileSources } from './index.ts';
 
 /** The page has the presets, and no files. */
 export const presetSources: ProfileSources = {

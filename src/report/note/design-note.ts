@@ -1,4 +1,4 @@
-import { findRequirements, type Gate, type Plan } from '../../model/index.ts';
+import { findRequirements, type Gate, omitOutbox, type Plan } from '../../model/index.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import type { Part, Topic } from '../answer/parts.ts';
 import { listUnmet } from '../answer/safe-if.ts';
@@ -8,8 +8,12 @@ import { traceFlow } from '../diagram/flow.ts';
 import { renderMermaid } from '../diagram/mermaid.ts';
 import { listSubjects, type Subject } from '../diagram/subjects.ts';
 import { markdownBlock, markdownSection, markdownText } from '../markdown/blocks.ts';
-import { listDetails } from './review.ts';
-import { templateText } from '../template.ts';
+import { calculateDuplicates, calculateSizes } from './arithmetic.ts';
+import { renderInputs } from './inputs.ts';
+import { listThresholds } from './thresholds.ts';
+import { listAlternatives } from '../sections/recommendation.ts';
+import { listDetails } from '../plan/review.ts';
+import { present, templateText } from '../template.ts';
 
 export interface MarkdownOptions {
   /** Adds the whole report in folded sections. */
@@ -25,21 +29,25 @@ export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: Markdo
   const subjects = listSubjects(plan);
   const blocks = [
     `## ${markdownText(answer.name ?? 'Deduplication plan')}`,
-    markdownText(['This note plans how to handle duplicate messages. Workload: ', answer.workload, '.'].flat()),
+    ...present([plan.profile.description, ['Workload: ', answer.workload, '.'].flat()]).map(markdownText),
     ...renderSection('Problems', render('problem')),
     ...renderSection('Design', render('design')),
-    ...renderSection('Duplicates', render('duplicates')),
+    ...renderSection('Duplicates', [...render('duplicates'), ...renderList(calculateDuplicates(plan))]),
     ...renderSection(select('size')[0]?.kind === 'table' ? 'Comparison' : 'Size', [
       ...render('size'),
-      ...select('trade-off').flatMap(labelItem).map(markdownText),
+      ...renderList(select('size').length === 0 ? [] : calculateSizes(answer)),
     ]),
+    ...renderSection('Alternatives', [...render('trade-off'), ...renderAlternatives(answer)]),
+    ...renderSection(
+      answer.plan === plan ? 'Thresholds' : 'Thresholds, with the fix',
+      renderList(listThresholds(answer.plan)),
+    ),
     ...renderSection('Implementation', renderList(select('note', 'ignored').flatMap(labelItem))),
     ...renderSection('Assumptions', renderAssumptions(answer, full)),
     ...renderSection('Message flow', renderDiagram(subjects)),
     ...renderSection('Code review checklist', renderChecklist(subjects)),
-    ...(full
-      ? renderSection('Details', [renderDetails(plan, { ...answer, assumptions: [] }, gate)])
-      : ['`dedup-planner plan --full` with the same arguments has the details.']),
+    ...renderSection('Inputs', renderInputs(plan)),
+    ...renderSection('Details', full ? [renderDetails(plan, { ...answer, assumptions: [] }, gate)] : []),
   ];
   return `${blocks.join('\n\n')}\n`;
 }
@@ -54,6 +62,15 @@ const renderDetails = (plan: Plan, answer: FullAnswer, gate: Gate | undefined): 
   listDetails(plan, answer, gate)
     .map((section) => markdownSection({ ...section, reference: true }))
     .join('\n');
+
+/** The designs other than the two that the trade-off has weighed. */
+function renderAlternatives({ plan, key, rivalKey, comparison }: FullAnswer): readonly string[] {
+  const weighed = plan.designs
+    .filter((design) => design.key === key || design.key === rivalKey)
+    .map((design) => omitOutbox(plan, design));
+  const others = { ...plan, designs: plan.designs.filter((design) => !weighed.includes(omitOutbox(plan, design))) };
+  return renderList(listAlternatives(others, comparison, true).map(({ text }) => text));
+}
 
 const levelLabels: Readonly<Partial<Record<Tone, string>>> = { failure: '**Failure:**', warning: '**Warning:**' };
 
@@ -80,8 +97,7 @@ function renderAssumptions(answer: FullAnswer, isFull: boolean): readonly string
   const assumed = isFull
     ? answer.assumptions.map(({ text }) => text)
     : answer.mainAssumptions.map(({ brief }) => brief);
-  const list = renderList([...conditions, ...assumed]);
-  return list.length === 0 ? [] : ['The safety of the design and its figures depend on the following.', ...list];
+  return renderList([...conditions, ...assumed]);
 }
 
 /** Names the design below it, where the report discusses more than one. */

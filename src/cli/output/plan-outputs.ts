@@ -1,0 +1,56 @@
+import type { Profile } from '../../model/inputs.ts';
+import type { Io } from '../io.ts';
+import { pronounced, report, type Steps } from '../skeleton.ts';
+import type { ExitCode } from '../verdict.ts';
+import { formatNames } from './formats.ts';
+import type { SaveArguments } from './save-profile.ts';
+
+type PlanSteps<Input> = Required<Omit<Steps<'plan', Input>, 'checkReplacement'>>;
+
+const namesFormat = (argument: string): boolean => formatNames('plan').some((name) => argument.startsWith(`${name}=`));
+
+const isProfile = (argument: string): boolean => /\.ya?ml$/i.test(argument);
+
+/** One `--output` takes the place of standard output, and several are written besides it. A YAML file gets a profile. */
+export async function reportOrSave<Input extends { readonly profile: Profile }>(
+  steps: PlanSteps<Input>,
+  args: SaveArguments,
+  io: Io,
+): Promise<ExitCode> {
+  const files = [...new Set([args.output ?? []].flat())];
+  if (files.length > 1) {
+    const profiles = files.filter((file) => isProfile(file) && !namesFormat(file));
+    const output = files.filter((file) => !profiles.includes(file));
+    const { readTargets, rejectSharedFile } = await import('./targets.ts');
+    rejectSharedFile([...profiles, ...readTargets('plan', output, io).map(({ file }) => file)], io);
+    return report(await addProfiles(steps, profiles, args, io), { ...args, output }, io);
+  }
+  const [output] = files;
+  if (args.format !== undefined || !isProfile(output ?? '')) return report(steps, { ...args, output }, io);
+  const { read, compute, verdict } = await addProfiles(steps, files, args, io);
+  const input = await read([]);
+  return pronounced(await verdict(await compute(input), input), io);
+}
+
+/** The steps, which also save the profile in these files. */
+async function addProfiles<Input extends { readonly profile: Profile }>(
+  steps: PlanSteps<Input>,
+  files: readonly string[],
+  args: SaveArguments,
+  io: Io,
+): Promise<PlanSteps<Input>> {
+  const { openProfile } = await import('./save-profile.ts');
+  const outputs = files.map((file) => openProfile(file, args, io));
+  return {
+    ...steps,
+    compute: (input) => {
+      for (const { check } of outputs) check();
+      return steps.compute(input);
+    },
+    verdict: async (document, input) => {
+      const lines = outputs.flatMap(({ write }) => write(input.profile));
+      const { code, says = [] } = await steps.verdict(document, input);
+      return { code, says: [...lines, ...says] };
+    },
+  };
+}

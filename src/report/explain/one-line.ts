@@ -1,0 +1,84 @@
+import { listOperands, type Operand, type Plan, rowSizeBasis, simplify, type Term } from '../../model/index.ts';
+import { inputAt, isExplicit } from '../../model/inputs.ts';
+import { nameKey } from '../../profile/input-names.ts';
+import type { Inline, Text } from '../content.ts';
+import { printOperand, printTerm } from './arithmetic.ts';
+import { splitLabel } from './calculation.ts';
+import { constantNamed, derivedNamed } from './origins.ts';
+import { findDecision, isPlain, type Trace, tracePlan } from './trace.ts';
+
+/** More numbers do not read as one line. */
+const mostOperands = 7;
+
+function substitute(term: Term, name: string, by: Term): Term {
+  if ('operand' in term) return term.operand.name === name ? by : term;
+  return { ...term, terms: term.terms.map((each) => substitute(each, name, by)) };
+}
+
+const one: Term = { value: 1, operand: { value: 1, unit: '1' } };
+
+/** Writes a × b + a × c as a × (b + c), and a + a × c as a × (1 + c). */
+function factor(term: Term): Term {
+  if ('operand' in term) return term;
+  const terms = term.terms.map(factor);
+  const [[a, b = one] = [], [other, c = one] = []] = terms.map((each) =>
+    'terms' in each && each.operator === '*' ? each.terms : [each],
+  );
+  if (term.operator !== '+' || a === undefined || JSON.stringify(a) !== JSON.stringify(other))
+    return { ...term, terms };
+  return { ...term, operator: '*', terms: [a, { operator: '+', terms: [b, c], value: b.value + c.value }] };
+}
+
+/** Replaces metrics with their formulas while the line has room. A row size is a result that a reader can measure. */
+function expand(term: Term, findTerm: Trace['findTerm']): Term {
+  const next = listOperands(term)
+    .flatMap(({ name = '', unit }) => {
+      const inner = unit === 'B/row' ? undefined : findTerm(name);
+      const isUseful = inner !== undefined && ('terms' in inner || 'operand' in term);
+      return isUseful ? factor(substitute(term, name, inner)) : [];
+    })
+    .find(
+      (longer) => 'operand' in term || listOperands(longer).filter((each) => !isPlain(each)).length <= mostOperands,
+    );
+  return next === undefined ? term : expand(next, findTerm);
+}
+
+/** What a number is, unless the reader finds it among the stated inputs or in the design. */
+function identify(plan: Plan, trace: Trace, operand: Operand): Text | undefined {
+  const { unit } = operand;
+  const name = operand.name === 'usualWindow' ? 'inbox.window' : (operand.name ?? '');
+  if (isPlain(operand) || isExplicit(plan.profile, name) || findDecision(plan, name)?.kind === 'chosen')
+    return undefined;
+  if (plan.profile.inputs.get(name)?.isMeasured === true) return 'measured';
+  if (inputAt(name) !== undefined) return ['default ', { code: nameKey(name, plan.profile) }];
+  const term = trace.findTerm(name);
+  if (unit === 'B/row') return rowSizeBasis(plan.profile) === 'measured' ? 'from the measurement' : 'estimated';
+  if (term !== undefined && 'operand' in term) {
+    const { stated } = printOperand(term.operand);
+    return stated === printOperand(operand).stated ? undefined : stated;
+  }
+  return (
+    constantNamed(name)?.note.split(', ')[0] ??
+    splitLabel((trace.findFigure(name) ?? derivedNamed(name))?.label ?? name)[1]
+  );
+}
+
+/** The sum of some metrics as one line of arithmetic. Undefined if it is an input or a fixed value. */
+export function calculateInLine(plan: Plan, metrics: readonly string[]): readonly Inline[] | undefined {
+  const trace = tracePlan(plan);
+  const total = metrics.reduce((sum, name) => sum + trace.resolve(name).value, 0);
+  // A few rows of offsets do not show in the size of a table.
+  const visible = metrics.filter((name) => trace.resolve(name).value > total / 1000);
+  const sum = simplify({ operator: '+', operands: ['0', ...visible] }, trace.resolve);
+  const term = expand(sum, (name) => (findDecision(plan, name) ? undefined : trace.findTerm(name)));
+  const [first] = listOperands(sum);
+  if (first === undefined || !Number.isFinite(total) || term === sum) return undefined;
+  const unnamed = new Map(listOperands(term).map((operand) => [operand.name, identify(plan, trace, operand)]));
+  const annotated = printTerm(term).flatMap((inline): Text => {
+    const path = typeof inline === 'object' && 'stated' in inline ? inline.path : '';
+    const words = unnamed.get(path);
+    unnamed.delete(path);
+    return words === undefined ? inline : [inline, ' (', words, ')'].flat();
+  });
+  return [...annotated, ' = ', printOperand({ value: total, unit: first.unit })];
+}
