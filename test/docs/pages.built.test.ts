@@ -128,14 +128,19 @@ describe('every command of the pages works as written', () => {
   });
 });
 
-test.each(blocks('console'))('the output shown for a command is what it prints, in its order', async (block) => {
-  const [command = '', ...lines] = block.trimEnd().split('\n');
-  const { stdout } = await runExample(command.replace(/^\$ /, ''));
-  const printed = stdout.split('\n');
-  let at = 0;
-  for (const line of lines.filter((text) => text !== '…')) {
-    const found = printed.indexOf(line, at);
-    expect(found, `"${line}" is not printed after line ${at}`).toBeGreaterThanOrEqual(0);
-    at = found + 1;
-  }
-});
+const firstExample = `${commands[0]?.replace(installing, '')}\n${blocks('text stdout')[0]}`;
+
+test.each([firstExample, ...blocks('console')])(
+  'the output shown for a command is what it prints, in its order',
+  async (block) => {
+    const [command = '', ...lines] = block.trimEnd().split('\n');
+    const { stdout } = await runExample(command.replace(/^\$ /, ''));
+    const printed = stdout.split('\n');
+    let at = 0;
+    for (const line of lines.filter((text) => text !== '…')) {
+      const found = printed.indexOf(line, at);
+      expect(found, `"${line}" is not printed after line ${at}`).toBeGreaterThanOrEqual(0);
+      at = found + 1;
+    }
+  },
+);
