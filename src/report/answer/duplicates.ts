@@ -21,6 +21,9 @@ const title = 'Duplicates per day';
 /** The smallest of more causes share a row. */
 const mostCauses = 4;
 
+/** Fewer duplicates round to zero, so reports give no number for them. */
+export const leastCount = 0.005;
+
 const sumCounts = (causes: readonly Cause[]): Counts =>
   [0, 1].map((column) => {
     const known = causes.flatMap(({ counts }) => counts[column] ?? []);
@@ -59,7 +62,7 @@ const toAmount = (value: number, figure: string | undefined): Amount => ({
 function printCell(count: number | undefined, figure: string | undefined): Cell {
   if (count === undefined) return '–';
   if (count === Infinity) return 'unbounded';
-  if (count > 0 && count < 0.005) return '<1';
+  if (count > 0 && count < leastCount) return '<1';
   const value = Math.round(count * 100) / 100;
   return { ...toAmount(value, figure), ...(!Number.isInteger(value) && { exact: true }) };
 }

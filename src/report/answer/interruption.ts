@@ -10,6 +10,7 @@ export interface Interruption {
   readonly figure: string;
   /** Where the count is computed. */
   readonly source: { readonly profile: Profile; readonly metric: string };
+  readonly mean: number;
   /** Such as `about 5,000`. */
   readonly count: string;
   /** Such as `per crash`. */
@@ -21,7 +22,7 @@ export interface Interruption {
 const printAbout = (count: number): string =>
   count < 1 ? 'fewer than 1' : `about ${printEstimate(Number(Math.round(count).toPrecision(3)), '1')}`;
 
-type Count = Pick<Interruption, 'source' | 'count' | 'per'>;
+type Count = Pick<Interruption, 'source' | 'mean' | 'count' | 'per'>;
 
 function countOnQueue({ profile }: Plan): Count | undefined {
   const source = { profile: withValues(profile, { 'consumer.crashRate': 1 }), metric: 'crash.duplicates' } as const;
@@ -29,7 +30,7 @@ function countOnQueue({ profile }: Plan): Count | undefined {
   const count = read(source.metric);
   // The default of one message at a time says nothing about the service.
   const isUnknown = isOpen(profile, 'consumer.concurrency') && count === read('crash.mostRunning');
-  return count > 0 && !isUnknown ? { source, count: printAbout(count), per: 'per crash' } : undefined;
+  return count > 0 && !isUnknown ? { source, mean: count, count: printAbout(count), per: 'per crash' } : undefined;
 }
 
 const commitInputs = [
@@ -44,7 +45,7 @@ function countOnLog({ figures, profile }: Plan): Count | undefined {
   // A system that reads the log itself resumes from its own checkpoints, not from the commits of a client.
   const isUnknown = hasTrait(profile, 'effect', 'own-consumer') && !isStated(profile, 'consumer.commitInterval');
   if (mean === undefined || isUnknown) return undefined;
-  const counted = { source: { profile, metric: 'rebalance.replayMean' }, count: printAbout(mean) };
+  const counted = { source: { profile, metric: 'rebalance.replayMean' }, mean, count: printAbout(mean) };
   const { source } = profile.systems ?? {};
   // Such a client has no commit rule, so the interval is a guess, and nothing saves a checkpoint before a rebalance.
   if (

@@ -1,7 +1,7 @@
 import { listOperands, type Operand, type Plan, rowSizeBasis, simplify, type Term } from '../../model/index.ts';
 import { inputAt, isExplicit } from '../../model/inputs.ts';
 import { nameKey } from '../../profile/input-names.ts';
-import type { Inline, Text } from '../content.ts';
+import { type Inline, plainText, type Text } from '../content.ts';
 import { printOperand, printTerm } from './arithmetic.ts';
 import { splitLabel } from './calculation.ts';
 import { constantNamed, derivedNamed } from './origins.ts';
@@ -80,5 +80,6 @@ export function calculateInLine(plan: Plan, metrics: readonly string[]): readonl
     unnamed.delete(path);
     return words === undefined ? inline : [inline, ' (', words, ')'].flat();
   });
-  return [...annotated, ' = ', printOperand({ value: total, unit: first.unit })];
+  const result = printOperand({ value: total, unit: first.unit });
+  return plainText(annotated) === result.stated ? undefined : [...annotated, ' = ', result];
 }

@@ -1,6 +1,7 @@
 import { hasTable, type Plan, readHeadline } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import { labelRow } from '../answer/comparison.ts';
+import { leastCount } from '../answer/duplicates.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
 import type { Text } from '../content.ts';
@@ -15,13 +16,15 @@ function writeLine(label: string, plan: Plan, metrics: readonly string[] = [], b
 
 /** A line for each cause with a known rate, and one for a crash if its rate is unknown. */
 export function calculateDuplicates(plan: Plan): readonly Text[] {
-  const crash = describeInterruption(plan)?.source;
+  const crash = describeInterruption(plan);
   return present([
     ...listCauses(plan).map(({ words, ids }) => {
-      const id = ids.find((each) => (plan.figures.get(each)?.value ?? 0) > 0);
+      const id = ids.find((each) => (plan.figures.get(each)?.value ?? 0) >= leastCount);
       return id && writeLine(id === ids[0] ? words : `${words}, at worst`, plan, [id]);
     }),
-    crash && writeLine('one crash', { ...plan, profile: crash.profile }, [crash.metric]),
+    crash && crash.mean >= leastCount
+      ? writeLine('one crash', { ...plan, profile: crash.source.profile }, [crash.source.metric])
+      : undefined,
   ]);
 }
 

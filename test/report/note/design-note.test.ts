@@ -42,6 +42,17 @@ it('says which numbers were not stated', async () => {
   );
 });
 
+it.each([
+  ['a negligible crash on a log', kafka],
+  ['a negligible crash on a queue', '--source sqs --processing-time 100ms --instances 4'],
+  ['negligible causes', `${kafka} --retry-rate 0.01% --rebalance-rate 1/day`],
+  ['a cause that is capped at the throughput', '--source sqs --crash-rate 20/day'],
+])('has no arithmetic for %s', async (_, flags) => {
+  const section = readSection(await writeNote(`${flags} --throughput 2/day`), 'Duplicates');
+  expect(section).toMatch(/per (?:day|crash)/);
+  expect(section).not.toContain(' = ');
+});
+
 it('names the limit that ten times the load exceeds', async () => {
   const note = await writeNote(`${kafka} --throughput 100/s --design inbox --row-size 200B --set inbox.freeDisk=50GB`);
   expect(readSection(note, 'Thresholds')).toMatch(/Your design .* 121 GB .* adds a failure: The disk/);
