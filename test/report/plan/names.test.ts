@@ -17,7 +17,7 @@ test.each([
   const planned = planOf(given);
   // A flag is quoted as it was typed, and so is a value that lists paths.
   const text = `${renderText(planned, { full: true, width: 200 })} ${renderMarkdown(planned)}`.replaceAll(
-    /--set\s+[\w.]+(?![\w.=])|^ +practices\.(?:unread|unknown) .*/gm,
+    /--set\s+[\w.]+(?![\w.=])|^ *practices\.(?:unread|unknown)(?: .*|:(?:\n +- .*)+)/gm,
     '',
   );
   const hasShortName = (path: string) => findShortNameOf(path, readSourceKind(planned.profile)) !== undefined;
