@@ -36,8 +36,8 @@ export function compareVersions(
     accepted: listNewlyAccepted(before?.profile, head?.accepted),
     inputs: before === undefined || after === undefined ? [] : inputChanges(before.profile, after.profile),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
-    ...(before && { base: summarizeDesign(before, chooseComparedMetric(before.profile, sides)) }),
-    ...(after && { head: summarizeDesign(after, chooseComparedMetric(after.profile, sides)) }),
+    ...(before && { base: summarizeDesign(before, chooseComparedMetric(before, sides)) }),
+    ...(after && { head: summarizeDesign(after, chooseComparedMetric(after, sides)) }),
     ...(renamedFrom !== undefined && { renamedFrom }),
   };
   return change.inputs.length > 0 || affectsPlan(change) ? change : undefined;

@@ -4,7 +4,14 @@ export { declareStoreLoad } from './capacity/load-figures.ts';
 export { holdsEffect } from './capacity/load.ts';
 export { statesDatabase } from './capacity/machines.ts';
 export { declareBill } from './cost/billing-figures.ts';
-export { chooseComparedMetric, chooseHeadline, headlineMetric, listUsualMetrics } from './cost/headline.ts';
+export {
+  chooseComparedMetric,
+  chooseHeadline,
+  findStatedNode,
+  headlineMetric,
+  listUsualMetrics,
+  sharesCache,
+} from './cost/headline.ts';
 export { findInstance } from './inputs/prices.ts';
 export { excludesStore, findServiceFor } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';

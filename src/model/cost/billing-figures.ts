@@ -93,6 +93,8 @@ export const billing: Readonly<Record<BillingModel, Billing>> = {
       price: 'price.instance',
       note: 'The whole capacity is billed at the rate of its band.',
     },
+    // Above the first GiB, the steps are small.
+    usage: () => 'cost.monthly * shortest(1, provision.memoryBytes / billing.usableMemory / billing.gibibyte)',
   },
 };
 

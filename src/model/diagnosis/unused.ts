@@ -1,3 +1,4 @@
+import { findStatedNode } from '../cost/headline.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { listTables } from '../designs/design.ts';
 import { derivedInputs } from '../evaluation/derived.ts';
@@ -140,6 +141,8 @@ function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (path === 'consumer.framework')
     return (chosen(profile, path) === 'lambda') === (chosen(profile, 'source.kind') === 'log');
   if (path === 'inbox.window') return hasOneWindow(profile);
+  // A cache node decides which price leads.
+  if (path === 'cost.existing.instance') return findStatedNode(profile) !== undefined;
   // The printed code answers a sender that pushes, and has a delete job with its vacuum settings.
   if (path === 'source.pushes') return true;
   const [, section] = /^(\w+)\.retention\.(?:batch|batchesPerRun|interval|vacuum\w+)$/.exec(path) ?? [];

@@ -23,7 +23,7 @@ export function measureDesign(plan: Plan, design: Design): Headline {
   const own = findResources(plan, design);
   if (design.key === plan.assessment.key || own?.selected === true) return { design: name, ...figures };
   const isPriced = plan.cost !== undefined && design.hasUniqueRow !== true;
-  const price = listOwnTables(design).length === 0 ? 0 : own && chooseHeadline(plan.profile, own);
+  const price = listOwnTables(design).length === 0 ? 0 : own && chooseHeadline(plan, own);
   const values: readonly (readonly [HeadlineId, number | undefined])[] = [
     ['size', figures.size?.basis === undefined ? (own?.bytes ?? figures.size?.value) : figures.size.value],
     ['writes', own?.writesPerSecond ?? figures.writes?.value],

@@ -100,7 +100,7 @@ export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
   cost: {
     label: 'cost per month',
     unit: 'USD',
-    select: ({ profile, design }) => (design.hasUniqueRow ? [] : [headlineMetric(profile)]),
+    select: (subject) => (subject.design.hasUniqueRow ? [] : [headlineMetric(subject)]),
   },
 };
 

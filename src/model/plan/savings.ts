@@ -3,6 +3,7 @@ import { listFailedChecks } from '../capacity/checks.ts';
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { applyChange, canRaise, countDelivered, findUsualBatch } from '../capacity/remedies.ts';
 import { chooseHeadline, headlineMetric } from '../cost/headline.ts';
+import { toSource } from './headline.ts';
 import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
 import { publishesOnly } from '../delivery/relay.ts';
@@ -92,7 +93,8 @@ export const isAsSafe = (changed: Setup, current: Setup): boolean =>
 /** The single change that lowers the headline price most, without weakening the guarantee or exceeding a limit. */
 export function findSaving(current: DesignContext, selected: Design, quote: Quote): Saving | undefined {
   const { profile } = current;
-  const headline = headlineMetric(profile);
+  const priced = toSource(profile, quote.read);
+  const headline = headlineMetric(priced);
   if (!(quote.read(headline) >= smallestSaving)) return undefined;
   const compare = ({ input, value, text: advice }: Correction, other: Quote): Saving[] => {
     const fall = (id: string): number => quote.read(id) - other.read(id);
@@ -121,7 +123,7 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
   const modes = (profile.pricing?.otherModes ?? []).flatMap((service) =>
     compare(proposeMode(service), quoteDesign(current, selected, service)),
   );
-  const saved = (saving: Saving): number => chooseHeadline(profile, saving) ?? 0;
+  const saved = (saving: Saving): number => chooseHeadline(priced, saving) ?? 0;
   return [...changes, ...modes].toSorted((one, other) => saved(other) - saved(one))[0];
 }
 
@@ -147,12 +149,13 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
         ...(store !== current && hasTtl && useTtl(profile)),
       },
     );
-    const amounts = listAmounts(quoteDesign(context, design, service));
+    const quote = quoteDesign(context, design, service);
+    const amounts = listAmounts(quote);
     const cost: ServiceCost = {
       service: service.id,
       design: design.name,
       ...amounts,
-      price: chooseHeadline(context.profile, amounts),
+      price: chooseHeadline(toSource(context.profile, quote.read), amounts),
       isLowerBound: lacksKeyLoad(context.profile, design),
       weaker: hasSeparateKeys(context.profile, design),
     };

@@ -1,4 +1,5 @@
 import {
+  chooseHeadline,
   countShards,
   defaultHeadroom,
   designOf,
@@ -18,7 +19,7 @@ import {
 import { lowerFirst, quantity } from '../../model/inputs.ts';
 import { printQuantity } from '../../units/index.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
-import { describeBill, headlinePrice, printCost } from '../sections/cost.ts';
+import { describeBill, printCost } from '../sections/cost.ts';
 import { describeLoad, describeProducer, introduceLoad } from '../sections/load.ts';
 import { present, templateText } from '../template.ts';
 
@@ -182,7 +183,7 @@ export function summarizeGrowth(plan: Plan): readonly Text[] {
   const last = growth?.projections.at(-1);
   if (growth === undefined || last?.dataBytes === undefined) return [];
   const { firstLimit: limit } = growth;
-  const price = plan.cost === undefined ? '' : ` and ${printCost(headlinePrice(plan, last))} per month`;
+  const price = plan.cost === undefined ? '' : ` and ${printCost(chooseHeadline(plan, last))} per month`;
   const when = limit?.month === 0 ? 'already reached' : `month ${limit?.month}`;
   return [
     [

@@ -2,11 +2,13 @@ import {
   chooseHeadline,
   type CostEstimate,
   type CostLine,
+  findStatedNode,
   headlineDeclarations,
   headlineMetric,
   type LoadMeasure,
   type Plan,
   publishesOnly,
+  sharesCache,
 } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
@@ -18,12 +20,6 @@ export function printCost(monthly: number | null, isLowerBound = false): string 
   if (monthly === null || (isLowerBound && monthly < 0.01)) return 'unknown';
   return isLowerBound ? `≥ ${printMoney(Math.floor(monthly * 100) / 100)}` : printMoney(monthly);
 }
-
-/** The price that leads: the share that a design uses or, on a stated instance, the change in the bill. */
-export const headlinePrice = (
-  { profile }: Plan,
-  priced: { readonly monthly?: number | null; readonly usageMonthly?: number | null },
-): number | null => chooseHeadline(profile, priced);
 
 /** The most characters that the summary has for `describeBill`: after a price, and below a table of prices. */
 const longestBill = { single: 130, compared: 185 };
@@ -40,7 +36,7 @@ export function describeBill(plan: Plan, column?: LoadMeasure): string | undefin
   const { cost } = plan;
   if (cost === undefined) return undefined;
   const { sources, unpriced } = cost.parts;
-  if (unpriced !== undefined && headlinePrice(plan, cost) === null) {
+  if (unpriced !== undefined && chooseHeadline(plan, cost) === null) {
     const { reason, fix } = unpriced;
     const opening = reason.startsWith(cost.service) ? reason : sentenceCase(reason);
     return chooseFitting([shortenPaths(present([opening, fix]).join(' ')), opening]);
@@ -76,20 +72,27 @@ function describeCharges(cost: CostEstimate, price: number | null = null): strin
 /** The bill of a server says nothing about a design that uses a small part of it. */
 function findWholeBill(plan: Plan, cost: CostEstimate): number | null {
   const isSlight = (cost.usageMonthly ?? Infinity) < 0.1 * (cost.totalMonthly ?? 0);
-  return isSlight && headlineMetric(plan.profile) !== 'cost.monthly' ? null : cost.totalMonthly;
+  return isSlight && headlineMetric(plan) !== 'cost.monthly' ? null : cost.totalMonthly;
+}
+
+/** The cache that the keys share and, unless the user has named it, the price of one for the keys alone. */
+function describeSharedCache(plan: Plan, cost: CostEstimate): string {
+  const stated = findStatedNode(plan.profile);
+  if (stated !== undefined) return `your ${stated} on ${nameService(cost)}`;
+  return `a cache that you already run on ${nameService(cost)}. A new one would cost ${printCost(cost.totalMonthly)} per month`;
 }
 
 /** Sentences about the prices in a table, without the last period. */
 function explainPrices(plan: Plan, cost: CostEstimate, column: LoadMeasure): string {
   if (cost.instance === undefined) return `Prices are for ${describeCharges(cost)}`;
   const owner = plan.review === undefined ? 'the recommended design' : 'your design';
-  const [nodes, price] = [nameNodes(plan, cost.instance.name), printCost(headlinePrice(plan, cost))];
+  const [nodes, price] = [nameNodes(plan, cost.instance.name), printCost(chooseHeadline(plan, cost))];
   if (column === 'bill')
     return `Prices are whole ${nameService(cost)} bills per month, with your own writes. ${sentenceCase(owner)} needs ${nodes}, and its share is ${price}`;
+  if (sharesCache(plan)) return `Prices are the keys' share of ${describeSharedCache(plan, cost)}`;
   if (price === printCost(cost.totalMonthly))
     return `Prices are whole ${nameService(cost)} bills. ${sentenceCase(owner)} needs ${nodes}`;
-  const meaning =
-    headlineMetric(plan.profile) === 'cost.monthly' ? 'what each design adds to' : "each design's share of";
+  const meaning = headlineMetric(plan) === 'cost.monthly' ? 'what each design adds to' : "each design's share of";
   const prices = `Prices are ${meaning} the ${nameService(cost)} bill`;
   const total = findWholeBill(plan, cost);
   if (total === null) return prices;
@@ -99,11 +102,12 @@ function explainPrices(plan: Plan, cost: CostEstimate, column: LoadMeasure): str
 /** Sentences that follow a single price, without the last period. */
 function explainHeadline(plan: Plan, cost: CostEstimate): string {
   const [{ instance }, totalMonthly] = [cost, findWholeBill(plan, cost)];
-  if (instance === undefined) return sentenceCase(describeCharges(cost, headlinePrice(plan, cost)));
+  if (instance === undefined) return sentenceCase(describeCharges(cost, chooseHeadline(plan, cost)));
+  if (sharesCache(plan)) return `The keys' share of ${describeSharedCache(plan, cost)}`;
   const [part, service] = [publishesOnly(plan.profile) ? 'outbox' : 'dedup', nameService(cost)];
-  const isWhole = printCost(totalMonthly) === printCost(headlinePrice(plan, cost));
+  const isWhole = printCost(totalMonthly) === printCost(chooseHeadline(plan, cost));
   const whole = isWhole || totalMonthly === null ? '' : `. The whole bill is ${printMoney(totalMonthly)} per month`;
-  if (headlineMetric(plan.profile) === 'cost.monthly' && !isWhole) {
+  if (headlineMetric(plan) === 'cost.monthly' && !isWhole) {
     return plan.profile.inputs.get('cost.existing.instance')?.value === instance.name
       ? `What the ${part} adds to your ${instance.name} on ${service}${whole}`
       : `What the ${part} adds on ${service}, where the load needs ${instance.name}${whole}`;
@@ -129,14 +133,14 @@ export function costSection(plan: Plan, shown?: string): Section | undefined {
   if (cost === undefined) return undefined;
   const { instance } = cost;
   const saving = cost.saving?.input === shown ? undefined : cost.saving;
-  const price = headlinePrice(plan, cost);
+  const price = chooseHeadline(plan, cost);
   const remarks = present([
     cost.problem,
     cost.weaker ? "Weaker guarantee: this store cannot join the effect's transaction." : undefined,
     instance && `Instance: ${instance.name}. ${instance.reason}`,
     instance?.nearStep && `Near another size: ${instance.nearStep}`,
     saving &&
-      `Largest saving: ${printCost(headlinePrice(plan, saving))} per month. ${saving.text} (${nameKey(saving.input)}: ${saving.value}).`,
+      `Largest saving: ${printCost(chooseHeadline(plan, saving))} per month. ${saving.text} (${nameKey(saving.input)}: ${saving.value}).`,
     [...cost.notes, `Not sized: ${cost.notSized.join(', ')}.`].join(' '),
   ]);
   return {
@@ -151,9 +155,9 @@ export function costSection(plan: Plan, shown?: string): Section | undefined {
 }
 
 /** How the share relates to the table below it, where the two differ. */
-function explainShare({ profile }: Plan, { monthly, usageMonthly }: CostEstimate): readonly string[] {
+function explainShare(plan: Plan, { monthly, usageMonthly }: CostEstimate): readonly string[] {
   if (usageMonthly === null || printCost(usageMonthly) === printCost(monthly)) return [];
-  return headlineMetric(profile) === 'cost.monthly'
+  return headlineMetric(plan) === 'cost.monthly'
     ? [`This is what the design adds to your bill. Its share of the capacity is worth ${printMoney(usageMonthly)}.`]
     : [
         'This is its share of the capacity. The table shows what it adds to the bill, which changes in steps with the instance size.',

@@ -1,4 +1,5 @@
 import {
+  chooseHeadline,
   countShards,
   type DesignResources,
   headlineDeclarations,
@@ -11,7 +12,7 @@ import {
 import { printCount, printEstimate, type Unit } from '../../units/index.ts';
 import type { Amount, Cell, Section, Table, TableColumn, Text } from '../content.ts';
 import { listOf, paragraph, present, sectionOf, toItem } from '../template.ts';
-import { headlinePrice, printCost } from './cost.ts';
+import { printCost } from './cost.ts';
 import {
   describeBasis,
   describeDrain,
@@ -51,7 +52,7 @@ const listColumns = (plan: Plan): readonly ResourceColumn[] => [
   toColumn('iops', ({ iops }) => iops),
   {
     head: headlineDeclarations.cost.label,
-    read: (resources) => (resources.monthly === undefined ? undefined : printCost(headlinePrice(plan, resources))),
+    read: (resources) => (resources.monthly === undefined ? undefined : printCost(chooseHeadline(plan, resources))),
   },
 ];
 

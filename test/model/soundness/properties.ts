@@ -1,3 +1,5 @@
+import { evaluateDesign } from '../../../src/model/cost/quote.ts';
+import { toSource } from '../../../src/model/plan/headline.ts';
 import { planVerdict } from '../../../src/cli/gate/plan-verdict.ts';
 import { renderDdl as printScript } from '../../../src/ddl/index.ts';
 import { InputError } from '../../../src/errors/input-error.ts';
@@ -119,7 +121,7 @@ function priceOf(given: Given) {
   const cost = estimateCost(context, choice.selected, profile.pricing, false);
   return {
     key: choice.selected.key,
-    price: chooseHeadline(profile, cost) ?? Infinity,
+    price: chooseHeadline(toSource(profile, evaluateDesign(context, choice.selected).read), cost) ?? Infinity,
     bill: cost.totalMonthly ?? Infinity,
   };
 }
