@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { columnTypes, levels } from '../model/inputs.ts';
-import { described, flag, number, text, texts } from '../model/shapes.ts';
+import { count, described, flag, number, text, texts } from '../model/shapes.ts';
 
 export { count, described, flag, number, type Shape as DocumentOf, text, texts } from '../model/shapes.ts';
 
@@ -156,6 +156,13 @@ export const memoryWindow = v.object({
   countLimit: v.exactOptional(number),
   countOf: v.exactOptional(text),
 });
+
+export const ignoredQueues = v.exactOptional(
+  described(
+    v.array(v.object({ kind: text, name: v.exactOptional(text), file: text, line: count })),
+    'Queues and consumers in the configuration files that were not applied, because the source uses another broker.',
+  ),
+);
 
 export const replacedBudgets = v.exactOptional(
   described(

@@ -28,6 +28,7 @@ import {
   number,
   origin,
   replacedBudgets,
+  ignoredQueues,
   spread,
   text,
   texts,
@@ -160,7 +161,7 @@ const assessment = described(
   v.object({
     ...namedDesign,
     tables: v.array(plannedTable),
-    checks: v.array(checkOutcome),
+    checks: described(v.array(checkOutcome), 'The checks whose need and capacity are known and finite.'),
   }),
   "The selected design, which provisioning, cost and findings describe: the user's own if stated, otherwise the recommended one.",
 );
@@ -354,8 +355,29 @@ export const planSchema = documentSchema(
     unused: v.exactOptional(v.array(described(unusedInput, 'A stated input of which no value would change the plan.'))),
     budgets: v.exactOptional(v.array(budget)),
     replacedBudgets,
+    ignoredQueues,
     uncertainty: v.exactOptional(uncertainty),
   },
 );
 
 export type PlanDocument = DocumentOf<typeof planSchema>;
+
+const { schema, version, profile, figures, accepted } = planSchema.entries;
+
+/**
+ * The parts of a saved plan that a comparison reads. The others are not validated, because releases up to 0.6.0 wrote
+ * null there for a number that was unlimited or unknown.
+ */
+export const savedPlanSchema = v.object({
+  schema,
+  version,
+  profile,
+  figures,
+  designs: v.array(v.pick(design, ['stores', 'writes'])),
+  recommendation: v.object(namedDesign),
+  assessment: v.exactOptional(v.object(namedDesign)),
+  findings: v.array(v.pick(finding, ['rule', 'level', 'message', 'advice'])),
+  accepted,
+});
+
+export type SavedPlanDocument = DocumentOf<typeof savedPlanSchema>;

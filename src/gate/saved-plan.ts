@@ -1,4 +1,4 @@
-import { type PlanDocument, planSchema } from '../documents/plan.ts';
+import { type SavedPlanDocument, savedPlanSchema } from '../documents/plan.ts';
 import { readSaved, type SavedReading } from '../documents/saved.ts';
 import { InputError } from '../errors/input-error.ts';
 import {
@@ -38,7 +38,7 @@ export interface SavedPlan extends Omit<PlanSnapshot, 'name' | 'savedBy'> {
 
 /** Reads a saved plan; undefined when the text is no document of this tool, so that it may be a profile. */
 export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined {
-  const reading = readSaved(text, planSchema);
+  const reading = readSaved(text, savedPlanSchema);
   if (reading === undefined) return undefined;
   if (!reading.ok) return { ...reading, expected: `a profile, or ${reading.expected}` };
   const problem = findInvalidValue(reading.document);
@@ -47,8 +47,11 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
   const { version, figures, recommendation, assessment, findings, accepted } = reading.document;
   const profile = profileOf(reading.document.profile);
   const again = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
+  // The nodes of the service decide which of the saved prices leads.
+  const pricing = again?.profile.pricing;
   const saved = {
-    profile: again === undefined ? profile : withDeclaredDefaults(profile, again.profile),
+    profile:
+      again === undefined ? profile : { ...withDeclaredDefaults(profile, again.profile), ...(pricing && { pricing }) },
     figures: new Map(Object.entries(figures).map(([id, figure]) => [id, figureOf(figure)])),
   };
   // A design that was only renamed has not changed.
@@ -74,7 +77,7 @@ const findDesign = ({
   key,
   design,
   parts,
-}: Pick<PlanDocument['recommendation'], 'key' | 'design' | 'parts'>): Design | undefined =>
+}: Pick<SavedPlanDocument['recommendation'], 'key' | 'design' | 'parts'>): Design | undefined =>
   allDesigns.find((each) =>
     key === undefined ? each.id === design && each.parts.join() === parts.join() : each.key === key,
   );
@@ -105,11 +108,11 @@ export function planSavedAgain({ profile, savedBy }: PlanSnapshot, head: Profile
   return planAgain(borrowsPrices ? { priceFile, ...profile } : profile, [], true);
 }
 
-function figureOf({ value, unit, label, bound, grows }: PlanDocument['figures'][string]): SnapshotFigure {
+function figureOf({ value, unit, label, bound, grows }: SavedPlanDocument['figures'][string]): SnapshotFigure {
   return { value, label, ...(isUnit(unit) ? { unit } : {}), ...(bound && { bound }), ...(grows && { grows }) };
 }
 
-function profileOf({ name, description, inputs }: PlanDocument['profile']): Profile {
+function profileOf({ name, description, inputs }: SavedPlanDocument['profile']): Profile {
   const resolved = new Map<string, ResolvedInput>();
   for (const [savedPath, { value, range, written, origin }] of Object.entries(inputs)) {
     const path = migratePath(savedPath);

@@ -1,4 +1,4 @@
-import type { PlanDocument } from '../documents/plan.ts';
+import type { SavedPlanDocument } from '../documents/plan.ts';
 import { inputAt } from '../model/inputs.ts';
 import { listKnownFigures } from '../model/index.ts';
 import { programTree } from '../profile/given-tree.ts';
@@ -14,7 +14,7 @@ const roundingError = 1e-6;
  * Finds the first value that has the right JSON type but that no release can have written, as `path: problem`.
  * Unknown ids are accepted, because a later release may add them.
  */
-export function findInvalidValue({ figures, profile, designs }: PlanDocument): string | undefined {
+export function findInvalidValue({ figures, profile, designs }: SavedPlanDocument): string | undefined {
   return [
     ...Object.entries(figures).map(([id, figure]) => locate(`figures.${id}`, checkFigure(id, figure))),
     ...Object.entries(profile.inputs).map(([path, input]) =>
@@ -28,7 +28,7 @@ export function findInvalidValue({ figures, profile, designs }: PlanDocument): s
 
 const locate = (path: string, problem: string | undefined): string | undefined => problem && `${path}: ${problem}`;
 
-function checkFigure(id: string, { value, unit, range }: PlanDocument['figures'][string]): string | undefined {
+function checkFigure(id: string, { value, unit, range }: SavedPlanDocument['figures'][string]): string | undefined {
   if (!isUnit(unit)) return `unknown unit "${unit}"`;
   if (!Number.isFinite(value)) return 'the value is not a finite number';
   const declared = listKnownFigures().get(id)?.unit;
@@ -39,7 +39,7 @@ function checkFigure(id: string, { value, unit, range }: PlanDocument['figures']
 
 function checkInput(
   path: string,
-  { value, unit, range }: PlanDocument['profile']['inputs'][string],
+  { value, unit, range }: SavedPlanDocument['profile']['inputs'][string],
 ): string | undefined {
   if (unit !== undefined && !isUnit(unit)) return `unknown unit "${unit}"`;
   const declaration = inputAt(path);

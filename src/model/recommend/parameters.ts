@@ -84,7 +84,7 @@ const declareDelay = ({ input, words }: InputDelay): Parameter => ({
   input,
   kind: 'assumed',
   decide: (context, design) =>
-    hasShortWindow(design) && listAssumedDelays(context).includes(input)
+    hasShortWindow(design) && listAssumedDelays(context).includes(input) && !Number.isNaN(assumeDelay(context, input))
       ? {
           value: assumeDelay(context, input),
           text: `${words.assumption} ${printTime(assumeDelay(context, input))}.`,

@@ -222,7 +222,7 @@ export function listDelayNeeds(context: RuleContext, design: Design): readonly N
       ((delay.id === 'outage' ? quantity(profile, 'horizons.outage') : known) ?? 0) > seconds &&
       !needsRepeatedTimeouts(value, delay.id, seconds);
     const isNotRetried = delay.id === 'outage' && value('sender.retryTime') === 0;
-    if (late === undefined && (seconds === Infinity || isNotRetried || isExceeded)) return [];
+    if (late === undefined && (!Number.isFinite(seconds) || isNotRetried || isExceeded)) return [];
     // A short window is made for resends, which therefore stay first.
     const likelihood = hasShortWindow(design) ? 0 : (known ?? delay.usual) / seconds;
     return { need: requireDelay(context, delay, seconds, late), likelihood };

@@ -64,7 +64,11 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     ...(plan.corrected && { corrected: plan.corrected }),
     recommendation: recommendationDocument(plan, plan.recommendation),
     ...(plan.review && { review: reviewDocument(plan, plan.review) }),
-    assessment: plan.assessment,
+    // JSON has no infinity.
+    assessment: {
+      ...plan.assessment,
+      checks: plan.assessment.checks.filter(({ needed, available }) => Number.isFinite(needed + available)),
+    },
     verdict: {
       ...plan.verdict,
       requirements: plan.verdict.requirements.map((each) => requirementDocument(plan, each)),
@@ -92,6 +96,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     ...(plan.unbounded.length > 0 && { unbounded: plan.unbounded }),
     missing: plan.missing,
     unused: plan.unused,
+    ...(plan.profile.ignoredQueues && { ignoredQueues: plan.profile.ignoredQueues }),
     ...(gate && gate.budgets.length > 0 && { budgets: gate.budgets.map(budgetDocument) }),
     ...(gate?.replaced && { replacedBudgets: gate.replaced.map(budgetDocument) }),
     ...(plan.uncertainty && { uncertainty: uncertaintyDocument(plan.uncertainty) }),
