@@ -19,7 +19,7 @@ import { renderPage } from './report/html/page.ts';
 import { renderJson as renderJsonAs } from './report/plan/json.ts';
 import { renderText as renderTextOn } from './report/plan/text.ts';
 import { selectReading, type Settings } from './library/settings.ts';
-import { refuseConflicts, selectVariant } from './tools/settings/select-variant.ts';
+import { refuseConflicts, requestSettings, selectVariant } from './tools/settings/select-variant.ts';
 import { version } from './version.ts';
 import type { CheckedValues } from './profile/given-tree.ts';
 
@@ -129,10 +129,7 @@ export function loadProfile<const Values extends ProfileValues>({
   const own = { ...(values === undefined ? {} : { values }), ...(profile === undefined ? {} : { profile }) };
   const sources = profileSources(cwd);
   const variant = settings && selectVariant(selectReading(settings, readStatedInputs(own, sources)));
-  const loaded = load(
-    { ...own, ...(variant && { settings: variant.layer }), ...(preset === undefined ? {} : { preset }) },
-    sources,
-  );
+  const loaded = load({ ...own, ...requestSettings(variant), ...(preset === undefined ? {} : { preset }) }, sources);
   if (variant !== undefined) refuseConflicts(variant, loaded);
   return { ...loaded, inputs: new InputsWithFormerPaths(loaded.inputs) };
 }

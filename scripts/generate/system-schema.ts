@@ -205,6 +205,8 @@ export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<
     unchecked: v.exactOptional(text),
     traits: v.exactOptional(v.array(v.picklist(systemTraits))),
     family: v.exactOptional(id),
+    broker: v.exactOptional(id),
+    deliversTo: v.exactOptional(v.array(id)),
     clientOf: v.exactOptional(id),
     shardQuota: v.exactOptional(v.strictObject({ records: v.number(), bytes: v.number() })),
     settingNames: v.exactOptional(v.record(inputPath, settingName)),

@@ -14,6 +14,7 @@ import {
   number,
   protection,
   replacedBudgets,
+  ignoredQueues,
   text,
   texts,
 } from './document.ts';
@@ -104,6 +105,7 @@ const profile = v.object({
   findings: v.array(v.object({ rule: text, level, message: text, advice: v.exactOptional(text), ...remark })),
   budgets: v.array(v.object({ ...budget.entries, ...remark })),
   replacedBudgets,
+  ignoredQueues,
   faults,
 });
 

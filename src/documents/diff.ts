@@ -6,6 +6,7 @@ import {
   type DocumentOf,
   documentSchema,
   flag,
+  ignoredQueues,
   inputValue,
   namedDesign,
   number,
@@ -67,6 +68,7 @@ export const diffSchema = documentSchema(
     figures: v.array(figure),
     findings: v.object({ came: changedFindings, went: changedFindings, stayed: count }),
     accepted: v.exactOptional(described(v.array(acceptance), 'The entries under accept in the head.')),
+    ignoredQueues,
   },
 );
 

@@ -73,10 +73,10 @@ export function fleetRow(
     ...budgets.map(({ outcome, level }) => (holds(outcome) ? 0 : levels.indexOf(level))),
     0,
   );
-  const { name } = plan.profile;
+  const { name, ignoredQueues } = plan.profile;
   const { assessment } = plan;
   const unpinned = listUnpinned(plan);
-  const headlineCost = plan.figures.get(headlineMetric(plan.profile))?.value;
+  const headlineCost = plan.figures.get(headlineMetric(plan))?.value;
   const shards = countShards(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
   const atLeast = kept.filter((id) => plan.figures.get(id)?.bound === 'at-least');
   return {
@@ -100,6 +100,7 @@ export function fleetRow(
     ...(plan.accepted && { accepted: plan.accepted.map((entry) => fleetAcceptance(entry, plan, options)) }),
     budgets,
     ...(gate.replaced && { replacedBudgets: gate.replaced }),
+    ...(ignoredQueues && { ignoredQueues }),
     faults: [],
   };
 }

@@ -57,6 +57,7 @@ export {
   isOpen,
   isStated,
   isTyped,
+  type IgnoredQueue,
 } from './inputs/profile.ts';
 export {
   type ClientCommit,

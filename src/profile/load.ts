@@ -1,5 +1,6 @@
 import {
   type Applicability,
+  type IgnoredQueue,
   inputAt,
   type InputDeclaration,
   inputPaths,
@@ -60,6 +61,8 @@ export interface ProfileRequest {
   readonly profile?: ProfileText;
   /** What the configuration files of a service say, by path: it counts below files and above presets. */
   readonly settings?: ReadonlyMap<string, SettingsValue>;
+  /** What those files have of other brokers, for the reports. */
+  readonly ignoredQueues?: readonly IgnoredQueue[];
   /** A preset by name, with whatever it extends after it. */
   readonly preset?: string;
   /** A profile that was loaded before: counts as the texts that it was made of, without reading them again. */
@@ -102,6 +105,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   if (store !== undefined) merged.set(store.path, store);
   const named = withTypedNames(systems.named, request.flags ?? []);
   const [, ...replacedBudgets] = written.flatMap((layer) => layer.get('budgets') ?? []);
+  const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];
   return {
     ...withMeasuredWindow(withoutOutdated(profileOf(merged, spoken, named, request.base))),
     ...(systems.framework && { framework: systems.framework }),
@@ -110,6 +114,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
     ...library.records,
     ...prices,
     ...(replacedBudgets.length > 0 && { replacedBudgets }),
+    ...(ignoredQueues.length > 0 && { ignoredQueues }),
   };
 }
 

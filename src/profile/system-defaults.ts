@@ -1,6 +1,13 @@
 import { inputAt, listMeanings, type NamedSystem, type NamedSystems, type Profile } from '../model/inputs.ts';
 import { findFramework } from '../systems/clients.ts';
-import { findSettingNames, findSystem, nameProduct, type Role, type System } from '../systems/index.ts';
+import {
+  type DefaultValue,
+  findSettingNames,
+  findSystem,
+  nameProduct,
+  type Role,
+  type System,
+} from '../systems/index.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';
 import { flagTree } from './given-tree.ts';
@@ -44,11 +51,13 @@ export function systemDefaults(stated: (path: string) => Statement | undefined):
   for (const role of systemRoles) {
     const statement = named(`${role}.system`);
     if (statement === undefined) continue;
-    const system = findSystem(statement.written, role);
-    if (system?.roles.includes(role) !== true) {
+    const record = findSystem(statement.written, role);
+    if (record?.roles.includes(role) !== true) {
       faults.push(describeMisplacedLibrary(statement) ?? describeUnlistedSystem(statement, role));
       continue;
     }
+    const isQueued = isSender(record, role) && hasQueueBehind(named);
+    const system = isQueued ? queueSender(record) : record;
     // A stream processor that is named as the effect also commits, so its defaults precede those of the source.
     layers.splice(role === 'effect' ? 0 : layers.length, 0, defaultsOf(system, role, named));
     const selectors = (system.defaults[role] ?? []).flatMap(({ onlyWhen, onlyWith = [], unless }) =>
@@ -57,7 +66,7 @@ export function systemDefaults(stated: (path: string) => Statement | undefined):
     const [product] = listMeanings(statement.alias);
     found[role] = {
       ...(product ? nameProduct(system, product) : system),
-      settings: findSettingNames(system.id, role),
+      settings: isQueued ? {} : findSettingNames(system.id, role),
       selectors,
     };
   }
@@ -129,6 +138,28 @@ function stateDefault(
   return { path, value: reading.value, written: reading.written, origin, ...provenance.where(undefined, path) };
 }
 
+const isSender = ({ defaults }: System, role: Role): boolean =>
+  defaults[role]?.some(({ path }) => path === 'source.pushes') === true;
+
+const hasQueueBehind = (named: (path: string) => Statement | undefined): boolean =>
+  named('source.pushes')?.value === false || named('source.kind')?.value === 'log';
+
+/** The defaults by which a sender is modelled as a queue. */
+const asQueue = /^(?:source\.(?:pushes|lease|deliveries|retryDelays|lateAcknowledgement)|horizons\.deadLetter)$/;
+
+/** A real queue replaces those defaults. The sender's retries become resends, so that its delivery limit cannot cut them short. */
+function queueSender(system: System): System {
+  const { source = [] } = system.defaults;
+  const resends = source
+    .filter(({ path }) => path === 'source.retryDelays' || path === 'horizons.redelivery')
+    .map((retries): DefaultValue => {
+      const seconds = [stateDefault(system, retries).value].flat().reduce((sum: number, each) => sum + Number(each), 0);
+      return { path: 'producer.upstreamHorizon', value: printExact(seconds, 's'), fact: retries.fact };
+    });
+  const kept = source.filter(({ path }) => !asQueue.test(path));
+  return { ...system, defaults: { ...system.defaults, source: [...kept, ...resends] } };
+}
+
 /** A sender's default number of deliveries belongs to its default schedule, and must not cut a stated one short. */
 function countDeliveries(usual: string, named: (path: string) => Statement | undefined): string {
   const schedule = named('source.retryDelays')?.value;
@@ -142,14 +173,13 @@ function defaultsOf(
 ): ReadonlyMap<string, Statement> {
   const statements = new Map<string, Statement>();
   if (system === undefined) return statements;
-  const isSender = system.defaults[role]?.some(({ path }) => path === 'source.pushes') === true;
   const isStated = (path: string): boolean => (named(path)?.value ?? false) !== false;
   for (const { path, value, fact, onlyWhen, onlyWith, unless, halfOf } of system.defaults[role] ?? []) {
     if (onlyWhen?.is.some((word) => word === named(onlyWhen.path)?.value) === false) continue;
     if (onlyWith?.some(isStated) === false || (unless !== undefined && isStated(unless))) continue;
     const whole = halfOf && named(halfOf)?.value;
     const usual = typeof whole === 'number' ? printExact(whole / 2, 's') : value;
-    const written = path === 'source.deliveries' && isSender ? countDeliveries(value, named) : usual;
+    const written = path === 'source.deliveries' && isSender(system, role) ? countDeliveries(value, named) : usual;
     statements.set(path, stateDefault(system, { path, value: written, fact }));
   }
   return statements;

@@ -9,7 +9,15 @@ export type * from './system.ts';
 const records = new Map(systemRecords.map((record) => [record.id, record]));
 
 function toSystem(record: SystemRecord): System {
-  const { family: _family, settingNames: _names, options: _options, asSource: _asSource, ...system } = record;
+  const {
+    family: _family,
+    broker: _broker,
+    deliversTo: _targets,
+    settingNames: _names,
+    options: _options,
+    asSource: _asSource,
+    ...system
+  } = record;
   const facts = record.facts.flatMap(({ texts, ...evidence }) =>
     Object.entries(texts).map(([id, text]) => ({ id, text, ...evidence })),
   );
@@ -89,6 +97,8 @@ export function listNames(role: Role): ReadonlyMap<string, System> {
 /** An entry of `listNames` as one of several choices. */
 export const labelSystem = (word: string, { id, name, unchecked }: System): string =>
   unchecked !== undefined && word === id ? `Another ${name}` : name;
+
+export const findRecord = (id: string): SystemRecord | undefined => records.get(id);
 
 export const findFamily = (id: string): string => records.get(id)?.family ?? id;
 

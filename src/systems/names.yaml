@@ -1,14 +1,15 @@
 # What the names in --source, --database and --store mean, other than the ids of the records in data/.
 # Case, separators and a leading vendor are ignored. The first word of an entry is its id. Never remove a word.
 #
-#   system    the record of a system or a class
-#   as        how a plan describes that record, if not by its name
-#   name      the product, which reports print. An entry without one is only another spelling of the id.
-#   note      what differs from the record, as a sentence. In a question, it is the error, and follows the name.
-#   traits    added to those of the record
-#   sets      inputs that the name of a source implies
-#   question  for a name that can mean several systems
-#   keys      for a dedup store that no other instance can read
+#   system      the record of a system or a class
+#   as          how a plan describes that record, if not by its name
+#   name        the product, which reports print. An entry without one is only another spelling of the id.
+#   note        what differs from the record, as a sentence. In a question, it is the error, and follows the name.
+#   traits      added to those of the record
+#   sets        inputs that the name of a source implies
+#   deliversTo  the brokers that the messages of a product can pass through, as in a record
+#   question    for a name that can mean several systems
+#   keys        for a dedup store that no other instance can read
 
 # Spellings
 - { system: sqs-standard, names: [{ words: [sqs] }] }
@@ -110,19 +111,19 @@
     - name: Azure Queue Storage
       words: [azure-storage-queues, storage-queues, storage-queue, queue-storage, azure-queue, azure-queues]
     - { name: Cloudflare Queues, words: [cloudflare-queues] }
-    - { name: Cloud Tasks, words: [cloud-tasks], sets: { source.pushes: true } }
-    - { name: Event Grid, words: [event-grid], sets: { source.pushes: true } }
-    - { name: QStash, words: [qstash], sets: { source.pushes: true } }
+    - { name: Cloud Tasks, words: [cloud-tasks], sets: { source.pushes: true }, deliversTo: [queue, log] }
+    - { name: Event Grid, words: [event-grid], sets: { source.pushes: true }, deliversTo: [queue, log] }
+    - { name: QStash, words: [qstash], sets: { source.pushes: true }, deliversTo: [queue, log] }
     - { name: Bull, words: [bull] }
     - { name: pg-boss, words: [pg-boss] }
     - { name: PGMQ, words: [pgmq] }
     - { name: Oban, words: [oban] }
     - { name: Hangfire, words: [hangfire] }
     - { name: RQ, words: [rq] }
-    - { name: Dramatiq, words: [dramatiq] }
+    - { name: Dramatiq, words: [dramatiq], deliversTo: [rabbitmq] }
     - { name: Asynq, words: [asynq] }
     - { name: Solid Queue, words: [solid-queue] }
-    - { name: Laravel Queues, words: [laravel-queues, laravel-queue, laravel-horizon] }
+    - { name: Laravel Queues, words: [laravel-queues, laravel-queue, laravel-horizon], deliversTo: [sqs] }
     - { name: Temporal, words: [temporal], note: Each run of an activity counts as a delivery. }
     - name: Resque
       words: [resque]

@@ -106,6 +106,10 @@ export interface SystemRecord extends Omit<System, 'facts'> {
   readonly facts: readonly FactGroup[];
   /** The systems of a family list each other's settings tables. The default is the id. */
   readonly family?: string;
+  /** The broker that it runs on, if that is neither its `clientOf` nor its family. */
+  readonly broker?: string;
+  /** The other brokers that its messages can pass through, whose settings then apply. `queue` or `log` is any of that kind. */
+  readonly deliversTo?: readonly string[];
   /** The names that advice uses for inputs. `--set` accepts them too. */
   readonly settingNames?: Readonly<Partial<Record<InputPath, NativeSetting>>>;
   /** Other names for `--set`: they need a conversion, or advice describes them in words because clients differ. */

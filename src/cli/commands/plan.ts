@@ -22,7 +22,7 @@ const output = {
   ...reportFlags('plan').output,
   array: true,
   describe:
-    'Write to this file instead of standard output. Its extension selects the format unless --format is set, and .yaml saves a profile. Repeatable: several files, each a FILE or FORMAT=FILE, are written in addition to standard output.',
+    'Write to this file instead of standard output. Its extension selects the format, unless you set --format or write FORMAT=FILE, and .yaml saves a profile. Repeatable: several files are written in addition to standard output.',
 } as const;
 
 /** The flags that do not describe the service. */
@@ -65,7 +65,7 @@ export const plan = command({
         document: 'plan',
         read: async (forms) => {
           const sampling = samplingOf(args);
-          const profile = await profileOf(args, io);
+          const profile = await profileOf(args, io, { printsIgnored: args.output === undefined });
           const judge = hasBudgets(args, profile)
             ? await (await import('../gate/budgets.ts')).planGate(args, io, profile)
             : undefined;

@@ -15,7 +15,13 @@ import type { Io } from '../io.ts';
 import { loadWithNativeSettings } from './native-settings.ts';
 import { rejectRepeats } from '../parsing/repeated-flags.ts';
 import { findShortName, mayBeSameInput } from '../../profile/short-names.ts';
-import { Configuration, noteUnused, refuseConflicts, type SettingsArguments } from './settings-files.ts';
+import {
+  Configuration,
+  noteUnused,
+  refuseConflicts,
+  requestSettings,
+  type SettingsArguments,
+} from './settings-files.ts';
 
 /** What of the arguments makes a profile. */
 export interface ProfileArguments extends SettingsArguments {
@@ -30,13 +36,15 @@ interface Additions {
   readonly flags?: readonly FlagValue[];
   /** What counts where neither a file nor a preset is named. */
   readonly values?: ProfileValues;
+  /** The command prints a report that names the ignored queues, so standard error need not. */
+  readonly printsIgnored?: boolean;
 }
 
 /** The profile that the arguments describe: flags over the file over settings over the preset over the defaults. */
 export async function profileOf(
   args: ProfileArguments,
   io: Io,
-  { flags = [], values }: Additions = {},
+  { flags = [], values, printsIgnored = false }: Additions = {},
 ): Promise<Profile> {
   const { preset, from } = args;
   const file = args.PROFILE ?? (preset === undefined ? profileHere(io) : undefined);
@@ -48,11 +56,13 @@ export async function profileOf(
     ...(values === undefined || [file, preset, from].some((each) => each !== undefined) ? {} : { values }),
   };
   const sources = profileSources(io.cwd, io.filesRead);
-  const settings = await new Configuration(args, io, sources).selectVariant(request, from ?? (args.table && []));
+  const configuration = new Configuration(args, io, sources);
+  const settings = await configuration.selectVariant(request, from ?? (args.table && []));
+  if (!printsIgnored) configuration.noteIgnored(settings);
   const profile = await loadWithNativeSettings(
     {
       ...request,
-      ...(settings && { settings: settings.layer }),
+      ...requestSettings(settings),
       onDeprecation: io.deprecations.record,
     },
     sources,

@@ -1,4 +1,3 @@
-import { printable } from '../../errors/input-error.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { type ProfileRequest, type ProfileSources } from '../../profile/index.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -10,8 +9,9 @@ import { selectVariant } from '../../tools/settings/select-variant.ts';
 import type { ProfileHeading } from '../../profile/statements.ts';
 import type { Io } from '../io.ts';
 import { Progress } from '../output/progress.ts';
+import { describeIgnoredQueues } from '../../report/sections/ignored-queues.ts';
 
-export { refuseConflicts } from '../../tools/settings/select-variant.ts';
+export { refuseConflicts, requestSettings } from '../../tools/settings/select-variant.ts';
 
 export interface SettingsArguments {
   readonly from?: readonly string[] | undefined;
@@ -58,7 +58,7 @@ export class Configuration {
     if (key === undefined && operands.length === 0) return [];
     const read = await this.read(operands, request);
     const { variants } = read.reading;
-    this.#note(listSkipped(read));
+    this.#note(read.skipNotes);
     if (request.profile && key === undefined && variants.filter(({ isSecondary }) => !isSecondary).length > 1)
       this.#note([
         '--from has several queues or clients, so profiles are checked with each. To select its own, give a profile the key from: PATH#NAME.',
@@ -71,7 +71,7 @@ export class Configuration {
     const key = this.#findKey(request);
     if ((key ?? from) === undefined) return undefined;
     const read = await this.read(from ?? [], request);
-    this.#note([...read.tableNotes, ...read.absenceNotes, ...listSkipped(read)]);
+    this.#note([...read.tableNotes, ...read.absenceNotes, ...read.skipNotes]);
     const variant = selectVariant(read.reading, key);
     const others = new Set(
       read.reading.variants.flatMap(({ names }) => names).filter((name) => !variant.names.includes(name)),
@@ -81,6 +81,11 @@ export class Configuration {
         `This plan is for ${variant.names.join(', ')}. Other consumers have no settings of their own: ${[...others].join(', ')}. To plan one, append #NAME to the path. The check command covers all of them.`,
       ]);
     return variant;
+  }
+
+  /** For a command whose output does not name the ignored queues. */
+  noteIgnored(variant: SettingsVariant | undefined): void {
+    this.#note(describeIgnoredQueues(variant?.ignoredQueues).map((text) => `Ignored: ${text}`));
   }
 
   #findKey({ profile }: ProfileRequest): ProfileHeading | undefined {
@@ -94,9 +99,6 @@ export class Configuration {
     }
   }
 }
-
-const listSkipped = ({ skipNotes, reading: { mismatch } }: SettingsSources): readonly string[] =>
-  mismatch === undefined ? skipNotes : [...skipNotes, printable(`Ignored: ${mismatch}.`)];
 
 /** Says which settings of a store were left out because nobody says that the keys are there. */
 export function noteUnused({ layer }: SettingsVariant, { inputs }: Profile, { stderr }: Io): void {

@@ -84,6 +84,15 @@ export interface ResolvedInput {
   readonly outranksWindow?: true;
 }
 
+/** A queue or consumer in the configuration files that belongs to another broker than the source. */
+export interface IgnoredQueue {
+  /** In words, such as `SQS queue`. */
+  readonly kind: string;
+  readonly name?: string;
+  readonly file: string;
+  readonly line: number;
+}
+
 /** A validated profile, including defaults. `loadProfile` creates it. */
 export interface Profile {
   readonly name?: string;
@@ -105,6 +114,8 @@ export interface Profile {
   readonly addedBytesPerRow?: number;
   /** The inherited lists that `budgets` replaced. */
   readonly replacedBudgets?: readonly ResolvedInput[];
+  /** Absent if there are none. */
+  readonly ignoredQueues?: readonly IgnoredQueue[];
   /** Present if `cost.service` is set. */
   readonly pricing?: Pricing;
   /** The content of `cost.prices`, so that the profile can be loaded again without the file. */

@@ -238,6 +238,7 @@ export interface SystemName {
   readonly note?: string;
   readonly traits?: readonly Trait[];
   readonly sets?: Readonly<Record<string, string | undefined>>;
+  readonly deliversTo?: readonly string[];
   readonly question?: { readonly role: Role; readonly part: string; readonly choices: readonly string[] };
   readonly keys?: 'in-process' | 'none';
 }

@@ -5,6 +5,7 @@ import type { ProfileChange, SnapshotAcceptance } from './diff.ts';
 import type { Level } from './finding.ts';
 import type { ProtectionSummary } from './protection.ts';
 import { type Headline, type HeadlineFigures, type PlanSummary } from './headline.ts';
+import type { IgnoredQueue } from '../inputs/profile.ts';
 
 export type BudgetLevel = Exclude<Level, 'info'>;
 
@@ -153,6 +154,7 @@ export interface FleetRow {
   readonly accepted?: readonly FleetAcceptance[];
   readonly budgets: readonly FleetBudget[];
   readonly replacedBudgets?: readonly BudgetVerdict[];
+  readonly ignoredQueues?: readonly IgnoredQueue[];
   readonly faults: readonly FleetFault[];
 }
 

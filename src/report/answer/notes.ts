@@ -22,6 +22,7 @@ import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
 import { listSpreads } from '../sections/ranges.ts';
 import { nameFlagOrKey, shortenPaths } from '../../profile/input-names.ts';
+import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
 /** Notes that answer what a user asks about their own table: its message key, widths, window and cleanup. */
 const tableNotes: readonly RuleId[] = [
@@ -162,7 +163,10 @@ export function listNotes(stated: Plan, fixed: Plan, gate: Gate | undefined, isF
     // The full report has these among its findings.
     labelLine('note', 'Harmless', isFull ? [] : describeHarmless(stated)),
     labelLine('note', 'Note', describeFractions(stated)),
-    labelLine('ignored', 'Ignored', describeIgnored(stated)),
+    labelLine('ignored', 'Ignored', [
+      ...describeIgnoredQueues(stated.profile.ignoredQueues),
+      ...describeIgnored(stated),
+    ]),
     labelLine('note', 'Observed', quoteNotes(stated, ['observed.unexplained'])),
     labelLine('note', 'Broker', detectsDuplicates ? quoteNotes(stated, ['broker.dedup-not-switched-on']) : []),
     labelLine('note', 'Your table', quoteNotes(stated, tableNotes)),

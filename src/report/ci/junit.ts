@@ -1,6 +1,7 @@
 import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../../model/index.ts';
 import { describeEntry } from '../fleet/remarks.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
+import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
 /** A test case as build servers count it. */
 export interface JunitCase {
@@ -81,13 +82,19 @@ export const renderFleetJunit = ({ rows }: Fleet): string =>
     rows.map((row) => ({ name: row.profile, file: row.profile, cases: casesOf(row) })),
   );
 
-function casesOf({ faults, budgets, findings, accepted = [] }: FleetRow): JunitCase[] {
+function casesOf({ faults, budgets, findings, accepted = [], ignoredQueues }: FleetRow): JunitCase[] {
   return [
     faults.length > 0
       ? { name: 'profile', outcome: 'error', type: 'input', text: faults.map(faultText).join('\n') }
       : { name: 'profile', outcome: 'passed', type: 'input' },
     ...budgets.map(budgetCase),
     ...findings.filter(({ level }) => level !== 'info').map(findingCase),
+    ...describeIgnoredQueues(ignoredQueues).map((text): JunitCase => ({
+      name: 'ignored queues',
+      outcome: 'passed',
+      type: 'input',
+      text: `Ignored: ${text}`,
+    })),
     ...accepted.map((entry): JunitCase => ({
       name: `accepted ${entry.rule}`,
       outcome: 'passed',

@@ -3,6 +3,7 @@ import { gradeResult } from '../fleet/verdict.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { printJson } from '../json.ts';
 import type { ReportLayout } from '../text/wrap.ts';
+import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
 /** Something that was found, and where it stands. */
 export interface Located {
@@ -56,7 +57,7 @@ const escapeMessage = (text: string): string => text.replaceAll('](', '] (').rep
 
 /** A check for code scanning: what is wrong with profiles, broken budgets, and findings. */
 export function renderFleetSarif({ rows }: Fleet, { version }: ReportLayout): string {
-  const results = rows.flatMap(({ profile, faults, budgets, findings, accepted = [] }): Located[] => [
+  const results = rows.flatMap(({ profile, faults, budgets, findings, accepted = [], ignoredQueues }): Located[] => [
     ...faults.map(({ message, place }) => ({ rule: 'input', level: 'failure' as const, message, ...place })),
     ...budgets.filter(isBroken).map((budget) => ({
       rule: 'budget',
@@ -71,6 +72,12 @@ export function renderFleetSarif({ rows }: Fleet, { version }: ReportLayout): st
       message: finding.message,
       file: profile,
       ...finding.place,
+    })),
+    ...describeIgnoredQueues(ignoredQueues).map((text): Located => ({
+      rule: 'ignored-queues',
+      level: 'info',
+      message: `Ignored: ${text}`,
+      file: profile,
     })),
     // Not every reader of SARIF honors a suppression, so these are also lowered to notes.
     ...accepted.flatMap(({ rule, reason, finding, place }): Located[] =>
@@ -107,6 +114,13 @@ const checkRules: readonly RuleText[] = [
     when: 'A budget failed.',
     why: 'A metric is outside its limit, or cannot be computed from the inputs.',
     fix: 'Run "dedup-planner explain METRIC PROFILE" to see which inputs determine it, then change them or the budget.',
+  },
+  {
+    id: 'ignored-queues',
+    level: 'info',
+    when: 'The configuration files have queues or consumers of another broker than the source of the profile.',
+    why: 'Their settings were not checked for this service.',
+    fix: 'If the service reads one of them, set source to its broker.',
   },
 ];
 

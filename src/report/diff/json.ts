@@ -45,6 +45,7 @@ export function diffDocument(diff: PlanDiff, version: string): DiffDocument {
       stayed: findings.stayed,
     },
     ...(head.accepted && { accepted: head.accepted.map(acceptanceDocument) }),
+    ...(head.profile.ignoredQueues && { ignoredQueues: head.profile.ignoredQueues }),
   };
 }
 

@@ -24,6 +24,7 @@ import { printCost } from '../sections/cost.ts';
 import { compareVersions } from '../../gate/profile-change.ts';
 import { compareDesigns, reviewChange } from '../fleet/changes.ts';
 import { nameKey } from '../../profile/input-names.ts';
+import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
 /** Whether the answer changed, and because of what, in sentences. */
 export function recommendationText(diff: PlanDiff): string[] {
@@ -99,6 +100,7 @@ function summarizeDiff(diff: PrintedDiff, most: number): Section {
       : compareDesigns(change?.base, change?.head).length > 0
         ? undefined
         : `The design (${head.headline?.design ?? head.recommendation.name}) and its figures stay the same.`,
+    ...describeIgnoredQueues(head.profile.ignoredQueues).map((text) => `Ignored: ${text}`),
     full === true || isSame ? undefined : '--full has every finding, input and metric that changed.',
   ]);
   return { title: '', blocks: [...blocks, ...notes.map(paragraph)] };
@@ -209,9 +211,9 @@ const mostCauses = 3;
 
 /** The change in cost with its causes, such as `+$412 per month (window 1 d → 7 d)`; undefined if neither side is priced. */
 function describeCostChange({ base, head, inputs }: PlanDiff): string | undefined {
-  const sides = [base, head].map(({ profile, figures }) => ({
-    isPriced: profile.inputs.has('cost.service'),
-    monthly: figures.get(chooseComparedMetric(profile, [base, head]))?.value,
+  const sides = [base, head].map((side) => ({
+    isPriced: side.profile.inputs.has('cost.service'),
+    monthly: side.figures.get(chooseComparedMetric(side, [base, head]))?.value,
   }));
   if (!sides.some(({ isPriced }) => isPriced)) return undefined;
   const [before, after] = sides.map(({ monthly }) => monthly);

@@ -14,6 +14,7 @@ import { budgetDocument } from '../plan/json.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { type ReportLayout, stripControlCharacters } from '../text/wrap.ts';
 import { jsonWithLines } from '../json.ts';
+import { nameQueue } from '../sections/ignored-queues.ts';
 
 type Column = readonly [head: string, cell: (row: FleetRow) => string | number | undefined];
 
@@ -68,6 +69,7 @@ const columns: readonly Column[] = [
         .map((entry) => entry.join(': '))
         .join('; '),
   ],
+  ['ignoredQueues', ({ ignoredQueues = [] }) => ignoredQueues.map(nameQueue).join('; ')],
 ];
 
 /**

@@ -6,6 +6,7 @@ import { listChanged } from './entries.ts';
 import type { Problem } from './problems.ts';
 import { describeEntry } from './remarks.ts';
 import { describeVerdict } from './verdict.ts';
+import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
 /** An annotation of GitHub: a remark at a line of a file of the pull request. */
 interface Annotation {
@@ -30,7 +31,7 @@ export function renderFleetGithub(fleet: Fleet): string {
 }
 
 function annotationsOf(
-  { profile, faults, budgets, findings, accepted = [], replacedBudgets = [] }: FleetRow,
+  { profile, faults, budgets, findings, accepted = [], replacedBudgets = [], ignoredQueues }: FleetRow,
   problems: readonly Problem[],
 ): Annotation[] {
   const whole: FilePlace = { file: profile };
@@ -68,6 +69,12 @@ function annotationsOf(
       title: 'dedup-planner: replaced budget',
       place: whole,
       text: describeReplaced(budget),
+    })),
+    ...describeIgnoredQueues(ignoredQueues).map((text): Annotation => ({
+      command: 'notice',
+      title: 'dedup-planner: ignored queues',
+      place: whole,
+      text: `Ignored: ${text}`,
     })),
     ...accepted.map((entry): Annotation => ({
       command: 'notice',

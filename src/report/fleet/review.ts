@@ -7,7 +7,7 @@ import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { mayAllowMore } from './budget-changes.ts';
 import { isMetWithNote, isNew, listReplaced, noChanges, remarkOnFinding, reviewComparison } from './comparison.ts';
-import { mergeRemarks, type ProfileRemark } from './groups.ts';
+import { groupBy, mergeRemarks, type ProfileRemark } from './groups.ts';
 import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
 import {
   describeEntry,
@@ -21,6 +21,7 @@ import {
 } from './remarks.ts';
 import { tabulateFleet } from './table.ts';
 import { countVerdicts, describeVerdict } from './verdict.ts';
+import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
 /** A check in any format. With a baseline, one folded section has everything that the change did not cause. */
 function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
@@ -37,7 +38,7 @@ function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
       { kind: 'heading', text: part.title },
       ...part.blocks,
     ]);
-    return [...main, { title: 'All profiles', blocks, reference: true }];
+    return [...main, ...ignoredSection(rows, extent), { title: 'All profiles', blocks, reference: true }];
   }
   const invalid = list(
     'Invalid profiles',
@@ -53,7 +54,16 @@ function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
     list('Warnings', mergeRemarks(rows.flatMap(listWarnings), Number(rows.length === 1))),
   ];
   const unmatched = list('Unused entries under accept', acceptancesOf(rows, false));
-  return present([...overview, invalid, ...details, unmatched]);
+  return present([...overview, invalid, ...details, ...ignoredSection(rows, extent), unmatched]);
+}
+
+function ignoredSection(rows: readonly FleetRow[], { remarks: most }: Extent): readonly Section[] {
+  const remarks = rows.flatMap(({ profile, ignoredQueues }) =>
+    describeIgnoredQueues(ignoredQueues).map((text) => ({ profile, key: text, about: 'Not applied', text })),
+  );
+  // The rows of one profile, one for each of its consumers, ignore the same queues.
+  const distinct = groupBy(remarks, ({ profile, text }) => [profile, text]).map(([first]) => first);
+  return present([remarksSection('Ignored queues', mergeRemarks(distinct), most)]);
 }
 
 function profilesSection({ rows }: Fleet, { profiles: most }: Extent): Section {
@@ -115,6 +125,6 @@ export function renderFleetMarkdown(fleet: Fleet): string {
   const note = fleet.budgetChanges?.some(mayAllowMore) === true ? '; budget changes need review' : '';
   const isQuiet = fleet.differs === false && fleet.rows.every(({ passes }) => passes);
   return fitComment(`Deduplication check: ${countVerdicts(fleet)}${note}`, count, (extent) =>
-    isQuiet ? [noChanges] : reviewFleet(fleet, extent),
+    isQuiet ? [noChanges, ...ignoredSection(fleet.rows, extent)] : reviewFleet(fleet, extent),
   );
 }

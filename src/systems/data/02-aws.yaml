@@ -296,6 +296,7 @@ systems:
       - *partial-send-fact
 
   - id: sns-fifo
+    deliversTo: [sqs]
     name: Amazon SNS FIFO topic
     summary: Deduplicates publishes by id for five minutes, before fan-out.
     roles: [producer]
@@ -481,6 +482,7 @@ systems:
             enabled.
 
   - id: eventbridge-classic
+    deliversTo: [queue, log]
     ids: { misleading: "EventBridge's own id, which changes with a resend" }
     name: Amazon EventBridge, default and classic buses
     summary: Delivers to each target at least once, retries for 24 hours, and does not deduplicate.
@@ -531,6 +533,7 @@ systems:
             A successful PutEvents response can include failed entries.
 
   - id: eventbridge-custom-bus
+    deliversTo: [queue, log]
     ids: { misleading: "EventBridge's own id, which changes with a resend" }
     name: Amazon EventBridge, custom event bus (2026)
     summary: Deduplicates publishes by content or key for five minutes, and makes five delivery attempts per subscriber.

@@ -107,6 +107,8 @@ systems:
             A dead letter resubmitted with the same MessageId within the window is silently dropped.
 
   - id: event-hubs
+    # It serves Kafka clients.
+    deliversTo: [kafka]
     ids: { misleading: 'the sequence number, which changes with a resend' }
     name: Azure Event Hubs
     summary: >-

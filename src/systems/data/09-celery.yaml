@@ -33,6 +33,8 @@ shared:
 
 systems:
   - id: celery
+    broker: redis
+    deliversTo: [sqs, rabbitmq, pubsub, service-bus]
     ids: { misleading: 'a generated task id, which changes with a resend' }
     name: Celery on Redis, with late acknowledgement
     summary: Starts an unacknowledged task again every hour.
@@ -119,6 +121,7 @@ systems:
         - { path: source.retention, value: 4 d, fact: as-sqs }
         - { path: source.deadLetterAge, value: kept, fact: as-sqs }
     family: celery
+    broker: sqs
     settingNames:
       practices.progress: *acks-late
       source.lease: { name: visibility_timeout, unit: s, maximum: 43200 }

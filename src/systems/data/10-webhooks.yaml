@@ -14,6 +14,7 @@ shared:
           dead-letter queue.
   - &sender
     roles: [source]
+    deliversTo: [queue, log]
     hops: { hop1: left, hop2: left, hop3: left }
     defaults:
       source: *sender-defaults

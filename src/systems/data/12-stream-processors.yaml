@@ -1,5 +1,6 @@
 systems:
   - id: flink-kafka-sink
+    broker: kafka
     name: Apache Flink Kafka sink, two-phase commit
     summary: In exactly-once mode, commits output together with the checkpoint of state and source offsets.
     roles: [producer, effect]

@@ -30,6 +30,7 @@ systems:
       - { name: key length, value: 255, fact: key-length }
     <<: *external-call
     roles: [source, effect]
+    deliversTo: [queue, log]
     # As a source it is modelled like the other webhook senders.
     defaults:
       source:

@@ -30,6 +30,7 @@ shared:
 
 systems:
   - id: generic-queue
+    deliversTo: [queue]
     ids: { misleading: "a counter or the queue's id, which can repeat or change" }
     name: queue
     unchecked: defaults
@@ -51,6 +52,7 @@ systems:
           unsafe-defaults: With their defaults, each of four queues lost messages or left them unprocessed.
 
   - id: generic-log
+    deliversTo: [log]
     ids: { misleading: 'the offset, which changes with a resend' }
     name: log
     unchecked: retention and checkpoints

@@ -1,3 +1,4 @@
+import type { IgnoredQueue } from '../../model/inputs.ts';
 import type { Fault } from '../../profile/index.ts';
 import type { SettingInput } from '../../systems/setting.ts';
 import { addUnread, addUnreadSources } from './add-unread.ts';
@@ -38,7 +39,7 @@ import { linksOf } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
 import { type Misspelled, misspelledIn } from './misspelled.ts';
 import { listSecondary, markRead } from './secondary.ts';
-import { keepBroker, type StatedBroker } from './stated-broker.ts';
+import { keepBroker, markQueued, type StatedBroker } from './stated-broker.ts';
 import { suggestSelection } from './suggestion.ts';
 import type { SettingsFile } from './syntax.ts';
 import type { UnreadSetting } from './section.ts';
@@ -94,6 +95,7 @@ export interface SettingsVariant {
   /** What was chosen. */
   readonly names: readonly string[];
   readonly layer: SettingsLayer;
+  readonly ignoredQueues?: readonly IgnoredQueue[];
   readonly conflicts: readonly Conflict[];
   readonly findings: readonly SettingsFinding[];
 }
@@ -162,16 +164,23 @@ function select(declared: Evaluated, names: readonly string[], paths: readonly s
   ];
   const selected = new Set(names);
   return (broker) => {
-    const { parts = all, mismatch } = broker ? keepBroker(all, broker, selected, sorted.links) : {};
+    const { parts = all, ignored = [], isMismatch } = broker ? keepBroker(all, broker, selected, sorted.links) : {};
     // Files that describe another service do have settings, so the plan must not warn that they have none.
-    const [firstFile] = mismatch === undefined ? collection.scanned : [];
+    const [firstFile] = isMismatch === true ? [] : collection.scanned;
     const empty = firstFile === undefined ? undefined : emptyLayer(firstFile);
     const reading = describe({ ...collection, skipped }, parts, sorted, selected, paths, empty);
-    if (broker === undefined || mismatch === undefined) return reading;
-    const { kind, place } = mismatch;
+    if (broker === undefined) return reading;
+    const [first] = isMismatch === true ? ignored : [];
     return {
       ...reading,
-      mismatch: `the ${kind.name} at ${place.file}:${place.line} does not belong to the source ${broker.name}`,
+      variants: reading.variants.map((variant) => ({
+        ...variant,
+        layer: markQueued(variant.layer, broker),
+        ignoredQueues: ignored,
+      })),
+      ...(first && {
+        mismatch: `the ${first.kind} at ${first.file}:${first.line} does not belong to the source ${broker.name}`,
+      }),
     };
   };
 }

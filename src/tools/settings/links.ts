@@ -3,7 +3,7 @@ import { type Links, viewOf } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 import { folderOf } from './shapes/terraform-variables.ts';
 import type { Node } from './tree.ts';
-import { findSystem } from '../../systems/index.ts';
+import { findBroker } from '../../systems/brokers.ts';
 
 interface Link {
   readonly from: SettingsSection;
@@ -119,9 +119,5 @@ export function filledBy(section: SettingsSection, links: Links): Filled {
 /** The broker that a section is for, where it says so; a framework over several of them goes with any. */
 export function familyOf(section: SettingsSection, links: Links): string | undefined {
   const system = filledBy(section, links)['source.system'];
-  return system === undefined ? undefined : findFamily(system);
+  return system === undefined ? undefined : findBroker(system);
 }
-
-/** The broker of a system: its clients and modes share their settings. */
-export const findFamily = (system: string): string =>
-  /kafka|sqs/.exec(findSystem(system)?.clientOf ?? system)?.[0] ?? system.replace(/-.*/, '');

@@ -1,6 +1,7 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { findStore } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
+import type { ProfileRequest } from '../../profile/index.ts';
 import { type Where, whereOf } from '../../profile/provenance.ts';
 import type { SettingsReading, SettingsVariant, ShownQuestion } from './index.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -17,6 +18,10 @@ export function selectVariant({ questions, variants }: SettingsReading, key?: Wh
   if (!isClear || variant === undefined) throw new InputError(choices.map((choice) => unchosen(choice, key)));
   return variant;
 }
+
+/** What the selected settings add to the request for a profile. */
+export const requestSettings = (variant: SettingsVariant | undefined): ProfileRequest =>
+  variant === undefined ? {} : { settings: variant.layer, ignoredQueues: variant.ignoredQueues ?? [] };
 
 /**
  * Refuses settings that contradict each other in something that nothing above them decides.

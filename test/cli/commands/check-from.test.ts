@@ -168,26 +168,22 @@ describe('--from and the broker of a profile', () => {
     'infra/application.properties': 'spring.kafka.consumer.max-poll-records=7\nspring.kafka.producer.acks=0',
   };
 
-  it.each([
-    'source: kafka',
-    'source: rabbitmq',
-    'source: kinesis',
-    'source: celery',
-    'source: ibm-mq',
-    'extends: kafka-to-postgres',
-  ])('leaves %j alone', async (line) => {
-    const cwd = repository({
-      ...changedQueue,
-      'a.yaml': `${line}\nthroughput: 100/s\ndesign: inbox-table\nwindow: 7d`,
-    });
-    const [alone, configured] = [await check('a.yaml', cwd), await check('a.yaml --from infra', cwd)];
-    expect(configured.profiles.map(({ summary }) => summary)).toEqual(alone.profiles.map(({ summary }) => summary));
-    for (const command of ['plan', 'diff'])
-      expect(await run(`${command} a.yaml --from infra`, cwd)).toMatchObject({
-        code: 0,
-        stderr: expect.stringContaining('Ignored: the SQS queue'),
+  it.each(['source: kafka', 'source: rabbitmq', 'source: kinesis', 'source: ibm-mq', 'extends: kafka-to-postgres'])(
+    'leaves %j alone',
+    async (line) => {
+      const cwd = repository({
+        ...changedQueue,
+        'a.yaml': `${line}\nthroughput: 100/s\ndesign: inbox-table\nwindow: 7d`,
       });
-  });
+      const [alone, configured] = [await check('a.yaml', cwd), await check('a.yaml --from infra', cwd)];
+      expect(configured.profiles.map(({ summary }) => summary)).toEqual(alone.profiles.map(({ summary }) => summary));
+      for (const command of ['plan', 'diff'])
+        expect(await run(`${command} a.yaml --from infra`, cwd)).toMatchObject({
+          code: 0,
+          stdout: expect.stringMatching(/Ignored:? +SQS queue/),
+        });
+    },
+  );
 
   it.each([
     ['kafka', ['application.properties']],

@@ -31,7 +31,7 @@ import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
-import { type Configuration, refuseConflicts } from '../../profile/settings-files.ts';
+import { type Configuration, refuseConflicts, requestSettings } from '../../profile/settings-files.ts';
 import type { Subject } from './subjects.ts';
 import { resolveKey } from '../../../profile/short-names.ts';
 
@@ -154,7 +154,7 @@ async function planSubject(
       flags: checker.flags,
       onDeprecation: checker.io.deprecations.record,
       ...(text && { profile: text }),
-      ...(variant && { settings: variant.layer }),
+      ...requestSettings(variant),
       ...(member?.kind === 'preset' && { preset: member.name.slice('preset:'.length) }),
     },
     checker.sources,

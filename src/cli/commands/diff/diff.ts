@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { remembering } from '../../../files/profile-files.ts';
 import { designKey, diffPlans } from '../../../gate/index.ts';
-import { type DirectoryDiff, plan, type PlanOptions, type PlanSnapshot } from '../../../model/index.ts';
+import { type DirectoryDiff, plan, type PlanSnapshot } from '../../../model/index.ts';
 import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import { labelSource } from '../../../tools/connections/database-url.ts';
@@ -10,9 +10,9 @@ import { command } from '../../command.ts';
 import { diffDirectories } from './diff-directories.ts';
 import { costFlags, fromFlag, fullFlag, type InputArguments, readCostFlags, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
-import { type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
+import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
-import { Configuration, refuseConflicts } from '../../profile/settings-files.ts';
+import { Configuration, refuseConflicts, requestSettings } from '../../profile/settings-files.ts';
 import { report } from '../../skeleton.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 
@@ -50,7 +50,7 @@ export const diff = command({
   run: ({ BASE: base, HEAD: head, ...args }, io) => {
     if (base !== undefined && head !== undefined && isDirectory(base, io) && isDirectory(head, io)) {
       const read = async (): Promise<DirectoryDiff> =>
-        diffDirectories(base, head, await createParser(args, io, { comparison: false }), io);
+        diffDirectories(base, head, await createParser(args, io, true), io);
       return report({ document: 'changes', read, compute: (changes) => changes, verdict: judgeDirectories }, args, io);
     }
     return report(
@@ -82,15 +82,25 @@ const isDirectory = (operand: string, { cwd }: Io): boolean =>
 async function createParser(
   args: DiffArguments,
   io: Io,
-  planning: PlanOptions = {},
+  isDirectoryDiff = false,
 ): Promise<(text: OperandText) => Promise<PlanSnapshot>> {
   const sources = remembering(io.cwd, io.filesRead);
   const configuration = new Configuration(args, io, sources);
   // An error in the flag is reported once, and not as that of each profile.
   if (args.from !== undefined) await configuration.read(args.from);
-  const options = { io, sources, prices: readCostFlags(args), planning };
-  return (text) =>
-    parseOperand(text, { ...options, selectSettings: (request) => configuration.selectVariant(request) });
+  const options: OperandOptions = {
+    io,
+    sources,
+    prices: readCostFlags(args),
+    planning: isDirectoryDiff ? { comparison: false } : {},
+    selectSettings: async (request) => {
+      const variant = await configuration.selectVariant(request);
+      // That report has no entry for an unchanged profile.
+      if (isDirectoryDiff) configuration.noteIgnored(variant);
+      return variant;
+    },
+  };
+  return (text) => parseOperand(text, options);
 }
 
 async function readSides(
@@ -114,7 +124,7 @@ async function readSides(
   const sources = remembering(io.cwd, io.filesRead);
   const stated = 'preset' in text ? {} : written.savedBy === undefined ? { profile: text } : { base: written.profile };
   const variant = await new Configuration(args, io, sources).selectVariant(stated);
-  const profile = loadProfile({ ...(variant && { settings: variant.layer }), base: written.profile }, sources);
+  const profile = loadProfile({ ...requestSettings(variant), base: written.profile }, sources);
   if (variant !== undefined) refuseConflicts(variant, profile);
   const name = `${written.name} with ${args.from.map(labelSource).join(', ')}`;
   return { base: written, head: snapshotPlan(name, plan(profile)) };

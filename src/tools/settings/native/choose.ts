@@ -1,7 +1,7 @@
 import type { Fault, FlagValue } from '../../../profile/index.ts';
 import { isProfileKey, lastWord } from '../../../profile/keys.ts';
 import { suggestPaths } from '../../../profile/suggestions.ts';
-import { findFamily } from '../links.ts';
+import { findBroker } from '../../../systems/brokers.ts';
 import { type Candidate, findCandidates } from './candidates.ts';
 import { evaluateCandidate, findImpliedInputs } from './evaluate.ts';
 import { describeAmbiguous, describeForeign, describeOpenUnit, describeUnknown, describeUnused } from './faults.ts';
@@ -42,13 +42,16 @@ export function chooseMeanings(settings: readonly FlagValue[], stated: SystemInp
   return { chosen, unknown, faults };
 }
 
+const isOfSource = (candidate: Candidate, inputs: SystemInputs): boolean =>
+  ['named', 'possible'].includes(judgeFit(candidate, inputs).is);
+
 /** An option of a named system wins, unless a file's setting fills the same input: that one knows its special values. */
 function listMeanings(typed: FlagValue, stated: SystemInputs): readonly Candidate[] {
   const candidates = findCandidates(typed, listNamedSystems(stated));
   const option = findOption(typed, stated);
   if (option === undefined) return candidates;
   const isCovered = candidates
-    .filter((each) => judgeFit(each, stated).is !== 'foreign')
+    .filter((each) => isOfSource(each, stated))
     .flatMap(listInputs)
     .some((input) => listInputs(option).includes(input === 'source.consumerTimeout' ? 'source.lease' : input));
   return isCovered ? candidates : [option];
@@ -61,7 +64,7 @@ export const isOwnWord = (candidate: Candidate): boolean =>
 /** The systems that a setting adds to a profile. */
 export function listImplied(candidate: Candidate, inputs: SystemInputs, others: readonly Candidate[]): SystemInputs {
   const fit = judgeFit(candidate, inputs, others);
-  return fit.is === 'possible' && !isOwnWord(candidate) ? fit.implies : new Map();
+  return 'implies' in fit && !isOwnWord(candidate) ? fit.implies : new Map();
 }
 
 const listInputs = ({ lines }: Candidate): readonly string[] =>
@@ -73,7 +76,7 @@ const isPlainWord = ({ typed }: Candidate): boolean => /^[a-z]+$/.test(typed.pat
 const identifySystem = (candidate: Candidate): string => {
   const { inputs } = findImpliedInputs(candidate);
   const system = inputs['source.system'] ?? (inputs['source.kind'] === undefined ? candidate.kind.system : undefined);
-  return system === undefined ? `${candidate.kind.id} ${candidate.client}` : findFamily(system);
+  return system === undefined ? `${candidate.kind.id} ${candidate.client}` : findBroker(system);
 };
 
 const pickOnePerSystem = (candidates: readonly Candidate[]): readonly Candidate[] =>
@@ -90,7 +93,11 @@ function choose(
   inputs: SystemInputs,
   chosen: readonly Candidate[],
 ): Candidate | Fault {
-  const fitting = candidates.filter((each) => judgeFit(each, inputs).is !== 'foreign');
+  // The planner's own names, such as `partitions`, never mean a broker behind the source.
+  const possible = candidates.filter((each) =>
+    isProfileKey(typed.path) ? isOfSource(each, inputs) : judgeFit(each, inputs).is !== 'foreign',
+  );
+  const fitting = prefer(possible, (each) => isOfSource(each, inputs));
   if (fitting.length === 0) return describeForeign(typed, pickOnePerSystem(candidates), inputs);
   const useful = prefer(fitting, hasEffect);
   const isNamed = (each: Candidate): boolean =>

@@ -2,6 +2,7 @@ import { printable } from '../../../errors/input-error.ts';
 import { inputAt } from '../../../model/inputs.ts';
 import { type Fault, type FlagValue, InputError } from '../../../profile/index.ts';
 import type { Layer } from '../../../profile/merge.ts';
+import { pushesIntoQueues } from '../../../systems/brokers.ts';
 import { findFramework, selectSource } from '../../../systems/clients.ts';
 import { findSystem } from '../../../systems/index.ts';
 import { isInvalidValue, type SectionEvaluation } from '../evaluate.ts';
@@ -10,7 +11,7 @@ import type { Candidate } from './candidates.ts';
 import { chooseMeanings, isOwnWord, listImplied } from './choose.ts';
 import { evaluateCandidate, findImpliedInputs } from './evaluate.ts';
 import { describeInvalid } from './faults.ts';
-import { listNamedSystems, type SystemInputs } from './fit.ts';
+import { judgeFit, listNamedSystems, type SystemInputs } from './fit.ts';
 import { deriveFlag, readInputs } from './values.ts';
 import { nameKey } from '../../../profile/input-names.ts';
 
@@ -95,13 +96,24 @@ function implyClient(chosen: readonly Candidate[], inputs: SystemInputs): readon
   ];
 }
 
+/** As with a file, the consumer of a queue behind a sender is not pushed to, unless a setting says so. */
+function implyQueue(chosen: readonly Candidate[], inputs: SystemInputs): readonly FlagValue[] {
+  const path = 'source.pushes';
+  if (inputs.has(path) || !pushesIntoQueues(inputs.get('source.system') ?? '')) return [];
+  const queue = chosen.find(
+    (each) => judgeFit(each, inputs).is === 'behind' && findImpliedInputs(each).inputs['source.kind'] === 'queue',
+  );
+  const isSet = chosen.some((each) => readInputs(each, chosen).some((flag) => flag.path === path));
+  return queue === undefined || isSet ? [] : [deriveFlag(queue, path, 'false')];
+}
+
 /** One flag for each system that the profile does not name, or whose mode a setting selects. */
 function implySystems(chosen: readonly Candidate[], inputs: SystemInputs): readonly FlagValue[] {
   const source = inputs.get('source.system');
   const modes = chosen.flatMap((candidate) => {
     const { inputs: filled, selectsMode } = findImpliedInputs(candidate, chosen);
     const system = filled['source.system'];
-    if (!selectsMode || system === undefined) return [];
+    if (!selectsMode || system === undefined || judgeFit(candidate, inputs).is === 'behind') return [];
     // `sqs-fifo-high-throughput` is a FIFO queue already, but `pubsub-exactly-once` is not the default mode of Pub/Sub.
     const isNamed = source === system || (system !== candidate.kind.system && source?.startsWith(system) === true);
     return isNamed ? [] : [deriveFlag(candidate, 'source.system', system)];
@@ -113,7 +125,7 @@ function implySystems(chosen: readonly Candidate[], inputs: SystemInputs): reado
     .flatMap((candidate) =>
       [...listImplied(candidate, inputs, chosen)].map(([path, text]) => deriveFlag(candidate, path, text)),
     );
-  const all = [...modes, ...implyClient(chosen, inputs), ...implied];
+  const all = [...modes, ...implyClient(chosen, inputs), ...implied, ...implyQueue(chosen, inputs)];
   return all.filter((flag) => flag === all.find(({ path }) => path === flag.path));
 }
 

@@ -1,6 +1,6 @@
 import { findStore } from '../../../model/index.ts';
 import { findSystem } from '../../../systems/index.ts';
-import { findFamily } from '../links.ts';
+import { canDeliverTo, findBroker, findSourceKind } from '../../../systems/brokers.ts';
 import type { Candidate } from './candidates.ts';
 import { findImpliedInputs } from './evaluate.ts';
 
@@ -12,6 +12,8 @@ export type Fit =
   | { readonly is: 'named' }
   /** Nothing contradicts it, and it adds these inputs. */
   | { readonly is: 'possible'; readonly implies: SystemInputs }
+  /** It is of another broker, into which the source can deliver. */
+  | { readonly is: 'behind'; readonly implies: SystemInputs }
   /** The input at `path` names another system. */
   | { readonly is: 'foreign'; readonly path: string };
 
@@ -28,44 +30,40 @@ export function judgeFit(candidate: Candidate, inputs: SystemInputs, others: rea
       text === undefined || inputs.has(path) ? [] : [[path, text] as const],
     ),
   );
-  const possible: Fit = { is: 'possible', implies };
-  if (kind.part === 'producer') return judgeProducer(kind.system, inputs) ?? possible;
+  if (kind.part === 'producer') return judgeProducer(kind.system, inputs, implies);
 
   const source = inputs.get('source.system');
   const { 'source.system': needs, 'source.kind': neededKind } = filled;
-  if (source !== undefined && needs !== undefined) {
-    return findFamily(source) === findFamily(needs) ? { is: 'named' } : { is: 'foreign', path: 'source.system' };
-  }
+  const isBehind =
+    source !== undefined &&
+    canDeliverTo(source, { system: needs, kind: neededKind }) &&
+    [undefined, neededKind].includes(inputs.get('source.kind'));
+  const judgeOther = (path: string): Fit => (isBehind ? { is: 'behind', implies } : { is: 'foreign', path });
+  if (source !== undefined && needs !== undefined)
+    return findBroker(source) === findBroker(needs) ? { is: 'named' } : judgeOther('source.system');
   const sourceKind = inputs.get('source.kind') ?? findSourceKind(source);
-  if (neededKind !== undefined && sourceKind !== undefined && neededKind !== sourceKind) {
-    return { is: 'foreign', path: source === undefined ? 'source.kind' : 'source.system' };
-  }
+  if (neededKind !== undefined && sourceKind !== undefined && neededKind !== sourceKind)
+    return judgeOther(source === undefined ? 'source.kind' : 'source.system');
   if (listNamedSystems(inputs).some((system) => isSameProduct(system, candidate))) return { is: 'named' };
   if (source !== undefined || needs !== undefined) implies.delete('source.kind');
-  return possible;
+  return { is: 'possible', implies };
 }
 
 /** Lambda is filed under SQS and serves all its modes. A framework is named only by its own records. */
 const isSameProduct = (system: string, { kind }: Candidate): boolean =>
   kind.part === 'link' || kind.part === 'function'
-    ? findFamily(system) === findFamily(kind.system)
+    ? findBroker(system) === findBroker(kind.system)
     : system === kind.system || system.startsWith(`${kind.system}-`);
 
-const findSourceKind = (system: string | undefined): string | undefined =>
-  findSystem(system ?? '')?.defaults.source?.find(({ path }) => path === 'source.kind')?.value;
-
 /** A producer that is not a broker's client, such as an outbox relay, publishes to the source. */
-function judgeProducer(system: string, inputs: SystemInputs): Fit | undefined {
-  const family = findFamily(system);
+function judgeProducer(system: string, inputs: SystemInputs, implies: SystemInputs): Fit {
   const producer = inputs.get('producer.system');
-  if (producer !== undefined && findFamily(producer) === family) return { is: 'named' };
+  if (producer !== undefined && findBroker(producer) === findBroker(system)) return { is: 'named' };
   const path = findSystem(producer ?? '')?.roles.includes('source') === true ? 'producer.system' : 'source.system';
-  const broker = inputs.get(path);
-  if (broker === undefined) return undefined;
-  if (findFamily(broker) === family) return { is: 'named' };
-  // SNS cannot be a source; it delivers to SQS.
-  if (family === 'sns' && findFamily(broker) === 'sqs') return undefined;
-  return { is: 'foreign', path };
+  const stated = inputs.get(path);
+  if (stated === undefined || canDeliverTo(system, { system: stated })) return { is: 'possible', implies };
+  if (findBroker(stated) === findBroker(system)) return { is: 'named' };
+  return canDeliverTo(stated, { system }) ? { is: 'behind', implies } : { is: 'foreign', path };
 }
 
 /** The input that names the store which a setting is about. */

@@ -3,7 +3,7 @@ import { findAffectedInput } from '../../../systems/delivery-keys.ts';
 import { findSystem } from '../../../systems/index.ts';
 import { kafkaConsumerKind } from '../../../systems/kafka-consumers-settings.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
-import { findFamily } from '../links.ts';
+import { findBroker } from '../../../systems/brokers.ts';
 import { type Line, settingNamed, type SettingsSection } from '../section.ts';
 import { at, itemsOf, mappings, type Place, type SettingMapping, type TextDocument, textOf } from '../tree.ts';
 import { nameOnly } from './placeholders.ts';
@@ -55,7 +55,7 @@ const consumerKeys = /^mp\.messaging\.incoming\.[^=]+\.connector=|^spring\.[^=]*
 /** An address counts only if no queue, consumer or broker was found, or if it shows their client. */
 function addsSource({ system }: SettingsKind, text: string, found: readonly SettingsSection[]): boolean {
   const isOwn = ({ kind, client }: SettingsSection): boolean =>
-    findFamily(client === 'rabbit' ? 'rabbitmq' : kind.system) === findFamily(system);
+    findBroker(client === 'rabbit' ? 'rabbitmq' : kind.system) === findBroker(system);
   return (
     found.every(({ kind }) => kind.system === findSystem(system)?.clientOf) ||
     (consumerKeys.test(text) && !found.some(isOwn))
@@ -85,7 +85,7 @@ export function connectionSections(
   for (const { text, place } of all.flatMap(([body, path]) => listAssignments(body, path))) {
     const kind = findConnection(text);
     if (kind === undefined || found.has(kind) || !addsSource(kind, text, sources)) continue;
-    if (findFamily(kind.system) === 'kafka' && publishers.has(place.file)) continue;
+    if (findBroker(kind.system) === 'kafka' && publishers.has(place.file)) continue;
     const otherLines = all
       .flatMap(([body, path]) => listListenerLines(body, path, kind))
       .filter((line) => line.place.file === place.file);

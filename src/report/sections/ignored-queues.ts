@@ -1,0 +1,15 @@
+import { printable } from '../../errors/input-error.ts';
+import type { IgnoredQueue } from '../../model/inputs.ts';
+
+const mostNamed = 5;
+
+export const nameQueue = ({ kind, name, file, line }: IgnoredQueue): string =>
+  printable(`${kind}${name === undefined ? '' : ` ${name}`} (${file}:${line})`);
+
+/** One sentence, or none if no queue was ignored. JSON lists those that it only counts. */
+export function describeIgnoredQueues(queues: readonly IgnoredQueue[] = []): readonly string[] {
+  if (queues.length === 0) return [];
+  const names = queues.slice(0, mostNamed).map(nameQueue).join(', ');
+  const more = queues.length > mostNamed ? ` and ${(queues.length - mostNamed).toLocaleString('en')} more` : '';
+  return [`${names}${more}, because the source uses another broker.`];
+}
