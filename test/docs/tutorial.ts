@@ -43,7 +43,7 @@ function saveFile(project: string, text: string): void {
   writeFileSync(join(project, name), text);
 }
 
-async function createDatabase(): Promise<string> {
+export async function createDatabase(): Promise<string> {
   const name = `tutorial_${randomBytes(6).toString('hex')}`;
   const admin = await postgres.connect();
   await admin.query(`CREATE DATABASE ${name}`);

@@ -1,11 +1,21 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { drivers } from '../../src/tools/connections/load-driver.ts';
 import { version } from '../../src/version.ts';
-import { expectWorkingTutorial, installAsInTutorial } from '../docs/tutorial.ts';
+import { createDatabase, expectWorkingTutorial, installAsInTutorial } from '../docs/tutorial.ts';
 import { byEffort, isExhaustive } from '../effort.ts';
 import { copySources, env, root } from './fresh-copy.ts';
 
@@ -115,6 +125,42 @@ for (const name of ['atLeastOnce', 'keyedInbox'] as const) console.log(figures.g
   });
 
   it('explains how to install a missing driver', () => expectWorkingDriverAdvice(project, cli));
+});
+
+describe('the tarball, installed in a service with old drivers', { timeout }, () => {
+  const project = join(scratch, 'service');
+  const cli = join(project, 'node_modules/.bin/dedup-planner');
+  const old = { pg: '8.11.0', redis: '4.7.1', amqplib: '0.10.9', mysql2: '2.3.3', kafkajs: '1.16.0' };
+  const readLocked = (): Record<string, { version: string }> =>
+    JSON.parse(readFileSync(join(project, 'package-lock.json'), 'utf8')).packages;
+  let before: Record<string, { version: string }> = {};
+
+  beforeAll(() => {
+    mkdirSync(project);
+    run(project, 'npm', 'init', '--yes');
+    // npm saves these as ranges, within which it is free to upgrade them.
+    run(project, 'npm', 'install', ...Object.entries(old).map((driver) => driver.join('@')));
+    before = readLocked();
+    run(project, 'npm', 'install', '--save-dev', tarball);
+  }, timeout);
+
+  it("changes none of the service's packages, and adds no driver", () => {
+    const after = readLocked();
+    expect(Object.keys(before).filter((path) => after[path]?.version !== before[path]?.version)).toEqual([]);
+    const installed = Object.keys(drivers).flatMap((name) => after[`node_modules/${name}`]?.version ?? []);
+    expect(installed.toSorted()).toEqual(Object.values(old).toSorted());
+    expectWorkedExample(project, cli);
+  });
+
+  it("measures with the service's own driver", async () => {
+    expect(run(project, cli, 'measure', '--store', await createDatabase(), '--rows', '1000')).toContain('PostgreSQL');
+  });
+
+  it('says what to install if a command needs a newer one', () => {
+    const { status, stderr } = spawn(project, [cli, 'measure', '--store', 'redis://127.0.0.1:1']);
+    expect(status, stderr).toBe(3);
+    expect(stderr.replaceAll(/\s+/g, ' ')).toMatch(/version 4\.7\.1, .+ 5\.0 or later.+ npm install redis@6\.3\.1/);
+  });
 });
 
 // Each of these installs every dependency again.

@@ -59,20 +59,6 @@ export function translatingBy<Address>(translated: (error: unknown, address: Add
     };
 }
 
-/**
- * Loads an optional driver.
- * @throws StoreError that says what to install.
- */
-export async function loadDriver<Module>(name: string, load: () => Promise<Module>): Promise<Module> {
-  try {
-    return await load();
-  } catch (error) {
-    if (codeOf(error) !== 'ERR_MODULE_NOT_FOUND') throw error;
-    const { installAdvice } = await import('./install-advice.ts');
-    throw new StoreError('driver-missing', `the driver "${name}" is not installed`, installAdvice(name));
-  }
-}
-
 /** Sets up a new connection, and closes it if that fails: the caller does not have it yet. */
 export async function closeOnError<Connection extends { readonly close: () => Promise<void> }, Result>(
   connection: Connection,

@@ -11,6 +11,8 @@ const quote = (path: string): string => (sep === '/' ? quoteForShell(path) : `"$
  * from the importing file, so a plain `npm install` helps only in the project that contains the tool.
  */
 export function installAdvice(packages: string, file = fileURLToPath(import.meta.url), cwd = process.cwd()): string {
+  // Yarn Plug'n'Play keeps the tool below .yarn, and runs it only within its project.
+  if (file.includes(`${sep}.yarn${sep}`)) return `yarn add ${packages}`;
   const boundary = file.indexOf(`${sep}node_modules${sep}`);
   // A checkout, run directly or through a link, has some drivers as development dependencies.
   if (boundary === -1) return `npm install --prefix ${quote(findCheckout(dirname(file)))} --include=dev ${packages}`;

@@ -1,6 +1,7 @@
 import { isIP, Socket } from 'node:net';
 import type { SslOptions } from 'mysql2';
-import { defaultLimits, loadDriver, StoreError } from './driver.ts';
+import { defaultLimits, StoreError } from './driver.ts';
+import { loadDriver } from './load-driver.ts';
 import {
   connectionProblem,
   type Diagnosis,

@@ -1,5 +1,6 @@
 import { Socket } from 'node:net';
-import { codeOf, defaultLimits, loadDriver, messageOf, type StoreError } from './driver.ts';
+import { codeOf, defaultLimits, messageOf, type StoreError } from './driver.ts';
+import { loadDriver } from './load-driver.ts';
 import { connectionProblem, type Diagnosis, loginRejected, ServerError, tlsRequired } from './server-error.ts';
 import { createSqlConnection, type Row, type SqlConnection } from './sql-connection.ts';
 import type { StoreAddress } from './store-url.ts';
@@ -56,7 +57,8 @@ export async function connectPostgres(
   address: StoreAddress,
   { limits = defaultLimits, signal }: ConnectOptions = {},
 ): Promise<SqlConnection> {
-  const { Client } = await loadDriver('pg', () => import('pg'));
+  // Before 8.15, pg has no named exports.
+  const { Client } = (await loadDriver('pg', () => import('pg'))).default;
   const url = removeTlsParameters(new URL(address.url));
   // In the URL, either parameter would replace the `ssl` option.
   const direct = url.searchParams.has('sslnegotiation');

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
-import { defaultLimits, loadDriver, messageOf, replyText, type StoreError } from './driver.ts';
+import { defaultLimits, messageOf, replyText, type StoreError } from './driver.ts';
+import { loadDriver } from './load-driver.ts';
 import { connectionProblem, type Diagnosis, loginRejected, ServerError } from './server-error.ts';
 import type { StoreAddress } from './store-url.ts';
 import { loadTlsOptions } from './tls.ts';

@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { loadDriver, translatingBy } from '../../../src/tools/connections/driver.ts';
+import { translatingBy } from '../../../src/tools/connections/driver.ts';
 import { translateMysqlError } from '../../../src/tools/connections/mysql.ts';
 import { translatePostgresError } from '../../../src/tools/connections/postgres.ts';
 import { translateRedisError } from '../../../src/tools/connections/redis.ts';
@@ -36,15 +36,6 @@ describe('a store that cannot be reached', () => {
     expect(await refusal(2, `oracle://app:${password}@db/orders`)).toMatch(
       /^--store: unsupported URL scheme "oracle:"\n {2}expected pglite, postgres:/,
     );
-  });
-
-  test('the driver is not installed', async () => {
-    const missing = Object.assign(new Error('Cannot find package'), { code: 'ERR_MODULE_NOT_FOUND' });
-    const loading = loadDriver('pg', () => Promise.reject(missing));
-    await expect(loading).rejects.toMatchObject({
-      kind: 'driver-missing',
-      advice: expect.stringMatching(/^npm install .* pg$/),
-    });
   });
 
   test('the folder of a SQLite file does not exist, or cannot be written to', async () => {

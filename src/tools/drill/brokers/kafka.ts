@@ -6,10 +6,13 @@ import { encodePayload, findNextOffsets } from './message.ts';
 import { getSessionMilliseconds, type GroupMember, type KafkaAdmin, type KafkaClient } from './kafka-client.ts';
 import { loadKafkajs } from './kafka-kafkajs.ts';
 import { loadPlatformatic } from './kafka-platformatic.ts';
-import { loadClient } from './load-client.ts';
+import { loadClient } from '../../connections/load-driver.ts';
 
 const loadKafka = (address: BrokerAddress): Promise<KafkaClient> =>
-  loadClient('@platformatic/kafka', [() => loadPlatformatic(address), () => loadKafkajs(address)]);
+  loadClient([
+    [['@platformatic/kafka'], () => loadPlatformatic(address)],
+    [['kafkajs'], () => loadKafkajs(address)],
+  ]);
 
 const nameGroup = (topic: string, group: string): string => `${topic}_${group}`;
 

@@ -1,7 +1,7 @@
 import { defaultLimits } from '../../connections/driver.ts';
 import { loadTlsOptions } from '../../connections/tls.ts';
 import type { BrokerAddress } from './address.ts';
-import { loadClient } from './load-client.ts';
+import { loadClient } from '../../connections/load-driver.ts';
 
 // The parts of the API that @nats-io/* and its predecessor, nats, have in common.
 
@@ -80,16 +80,22 @@ export async function connectNats({ host, port, username, password, tls }: Broke
     ...(tls !== undefined && { tls: { ...loadTlsOptions(tls), host } }),
   };
   const api = { timeout, checkAPI: false };
-  return loadClient<NatsClient>('@nats-io/transport-node @nats-io/jetstream', [
-    async () => {
-      const { jetstream, jetstreamManager } = await import('@nats-io/jetstream');
-      const connection = await (await import('@nats-io/transport-node')).connect(options);
-      return { connection, manager: await jetstreamManager(connection, api), streams: jetstream(connection, api) };
-    },
-    async () => {
-      const connection = await (await import('nats')).connect(options);
-      return { connection, manager: await connection.jetstreamManager(api), streams: connection.jetstream(api) };
-    },
+  return loadClient<NatsClient>([
+    [
+      ['@nats-io/transport-node', '@nats-io/jetstream'],
+      async () => {
+        const { jetstream, jetstreamManager } = await import('@nats-io/jetstream');
+        const connection = await (await import('@nats-io/transport-node')).connect(options);
+        return { connection, manager: await jetstreamManager(connection, api), streams: jetstream(connection, api) };
+      },
+    ],
+    [
+      ['nats'],
+      async () => {
+        const connection = await (await import('nats')).connect(options);
+        return { connection, manager: await connection.jetstreamManager(api), streams: connection.jetstream(api) };
+      },
+    ],
   ]);
 }
 

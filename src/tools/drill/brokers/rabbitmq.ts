@@ -1,5 +1,6 @@
 import type { Channel, ChannelModel, ConsumeMessage } from 'amqplib';
-import { defaultLimits, loadDriver } from '../../connections/driver.ts';
+import { defaultLimits } from '../../connections/driver.ts';
+import { loadDriver } from '../../connections/load-driver.ts';
 import { loadTlsOptions } from '../../connections/tls.ts';
 import type { BrokerAddress } from './address.ts';
 import type { BrokerAdapter, QueueSettings } from './broker.ts';

@@ -1,5 +1,6 @@
 import type { PGlite } from '@electric-sql/pglite';
-import { loadDriver, replyText, StoreError } from '../../connections/driver.ts';
+import { replyText, StoreError } from '../../connections/driver.ts';
+import { loadDriver } from '../../connections/load-driver.ts';
 import type { Row } from '../../connections/sql-connection.ts';
 import type { Database, Session } from '../databases/database.ts';
 import { Semaphore } from '../semaphore.ts';
@@ -58,7 +59,7 @@ export async function openEmbeddedDatabase(): Promise<Database> {
   const pglite = await loadDriver('@electric-sql/pglite', () => import('@electric-sql/pglite')).catch(
     (error: unknown) => {
       if (!(error instanceof StoreError)) throw error;
-      throw new StoreError(error.kind, 'a drill without --database needs PGlite, which is not installed', error.advice);
+      throw new StoreError(error.kind, `a drill without --database needs PGlite: ${error.message}`, error.advice);
     },
   );
   const database = await pglite.PGlite.create();

@@ -1,4 +1,5 @@
-import { loadDriver, translatingBy } from '../../connections/driver.ts';
+import { translatingBy } from '../../connections/driver.ts';
+import { loadDriver } from '../../connections/load-driver.ts';
 import { translatePostgresError } from '../../connections/postgres.ts';
 import { createSqlConnection, type Row, type SqlConnection } from '../../connections/sql-connection.ts';
 import type { StoreAddress } from '../../connections/store-url.ts';

@@ -1,5 +1,6 @@
 import type { Database } from 'node-sqlite3-wasm';
-import { loadDriver, replyText, StoreError } from '../../connections/driver.ts';
+import { replyText, StoreError } from '../../connections/driver.ts';
+import { loadDriver } from '../../connections/load-driver.ts';
 import type { StoreAddress } from '../../connections/store-url.ts';
 import type { RowSource } from '../row-source.ts';
 import type { SpaceName } from '../../connections/scratch-name.ts';

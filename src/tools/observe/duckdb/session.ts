@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { join, sep } from 'node:path';
-import { loadDriver } from '../../connections/driver.ts';
+import { loadDriver } from '../../connections/load-driver.ts';
 import { literal } from '../dialects.ts';
 
 export const listLiteral = (texts: readonly string[]): string => `[${texts.map(literal).join(', ')}]`;

@@ -1,0 +1,89 @@
+// The package accepts any version of a driver, because npm would otherwise change or reject the one that a service
+// already has. The version is checked here instead, when a command needs the driver.
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { listAncestors } from '../../files/repository.ts';
+import { codeOf, StoreError } from './driver.ts';
+
+/** `oldest` is the first minor version that is accepted, and `tested` is the one that the tests run. */
+export const drivers = {
+  '@duckdb/node-api': { oldest: '1.4', tested: '1.5.6-r.1' },
+  '@electric-sql/pglite': { oldest: '0.3', tested: '0.5.17' },
+  '@nats-io/jetstream': { oldest: '3.0', tested: '3.4.0' },
+  '@nats-io/transport-node': { oldest: '3.0', tested: '3.4.0' },
+  '@platformatic/kafka': { oldest: '1.27', tested: '1.35.0' },
+  amqplib: { oldest: '0.10', tested: '2.3.1' },
+  kafkajs: { oldest: '2.0', tested: '2.2.4' },
+  mysql2: { oldest: '3.2', tested: '3.24.5' },
+  nats: { oldest: '2.15', tested: '2.29.3' },
+  'node-sqlite3-wasm': { oldest: '0.8', tested: '0.8.60' },
+  pg: { oldest: '8.11', tested: '8.23.1' },
+  redis: { oldest: '5.0', tested: '6.3.1' },
+} as const;
+
+export type DriverName = keyof typeof drivers;
+
+/** The version of the package that an import would load. Undefined if it is not installed or does not say. */
+function findVersion(name: DriverName): string | undefined {
+  try {
+    const manifest = listAncestors(dirname(fileURLToPath(import.meta.resolve(name))))
+      .map((directory) => join(directory, 'package.json'))
+      .filter((file) => existsSync(file))
+      .map((file): unknown => JSON.parse(readFileSync(file, 'utf8')))
+      // A package can have further manifests that only set the module type.
+      .findLast((each) => each instanceof Object && 'version' in each);
+    return manifest instanceof Object && 'version' in manifest ? String(manifest.version) : undefined;
+  } catch {
+    // The import reports what is wrong.
+    return undefined;
+  }
+}
+
+const isOlder = (version: string, oldest: string): boolean =>
+  version.localeCompare(oldest, 'en', { numeric: true }) < 0;
+
+/** Yarn Plug'n'Play has the code of CommonJS for an import too. */
+const isMissing = (error: unknown): boolean => ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(codeOf(error));
+
+/** One way to reach a system: its packages, and a function that imports them. */
+export type Client<Loaded> = readonly [packages: readonly DriverName[], load: () => Promise<Loaded>];
+
+async function reportUnusable(packages: readonly DriverName[], problem: string): Promise<StoreError> {
+  const { installAdvice } = await import('./install-advice.ts');
+  const tested = packages.map((name) => `${name}@${drivers[name].tested}`);
+  return new StoreError('driver-missing', problem, installAdvice(tested.join(' ')));
+}
+
+/**
+ * Loads the first client that is installed and new enough.
+ * @throws StoreError that says what to install.
+ */
+export async function loadClient<Loaded>(
+  clients: readonly [Client<Loaded>, ...Client<Loaded>[]],
+  readVersion = findVersion,
+): Promise<Loaded> {
+  let outdated: StoreError | undefined;
+  for (const [packages, load] of clients) {
+    const old = packages.find((name) => isOlder(readVersion(name) ?? drivers[name].tested, drivers[name].oldest));
+    if (old !== undefined) {
+      outdated ??= await reportUnusable(
+        packages,
+        `the driver "${old}" is version ${readVersion(old)}, but this command needs ${drivers[old].oldest} or later. ` +
+          'If your own code needs the older one, install dedup-planner and the driver in another directory. Otherwise, upgrade it',
+      );
+      continue;
+    }
+    try {
+      return await load();
+    } catch (error) {
+      if (!isMissing(error)) throw error;
+    }
+  }
+  const [[packages]] = clients;
+  throw outdated ?? (await reportUnusable(packages, `the driver "${packages.join('" with "')}" is not installed`));
+}
+
+/** The same for a system with one driver. */
+export const loadDriver = <Loaded>(name: DriverName, load: () => Promise<Loaded>): Promise<Loaded> =>
+  loadClient([[[name], load]]);
