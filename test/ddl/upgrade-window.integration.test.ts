@@ -217,4 +217,20 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
       expect(session.connection.warnings).toEqual([]);
     });
   });
+
+  it.each(
+    server === postgres
+      ? [
+          ['saved-partitions', 'saved-partitions.postgres.sql'],
+          ['partitioned-offsets', 'offsets-directory/consumer.schema.sql'],
+        ]
+      : [['saved-offsets', 'saved-offsets.mysql.sql']],
+  )('takes the %s of d42d6b7 with its rows and without a warning', async (name, file) => {
+    const planned = plan(loadProfile({ file: `test/released/d42d6b7/profiles/${name}.yaml` }));
+    const { session } = await installScript(server, `../released/d42d6b7/sql/${file}`, planned);
+    await session.execute('remember', { event_time: printTime(Date.now()), message_key: 'old' });
+    await upgrade(server, session, planned);
+    expect(await session.numbers('SELECT count(*) FROM inbox')).toEqual([1]);
+    expect(session.connection.warnings).toEqual([]);
+  });
 });

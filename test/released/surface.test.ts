@@ -92,7 +92,8 @@ describe.each(releases)('release %s', (release) => {
 
   test.each(profiles)('profile %s matches the JSON Schema and loads every key', (name) => {
     const text = read(`profiles/${name}`);
-    const document: unknown = parse(text);
+    // A short name loads in any case, but no release had the capitalized ones in its schema for editors.
+    const document: unknown = parse(text.replaceAll(/^[A-Z](?=[a-z-]+:)/gm, (letter) => letter.toLowerCase()));
     expect(validateProfile(document), ajv.errorsText(validateProfile.errors)).toBe(true);
     const profile = library.loadProfile({ file: join(cwd, 'profiles', name) });
     const paths = listKeys(document)
@@ -182,7 +183,6 @@ test.each(['26f382f', '58a444e'])('the budget and price files of %s give their r
 
 describe('the files of 35b5c4e', () => {
   const cwd = locateRelease('35b5c4e');
-  const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
   const run = (line: string) => runInMemory(['plan', ...line.split(' '), '--json'], { cwd });
 
   test('give the results of their headline budgets and prices', async () => {
@@ -194,25 +194,79 @@ describe('the files of 35b5c4e', () => {
       'example rate card',
     );
   });
+});
 
+describe.each(['35b5c4e', 'd42d6b7'])('the reports of %s', (release) => {
+  const cwd = locateRelease(release);
+  const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
+  const run = (line: string) => runInMemory(['plan', ...line.split(' '), '--json'], { cwd });
   const summaries = v.parse(v.record(v.string(), v.looseObject({})), JSON.parse(read('summaries.json'), allowRounding));
 
   test.each(Object.entries(summaries))('keep the JSON summary of %s', async (name, summary) => {
     const known = Array.isArray(summary['comparison']) ? summary['comparison'].length : 0;
-    // A later release may append rows, and say that a row keeps keys for less than the stated window.
+    // A later release may append rows. Since 0.6.0, it also says that a row keeps keys for less than the stated window.
     const omitAdded = (key: string, value: unknown): unknown => {
       if (!Array.isArray(value)) return value;
-      if (key === 'misses') return value.filter(({ id }) => id !== 'window');
+      if (key === 'misses' && release === '35b5c4e') return value.filter(({ id }) => id !== 'window');
       return key === 'comparison' ? value.slice(0, known) : value;
     };
     expect(JSON.parse((await run(`profiles/${name}`)).stdout, omitAdded)).toMatchObject({ summary });
   });
 
-  test.each(['notes/design.md', 'notes/check.md'])('let a report replace %s, unless it was edited', async (file) => {
+  test.each(
+    readdirSync(join(cwd, 'notes'))
+      .filter((name) => name.endsWith('.md'))
+      .map((name) => `notes/${name}`),
+  )('let a report replace %s, unless it was edited', async (file) => {
     const folder = folderWith({ 'same.md': read(file), 'edited.md': read(file).replace('Deduplication', 'Our') });
     const command = file.includes('check') ? ['check', 'preset:telemetry'] : ['plan', '--preset=telemetry'];
     const write = async (name: string) => (await runInMemory([...command, '-o', name], { cwd: folder })).code;
     expect([await write('same.md'), await write('edited.md')]).toEqual([0, 2]);
+  });
+});
+
+describe('the files of d42d6b7', () => {
+  const cwd = locateRelease('d42d6b7');
+  const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
+  const check = (format: string) =>
+    runInMemory(['check', 'services', '--fail-on=failure', `--format=${format}`], { cwd: join(cwd, 'fleet') });
+
+  test('name the same systems by their products', () => {
+    const words = v.record(v.string(), names);
+    const { products } = v.parse(
+      v.object({ products: v.object({ source: words, database: words }) }),
+      JSON.parse(read('surface.json')),
+    );
+    for (const [key, path] of [
+      ['source', 'source.system'],
+      ['database', 'effect.system'],
+    ] as const) {
+      const released = Object.entries(products[key]).flatMap(([id, all]) => all.map((word) => [word, id]));
+      const find = (word = '') =>
+        library.loadProfile({ values: { [key]: word, throughput: 1 } }).inputs.get(path)?.value;
+      expect(released.map(([word]) => [word, find(word)])).toEqual(released);
+    }
+  });
+
+  test('give the JSON of their fleet', async () => {
+    const omitWording = (key: string, value: unknown): unknown =>
+      ['version', 'message', 'advice', 'text', 'note'].includes(key) ? undefined : allowRounding(key, value);
+    const { code, stdout } = await check('json');
+    expect(code).toBe(0);
+    expect(JSON.parse(stdout)).toMatchObject(JSON.parse(read('notes/check.json'), omitWording));
+  });
+
+  test('keep the columns of their CSV, in order', async () => {
+    const listColumns = (csv: string) => csv.slice(0, csv.indexOf('\r')).split(',');
+    const released = listColumns(read('notes/check.csv'));
+    expect(released).toContain('qualifiers');
+    expect(listColumns((await check('csv')).stdout).slice(0, released.length)).toEqual(released);
+  });
+
+  test.each(readdirSync(join(cwd, 'nulls')))('open %s, which has null for a number', async (name) => {
+    const file = `nulls/${name}`;
+    expect(read(file)).toMatch(/"(?:available|seconds)": null/);
+    expect(await runInMemory(['diff', file, file], { cwd })).toMatchObject({ code: 0, stderr: '' });
   });
 });
 
@@ -226,15 +280,18 @@ test('the accepted growth of 58a444e passes against its baseline', async () => {
 
 const linksSchema = v.array(v.object({ profile: v.string(), fragment: v.string(), shows: names }));
 
-test.each(['7136128', '26f382f', '58a444e', '35b5c4e'])('the page links of %s show their plans', (release) => {
-  const cwd = locateRelease(release);
-  const links = v.parse(linksSchema, JSON.parse(readFileSync(join(cwd, 'links.json'), 'utf8')));
-  for (const { profile: file, fragment, shows } of links) {
-    const profile = library.loadProfile({ file: join(cwd, file) });
-    const edits = fromFragment(fragment, profile);
-    const result = edits && replan({ profile, sampling: undefined, markdown: undefined }, edits);
-    if (result?.ok !== true) throw new Error(`${fragment} does not open`);
-    const page = library.renderHtml(result.plan).replaceAll('\u00A0', ' ');
-    expect(shows.filter((text) => !page.includes(text))).toEqual([]);
-  }
-});
+test.each(['7136128', '26f382f', '58a444e', '35b5c4e', 'd42d6b7'])(
+  'the page links of %s show their plans',
+  (release) => {
+    const cwd = locateRelease(release);
+    const links = v.parse(linksSchema, JSON.parse(readFileSync(join(cwd, 'links.json'), 'utf8')));
+    for (const { profile: file, fragment, shows } of links) {
+      const profile = library.loadProfile({ file: join(cwd, file) });
+      const edits = fromFragment(fragment, profile);
+      const result = edits && replan({ profile, sampling: undefined, markdown: undefined }, edits);
+      if (result?.ok !== true) throw new Error(`${fragment} does not open`);
+      const page = library.renderHtml(result.plan).replaceAll('\u00A0', ' ');
+      expect(shows.filter((text) => !page.includes(text))).toEqual([]);
+    }
+  },
+);

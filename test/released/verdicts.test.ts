@@ -30,9 +30,9 @@ const corrections: readonly (readonly [RegExp, string])[] = [
   [/library-powertools/, 'claim, no tick, failure key.content-hash, warning design.keys-in-another-store'],
 ];
 
-const earlier = readVerdicts('58a444e');
+const [earlier, previous] = [readVerdicts('58a444e'), readVerdicts('35b5c4e')];
 
-test.each(Object.entries(readVerdicts('35b5c4e')))(
+test.each(Object.entries(readVerdicts('d42d6b7')))(
   '%s has its released verdict, or a listed correction',
   (name, latest) => {
     const profile = loadProfile(name.endsWith('.yaml') ? { file: locateRelease(name) } : { preset: name });
@@ -40,14 +40,17 @@ test.each(Object.entries(readVerdicts('35b5c4e')))(
     const problems = findings.filter(({ level }) => level !== 'info').map(({ level, rule }) => `${level} ${rule}`);
     const summary = [assessment.key, verdict.safe ? 'tick' : 'no tick', ...problems.toSorted()].join(', ');
     expect(summary).toBe(latest);
+    expect(summary).toBe(previous[name] ?? latest);
     expect(summary).toBe(
       name in earlier ? (corrections.find(([pattern]) => pattern.test(name))?.[1] ?? earlier[name]) : latest,
     );
   },
 );
 
-test('the latest record has every profile of the one before', () => {
-  expect(Object.keys(readVerdicts('35b5c4e'))).toEqual(expect.arrayContaining(Object.keys(earlier)));
+test('the latest record has every profile of the ones before', () => {
+  expect(Object.keys(readVerdicts('d42d6b7'))).toEqual(
+    expect.arrayContaining(Object.keys({ ...earlier, ...previous })),
+  );
 });
 
 const listStatements = (sql: string) => sql.split('\n').filter((line) => !/^\s*(?:--|$)/.test(line));
