@@ -1,6 +1,7 @@
 import { fstatSync, writeSync } from 'node:fs';
 import { hasCode, systemReason } from '../files/system-error.ts';
 import { exitCodes } from './verdict.ts';
+import { decodeStream } from '../files/unicode.ts';
 import { DeprecationLog } from './profile/deprecations.ts';
 
 /**
@@ -54,7 +55,7 @@ export function processIo(): Io {
     env: process.env,
     // Only a run that reads it pays for opening it.
     get stdin() {
-      return process.stdin.setEncoding('utf8');
+      return decodeStream(process.stdin);
     },
     get stdinBytes() {
       return process.stdin;

@@ -7,6 +7,7 @@ import { TOO_LONG } from '../profile/yaml-tree.ts';
 import { nearest } from '../units/index.ts';
 import { boundedBytes, Unreadable } from './bounded-bytes.ts';
 import { systemReason } from './system-error.ts';
+import { encodingOf, unicodeText } from './unicode.ts';
 
 /** Above the limit of the YAML reader, because saved plans are read here too. Errors name only that limit. */
 const mostBytes = 1024 * 1024;
@@ -33,12 +34,14 @@ function unreadable(name: string, reason: string, line?: number, suggestion?: st
 /**
  * The text of a file or a pipe.
  * @param name how messages call it
- * @throws InputError when it is no text in UTF-8, too long, a folder or a device, or nothing comes from it.
+ * @throws InputError when it is no text in UTF-8 or UTF-16, too long, a folder or a device, or nothing comes from it.
  */
 function readText(path: string, name: string): string {
-  const bytes = boundedBytes(path, mostBytes);
-  if (bytes.length > mostBytes) throw unreadable(name, tooLong);
-  if (isUtf8(bytes)) return bytes.toString('utf8');
+  // UTF-16 takes two bytes for each character.
+  const bytes = boundedBytes(path, 2 * mostBytes);
+  if (bytes.length > (encodingOf(bytes) === 'utf-8' ? 1 : 2) * mostBytes) throw unreadable(name, tooLong);
+  const text = unicodeText(bytes);
+  if (text !== undefined) return text;
   let start = 0;
   for (let line = 1; ; line++) {
     const end = bytes.indexOf(10, start);

@@ -17,7 +17,7 @@ export function resolveLinks(path: string): string {
 /** The real path of the git checkout that has this profile, or else of the smallest directory that has both it and `cwd`. */
 export function findRepository(profile: string, cwd: string): string {
   const current = realpathSync(cwd);
-  const ancestors = listAncestors(dirname(resolve(current, profile)));
+  const ancestors = listAncestors(resolveLinks(dirname(resolve(current, profile))));
   return (
     ancestors.findLast((directory) => existsSync(join(directory, '.git'))) ??
     ancestors.findLast((directory) => isInside(current, directory)) ??

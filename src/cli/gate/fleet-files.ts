@@ -1,6 +1,6 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { globSync, isDynamicPattern } from 'tinyglobby';
+import { expandOperand, findMatches } from '../../files/operands.ts';
 import { type Fault, InputError, isProfile } from '../../profile/index.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
 import { displayName, readProfile } from '../../files/profile-files.ts';
@@ -22,8 +22,8 @@ export interface FleetMembers {
 }
 
 const presetPrefix = 'preset:';
-const profilesBelow = '**/*.{yaml,yml,json}';
-const neverBelow = ['**/node_modules/**', '**/.git/**'];
+const glob = { ignore: ['**/node_modules/**', '**/.git/**'], followSymbolicLinks: false };
+const directory = { ...glob, pattern: '**/*.{yaml,yml,json}' };
 
 /** No fleet has more services: somebody named a disk. */
 const mostProfiles = 50_000;
@@ -60,12 +60,9 @@ function membersOf(
   const unwritten = ({ name }: FleetMember): boolean => !written.has(resolve(cwd, name));
   if (operand === '-') return [{ name: 'standard input', kind: 'standard input' }];
   if (operand.startsWith(presetPrefix)) return [{ name: operand, kind: 'preset' }];
-  const path = resolve(cwd, operand);
-  const status = statSync(path, { throwIfNoEntry: false });
-  if (status?.isDirectory() === true) return filesBelow(path, profilesBelow, excluded, cwd).filter(unwritten);
-  // A file that exists is meant even when its name looks like a glob; one that does not is reported when it is read.
-  if (status !== undefined || !isDynamicPattern(operand)) return [{ name: displayName(path, cwd), kind: 'file' }];
-  return filesBelow(cwd, operand, excluded, cwd).filter(unwritten);
+  const found = expandOperand(operand, cwd, { directory, glob });
+  if (found.kind === 'file') return [{ name: displayName(found.path, cwd), kind: 'file' }];
+  return selectProfiles(found.root, found.paths, excluded, cwd).filter(unwritten);
 }
 
 /** `ddl --directory` often writes next to a profile. A file that cannot be read is reported when it is planned. */
@@ -77,15 +74,13 @@ function isAlertFile(path: string): boolean {
   }
 }
 
-function filesBelow(folder: string, pattern: string, excluded: readonly string[], cwd: string): FleetMember[] {
-  const left = new Set(excluded.length === 0 ? [] : globSync(excluded, { cwd, absolute: true, dot: true }));
-  const found = globSync(pattern, {
-    cwd: folder,
-    absolute: true,
-    ignore: neverBelow,
-    expandDirectories: false,
-    followSymbolicLinks: false,
-  });
+function selectProfiles(
+  folder: string,
+  found: readonly string[],
+  excluded: readonly string[],
+  cwd: string,
+): FleetMember[] {
+  const left = new Set(excluded.length === 0 ? [] : findMatches(excluded, cwd, { dot: true, expandDirectories: true }));
   if (found.length > mostProfiles) {
     throw new InputError([
       {
@@ -98,7 +93,6 @@ function filesBelow(folder: string, pattern: string, excluded: readonly string[]
   }
   return found
     .filter((path) => !left.has(path) && !isAlertFile(path))
-    .toSorted()
     .map((path) => ({ name: displayName(path, cwd), kind: 'file' }));
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { printable } from '../../errors/input-error.ts';
+import { findMatches } from '../../files/operands.ts';
 import { hasCode } from '../../files/system-error.ts';
 
 const isDirectory = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
@@ -32,9 +32,7 @@ export function describeSkipped(operands: readonly string[], cwd: string): reado
 
 const listDirectories = (root: string): readonly string[] => [
   root,
-  ...globSync('**', {
-    cwd: root,
-    absolute: true,
+  ...findMatches(['**'], root, {
     onlyDirectories: true,
     followSymbolicLinks: false,
     ignore: '**/node_modules/**',

@@ -38,7 +38,7 @@ test.each([
 
 test.each([
   ['Latin-1', Buffer.from('name: orders\ndescription: caf\xe9\n', 'latin1'), 'service.yaml:2'],
-  ['UTF-16', Buffer.from('\ufeffname: orders\n', 'utf16le'), 'service.yaml:1'],
+  ['UTF-16 without a byte order mark', Buffer.from('name: caf\xe9\n', 'utf16le'), 'service.yaml:1'],
 ])('a profile in %s is refused with its line', async (_encoding, bytes, place) => {
   const cwd = folderWith({});
   writeFileSync(join(cwd, 'service.yaml'), bytes);

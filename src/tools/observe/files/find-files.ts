@@ -1,6 +1,6 @@
 import { accessSync, constants, realpathSync, statSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
-import { globSync, isDynamicPattern } from 'tinyglobby';
+import { expandOperand, findMatches } from '../../../files/operands.ts';
 import { redact } from '../../connections/store-url.ts';
 import { InputError } from '../../../errors/input-error.ts';
 
@@ -17,7 +17,7 @@ const extensions = ['parquet', 'csv', 'tsv', 'ndjson', 'jsonl', 'json'];
  * @throws InputError if nothing matches or a file cannot be read.
  */
 export function findFiles(operand: string, cwd: string): readonly InputFile[] {
-  const paths = expandOperand(operand, cwd);
+  const paths = listFiles(operand, cwd);
   if (paths.length === 0) {
     throw new InputError([
       {
@@ -29,7 +29,7 @@ export function findFiles(operand: string, cwd: string): readonly InputFile[] {
       },
     ]);
   }
-  return paths.toSorted().map((path) => {
+  return paths.map((path) => {
     const name = printPath(path, cwd);
     try {
       accessSync(path, constants.R_OK);
@@ -51,7 +51,7 @@ export function findOtherFiles(operands: readonly string[], cwd: string, read: r
   const paths = operands
     .map((operand) => resolve(cwd, operand))
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true)
-    .flatMap((path) => globSync('**/*', { cwd: path, absolute: true }))
+    .flatMap((path) => findMatches(['**/*'], path, {}))
     .filter((path) => (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0)
     .map((path) => realpathSync(path))
     .filter((path) => !known.has(path));
@@ -63,16 +63,14 @@ function printPath(path: string, cwd: string): string {
   return inside.startsWith(`..${sep}`) ? path : inside;
 }
 
-function expandOperand(operand: string, cwd: string): readonly string[] {
-  const path = resolve(cwd, operand);
-  const status = statSync(path, { throwIfNoEntry: false });
-  const glob = (pattern: string, directory: string, caseSensitiveMatch: boolean): string[] =>
-    globSync(pattern, { cwd: directory, absolute: true, expandDirectories: false, caseSensitiveMatch }).filter(
-      (file) => statSync(file, { throwIfNoEntry: false })?.isFile() === true,
-    );
-  if (status === undefined) return isDynamicPattern(operand) ? glob(operand, cwd, true) : [];
-  if (status.isDirectory()) return glob(`**/*.{${extensions.join(',')}}{,.gz,.zst}`, path, false);
-  if (status.isFile()) return [path];
+const directory = { pattern: `**/*.{${extensions.join(',')}}{,.gz,.zst}`, caseSensitiveMatch: false };
+
+function listFiles(operand: string, cwd: string): readonly string[] {
+  const found = expandOperand(operand, cwd, { directory, glob: {} });
+  if (found.kind !== 'file')
+    return found.paths.filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile() === true);
+  if (found.status === undefined) return [];
+  if (found.status.isFile()) return [found.path];
   throw new InputError([
     { place: operand, message: 'is a pipe or a device', expected: 'a regular file, or - for standard input' },
   ]);

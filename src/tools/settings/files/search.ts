@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
-import { globSync, isDynamicPattern } from 'tinyglobby';
+import { expandOperand } from '../../../files/operands.ts';
 import { isInside } from '../../../files/repository.ts';
 import { InputError } from '../../../profile/index.ts';
 import { isCodeMigration } from '../table/code-migrations.ts';
@@ -14,7 +14,7 @@ export const noSettings = new RegExp(
     '[cm]?[jt]sx?|vue|svelte|java|kts?|scala|groovy|gradle|go|rs|py|rb|php|cs|fs|vb|c|h|cc|cpp|hpp|m|swift|sh|ps1|bat',
     'zip|t?gz|jar|war|class|exe|dll|so|dylib|a|o|wasm|bin|db|sqlite|parquet|avro|snap|diff|patch|ipynb|tfstate(?:\\.backup)?',
     'pem|crt|key|p12|jks|mp[34]|ttf|otf|eot',
-  ].join('|')})$|(?:^|/)(?:package|pnpm|yarn|composer)-lock\\.`,
+  ].join('|')})$|(?:^|[/\\\\])(?:package|pnpm|yarn|composer)-lock\\.`,
   'i',
 );
 
@@ -60,51 +60,29 @@ export function partsOf(operand: string, cwd: string): { readonly path: string; 
   return { path: operand.slice(0, sign), name: operand.slice(sign + 1) };
 }
 
+const glob = { dot: true, ignore: neverBelow, followSymbolicLinks: false };
+const directory = { ...glob, pattern: '**/*', ignore: [...neverBelow, ...copies] };
+
 export function filesOf(operand: string, cwd: string): readonly Found[] {
-  const path = resolve(cwd, operand);
-  // `statSync` throws for a circular link or a name that is too long. Reading the file reports those.
-  const status = existsSync(path) ? statSync(path) : undefined;
-  if (status?.isDirectory() === true) {
-    return below(
-      path,
-      '**/*',
-      [...neverBelow, ...copies],
-      (file) =>
-        (!noSettings.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
-        !isTestFile(relative(path, file)),
-    ).map((file) => ({ ...found(file), root: path }));
-  }
-  if (status !== undefined || !isDynamicPattern(operand)) return [{ path, isNamed: true }];
-  return below(cwd, operand, neverBelow).map(found);
-}
-
-const found = (path: string): Found => ({ path, isNamed: false });
-
-function below(
-  folder: string,
-  pattern: string,
-  ignore: readonly string[],
-  counts: (file: string) => boolean = () => true,
-): readonly string[] {
-  const files = globSync(pattern, {
-    cwd: folder,
-    absolute: true,
-    dot: true,
-    ignore: [...ignore],
-    expandDirectories: false,
-    followSymbolicLinks: false,
-  });
-  if (files.length > mostFiles) {
+  const found = expandOperand(operand, cwd, { directory, glob });
+  if (found.kind === 'file') return [{ path: found.path, isNamed: true }];
+  const { kind, root, paths } = found;
+  if (paths.length > mostFiles) {
     throw new InputError([
       {
-        place: folder,
-        message: `contains ${files.length} files`,
+        place: root,
+        message: `contains ${paths.length} files`,
         expected: `a directory with at most ${mostFiles} files`,
       },
     ]);
   }
-  const root = realpathSync(folder);
-  return files.filter((file) => counts(file) && staysIn(root, file)).toSorted();
+  const couldConfigure = (file: string): boolean =>
+    (!noSettings.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
+    !isTestFile(relative(root, file));
+  const realRoot = realpathSync(root);
+  return paths
+    .filter((file) => (kind === 'glob' || couldConfigure(file)) && staysIn(realRoot, file))
+    .map((path) => ({ path, isNamed: false, ...(kind === 'directory' && { root }) }));
 }
 
 /** A link that leads out of the folder is not followed: whoever named the folder did not name that file. */
