@@ -35,6 +35,8 @@ interface Cause {
   /** Whether the count depends on where in the acknowledgement cycle the fault falls, and so needs more samples. */
   readonly dependsOnPhase?: true;
   readonly needsLog?: true;
+  /** It stops a process with SIGSTOP, which Windows lacks. */
+  readonly needsSignals?: true;
   readonly configure: (environment: Environment) => Pick<Scenario, 'fault'> & Partial<Scenario>;
   /** Undefined if the plan has no metric for it. */
   readonly expect: (environment: Environment) => Expectation | undefined;
@@ -58,6 +60,7 @@ export const causes: Readonly<Record<CauseName, Cause>> = {
     expect: ({ isLog }) => ({ figure: isLog ? 'rebalance.replayMean' : 'crash.duplicates' }),
   },
   zombie: {
+    needsSignals: true,
     dependsOnPhase: true,
     configure: ({ broker, isLog, handler, recovery, cycle }) => {
       if (isLog) return { fault: 'pause', duration: cycle + 1 };

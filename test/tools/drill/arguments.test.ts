@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { keepPossible } from '../../../src/cli/commands/drill/drill-arguments.ts';
 import { writeRepeatCommand } from '../../../src/cli/commands/drill/drill-repeat.ts';
 import { parseBroker } from '../../../src/tools/drill/brokers/address.ts';
 import { runInMemory } from '../../cli/program.ts';
@@ -80,3 +81,12 @@ test.each(['a:1,b,[::1]:3', 'a:1, b, [::1]:3', 'a:1,kafkas://b,kafkas://[::1]:3'
     );
   },
 );
+
+test('on Windows, the cause that pauses a consumer is skipped with its reason, or rejected if it is the only one', () => {
+  const notes: string[] = [];
+  const stderr = { write: (text: string) => void notes.push(text), isTTY: false, columns: undefined };
+  expect(keepPossible(['kill', 'zombie'], { stderr }, 'linux')).toEqual(['kill', 'zombie']);
+  expect(keepPossible(['kill', 'zombie'], { stderr }, 'win32')).toEqual(['kill']);
+  expect(notes).toEqual([expect.stringMatching(/^Skipped: the cause zombie .+ Windows/)]);
+  expect(() => keepPossible(['zombie'], { stderr }, 'win32')).toThrow('Windows');
+});

@@ -48,13 +48,14 @@ export async function readDrillRequest(args: DrillArguments, servers: Servers, i
   const defaults = causeNames.filter((name) =>
     name === 'publish-twice' ? storesKeys || hasResends : isLog || !causes[name].needsLog,
   );
+  const requested = args.cause?.split(',').map((word) => readCause(word.trim(), isLog));
   const readInteger = (name: 'crashes' | 'seed', least: number, most: number, example: string): number | undefined =>
     args[name] === undefined ? undefined : readWholeNumber(args[name], { name, least, most, example });
   return {
     servers,
     program,
     plan,
-    causes: [...new Set(args.cause?.split(',').map((word) => readCause(word.trim(), isLog)) ?? defaults)],
+    causes: keepPossible([...new Set(requested ?? defaults)], io),
     crashes: readInteger('crashes', 1, 200, '30') ?? 16,
     seed: readInteger('seed', 0, 2 ** 32, '7') ?? randomInt(1_000_000),
     limits: {
@@ -71,6 +72,20 @@ function readCause(word: string, isLog: boolean): CauseName {
   throw new InputError([
     { place: '--cause', given: name, message: `${name} needs a log, but the profile reads a queue` },
   ]);
+}
+
+/** @throws InputError if the platform can inject none of the causes. */
+export function keepPossible(
+  names: readonly CauseName[],
+  { stderr }: Pick<Io, 'stderr'>,
+  platform = process.platform,
+): readonly CauseName[] {
+  const skipped = platform === 'win32' ? names.filter((name) => causes[name].needsSignals) : [];
+  if (skipped.length === 0) return names;
+  const reason = `${skipped.join(' and ')} needs to pause a process, which Node.js cannot do on Windows. Run it in WSL`;
+  if (skipped.length === names.length) throw new InputError([{ place: '--cause', message: reason }]);
+  stderr.write(`Skipped: the cause ${reason}.\n`);
+  return names.filter((name) => !skipped.includes(name));
 }
 
 function checkBrokerKind({ kind, label }: BrokerAddress, isLog: boolean): void {
