@@ -19,14 +19,17 @@ export function listBundledFiles({ outputs }) {
 /**
  * The license and NOTICE files of every package that one of the files belongs to.
  * @param {readonly string[]} files Paths with forward slashes. Those outside node_modules are the project's own.
+ * @param {string} introduction
  * @returns {string}
  */
-export function renderNotices(files) {
+export function renderNotices(
+  files,
+  introduction = 'The CLI, the library and the HTML report of dedup-planner contain code from these packages.',
+) {
   const folders = new Set(files.flatMap((file) => /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []));
   // One version of a package can be installed in several folders.
   const notices = new Set([...folders].map(renderNotice));
-  const introduction = 'The CLI, the library and the HTML report of dedup-planner contain code from these packages.\n';
-  return [introduction, ...[...notices].toSorted()].join(`\n${'='.repeat(80)}\n`);
+  return [`${introduction}\n`, ...[...notices].toSorted()].join(`\n${'='.repeat(80)}\n`);
 }
 
 /**

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { relative, sep } from 'node:path';
 import { build, type Plugin } from 'esbuild';
-import { listBundledFiles } from '../build/notices.mjs';
+import { listBundledFiles, renderNotices } from '../build/notices.mjs';
 
 /** Generated text, and the files whose contents it embeds. */
 export interface Asset {
@@ -36,6 +36,7 @@ export async function generatePageAsset(systems: string): Promise<Bundle> {
     styles: styles.text,
     scriptHash: hash(code),
     stylesHash: hash(styles.text),
+    notices: toComment(renderNotices(script.files, 'The script of this page contains code from these packages.')),
   };
   const text = `import type { PageAsset } from '../report/html/page.ts';
 
@@ -62,6 +63,11 @@ async function bundle(entry: string, plugins: Plugin[] = []): Promise<Bundle> {
 /** HTML allows no control characters but white space, and the minifier writes those of string literals unescaped. */
 const escapeControls = (code: string): string =>
   code.replaceAll(/(?![\t\n\r])\p{Cc}/gu, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`);
+
+function toComment(text: string): string {
+  if (/-->|--!>|<!--/.test(text)) throw new Error('a license text cannot be placed in an HTML comment');
+  return `<!--\n${text}-->`;
+}
 
 const hash = (text: string): string => `sha256-${createHash('sha256').update(text).digest('base64')}`;
 

@@ -246,7 +246,8 @@ const outputFlag = {
   output: {
     type: 'string',
     group: 'Output',
-    describe: 'Write to this file instead of standard output. Its extension selects the format unless --format is set.',
+    describe:
+      'Write to this file instead of standard output. Its extension selects the format, unless you set --format or write FORMAT=FILE.',
     brief: 'Write a file; its extension selects the format',
     example: 'plan.md',
   },

@@ -1,6 +1,14 @@
 import { onOneLine } from '../report/text/wrap.ts';
 import { version } from '../version.ts';
-import { type DocumentKind, type Documents, formatNames, formatOfFile, formats, rendererOf } from './output/formats.ts';
+import {
+  type DocumentKind,
+  type Documents,
+  formatNames,
+  formatOfFile,
+  formats,
+  namesFormat,
+  rendererOf,
+} from './output/formats.ts';
 import { inert, type Io } from './io.ts';
 import { openOutput, type Output, type LayoutArguments, layoutOf } from './output/output.ts';
 import { type ExitCode, exitCodes, type Verdict } from './verdict.ts';
@@ -68,12 +76,12 @@ async function openForms(
   const usual = format ?? formatNames(kind)[0] ?? 'text';
   const open = (file: string | undefined, chosen = format) => openOutput(file, io, { force, format: chosen, kind });
   if (output === undefined) return [{ format: usual, output: open(undefined) }];
-  if (typeof output === 'string') {
+  if (typeof output === 'string' && !namesFormat(kind, output)) {
     return [{ format: format ?? formatOfFile(kind, output) ?? usual, output: open(output) }];
   }
-  const targets = (await import('./output/targets.ts')).readTargets(kind, output, io);
+  const targets = (await import('./output/targets.ts')).readTargets(kind, [output].flat(), io);
   return [
-    { format: usual, output: open(undefined) },
+    ...(typeof output === 'string' ? [] : [{ format: usual, output: open(undefined) }]),
     ...targets.map((target) => ({ format: target.format, output: open(target.file, target.format) })),
   ];
 }

@@ -236,3 +236,7 @@ export async function rendererOf<Kind extends DocumentKind>(
   if (load === undefined) throw new Error(`${kind} has no form ${name}`);
   return load();
 }
+
+/** Whether a value of `--output` has the form `FORMAT=FILE`. */
+export const namesFormat = (kind: DocumentKind, argument: string): boolean =>
+  formatNames(kind).some((name) => argument.startsWith(`${name}=`));

@@ -2,14 +2,12 @@ import type { Profile } from '../../model/inputs.ts';
 import type { Io } from '../io.ts';
 import { pronounced, report, type Steps } from '../skeleton.ts';
 import type { ExitCode } from '../verdict.ts';
-import { formatNames } from './formats.ts';
+import { namesFormat } from './formats.ts';
 import type { SaveArguments } from './save-profile.ts';
 
 type PlanSteps<Input> = Required<Omit<Steps<'plan', Input>, 'checkReplacement'>>;
 
-const namesFormat = (argument: string): boolean => formatNames('plan').some((name) => argument.startsWith(`${name}=`));
-
-const isProfile = (argument: string): boolean => /\.ya?ml$/i.test(argument);
+const isProfile = (argument: string): boolean => /\.ya?ml$/i.test(argument) && !namesFormat('plan', argument);
 
 /** One `--output` takes the place of standard output, and several are written besides it. A YAML file gets a profile. */
 export async function reportOrSave<Input extends { readonly profile: Profile }>(
@@ -19,7 +17,7 @@ export async function reportOrSave<Input extends { readonly profile: Profile }>(
 ): Promise<ExitCode> {
   const files = [...new Set([args.output ?? []].flat())];
   if (files.length > 1) {
-    const profiles = files.filter((file) => isProfile(file) && !namesFormat(file));
+    const profiles = files.filter(isProfile);
     const output = files.filter((file) => !profiles.includes(file));
     const { readTargets, rejectSharedFile } = await import('./targets.ts');
     rejectSharedFile([...profiles, ...readTargets('plan', output, io).map(({ file }) => file)], io);

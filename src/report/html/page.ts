@@ -19,6 +19,8 @@ export interface PageAsset {
   /** `sha256-…` of each. */
   readonly scriptHash: string;
   readonly stylesHash: string;
+  /** An HTML comment with the licenses of the packages in the script. A page is passed on without the package. */
+  readonly notices: string;
 }
 
 export interface PageOptions {
@@ -124,7 +126,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
     <script type="application/json" id="profile">
       ${scriptData({ ...embeddedPlan(plan), markdown: renderMarkdown(plan, gate) })}
     </script>
-    ${new Html(`<script>${asset.script}</script>`)}`;
+    ${new Html(`<script>${asset.script}</script>\n${asset.notices}`)}`;
   return pageFile(head, body);
 }
 

@@ -40,3 +40,21 @@ it.each([
   const { code, stderr, files } = await run(flags, own);
   expect([code, stderr, files]).toEqual([2, expect.stringContaining(error), own]);
 });
+
+it.each(['out.json', 'out.txt', 'out.yaml'])('writes a single -o json=%s in place of standard output', async (name) => {
+  const { code, stdout, files } = await run(`-o json=${name}`);
+  expect([code, stdout, Object.keys(files)]).toEqual([0, '', [name]]);
+  expect(JSON.parse(files[name] ?? '')).toMatchObject({ schema: 'dedup-planner/plan/v1' });
+});
+
+it('takes FORMAT=FILE in other commands too', async () => {
+  const cwd = folderWith();
+  await runInMemory(['diff', 'preset:telemetry', 'preset:telemetry', '-o', 'json=out.txt'], { cwd });
+  expect(readFileSync(join(cwd, 'out.txt'), 'utf8')).toContain('"schema": "dedup-planner/diff/v1"');
+});
+
+it('gives a saved page the licenses of the packages in its script', async () => {
+  const comment = /<!--.*-->/s.exec((await run('-o a.html')).files['a.html'] ?? '')?.[0];
+  for (const file of ['yaml/LICENSE', 'valibot/LICENSE.md', 'quickselect/LICENSE', 'damerau-levenshtein/LICENSE'])
+    expect(comment).toContain(readFileSync(`node_modules/${file}`, 'utf8').replaceAll('\r\n', '\n').trim());
+});
