@@ -6,8 +6,8 @@ const rewritten = / (?= )|\{(?=[A-Za-z][\w.]*\})|#(?=#)/g;
 
 /** One argument of a suggested command. A POSIX shell reads it back unchanged, also after a report has printed it. */
 export function quoteForShell(word: string): string {
-  // zsh expands a leading equals sign.
-  if (/^(?!=)[\w@%+=:,./-]+$/.test(word)) return word;
+  // zsh expands a leading equals sign. PowerShell expands a leading @, and makes an array of a list with commas.
+  if (/^(?![=@])[\w@%+=:./-]+$/.test(word)) return word;
   if (invisible.test(word)) return quoteAsBytes(word);
   // In fish, a backslash escapes a quote or a backslash even between single quotes.
   return `'${word.replaceAll(/'|\\(?=['\\]|$)/g, String.raw`'\$&'`).replaceAll(rewritten, "$&''")}'`;

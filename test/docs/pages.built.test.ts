@@ -85,6 +85,10 @@ test('continuous integration installs and tests with the commands of the README'
   expect(script).toContain(`stage_quick() { ${second ?? 'no second command'}; }`);
 });
 
+test('the first command has no continued line, which PowerShell would not join', () => {
+  expect(blocks('sh')[0]?.trim().split('\n')).toEqual(commands.slice(0, 2));
+});
+
 // test/project/install.integration.test.ts runs these commands.
 test('the README installs the tarball of this version', () => {
   const packing = commands.slice(2).filter((command) => command.startsWith('npm '));

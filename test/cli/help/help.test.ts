@@ -109,3 +109,11 @@ test.each([
   expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
   expect(stderr).toContain(words);
 });
+
+// PowerShell passes an unquoted `a,b` as `a b`, and drops a word that begins with @.
+test('the examples quote their lists for PowerShell', async () => {
+  const examples = await Promise.all(Object.values(commands).map(async ({ load }) => (await load()).examples));
+  const lines = examples.flat().map(([line]) => line);
+  expect(lines.filter((line) => line.includes(',')).length).toBeGreaterThan(2);
+  expect(lines.filter((line) => /,| @/.test(line.replaceAll(/'[^']*'/g, '')))).toEqual([]);
+});

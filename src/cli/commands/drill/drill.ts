@@ -89,7 +89,7 @@ export const drill = command({
       'use your own servers',
     ],
     [
-      'drill --preset rabbitmq-to-postgres --broker amqp://localhost --cause kill,lease --seed 7',
+      "drill --preset rabbitmq-to-postgres --broker amqp://localhost --cause 'kill,lease' --seed 7",
       'repeat selected causes',
     ],
     [

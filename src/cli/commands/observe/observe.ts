@@ -64,7 +64,7 @@ export const observe = command({
       array: true,
     },
     time: {
-      ...column('Column or dotted path with the arrival time. For separate columns, use date,time.', 'received_at'),
+      ...column("Column or dotted path with the arrival time. For separate columns, use 'date,time'.", 'received_at'),
       array: true,
     },
     partition: column(

@@ -80,7 +80,7 @@ export function axesOf(
   const cells = axes.reduce((product, { values }) => product * values.length, 1);
   if (cells <= mostCells) return axes;
   const message = `${cells.toLocaleString('en')} combinations exceed the limit of ${mostCells.toLocaleString('en')}`;
-  throw new InputError([{ place: '--steps', message, expected: 'fewer steps', example: '--steps 50,20' }]);
+  throw new InputError([{ place: '--steps', message, expected: 'fewer steps', example: "--steps '50,20'" }]);
 }
 
 /** The most values between the bounds, for one input and for each of two. */
@@ -102,7 +102,7 @@ function stepsOf(text: string | undefined, count: number): readonly number[] | u
   const parts = text
     .split(',')
     .map((part) =>
-      readWholeNumber(part, { name: 'steps', least: 2, most: mostCells, example: count === 1 ? '20' : '20,5' }),
+      readWholeNumber(part, { name: 'steps', least: 2, most: mostCells, example: count === 1 ? '20' : "'20,5'" }),
     );
   const [all = 2] = parts;
   if (parts.length === 1) return Array.from({ length: count }, () => all);

@@ -67,11 +67,11 @@ export const sweep = command({
       'Find the rate at which the design changes',
     ],
     [
-      'sweep --preset payments-ledger --vary window=1h..30d --show inbox.bytes,window.coverage',
+      "sweep --preset payments-ledger --vary window=1h..30d --show 'inbox.bytes,window.coverage'",
       'Show storage and coverage as the window grows',
     ],
     [
-      'sweep service.yaml --vary commit-interval=1s..30s --vary rebalance-rate=1/day..100/day --steps 8,4',
+      "sweep service.yaml --vary commit-interval=1s..30s --vary rebalance-rate=1/day..100/day --steps '8,4'",
       'Vary two inputs',
     ],
     ['sweep service.yaml --vary throughput=100/s..10k/s --format chart', 'Draw a chart in the terminal'],
@@ -133,7 +133,7 @@ function tooManyCharts(count: number): InputError {
       place: '--format chart',
       message: `would draw ${count} charts, one for each value of the second input`,
       expected: `at most ${mostCharts} steps of the second input`,
-      example: '--steps 60,3',
+      example: "--steps '60,3'",
     },
   ]);
 }

@@ -105,7 +105,7 @@ function selectTime(
         place: '--time',
         message,
         expected: 'a timestamp column, or a date column and a time column',
-        example: '--time date,time',
+        example: "--time 'date,time'",
       },
     ]);
   const areAll = (pattern: RegExp): boolean => samples.length > 0 && samples.every((text) => pattern.test(text));
