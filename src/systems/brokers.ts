@@ -1,5 +1,6 @@
 // Decides which brokers' settings apply to a source. `--from`, the key `from` and `--set` all go through here.
-import { listMeanings } from '../model/inputs.ts';
+import { systemNames } from '../generated/names.ts';
+import type { SystemName } from '../model/inputs.ts';
 import { findFamily, findRecord, findSystem } from './index.ts';
 
 /** What settings show of the queue, client or server that they configure. Either part can be unknown. */
@@ -12,6 +13,9 @@ export interface Configured {
 /** The broker of a system. Its clients and modes share their settings. */
 export const findBroker = (id: string): string => findRecord(id)?.broker ?? findFamily(findSystem(id)?.clientOf ?? id);
 
+/** A product in a class of systems has an id, but no record of its own. */
+const findProduct = (id: string): SystemName | undefined => systemNames.find(({ words }) => words[0] === id);
+
 const findDefault = (id: string, input: string): string | undefined =>
   findSystem(id)?.defaults.source?.find(({ path }) => path === input)?.value;
 
@@ -20,11 +24,11 @@ export const findSourceKind = (id: string = ''): string | undefined => findDefau
 /** Whether the messages of a system can pass through what the settings configure, although that is another broker. */
 export function canDeliverTo(id: string, { system, kind = findSourceKind(system) }: Configured): boolean {
   // A product does not inherit this from its class.
-  const { deliversTo = [] } = findRecord(id) ?? listMeanings(id)[0] ?? {};
+  const { deliversTo = [] } = findRecord(id) ?? findProduct(id) ?? {};
   return deliversTo.some((target) => target === kind || (system !== undefined && target === findBroker(system)));
 }
 
 /** Whether a source is a sender, such as a webhook, that can have a queue behind it. */
 export const pushesIntoQueues = (id: string): boolean =>
   canDeliverTo(id, { system: undefined, kind: 'queue' }) &&
-  (findDefault(id, 'source.pushes') ?? listMeanings(id)[0]?.sets?.['source.pushes']) === 'true';
+  (findDefault(id, 'source.pushes') ?? findProduct(id)?.sets?.['source.pushes']) === 'true';

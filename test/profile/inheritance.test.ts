@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import type { PlanDocument } from '../../src/index.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 
-async function planJson(files: Readonly<Record<string, string>>) {
+async function planJson(files: Readonly<Record<string, string>>): Promise<PlanDocument> {
   return JSON.parse((await runInMemory(['plan', 'a.yaml', '--json'], { cwd: folderWith(files) })).stdout);
 }
 
@@ -13,7 +14,7 @@ test("a profile's own from replaces the one that it inherits", async () => {
     'own.properties': 'max.poll.records=7',
     'inherited.properties': 'max.poll.records=9',
   });
-  expect(profile.inputs['consumer.fetch'].value).toBe(7);
+  expect(profile.inputs['consumer.fetch']?.value).toBe(7);
 });
 
 test('only a replaced budget that the plan exceeds is listed', async () => {

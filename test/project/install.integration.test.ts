@@ -12,6 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import * as v from 'valibot';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { drivers } from '../../src/tools/connections/load-driver.ts';
 import { version } from '../../src/version.ts';
@@ -131,9 +132,10 @@ describe('the tarball, installed in a service with old drivers', { timeout }, ()
   const project = join(scratch, 'service');
   const cli = join(project, 'node_modules/.bin/dedup-planner');
   const old = { pg: '8.11.0', redis: '4.7.1', amqplib: '0.10.9', mysql2: '2.3.3', kafkajs: '1.16.0' };
-  const readLocked = (): Record<string, { version: string }> =>
-    JSON.parse(readFileSync(join(project, 'package-lock.json'), 'utf8')).packages;
-  let before: Record<string, { version: string }> = {};
+  const lockFile = v.object({ packages: v.record(v.string(), v.object({ version: v.optional(v.string()) })) });
+  const readLocked = () =>
+    v.parse(lockFile, JSON.parse(readFileSync(join(project, 'package-lock.json'), 'utf8'))).packages;
+  let before: ReturnType<typeof readLocked> = {};
 
   beforeAll(() => {
     mkdirSync(project);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadProfile, plan, readSettings } from '../../../src/index.ts';
+import { loadProfile, plan, type PlanDocument, readSettings } from '../../../src/index.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
 
@@ -105,7 +105,8 @@ it.each([
     'infra/celery.env': `CELERY_BROKER_URL=${url}\nCELERY_TASK_ACKS_LATE=true`,
   });
   const { stdout } = await run('plan a.yaml --from infra --json', cwd);
-  expect(JSON.parse(stdout).ignoredQueues ?? []).toMatchObject(names.map((name) => ({ name })));
+  const { ignoredQueues = [] }: PlanDocument = JSON.parse(stdout);
+  expect(ignoredQueues).toMatchObject(names.map((name) => ({ name })));
 });
 
 describe('an ignored queue next to the consumer of the service', () => {
@@ -130,10 +131,9 @@ describe('an ignored queue next to the consumer of the service', () => {
   });
 
   it.each(['plan', 'check', 'diff'])('is in the JSON of %s', async (command) => {
-    const document = JSON.parse((await run(`${command} a.yaml --from infra --json`, folderWith(files))).stdout);
-    expect((document.profiles?.[0] ?? document).ignoredQueues).toEqual([
-      { kind: 'SQS queue', name: 'orders', file: 'infra/main.tf', line: 2 },
-    ]);
+    const { stdout } = await run(`${command} a.yaml --from infra --json`, folderWith(files));
+    const named = { ignoredQueues: [{ kind: 'SQS queue', name: 'orders', file: 'infra/main.tf', line: 2 }] };
+    expect(JSON.parse(stdout)).toMatchObject(command === 'check' ? { profiles: [named] } : named);
   });
 
   it.each(['ddl a.yaml', 'plan a.yaml -o saved.yaml', 'diff base base'])(
