@@ -57,7 +57,7 @@ export function systemDefaults(stated: (path: string) => Statement | undefined):
       continue;
     }
     const isQueued = isSender(record, role) && hasQueueBehind(named);
-    const system = isQueued ? queueSender(record) : record;
+    const system = isQueued ? queueSender(record, named) : record;
     // A stream processor that is named as the effect also commits, so its defaults precede those of the source.
     layers.splice(role === 'effect' ? 0 : layers.length, 0, defaultsOf(system, role, named));
     const selectors = (system.defaults[role] ?? []).flatMap(({ onlyWhen, onlyWith = [], unless }) =>
@@ -147,13 +147,17 @@ const hasQueueBehind = (named: (path: string) => Statement | undefined): boolean
 /** The defaults by which a sender is modelled as a queue. */
 const asQueue = /^(?:source\.(?:pushes|lease|deliveries|retryDelays|lateAcknowledgement)|horizons\.deadLetter)$/;
 
+const sumSeconds = (durations: Statement | undefined): number =>
+  [durations?.value ?? 0].flat().reduce((sum: number, each) => sum + Number(each), 0);
+
 /** A real queue replaces those defaults. The sender's retries become resends, so that its delivery limit cannot cut them short. */
-function queueSender(system: System): System {
+function queueSender(system: System, named: (path: string) => Statement | undefined): System {
   const { source = [] } = system.defaults;
   const resends = source
     .filter(({ path }) => path === 'source.retryDelays' || path === 'horizons.redelivery')
     .map((retries): DefaultValue => {
-      const seconds = [stateDefault(system, retries).value].flat().reduce((sum: number, each) => sum + Number(each), 0);
+      // A stated schedule can be that of the sender or of the queue.
+      const seconds = Math.max(sumSeconds(stateDefault(system, retries)), sumSeconds(named(retries.path)));
       return { path: 'producer.upstreamHorizon', value: printExact(seconds, 's'), fact: retries.fact };
     });
   const kept = source.filter(({ path }) => !asQueue.test(path));

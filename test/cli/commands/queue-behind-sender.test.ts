@@ -66,6 +66,12 @@ describe('a queue behind a sender', () => {
     }
   });
 
+  it('does not shorten a stated schedule', async () => {
+    const settings = await readSettings('.', { cwd: folderWith({ 'main.tf': queue(60) }) });
+    const text = `${service('webhook')}source.retryDelays: [1h, 4d, 6d]`;
+    expect(plan(loadProfile({ text, settings })).figures.get('window.required')?.value).toBe(10 * 86_400 + 3600);
+  });
+
   it('has dead letters, although the sender has none', async () => {
     const { figures } = await planWith('webhook', { 'main.tf': queue(fortnight, 'fifo_queue = true') });
     expect(figures.get('window.required')?.value).toBe(fortnight);
