@@ -219,6 +219,10 @@ const rules: Readonly<Record<BillingModel, (usage: Usage) => Inputs>> = {
   'cache-capacity'({ of, inGiB, cacheHours, line }) {
     const data = inGiB('provision.memoryBytes');
     const capacity = longestOf(roundedUp(data / of('billing.usableMemory')) || 1, of('billing.minimumGiB'));
-    return line('instance', onlyWith(data, cacheHours * capacity * of('load.shards')));
+    const hours = onlyWith(data, cacheHours * capacity * of('load.shards'));
+    // Keys below 1 GiB pay for their part of it.
+    const needed = data / of('billing.usableMemory');
+    const used = (needed < 1 ? hours * needed : hours) * of('price.instance');
+    return { ...line('instance', hours), usageMonthly: used, usageLow: used, usageHigh: used };
   },
 };
