@@ -60,6 +60,11 @@ export const costEquivalences: readonly Equivalence[] = [
     because: 'cache nodes have no other charge',
   },
   {
+    figures: /^cost\.usage/,
+    change: /^cost\.monthly(?<rest> \* shortest\(1, provision\.memoryBytes .+) → cost\.instance\k<rest>$/,
+    because: 'cache capacity has no other charge',
+  },
+  {
     figures: /Quantity$/,
     change: /→ billing\.dedicated(?: \* load\.shards)? \/ given\(provision\.\w+\)$/,
     because: 'what is given is 1 or absent',
