@@ -17,7 +17,10 @@ const summary = v.object({
   bytes: v.exactOptional(described(number, 'provision.dataBytes')),
   monthlyCost: v.exactOptional(described(number, 'cost.monthly, in USD')),
   headlineCost: v.exactOptional(
-    described(number, 'cost.usageMonthly, or cost.monthly if both versions state an instance'),
+    described(
+      number,
+      'cost.usageMonthly, or cost.monthly if both versions state a database instance or the store holds only dedup keys',
+    ),
   ),
   protection: v.exactOptional(protection),
 });

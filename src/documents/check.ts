@@ -48,7 +48,10 @@ const units = v.object({
 const remark = { place: v.exactOptional(place), refused: described(flag, 'Whether this causes exit code 1.') };
 
 const headlineCost = v.exactOptional(
-  described(number, 'cost.usageMonthly, or cost.monthly if an instance is stated. In totals, their sum.'),
+  described(
+    number,
+    'cost.usageMonthly, or cost.monthly for a stated database instance or a store that holds only dedup keys. In totals, their sum.',
+  ),
 );
 
 const totals = v.object({

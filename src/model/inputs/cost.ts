@@ -54,7 +54,7 @@ export const cost = {
   'cost.existing.instance': {
     kind: 'text',
     label: 'existing instance',
-    note: 'The database instance that the effect needs without dedup. Only an upgrade counts as dedup cost. For keys in Redis, the cache node that you already run, of which they then cost a share.',
+    note: 'The database instance that the effect needs without dedup. Only an upgrade counts as dedup cost. If the keys are in Redis, it can name the cache node that you already run, and they are priced as a share of it.',
     example: 'db.r6g.xlarge',
   },
   'cost.existing.storage': {
