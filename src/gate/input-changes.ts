@@ -57,11 +57,13 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
 export const isByAuthor = ({ base, head }: InputChange): boolean =>
   [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
 
-/** The edit that brought this one about: `window` also sets the short window, and a design or system overrides a preset. */
+/** The edit that brought this one about: a capacity follows the throughput, `window` also sets the short window, and a design or system overrides a preset. */
 export function findLeadingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {
   const [window, design] = ['inbox.window', 'design'].map((path) => edits.find((each) => each.path === path));
   if (edit.path === 'inbox.retention.kind' || edit.path === 'practices.reliesOn')
     return isByAuthor(edit) ? undefined : design;
+  if (edit.head?.growth && edit.head.growth.factor === (edit.base?.growth ?? edit.head.growth).factor)
+    return edits.find((each) => each.path === 'workload.throughput');
   if (edit.head?.origin.kind === 'system' && !isByAuthor(edit))
     return edits.find((each) => each.path === edit.path.replace(/\..*/, '.system') && isByAuthor(each));
   if (edit.path !== 'inbox.shortWindow.length') return undefined;

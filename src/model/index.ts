@@ -176,3 +176,4 @@ export { needsConsumer } from './recommend/producer.ts';
 export { hasAgeColumn, hasAgeIndex, hasLibraryLayout, isSameName } from './schema/library-table.ts';
 export { missesOnlyTimeouts } from './delivery/unknown-delays.ts';
 export { listCoveredDelays } from './plan/covered.ts';
+export { growingCounts } from './recommend/preset-counts.ts';

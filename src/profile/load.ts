@@ -28,6 +28,7 @@ import { contradictions, type Layer, merge, unifyTimeouts } from './merge.ts';
 import { withoutOutdated } from './derived-horizons.ts';
 import { withMeasuredWindow } from './measured-window.ts';
 import { listVariants, systemDefaults } from './system-defaults.ts';
+import { settleCapacities, withStatedCapacity } from './preset-capacities.ts';
 import { withTypedNames } from './typed-names.ts';
 import { defaultStore, designConflicts, unifyStore, withoutOverridden } from './reconcile.ts';
 import { findTableFaults } from './table-faults.ts';
@@ -107,7 +108,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const [, ...replacedBudgets] = written.flatMap((layer) => layer.get('budgets') ?? []);
   const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];
   return {
-    ...withMeasuredWindow(withoutOutdated(profileOf(merged, spoken, named, request.base))),
+    ...withMeasuredWindow(withoutOutdated(withStatedCapacity(profileOf(merged, spoken, named, request.base)))),
     ...(systems.framework && { framework: systems.framework }),
     ...(systems.unnamedQueue && { unnamedQueue: systems.unnamedQueue }),
     ...listVariants(named),
@@ -164,9 +165,9 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ...[...flags, ...(program ? [program] : [])].flatMap(rejectFileKeys),
     ...(request.settings === undefined ? chains.flatMap(listFromPaths).slice(0, 1).map(reportUnread) : []),
   ];
-  const written = withoutReplaced(omitInputs(unifyStore(settled.layers), request.unset ?? []));
+  const grown = settleCapacities(withoutReplaced(omitInputs(unifyStore(settled.layers), request.unset ?? [])));
   // A value that could not be read would seem to be missing.
-  return { written, spoken, faults: faults.length > 0 ? faults : settled.faults };
+  return { written: grown.layers, spoken, faults: faults.length > 0 ? faults : [...settled.faults, ...grown.faults] };
 }
 
 /** Naming the broker must not hide the client that the files show. */
@@ -261,7 +262,7 @@ function profileOf(
   for (const path of inputPaths) {
     const statement = merged.get(path);
     if (statement === undefined) continue;
-    const { value, range, written, origin, alias } = statement;
+    const { value, range, written, origin, alias, growth } = statement;
     inputs.set(path, {
       path,
       value,
@@ -269,6 +270,7 @@ function profileOf(
       written,
       origin,
       ...(alias !== undefined && { alias }),
+      ...(growth && { growth }),
       ...(outranksWindow(statement) && { outranksWindow: true }),
     });
   }

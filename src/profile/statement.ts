@@ -1,4 +1,4 @@
-import type { InputValue, Origin } from '../model/inputs.ts';
+import type { Growth, InputValue, Origin } from '../model/inputs.ts';
 import type { QuantityRange } from '../units/index.ts';
 import type { Where } from './provenance.ts';
 import type { ShortName } from './short-names.ts';
@@ -11,6 +11,7 @@ export interface Statement extends Where {
   readonly written: string;
   readonly origin: Origin;
   readonly alias?: string;
+  readonly growth?: Growth;
   /** The short name that it was stated under. */
   readonly short?: ShortName;
 }

@@ -13,6 +13,7 @@ import { findShortName, resolveKey, type ShortName } from './short-names.ts';
 import { describeRepeat, resolveAssignment } from './short-values.ts';
 import { nameKey, writeArguments } from './input-names.ts';
 import { readRate } from './peak-rate.ts';
+import { readMultiple } from './preset-capacities.ts';
 import type { Statement } from './statement.ts';
 
 /** A heading of a profile (name, description, extends, from), or one item of it, as it was written. */
@@ -140,7 +141,9 @@ class StatementReader {
     // `settleShortNames` converts a peak rate, and moves a value that waits under its short name.
     const isPeakRate = short?.name === 'peak' && readRate(written(tree)) !== undefined;
     const target = short?.onLog === undefined ? current : short.name;
-    const reading = isPeakRate ? accepted(1, written(tree)) : readValue(current, declaration, tree);
+    // `settleCapacities` converts a multiple.
+    const factor = readMultiple(current, written(tree));
+    const reading = isPeakRate || factor ? accepted(1, written(tree)) : readValue(current, declaration, tree);
     if (reading.ok) {
       const { value, range } = reading;
       // In a profile of 0.4.0, at-least-once can stand for a provider's key. Its synonym never does.
@@ -159,6 +162,7 @@ class StatementReader {
         origin,
         ...(short && { short }),
         ...(alias !== undefined && { alias }),
+        ...(factor && { value: factor, growth: { factor, least: 0 } }),
       };
       this.#store(statement, short?.onLog === undefined ? (short?.path ?? path) : target, tree.position);
       return;

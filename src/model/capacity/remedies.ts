@@ -3,7 +3,7 @@ import type { DesignContext } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { inputs, type QuantityPath } from '../inputs/index.ts';
-import { applies, choice, flag, isOpen, type Profile, quantity, type Values } from '../inputs/profile.ts';
+import { applies, choice, drainInput, flag, hasPresetLimit, isOpen, type Profile, quantity, type Values } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import type { Change, Choice } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
@@ -195,16 +195,19 @@ const phrases: Readonly<Partial<Record<QuantityPath, (amount: string) => string>
   'provision.shards': (count) => `${count} shards`,
 };
 
+const describeRateLimit = (rate: string): string => `a rate limit of ${rate} at the provider`;
+
 function describeChange(profile: Profile, { rule }: Check, input: QuantityPath, value: number): Change {
   const amount = printQuantity(value, inputs[input].unit).replace('partition', namePartition(profile));
   const time = input === 'inbox.messagesPerTransaction' ? lengthenTransaction(profile, value) : undefined;
   const duration = time === undefined ? '' : ` (about ${printEstimate(time, 's')} each)`;
+  const phrase = input === drainInput && hasPresetLimit(profile) ? describeRateLimit : phrases[input];
   return {
     input,
     value,
     ...(time !== undefined && { with: { 'effect.transactionTime': time } }),
     limit: rule,
-    text: describeSetting(profile, input, value, '=') ?? (phrases[input]?.(amount) ?? amount) + duration,
+    text: describeSetting(profile, input, value, '=') ?? (phrase?.(amount) ?? amount) + duration,
   };
 }
 

@@ -1,6 +1,6 @@
 import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import { findDependencies, findDependents } from '../formula/dependencies.ts';
-import type { InputValue, Intermediate, Profile, ResolvedInput } from '../inputs/profile.ts';
+import { drainInput, type InputValue, type Intermediate, type Profile, type ResolvedInput, scaleCapacity } from '../inputs/profile.ts';
 import { findIntermediate, inputNumber, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { isOfSelectedDesign } from './worksheet.ts';
@@ -35,6 +35,8 @@ export class Variation {
   /** The varied inputs and those derived from them. */
   readonly changingInputs: readonly string[];
   readonly #varied: readonly VariedInput[];
+  /** A drain rate that follows the varied throughput. */
+  readonly #drain: VariedInput | undefined;
   readonly #sheet: Sheet;
   readonly #knownResults: Float64Array | undefined;
   readonly #inputs: number[];
@@ -60,13 +62,16 @@ export class Variation {
     });
     const inputs = new Map<string, ResolvedInput>(profile.inputs);
     for (const input of this.#varied) inputs.set(input.path, input);
+    const drain = inputs.get(drainInput);
+    this.#drain = drain?.growth && paths.includes('workload.throughput') ? { ...drain } : undefined;
+    if (this.#drain !== undefined) inputs.set(drainInput, this.#drain);
     this.profile = { ...profile, inputs };
     // Setting an input can select other formulas: inbox.rowSize replaces the store's row model.
     const sheet = sheetOf(this.profile);
     this.#sheet = sheet;
     this.figures = sheet.figures;
     this.numbers = new Float64Array(sheet.figures.length);
-    this.changingInputs = withDerivedInputs(paths);
+    this.changingInputs = withDerivedInputs(this.#drain ? [...paths, drainInput] : paths);
     this.#inputs =
       known?.sheet === sheet ? [...known.inputs] : sheet.inputs.map((name) => inputNumber(this.profile, name));
     this.#knownResults = known?.sheet === sheet ? known.results : undefined;
@@ -79,6 +84,8 @@ export class Variation {
   set(index: number, value: number): void {
     const input = this.#varied[index];
     if (input !== undefined) input.value = value;
+    if (this.#drain?.growth && input?.path === 'workload.throughput')
+      this.#drain.value = scaleCapacity(this.#drain.growth, value);
   }
 
   /** The current value of a varied input, or NaN if it is not set. */

@@ -15,6 +15,7 @@ import { judgeLevel } from '../rules/assumptions.ts';
 import { rules } from '../rules/index.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
 import { countPartitions } from '../recommend/partitions.ts';
+import { growCounts } from '../recommend/preset-counts.ts';
 
 export interface ScenarioDesign {
   readonly design: DesignId;
@@ -58,8 +59,10 @@ export class Scenario extends Variation {
     return (this.#choice ??= chooseDesigns(this.#context));
   }
 
-  assumesPartitions(): boolean {
-    return countPartitions(this.#context, this.#choose().selected) > 1;
+  /** Whether a plan would assume more partitions, or raise a count of its preset. */
+  assumesCounts(): boolean {
+    const { selected } = this.#choose();
+    return countPartitions(this.#context, selected) > 1 || growCounts(this.#context, selected) !== undefined;
   }
 
   chooseScale(): Values | undefined {
@@ -130,7 +133,7 @@ export function prepareScenarios(
   };
   return (...values) => {
     const open = evaluate({}, values);
-    if (open.assumesPartitions()) {
+    if (open.assumesCounts()) {
       // Their number differs at each value, so there is nothing to reuse.
       const scenario = new Scenario(configure(open.profile).context.profile, [], sheetOf);
       scenario.evaluate();

@@ -61,7 +61,7 @@ function listSafe({ context, choice: { recommended } }: Configuration): SizeStep
 function growTo(profile: Profile, rate: number, window: number | undefined): Profile {
   const factor = Math.max(1, rate / (quantity(profile, 'workload.throughput') ?? rate));
   const consumers = (['consumer.drainRate', 'consumer.instances'] as const)
-    .filter((path) => factor > 1 && isStated(profile, path))
+    .filter((path) => factor > 1 && isStated(profile, path) && !profile.inputs.get(path)?.growth)
     .map((path) => [path, Math.ceil(factor * (quantity(profile, path) ?? 1))] as const);
   const grown = withValues(profile, { 'workload.throughput': rate, ...Object.fromEntries(consumers) });
   if (window === undefined || !isOpen(profile, shortWindowInput)) return grown;

@@ -248,7 +248,7 @@ export const consumer = {
     kind: 'quantity',
     unit: 'msg/s',
     label: 'drain rate',
-    note: 'Consumption rate while draining a backlog after an outage. Defaults to consumer.capacity.',
+    note: 'Consumption rate while draining a backlog after an outage, or a multiple of the throughput such as 3x. Defaults to consumer.capacity.',
     example: '6000 msg/s',
   },
 } as const satisfies Record<string, InputDeclaration>;

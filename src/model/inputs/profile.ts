@@ -82,7 +82,33 @@ export interface ResolvedInput {
   readonly isMeasured?: true;
   /** It was stated as `resend-window`, which `window` never replaces. */
   readonly outranksWindow?: true;
+  /** Present for a capacity that can grow with the throughput. */
+  readonly growth?: Growth;
 }
+
+/** A capacity of `factor` times the throughput in msg/s, and at least `least`. */
+export interface Growth {
+  readonly factor: number;
+  readonly least: number;
+}
+
+/** The one capacity that is always in proportion to the throughput. Counts grow only when a check needs them to. */
+export const drainInput = 'consumer.drainRate';
+
+/** A multiple such as `3x` stays as the user wrote it. A preset's does not, because it stops at the preset's own value. */
+export function withCapacity<Input extends ResolvedInput>(input: Input, value: number): Input {
+  const declaration = inputAt(input.path);
+  const isRewritten = input.origin.kind === 'preset' && declaration?.kind === 'quantity';
+  return { ...input, value, ...(isRewritten && { written: printExact(value, declaration.unit) }) };
+}
+
+/** The rounding keeps 14.4 times 1.2M/day at 200 msg/s. */
+export const scaleCapacity = ({ factor, least }: Growth, throughput: number): number =>
+  Number(Math.max(least, factor * throughput).toPrecision(12));
+
+/** The input at this throughput. */
+export const growTo = <Input extends ResolvedInput>(input: Input, throughput: number): Input =>
+  input.growth === undefined ? input : withCapacity(input, scaleCapacity(input.growth, throughput));
 
 /** A queue or consumer in the configuration files that belongs to another broker than the source. */
 export interface IgnoredQueue {
@@ -206,6 +232,9 @@ export const isDefault = <Path extends string>(profile: Profile, path: Checked<P
 export const isFromSystem = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   profile.inputs.get<string>(path)?.origin.kind === 'system';
 
+export const isFromPreset = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
+  profile.inputs.get<string>(path)?.origin.kind === 'preset';
+
 /** Whether that value is the catalogue's guess, as opposed to a fact about the source. */
 export const isGuessed = (profile: Profile, path: InputPath): boolean =>
   isFromSystem(profile, path) && profile.systems?.source?.guesses?.some((each) => each === path) === true;
@@ -234,6 +263,12 @@ export function mustAgreeWith(profile: Profile, path: InputPath, others: readonl
   return others.every((other) => applies(profile, other) && precedenceOf(profile, other) >= least);
 }
 
+/** Whether the drain rate is the rate limit of a provider, as a preset gives it. More consumers do not raise it. */
+export function hasPresetLimit(profile: Profile): boolean {
+  const drain = profile.inputs.get(drainInput);
+  return drain?.origin.kind === 'preset' && !drain.growth && choice(profile, 'effect.kind') === 'external-call';
+}
+
 /** The section of a profile that describes a table and its store. */
 export type TableSection = 'inbox' | 'outbox';
 
@@ -257,6 +292,8 @@ export function withValues(profile: Profile, values: Values, kind: 'program' | '
     if (value === undefined) changed.delete(path);
     else changed.set(path, { path, value, written: printValue(path, value), origin: { kind } });
   }
+  const [throughput, drain] = [values['workload.throughput'], changed.get(drainInput)];
+  if (typeof throughput === 'number' && drain !== undefined) changed.set(drainInput, growTo(drain, throughput));
   return { ...profile, inputs: changed };
 }
 

@@ -7,8 +7,8 @@ import { hasShortWindow } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inputNumber, listInputsBehind } from '../evaluation/input-values.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
-import { inputAt, inputs, type QuantityPath } from '../inputs/index.ts';
-import { flag, isFromSystem, isGuessed, isOpen, isStated, quantity } from '../inputs/profile.ts';
+import { inputAt, type InputPath, inputs, type QuantityPath } from '../inputs/index.ts';
+import { flag, isFromSystem, isGuessed, isOpen, quantity } from '../inputs/profile.ts';
 import { findNativeSetting } from '../inputs/setting-names.ts';
 import { findQuotedFact, roles } from '../inputs/system.ts';
 import { sentenceCase } from '../inputs/template.ts';
@@ -19,6 +19,7 @@ import { isOfRule } from '../rules/catalogue.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
 import { findStore, storeOf } from '../stores/index.ts';
 import { rowSizeBasis } from '../tables/row-size-basis.ts';
+import { listDecidingValues } from './preset-values.ts';
 import { withUsedDefaults } from './used-inputs.ts';
 
 /** Something that a plan takes for granted about the service. */
@@ -139,7 +140,7 @@ export function weighProblem(plan: Plan): readonly Assumption[] {
   if (worst === undefined || worst.level === 'info') return [];
   const used = withUsedDefaults(plan);
   return listRead(plan, worst.figures).flatMap((input) => {
-    const value = needsConfirmation(plan, input) && !isStated(profile, input) ? quantity(used, input) : undefined;
+    const value = needsConfirmation(plan, input) ? quantity(used, input) : undefined;
     if (value === undefined || isDetail(plan, input)) return [];
     const other = evaluateWith(profile, { [input]: vary(input, value) });
     const changesProblem = worst.figures.some(
@@ -298,6 +299,30 @@ function listGuesses({ profile, figures }: Plan, design: Design): readonly Assum
   ];
 }
 
+/** Sentences for the values that only a preset makes worth naming. */
+const presetPhrases: ReadonlyMap<string, string> = new Map<InputPath, string>([
+  ['workload.handlers', 'Each message has {workload.handlers} handlers'],
+  ['producer.upstreamShare', 'Only {producer.upstreamShare} of messages can be resent'],
+  ['source.partitions', 'The log has {source.partitions}'],
+  ['consumer.commitEvery', 'Offsets are committed every {consumer.commitEvery}'],
+  ['consumer.drainRate', 'A backlog drains at {consumer.drainRate}'],
+  ['inbox.key.order', 'Ids are {inbox.key.order}'],
+  ['inbox.retention.batchesPerRun', 'A cleanup run has up to {inbox.retention.batchesPerRun} batches'],
+  ['inbox.retention.workers', 'Cleanup has {inbox.retention.workers} workers'],
+]);
+
+function listPresetValues(plan: Plan, design: Design): readonly Assumption[] {
+  const describe = (input: string): string => {
+    if (input === 'producer.idempotent') return 'The producer is idempotent';
+    return isQuantity(input) ? phrase(plan, input) : `${sentenceCase(inputAt(input)?.label ?? input)}: {${input}}`;
+  };
+  return listDecidingValues(plan, design).map((input) => ({
+    input,
+    text: presetPhrases.get(input) ?? describe(input),
+    weight: ranks.decisive,
+  }));
+}
+
 /** Smaller changes are within the accuracy of the model. */
 const leastWeight = 0.1;
 
@@ -306,12 +331,14 @@ const leastWeight = 0.1;
  * twice its value.
  */
 export function weighAssumptions(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
+  const ofPreset = listPresetValues(plan, design);
   return [
     ...listReadings(plan),
     ...listChoices(plan, design),
     ...listStops(plan),
     ...listPolls(plan),
     ...listGuesses(plan, design),
-    ...listQuantities(plan, design, withDetails),
+    ...ofPreset,
+    ...listQuantities(plan, design, withDetails).filter(({ input }) => ofPreset.every((each) => each.input !== input)),
   ].filter(({ weight }) => weight >= leastWeight);
 }

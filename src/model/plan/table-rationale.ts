@@ -182,7 +182,8 @@ const ruleOutOffsets = ({ profile }: DesignContext): string =>
 /** Where the broker can deduplicate, a reviewer first asks why that is not enough. */
 function weighOnQueue(context: DesignContext): string {
   if (offered(context, 'source', 'broker-dedup') !== true) return ruleOutOffsets(context);
-  return context.profile.systems?.source?.window?.onByDefault === false
+  const isOff = context.profile.systems?.source?.window?.onByDefault === false && !context.value('broker.window');
+  return isOff
     ? "Unless you enable the broker's own deduplication, it stores a producer retry twice, and even then it does not stop redeliveries."
     : "The broker's own deduplication does not stop redeliveries, and there are no offsets to store instead.";
 }

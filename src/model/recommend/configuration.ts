@@ -9,6 +9,7 @@ import { usesMeasuredSize } from '../tables/row-size-basis.ts';
 import { chooseDesigns, recommendDesign, selectOnly, type DesignChoice } from './choice.ts';
 import { fitToServer, shortWindowInput } from './fitting-window.ts';
 import { countPartitions, partitionInput } from './partitions.ts';
+import { growCounts, resetCounts } from './preset-counts.ts';
 import { dropConsumer } from './producer.ts';
 import { batchInput, type Scale, shardInput } from './scale.ts';
 
@@ -34,7 +35,7 @@ export function reopen(profile: Profile): Profile {
   const earlier = Object.entries(unchosen).filter(
     ([path, value]) => isDefault(profile, path) && profile.inputs.get(path)?.value !== value,
   );
-  return earlier.length === 0 ? profile : withValues(profile, Object.fromEntries(earlier), 'default');
+  return resetCounts(earlier.length === 0 ? profile : withValues(profile, Object.fromEntries(earlier), 'default'));
 }
 
 type Choose = typeof chooseDesigns;
@@ -72,7 +73,14 @@ export function configure(stated: Profile): Configuration {
 export const configureFor = (profile: Profile, design: Design): Configuration =>
   configureBy(profile, () => selectOnly(design));
 
+/** A batch comes before more partitions than a preset has, so its counts grow last. */
 function configureBy(stated: Profile, choose: Choose): Configuration {
+  const configured = chooseValues(stated, choose);
+  const grown = growCounts(configured.context, configured.choice.selected);
+  return grown === undefined ? configured : { ...evaluate(grown, choose), scale: configured.scale };
+}
+
+function chooseValues(stated: Profile, choose: Choose): Configuration {
   const withPartitions = ({ context }: Configuration, count: number): Configuration =>
     evaluate(withValues(context.profile, { [partitionInput]: count }, 'default'), choose);
   const open = evaluate(reopen(stated), choose);

@@ -1,10 +1,13 @@
 import type { FigureId } from '../../generated/ids.ts';
 import { groupHandlersOf } from '../delivery/deliveries.ts';
-import { choice, chosen, isFromSystem, isOpen, quantity } from '../inputs/profile.ts';
+import { choice, chosen, hasPresetLimit, isFromSystem, isOpen, type Profile, quantity } from '../inputs/profile.ts';
 import { reportCheck } from './report-check.ts';
 import { clause, type Rule } from './rule.ts';
 import { namePartition } from '../inputs/system.ts';
 import { printCount } from '../../units/index.ts';
+
+export const describePresetLimit = (profile: Profile): string =>
+  hasPresetLimit(profile) ? " The preset takes {consumer.drainRate} as the provider's rate limit; state yours as consumer.drainRate." : '';
 
 export const consumerRules: readonly Rule[] = [
   reportCheck({
@@ -150,9 +153,8 @@ export const consumerRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The drain rate of the consumers does not exceed the mean throughput.',
     why: 'Consumer lag grows without limit, even without an outage.',
-    describe: () => ({
-      message:
-        'The consumers process at most {consumer.drainRate} of {traffic.perSecond}, so their lag grows without limit.',
+    describe: (_excess, { profile }) => ({
+      message: `The consumers process at most {consumer.drainRate} of {traffic.perSecond}, so their lag grows without limit.${describePresetLimit(profile)}`,
       figures: ['drain.rate', 'traffic.perSecond'],
       inputs: ['consumer.drainRate'],
       advice: 'Add consumers or batch their work until the drain rate is well above the throughput.',

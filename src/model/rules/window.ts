@@ -12,6 +12,7 @@ import { describeSetting } from '../inputs/setting-names.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
+import { describePresetLimit } from './consumers.ts';
 import { reportCheck } from './report-check.ts';
 import { type Found, type Rule, type RuleContext } from './rule.ts';
 import { windowDesignOf } from './scope.ts';
@@ -299,9 +300,8 @@ export const windowRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The backlog of an outage is never drained.',
     why: 'With unbounded lag, a duplicate can arrive after any window.',
-    describe: () => ({
-      message:
-        'After an outage of {horizons.outage} the backlog never drains: {consumer.drainRate} is not above the {workload.throughput} that still arrive.',
+    describe: (_excess, { profile }) => ({
+      message: `After an outage of {horizons.outage} the backlog never drains: {consumer.drainRate} is not above the {workload.throughput} that still arrive.${describePresetLimit(profile)}`,
       figures: ['traffic.perSecond'],
       advice: 'Plan a drain rate well above the throughput; until then no window is long enough.',
     }),

@@ -6,6 +6,7 @@ import {
   weighAssumptions,
   weighProblem,
 } from '../../model/index.ts';
+import { isFromPreset, lowerFirst } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { endSentence, withFlags, withInputs } from './input-hints.ts';
 
@@ -16,6 +17,8 @@ export interface ListedAssumption {
   /** Without the key of an input that has no flag. */
   readonly brief: Text;
   readonly isDecisive: boolean;
+  /** Of a preset's value: both texts as clauses, which share one sentence. */
+  readonly ofPreset?: Pick<ListedAssumption, 'text' | 'brief'>;
 }
 
 const rate = ({ weight, isDetail }: Assumption): number => (isDetail === true ? 0 : Math.round(20 * weight));
@@ -30,6 +33,10 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
         text: endSentence(withInputs(plan, text, inputs)),
         brief: endSentence(withFlags(plan, text, inputs)),
         isDecisive: isDecisive({ weight }),
+        ...(isFromPreset<string>(plan.profile, input) &&
+          !isReading && {
+            ofPreset: { text: withInputs(plan, lowerFirst(text), inputs), brief: withFlags(plan, lowerFirst(text), inputs) },
+          }),
       };
     });
 }
@@ -58,4 +65,14 @@ export function listAssumptions(
     .filter(({ input }) => ofProblem.every((each) => each.input !== input))
     .map((each) => addStatedValue(each, stated, fixed));
   return [...describe(stated, ofProblem), ...describe(fixed, others)];
+}
+
+/** One sentence for each assumption, and one for all the values of a preset. */
+export function printAssumptions(assumptions: readonly ListedAssumption[], isFull: boolean): readonly Text[] {
+  const form = isFull ? 'text' : 'brief';
+  const clauses = assumptions.flatMap(({ ofPreset }) => (ofPreset ? [ofPreset[form]] : []));
+  return [
+    ...assumptions.filter(({ ofPreset }) => !ofPreset).map((each) => each[form]),
+    ...(clauses.length === 0 ? [] : [endSentence(clauses.flatMap((clause, at) => [at === 0 ? 'From the preset: ' : '; ', clause].flat()))]),
+  ];
 }

@@ -18,7 +18,7 @@ import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { markFixed } from './after-fix.ts';
-import { type ListedAssumption, listAssumptions } from './assumptions.ts';
+import { type ListedAssumption, listAssumptions, printAssumptions } from './assumptions.ts';
 import { tabulateDesigns } from './comparison.ts';
 import { summarizeDuplicates } from './duplicates.ts';
 import { summarizeKey } from './key.ts';
@@ -86,7 +86,9 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
   const subject = findSubject(fixed);
   const design = designOf(subject ?? fixed.recommendation);
   const limits = summarizeLimits(fixed, design.key);
-  const isLimit = ({ inputs }: ListedAssumption): boolean => inputs.some((input) => limits.inputs.includes(input));
+  // "Safe if" does not say that a limit follows from the preset.
+  const isLimit = ({ inputs, ofPreset, isDecisive }: ListedAssumption): boolean =>
+    !(ofPreset && isDecisive) && inputs.some((input) => limits.inputs.includes(input));
   const assumed = listAssumptions(stated, fixed, design).filter((each) => !isLimit(each));
   const readings = assumed.filter(({ inputs }) => inputs.length === 0).length;
   // Without its library, a table has no known design to compare with others.
@@ -134,9 +136,10 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
     labelLine(
       'assumed',
       'Assumed',
-      assumed
-        .filter(({ isDecisive }, at) => isDecisive || at < mostAssumed + readings)
-        .map(({ text, brief }) => (isFull ? text : brief)),
+      printAssumptions(
+        assumed.filter(({ isDecisive }, at) => isDecisive || at < mostAssumed + readings),
+        isFull,
+      ),
     ),
     ...listNotes(stated, fixed, gate, isFull),
   ]);

@@ -15,7 +15,7 @@ import {
   type Design,
   type Plan,
 } from '../../model/index.ts';
-import { findOwner, hasOneWindow, hasTrait, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
+import { findOwner, hasOneWindow, hasTrait, isFromPreset, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
 import { boundsMerge } from './sizes.ts';
@@ -64,7 +64,7 @@ function appendCoverage(coverage: Coverage | undefined, link: 'because' | 'and')
 function describeOrigin({ profile, corrected }: Plan, input: 'inbox.window' | 'inbox.shortWindow.length'): string {
   if (corrected?.changes.some((each) => each.input === input)) return '';
   if (hasTrait(profile, 'source', 'answers-callers')) return ', the limit that you promise to callers (--window)';
-  if (isStated(profile, input)) return ', as you stated';
+  if (isStated(profile, input)) return isFromPreset(profile, input) ? ', as in the preset' : ', as you stated';
   return isOpen(profile, input)
     ? ', as a margin for late duplicates'
     : `, the default of ${findOwner(profile)?.name ?? 'this system'}`;

@@ -1,4 +1,5 @@
 import { findRequirements, type Gate, omitOutbox, type Plan } from '../../model/index.ts';
+import { printAssumptions } from '../answer/assumptions.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import type { Part, Topic } from '../answer/parts.ts';
 import { listUnmet } from '../answer/safe-if.ts';
@@ -94,9 +95,7 @@ function renderAssumptions(answer: FullAnswer, isFull: boolean): readonly string
   const conditions = answer.parts.flatMap((part) =>
     part.kind === 'line' && part.topic === 'safe-if' ? part.sentences : [],
   );
-  const assumed = isFull
-    ? answer.assumptions.map(({ text }) => text)
-    : answer.mainAssumptions.map(({ brief }) => brief);
+  const assumed = printAssumptions(isFull ? answer.assumptions : answer.mainAssumptions, isFull);
   return renderList([...conditions, ...assumed]);
 }
 

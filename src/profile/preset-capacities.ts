@@ -1,0 +1,64 @@
+import type { Fault } from '../errors/input-error.ts';
+import { evaluateProfile, growingCounts } from '../model/index.ts';
+import { drainInput, growTo, precedenceOf, type Profile, withValues } from '../model/inputs.ts';
+import { parseQuantity } from '../units/index.ts';
+import type { Layer } from './merge.ts';
+import { retypeFlag, whereOf } from './provenance.ts';
+import { firstOf } from './reconcile.ts';
+import type { Statement } from './statement.ts';
+
+/** The factor of a drain rate that is written as a multiple of the throughput, such as `3x`. */
+export function readMultiple(path: string, text: string): number | undefined {
+  const factor = path === drainInput && /[x×]\s*$/i.test(text) ? parseQuantity(text, '1') : undefined;
+  return factor?.ok === true && factor.value > 0 ? factor.value : undefined;
+}
+
+function readThroughput(layers: readonly Layer[]): number | undefined {
+  const value = firstOf(layers, 'workload.throughput')?.value;
+  return typeof value === 'number' ? value : undefined;
+}
+
+/** What a preset assumes for its own throughput is also the least that it assumes for any other. */
+function anchor(statement: Statement, own: number): Statement {
+  const { path, value, growth } = statement;
+  if (growth?.least === 0) return { ...statement, growth: { ...growth, least: growth.factor * own } };
+  const isCount = growth === undefined && growingCounts.flat().some((each) => each === path);
+  return isCount && typeof value === 'number'
+    ? { ...statement, growth: { factor: value / own, least: value } }
+    : statement;
+}
+
+/**
+ * Marks the capacities of a preset that may grow, and turns a multiple of the throughput into a rate.
+ * @param layers the most specific first
+ */
+export function settleCapacities(layers: readonly Layer[]): { layers: readonly Layer[]; faults: readonly Fault[] } {
+  const [throughput, drain] = [readThroughput(layers), firstOf(layers, drainInput)];
+  if (throughput === undefined) return { layers, faults: drain?.growth ? [rejectMultiple(drain)] : [] };
+  const settled = layers.map((layer, depth) => {
+    const own = readThroughput(layers.slice(depth)) ?? throughput;
+    const settle = (stated: Statement): Statement => {
+      const statement = stated.origin.kind === 'preset' ? anchor(stated, own) : stated;
+      return statement.path === drainInput ? growTo(statement, throughput) : statement;
+    };
+    return new Map([...layer].map(([path, statement]) => [path, settle(statement)]));
+  });
+  return { layers: settled, faults: [] };
+}
+
+const rejectMultiple = (drain: Statement): Fault => ({
+  ...whereOf(drain),
+  message: `"${drain.written}" is a multiple of the throughput, which is not set`,
+  expected: '--throughput as well, or a rate',
+  example: retypeFlag(drain.origin, '6000/s') ?? 'drainRate: 6000/s',
+});
+
+/** A stated processing time replaces the drain rate of a preset. A provider's limit stays if it is the lower one. */
+export function withStatedCapacity(profile: Profile): Profile {
+  const drain = profile.inputs.get(drainInput);
+  if (drain?.origin.kind !== 'preset' || precedenceOf(profile, 'consumer.workTime') <= precedenceOf(profile, drainInput))
+    return profile;
+  const without = withValues(profile, { [drainInput]: undefined });
+  const limit = drain.growth === undefined ? Number(drain.value) : Infinity;
+  return evaluateProfile(without).read('drain.rate') < limit ? without : profile;
+}
