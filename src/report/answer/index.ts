@@ -110,7 +110,7 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
   const hasLoad =
     !isSmall && (problem === undefined || isHeavy(fixed) || isAsked) && subject?.key === fixed.assessment.key;
   const parts = present([
-    ...listProblems(stated, fixed),
+    ...listProblems(stated, fixed, gate),
     stateLoneOutbox(stated),
     ...listRecommendations(stated, fixed),
     // Without a named broker, the comparison of causes is the question.

@@ -16,7 +16,7 @@ import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
 import { joinedByCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
-import { budgetSentence, describeReplaced, isBroken } from '../sections/budgets.ts';
+import { describeReplaced, isBroken } from '../sections/budgets.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
@@ -72,14 +72,14 @@ function describeMeasured(stated: Plan, fixed: Plan): readonly Text[] {
   ]);
 }
 
-/** The first budget that failed, by name. */
+/** A budget that failed is among the problems. */
 function describeBudgets({ budgets, replaced = [] }: Gate): readonly Text[] {
-  const [broken, ...others] = budgets.filter(isBroken);
-  if (budgets.length === 0) return [];
-  const text = broken === undefined ? `✓ ${budgets.length} passed` : `✗ ${budgetSentence(broken)}`;
-  const more = others.length === 0 ? '' : `; ${others.length} more failed`;
-  const notes = broken === undefined ? budgets.map(({ note }) => note) : [];
-  return [present([text + more, ...new Set(notes), ...replaced.map(describeReplaced)]).join('. ')];
+  const passed =
+    budgets.length === 0 || budgets.some(isBroken)
+      ? []
+      : [`✓ ${budgets.length} passed`, ...new Set(budgets.map(({ note }) => note))];
+  const sentences = present([...passed, ...(budgets.length === 0 ? [] : replaced.map(describeReplaced))]);
+  return sentences.length === 0 ? [] : [sentences.join('. ')];
 }
 
 /** How sure the recommendation is, and how far the metrics reach that a review asks for first. */

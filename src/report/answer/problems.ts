@@ -1,4 +1,5 @@
-import { type Correction, type Finding, isBaselineRule, isOfRule, type Plan } from '../../model/index.ts';
+import { type Correction, type Finding, type Gate, isBaselineRule, isOfRule, type Plan } from '../../model/index.ts';
+import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { describeProblem, findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
@@ -41,11 +42,28 @@ function stateChanges({ profile }: Plan, changes: readonly Correction[]): readon
   return texts === '' ? [] : [{ kind: 'statement', topic: 'problem', sentences: [`After that, also ${texts}.`] }];
 }
 
+/** The worst budget that does not hold, by name. */
+function stateBudgets(gate: Gate | undefined): Statement | undefined {
+  const broken = gate?.budgets.filter(isBroken) ?? [];
+  const worst = broken.find(({ level }) => level === 'failure') ?? broken[0];
+  if (worst === undefined) return undefined;
+  const more = broken.length === 1 ? '' : ` ${broken.length - 1} more failed.`;
+  const sentences = [`Failed budget ${budgetSentence(worst).replace(/\.$/, '')}.${more}`];
+  return { kind: 'statement', topic: 'problem', mark: levelMarks[worst.level], tone: worst.level, sentences };
+}
+
 /**
- * The worst problem with its fix and result, and then the other failures and warnings in brief.
+ * The worst problem with its fix and result, and then the other failures and warnings in brief. A failed budget comes
+ * first, unless a finding is as bad.
  * @param fixed the plan after its fixes, which decides what remains to be said
  */
-export function listProblems(stated: Plan, fixed: Plan): readonly Statement[] {
+export function listProblems(stated: Plan, fixed: Plan, gate: Gate | undefined): readonly Statement[] {
+  const [findings, budget] = [stateFindings(stated, fixed), stateBudgets(gate)];
+  if (budget === undefined) return findings;
+  return budget.tone === 'failure' && findings[0]?.tone !== 'failure' ? [budget, ...findings] : [...findings, budget];
+}
+
+function stateFindings(stated: Plan, fixed: Plan): readonly Statement[] {
   const worst = findProblem(stated);
   const [ranked, remaining] = [listRanked(stated), listRanked(fixed)];
   const further = listFurtherChanges(stated);
