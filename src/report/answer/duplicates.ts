@@ -96,10 +96,13 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string):
 }
 
 /** Without a rate, the duplicates of one crash. */
-const describeEach = ({ count, per, flag }: Interruption, isAlone: boolean): Text => [
+const describeEach = ({ count, per, flag, isOfAllTraffic }: Interruption, isAlone: boolean): Text => [
   `${isAlone ? sentenceCase(count) : `In addition, ${count}`} ${per} (`,
   flag,
   ').',
+  ...(isOfAllTraffic
+    ? [' That is for one instance that carries all the traffic (', { code: '--instances' }, ').']
+    : []),
 ];
 
 function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefined, most = Infinity): string {

@@ -15,6 +15,8 @@ export interface Interruption {
   readonly count: string;
   /** Such as `per crash`. */
   readonly per: string;
+  /** The count assumes that one instance carries all the traffic. */
+  readonly isOfAllTraffic?: boolean;
   /** What gives the daily count. */
   readonly flag: Inline;
 }
@@ -22,7 +24,7 @@ export interface Interruption {
 const printAbout = (count: number): string =>
   count < 1 ? 'fewer than 1' : `about ${printEstimate(Number(Math.round(count).toPrecision(3)), '1')}`;
 
-type Count = Pick<Interruption, 'source' | 'mean' | 'count' | 'per'>;
+type Count = Pick<Interruption, 'source' | 'mean' | 'count' | 'per' | 'isOfAllTraffic'>;
 
 function countOnQueue({ profile }: Plan): Count | undefined {
   const source = { profile: withValues(profile, { 'consumer.crashRate': 1 }), metric: 'crash.duplicates' } as const;
@@ -45,7 +47,13 @@ function countOnLog({ figures, profile }: Plan): Count | undefined {
   // A system that reads the log itself resumes from its own checkpoints, not from the commits of a client.
   const isUnknown = hasTrait(profile, 'effect', 'own-consumer') && !isStated(profile, 'consumer.commitInterval');
   if (mean === undefined || isUnknown) return undefined;
-  const counted = { source: { profile, metric: 'rebalance.replayMean' }, mean, count: printAbout(mean) };
+  const metric = 'rebalance.replayMean';
+  const isOfAllTraffic =
+    isOpen(profile, 'consumer.instances') &&
+    (isOpen(profile, 'source.partitions') || inputNumber(profile, 'source.partitions') > 1) &&
+    evaluateProfile(withValues(profile, { 'consumer.instances': 2, 'source.partitions': 2 })).read(metric) <
+      evaluateProfile(withValues(profile, { 'source.partitions': 2 })).read(metric);
+  const counted = { source: { profile, metric }, mean, count: printAbout(mean), isOfAllTraffic };
   const { source } = profile.systems ?? {};
   // Such a client has no commit rule, so the interval is a guess, and nothing saves a checkpoint before a rebalance.
   if (
