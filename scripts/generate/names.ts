@@ -13,6 +13,7 @@ const names = v.array(
     note: v.exactOptional(v.pipe(text, v.endsWith('.', 'must end with a period'))),
     traits: v.exactOptional(v.array(v.picklist(systemTraits))),
     sets: v.exactOptional(v.record(inputPath, scalar)),
+    service: v.exactOptional(id),
     deliversTo: v.exactOptional(v.array(id)),
   }),
 );

@@ -2,6 +2,7 @@ import { InputError } from '../errors/input-error.ts';
 import {
   databaseOf,
   designOf,
+  findEngine,
   findStore,
   type Plan,
   type Step,
@@ -51,7 +52,7 @@ function hasCode(plan: Plan, target: DdlTarget, side: Side): boolean {
 
 /** The requested store, or else the profile's, if there is code for the design in it. */
 export function chooseTarget(plan: Plan, requested: DdlTarget | undefined, side: Side): DdlTarget {
-  const stated = findStore(readStoreName(plan, side))?.id;
+  const stated = findEngine(readStoreName(plan, side))?.id;
   const target = requested ?? ddlTargets.find((id) => id === stated) ?? 'steps';
   return hasCode(plan, target, side) ? target : 'steps';
 }
@@ -59,7 +60,7 @@ export function chooseTarget(plan: Plan, requested: DdlTarget | undefined, side:
 /** A script is often piped into a client, so it must not turn into words because a store was left out. */
 export function requireStore(plan: Plan, requested: DdlTarget | undefined, { short }: DdlOptions): void {
   if (requested !== undefined || plan.profile.inputs.has('inbox.store')) return;
-  if (findStore(readStoreName(plan, 'consumer')) !== undefined) return;
+  if (findEngine(readStoreName(plan, 'consumer')) !== undefined) return;
   if (plan.profile.systems?.effect?.unchecked !== undefined && listSpecs(plan, 'consumer').length === 0) return;
   // --short rejects every target but SQL.
   const [targets, alternative] =
@@ -82,7 +83,7 @@ export function explainSteps(plan: Plan, requested: DdlTarget | undefined): read
     return [];
   if (listSpecs(plan, 'consumer').length === 0 && designOf(plan.selected).hasUniqueRow !== true) return [];
   const [name, database] = [requested ?? readStoreName(plan, 'consumer'), databaseOf(plan.profile)];
-  const store = name === database?.id ? database : findStore(name);
+  const store = name === database?.id ? database : findEngine(name);
   const reason =
     store === undefined ? 'The profile names no known database' : `There is no code for this design on ${store.name}`;
   return [`${reason}, so the handler steps are given in words. Use --for postgres or --for mysql for SQL.`];

@@ -373,6 +373,7 @@ export const savedPlanSchema = v.object({
   version,
   profile,
   figures,
+  systems: v.exactOptional(v.array(v.pick(system, ['role', 'id', 'name']))),
   designs: v.array(v.pick(design, ['stores', 'writes'])),
   recommendation: v.object(namedDesign),
   assessment: v.exactOptional(v.object(namedDesign)),

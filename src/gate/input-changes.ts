@@ -14,7 +14,8 @@ export function inputChanges(base: Profile, head: Profile): InputChange[] {
 }
 
 function counting(profile: Profile, path: string): ResolvedInput | undefined {
-  return applies(profile, path) ? profile.inputs.get(path) : undefined;
+  const input = profile.inputs.get(path);
+  return applies(profile, path) && !input?.followsWindow ? input : undefined;
 }
 
 /** Records from configuration files include their lines, which move when another service's part of the file is edited. */

@@ -22,6 +22,7 @@ import {
   type ResolvedInput,
   type Role,
   roles,
+  systemNames,
 } from '../model/inputs.ts';
 import { loadProfile, noSources } from '../profile/index.ts';
 import { migratePath, migrateTie, migrateValue } from '../profile/migration.ts';
@@ -45,7 +46,7 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
   if (problem !== undefined)
     return { ok: false, message: `invalid saved plan: ${problem}`, expected: 'an unmodified JSON plan' };
   const { version, figures, recommendation, assessment, findings, accepted } = reading.document;
-  const profile = profileOf(reading.document.profile);
+  const profile = profileOf(reading.document);
   const again = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
   // The nodes of the service decide which of the saved prices leads.
   const pricing = again?.profile.pricing;
@@ -112,16 +113,25 @@ function figureOf({ value, unit, label, bound, grows }: SavedPlanDocument['figur
   return { value, label, ...(isUnit(unit) ? { unit } : {}), ...(bound && { bound }), ...(grows && { grows }) };
 }
 
-function profileOf({ name, description, inputs }: SavedPlanDocument['profile']): Profile {
+/** The input has only the id of the system. The product that was named, which can decide a price, shows in its name. */
+function findProduct({ systems = [] }: SavedPlanDocument): string | undefined {
+  const saved = systems.find(({ role }) => role === 'effect');
+  return saved && systemNames.find(({ name, system }) => name === saved.name && system === saved.id)?.words[0];
+}
+
+function profileOf(document: SavedPlanDocument): Profile {
+  const { name, description, inputs } = document.profile;
   const resolved = new Map<string, ResolvedInput>();
   for (const [savedPath, { value, range, written, origin }] of Object.entries(inputs)) {
     const path = migratePath(savedPath);
+    const alias = path === 'effect.system' ? findProduct(document) : undefined;
     resolved.set(path, {
       path,
       value: migrateSavedValue(path, value),
       written: migrateValue(path, written),
       origin,
       ...(range && { range }),
+      ...(alias !== undefined && { alias }),
     });
   }
   return {

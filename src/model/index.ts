@@ -133,6 +133,7 @@ export type { DeclaredTable, TableColumn, TableIndex, ValuePattern } from './sch
 export type { SqlType } from './schema/sql-types.ts';
 export {
   databaseOf,
+  findEngine,
   findStore,
   growsByItself,
   modelledStores,
@@ -177,3 +178,4 @@ export { hasAgeColumn, hasAgeIndex, hasLibraryLayout, isSameName } from './schem
 export { missesOnlyTimeouts } from './delivery/unknown-delays.ts';
 export { listCoveredDelays } from './plan/covered.ts';
 export { growingCounts } from './recommend/preset-counts.ts';
+export { followsWindow, shareWindow } from './tables/shared-window.ts';

@@ -12,6 +12,8 @@ const input = v.object({
   range: v.exactOptional(v.object({ low: v.number(), high: v.number(), likely: v.exactOptional(v.number()) })),
   written: v.string(),
   alias: v.exactOptional(v.string()),
+  followsWindow: v.exactOptional(v.literal(true)),
+  growth: v.exactOptional(v.object({ factor: v.number(), least: v.number() })),
   origin,
 });
 

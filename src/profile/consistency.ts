@@ -1,4 +1,4 @@
-import { findStore } from '../model/index.ts';
+import { findEngine } from '../model/index.ts';
 import type { CommitRule, NamedSystem } from '../model/inputs.ts';
 import { printQuantity, type Unit } from '../units/index.ts';
 import type { Fault } from '../errors/input-error.ts';
@@ -117,7 +117,7 @@ function lengthOfFixed(merged: ReadonlyMap<string, Statement>, layers: readonly 
 /** A key that the unique index of the store refuses. */
 function tooLongAKey(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const [store, type, length] = ['inbox.store', 'inbox.key.type', 'inbox.key.length'].map((path) => merged.get(path));
-  const model = findStore(store?.value);
+  const model = findEngine(store?.value);
   const limit = model?.longestKey;
   if (store === undefined || length === undefined || limit === undefined || !variable.includes(type?.value)) return [];
   if (numberOf(length, 'low') <= limit) return [];

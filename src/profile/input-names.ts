@@ -1,10 +1,11 @@
 import { quoteForShell } from '../errors/shell-word.ts';
-import { hasOneWindow, inputAt, type Profile } from '../model/inputs.ts';
+import { hasOneWindow, inputAt, isExplicit, type Profile } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 import { findShortNameOf, readSourceKind, type ShortName } from './short-names.ts';
 
 function findName(path: string, profile: Profile | undefined): ShortName | undefined {
-  const isWindow = path === 'inbox.shortWindow.length' && profile !== undefined && hasOneWindow(profile);
+  const isWindow =
+    path === 'inbox.shortWindow.length' && profile !== undefined && hasOneWindow(profile) && isExplicit(profile, path);
   return findShortNameOf(isWindow ? 'inbox.window' : path, readSourceKind(profile));
 }
 

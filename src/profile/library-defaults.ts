@@ -1,5 +1,5 @@
 import type { Fault } from '../errors/input-error.ts';
-import { findStore, listDesignsNamed, showsCleanup } from '../model/index.ts';
+import { findEngine, listDesignsNamed, showsCleanup } from '../model/index.ts';
 import { inputAt, type Library, listRecords, type Origin, type Profile, type TableSection } from '../model/inputs.ts';
 import { findLibrary, libraries, recognizeTable } from '../systems/libraries.ts';
 import { nearest } from '../units/index.ts';
@@ -66,7 +66,7 @@ const addedBy: Readonly<Record<string, RegExp>> = {
 
 function listValues(library: Library, said: Layer): Readonly<Record<string, string>> {
   const { section, table, defaults, defaultsOn } = library;
-  const [own, effect] = [`${section}.store`, 'effect.system'].map((path) => findStore(said.get(path)?.value));
+  const [own, effect] = [`${section}.store`, 'effect.system'].map((path) => findEngine(said.get(path)?.value));
   // A handler that writes to a cache still has the table in a database.
   const store =
     own?.id ?? (effect?.transactions === false ? undefined : findOwnStore(said.get('effect.system'))) ?? library.store;

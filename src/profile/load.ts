@@ -10,6 +10,7 @@ import {
   type Profile,
   type ResolvedInput,
 } from '../model/inputs.ts';
+import { findEngine, shareWindow } from '../model/index.ts';
 import { selectSource } from '../systems/clients.ts';
 import { foreignCommitRule, inconsistencies, nothingGiven } from './consistency.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
@@ -107,7 +108,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const named = withTypedNames(systems.named, request.flags ?? []);
   const [, ...replacedBudgets] = written.flatMap((layer) => layer.get('budgets') ?? []);
   const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];
-  return {
+  return shareWindow({
     ...withMeasuredWindow(withoutOutdated(withStatedCapacity(profileOf(merged, spoken, named, request.base)))),
     ...(systems.framework && { framework: systems.framework }),
     ...(systems.unnamedQueue && { unnamedQueue: systems.unnamedQueue }),
@@ -116,7 +117,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
     ...prices,
     ...(replacedBudgets.length > 0 && { replacedBudgets }),
     ...(ignoredQueues.length > 0 && { ignoredQueues }),
-  };
+  });
 }
 
 /** What a request states, without defaults. Errors are left to `loadProfile`. */
@@ -300,7 +301,9 @@ function withoutUnknown(layer: Layer, said: Layer): Layer {
 function layerOfSettings(inputs: ReadonlyMap<string, SettingsValue>, others: Layer): Layer {
   const counting = [...inputs.values()].filter(({ onlyWhen }) => {
     const value = onlyWhen === undefined ? undefined : others.get(onlyWhen.path)?.value;
-    return onlyWhen === undefined || (typeof value === 'string' && onlyWhen.is.includes(value));
+    return (
+      onlyWhen === undefined || (typeof value === 'string' && onlyWhen.is.includes(findEngine(value)?.id ?? value))
+    );
   });
   return new Map(
     counting.map((input) => {

@@ -56,7 +56,10 @@ const rejectMultiple = (drain: Statement): Fault => ({
 /** A stated processing time replaces the drain rate of a preset. A provider's limit stays if it is the lower one. */
 export function withStatedCapacity(profile: Profile): Profile {
   const drain = profile.inputs.get(drainInput);
-  if (drain?.origin.kind !== 'preset' || precedenceOf(profile, 'consumer.workTime') <= precedenceOf(profile, drainInput))
+  if (
+    drain?.origin.kind !== 'preset' ||
+    precedenceOf(profile, 'consumer.workTime') <= precedenceOf(profile, drainInput)
+  )
     return profile;
   const without = withValues(profile, { [drainInput]: undefined });
   const limit = drain.growth === undefined ? Number(drain.value) : Infinity;

@@ -1,6 +1,6 @@
 import type { Fault } from '../errors/input-error.ts';
 import { findStore } from '../model/index.ts';
-import { inputAt, type Profile, type ResolvedInput } from '../model/inputs.ts';
+import { findChoice, inputAt, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import type { Layer } from './merge.ts';
 import { migrateValue } from './migration.ts';
 import { convertPeak } from './peak-rate.ts';
@@ -21,11 +21,11 @@ export function resolveAssignment({ path: key, text }: Assignment): Assignment {
   const [short, path] = [findShortName(key), resolveKey(key)];
   if (short?.name === 'window' && text.trim().toLowerCase() === 'forever') return keptForever;
   // `store: pg` means what `database: pg` does.
-  const store = short?.name === 'store' && !findStore(text) ? findSpelledStore(text) : undefined;
+  const store = path.endsWith('.store') && !findStore(text) ? findSpelledStore(text) : undefined;
   if (store !== undefined) return { path, text: store };
   const input = short && inputAt(path);
-  const synonyms = new Map(Object.entries((input?.kind === 'choice' && input.synonyms) || {}));
-  return resolveSystemAlias({ path, text: synonyms.get(text.trim()) ?? migrateValue(path, text) });
+  const word = input?.kind === 'choice' ? findChoice(text.trim(), input) : undefined;
+  return resolveSystemAlias({ path, text: word ?? migrateValue(path, text) });
 }
 
 /**

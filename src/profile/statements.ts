@@ -146,8 +146,9 @@ class StatementReader {
     const reading = isPeakRate || factor ? accepted(1, written(tree)) : readValue(current, declaration, tree);
     if (reading.ok) {
       const { value, range } = reading;
-      // In a profile of 0.4.0, at-least-once can stand for a provider's key. Its synonym never does.
-      const text = current === 'design' && written(given).trim() === 'none' ? 'none' : reading.written;
+      // In a profile of 0.4.0, at-least-once can stand for a provider's key. Its synonyms never do.
+      const isNone = current === 'design' && value === 'at-least-once' && written(given).trim() !== value;
+      const text = isNone ? 'none' : reading.written;
       const origin = this.#provenance.origin(tree.position);
       const where = this.#provenance.where(tree.position, path);
       this.#deprecations.push(

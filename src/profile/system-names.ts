@@ -18,7 +18,7 @@ export function listSystemsNamed(
   ];
 }
 
-/** The store that a word spells, such as `pg`. A product is left as it is, because its plans have been released. */
+/** The store that a word spells, such as `pg`. A product keeps its name, which tells it from the database. */
 export function findSpelledStore(word: string): string | undefined {
   const spellings = listMeanings(word).filter(({ name }) => name === undefined);
   return listSystemsNamed(word, spellings).find((id) => findStore(id));

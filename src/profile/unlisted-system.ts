@@ -11,15 +11,19 @@ import { editDistance } from '../units/expectation.ts';
 /** The error for a name that leads to no system in this role. It asks, because a guessed class gives a false plan. */
 export function describeUnlistedSystem({ written: name, place, origin }: Statement, role: Role): Fault {
   const key = nameKey(`${role}.system`);
-  const { question, note } = findQuestion(name, role) ?? {};
+  const { question, note, sets = {} } = findQuestion(name, role) ?? {};
   if (question !== undefined) {
     const { part, choices } = question;
+    const [flag, implied] = [retypeFlag(origin, choices[0] ?? ''), Object.entries(sets)];
     return {
       place,
       given: name,
       message: `"${name}" ${note?.slice(0, -1) ?? `does not say which ${part} you use`}`,
       expected: `its ${part}: ${choices.join(', ')}`,
-      example: retypeFlag(origin, choices[0] ?? '') ?? `{${key}: '${choices[0]}'}`,
+      example:
+        flag === undefined
+          ? `{${[`${key}: '${choices[0]}'`, ...implied.map((entry) => entry.join(': '))].join(', ')}}`
+          : [flag, ...implied.map((entry) => `--set ${entry.join('=')}`)].join(' '),
     };
   }
   const known = findSystem(listSystemsNamed(name)[0] ?? '')?.name;

@@ -1,3 +1,4 @@
+import { followsWindow } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
 import { nameKey } from './input-names.ts';
 import { shortNames } from './short-names.ts';
@@ -20,7 +21,8 @@ export function assignKeys<Each extends Line>(
   profile: Profile,
 ): readonly (Each & { readonly key: string })[] {
   const valueAt = (path: string): unknown => lines.find((line) => line.path === path)?.value;
-  const [window, short] = [valueAt('inbox.window'), valueAt(shortWindow)];
+  const window = valueAt('inbox.window');
+  const short = valueAt(shortWindow) ?? (followsWindow(profile) ? window : undefined);
   const isShared = window !== undefined && sharesWindow(valueAt('design') ?? profile.inputs.get('design')?.value);
   return lines
     .filter(({ path }) => !(path === shortWindow && isShared && short === window))

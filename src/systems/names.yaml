@@ -6,7 +6,8 @@
 #   name        the product, which reports print. An entry without one is only another spelling of the id.
 #   note        what differs from the record, as a sentence. In a question, it is the error, and follows the name.
 #   traits      added to those of the record
-#   sets        inputs that the name of a source implies
+#   service     its price list, which `cost` selects if it names the provider
+#   sets        inputs that the name of a source implies. In a question, the example states them.
 #   deliversTo  the brokers that the messages of a product can pass through, as in a record
 #   question    for a name that can mean several systems
 #   keys        for a dedup store that no other instance can read
@@ -144,6 +145,7 @@
       words: [aurora-postgresql, aurora-postgres, aurora-pg]
       note: &own-storage Its storage layer differs, so its IOPS do too.
       traits: [elastic-storage]
+      service: aws-aurora
     - { name: RDS for PostgreSQL, words: [rds-postgresql, rds-postgres, rds-for-postgresql] }
     - { name: Cloud SQL for PostgreSQL, words: [cloud-sql-postgresql, cloud-sql-postgres, cloud-sql-for-postgresql] }
     - { name: Azure Database for PostgreSQL, words: [azure-database-for-postgresql] }
@@ -158,7 +160,7 @@
   as: MySQL
   names:
     - { name: MariaDB, words: [mariadb] }
-    - { name: Aurora MySQL, words: [aurora-mysql], note: *own-storage, traits: [elastic-storage] }
+    - { name: Aurora MySQL, words: [aurora-mysql], note: *own-storage, traits: [elastic-storage], service: aws-aurora }
     - { name: RDS for MySQL, words: [rds-mysql, rds-for-mysql] }
     - { name: RDS for MariaDB, words: [rds-mariadb, rds-for-mariadb] }
     - { name: Cloud SQL for MySQL, words: [cloud-sql-mysql, cloud-sql-for-mysql] }
@@ -299,7 +301,7 @@
   names: [{ words: [planetscale] }]
 - question:
     { role: source, part: trigger, choices: [sqs, sqs-fifo, kinesis, dynamodb-streams, kafka, eventbridge, webhook] }
-  names: [{ words: [lambda] }]
+  names: [{ words: [lambda], sets: { consumer.framework: lambda } }]
 - question: { role: source, part: trigger, choices: [service-bus, event-hubs, azure-storage-queues, pubsub, webhook] }
   names: [{ words: [functions, function] }]
 - question: { role: source, part: trigger, choices: [pubsub-push, pubsub, cloud-tasks, webhook] }

@@ -20,7 +20,11 @@ describe('a diff of two plans', () => {
 
   it('tells the inputs that changed, and not those that are only written otherwise', () => {
     const { inputs } = diffOf(profileWith(), profileWith({ 'inbox.window': '168 h', 'workload.throughput': '4k/s' }));
-    expect(inputs).toMatchObject([{ path: 'workload.throughput', base: { value: 2000 }, head: { value: 4000 } }]);
+    expect(inputs).toMatchObject([
+      { path: 'workload.throughput', base: { value: 2000 }, head: { value: 4000 } },
+      // The preset drains at three times the throughput.
+      { path: 'consumer.drainRate', base: { value: 6000 }, head: { value: 12_000 } },
+    ]);
   });
 
   it('tells figures absolutely and as a share of the base', () => {

@@ -53,7 +53,7 @@ describe('the JSON Schema of a profile', () => {
     if (declaration.kind === 'choice')
       expect(part?.['enum']).toEqual([
         ...declaration.choices,
-        ...(path === 'design' ? ['inbox', 'offsets', 'none'] : []),
+        ...(path === 'design' ? ['inbox', 'offsets', 'none', 'unique-key', 'upsert'] : []),
       ]);
     if (declaration.kind === 'quantity') expect(part?.['examples']).toEqual([declaration.example]);
   });

@@ -3,7 +3,17 @@ import type { DesignContext } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { inputs, type QuantityPath } from '../inputs/index.ts';
-import { applies, choice, drainInput, flag, hasPresetLimit, isOpen, type Profile, quantity, type Values } from '../inputs/profile.ts';
+import {
+  applies,
+  choice,
+  drainInput,
+  flag,
+  hasPresetLimit,
+  isOpen,
+  type Profile,
+  quantity,
+  type Values,
+} from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import type { Change, Choice } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';

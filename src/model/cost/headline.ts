@@ -5,7 +5,7 @@ import { headlineFigures } from '../evaluation/causes.ts';
 import { findInstance, GiB, type Instance, isDatabaseServer, type Service, usableFraction } from '../inputs/prices.ts';
 import { choice, type Profile, text } from '../inputs/profile.ts';
 import type { PlanSnapshot } from '../results/diff.ts';
-import { findStore, keysAreSeparate, storeOf } from '../stores/index.ts';
+import { findStore, findStoreProduct, keysAreSeparate, storeOf } from '../stores/index.ts';
 import { billing } from './billing-figures.ts';
 
 type PriceMetric = 'cost.monthly' | 'cost.usageMonthly';
@@ -57,7 +57,7 @@ function joinsCache(priced: Priced): boolean {
 function hasSeparateStore(profile: Profile): boolean {
   if (!keysAreSeparate(profile)) return false;
   const [store, effect] = [storeOf(profile), text(profile, 'effect.system')];
-  if (findStore(effect) === store) return false;
+  if (findStore(effect) === store && findStoreProduct(profile) === undefined) return false;
   return store.medium === 'memory' || (effect !== undefined && choice(profile, 'effect.kind') !== 'external-call');
 }
 

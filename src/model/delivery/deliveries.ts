@@ -1,4 +1,13 @@
-import { choice, chosen, type DerivedInput, flag, isOpen, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  chosen,
+  type DerivedInput,
+  flag,
+  isFunction,
+  isOpen,
+  type Profile,
+  quantity,
+} from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 
 /** Tolerates floating-point error: 0.3 s is three times 0.1 s. */
@@ -203,6 +212,7 @@ export const holdPaths = [
   'consumer.workTime',
   'consumer.slowShare',
   'consumer.slowTime',
+  'consumer.framework',
   'consumer.functionTimeout',
   'consumer.timeLimit',
   'practices.progress',
@@ -215,7 +225,7 @@ export const acknowledgesFirst = (profile: Profile): boolean => chosen(profile, 
 export function callTime(profile: Profile, work: number): number {
   const timeout = quantity(profile, 'consumer.functionTimeout');
   // A function reports on its whole batch at once.
-  const batch = (timeout === undefined ? settledTogether(profile) : quantity(profile, 'consumer.batch')) || 1;
+  const batch = (isFunction(profile) ? quantity(profile, 'consumer.batch') : settledTogether(profile)) || 1;
   const others = batch > 1 ? (batch - 1) * meanWorkTime(profile) || 0 : 0;
   return Math.min(work + others, timeout ?? Infinity, quantity(profile, 'consumer.timeLimit') ?? Infinity);
 }

@@ -1,6 +1,15 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, chosen, flag, isStated, quantity, type DerivedInput, type Profile } from '../inputs/profile.ts';
+import {
+  choice,
+  chosen,
+  flag,
+  isFunction,
+  isStated,
+  quantity,
+  type DerivedInput,
+  type Profile,
+} from '../inputs/profile.ts';
 import { acknowledgesFirst, bareIntervals, intervalOf, intervalPaths, readList } from './deliveries.ts';
 import { keepsDeadLetters } from './loss.ts';
 import { limit } from './redelivery.ts';
@@ -10,10 +19,10 @@ import { findBatchInput } from './runs.ts';
 export function retriesBatch(profile: Profile): boolean {
   const [scope, acknowledge] = [chosen(profile, 'consumer.retryScope'), chosen(profile, 'consumer.acknowledge')];
   if (scope !== undefined) return scope === 'batch';
-  const isFunction = profile.inputs.has('consumer.functionTimeout') || profile.inputs.has('consumer.poisonBatch');
-  const size = quantity(profile, isFunction ? findBatchInput(profile) : 'consumer.batch');
-  if (choice(profile, 'source.kind') === 'log') return size === undefined ? isFunction : size > 1;
-  return (size ?? 1) > 1 && (acknowledge === undefined ? isFunction : acknowledge === 'batch');
+  const isInvoked = isFunction(profile) || profile.inputs.has('consumer.poisonBatch');
+  const size = quantity(profile, isInvoked ? findBatchInput(profile) : 'consumer.batch');
+  if (choice(profile, 'source.kind') === 'log') return size === undefined ? isInvoked : size > 1;
+  return (size ?? 1) > 1 && (acknowledge === undefined ? isInvoked : acknowledge === 'batch');
 }
 
 /** A failure rolls a transaction back. Any other effect is assumed to have happened before the error. */
@@ -69,6 +78,7 @@ const scopePaths = [
   'consumer.acknowledge',
   'consumer.batch',
   'consumer.fetch',
+  'consumer.framework',
   'consumer.functionTimeout',
   'consumer.poisonBatch',
 ] as const;

@@ -1,6 +1,6 @@
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
-import { choice, isStated, quantity } from '../inputs/profile.ts';
+import { choice, isExplicit, quantity } from '../inputs/profile.ts';
 import type { NamedDesign } from '../results/plan.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
@@ -35,7 +35,7 @@ function needsStateStore({ profile, value }: DesignContext): boolean {
   if (choice(profile, 'effect.kind') !== 'broker-write') return false;
   const resends = value('duplicates.upstreamResend') ?? quantity(profile, 'producer.upstreamHorizon') ?? 0;
   const republishes = value('duplicates.outboxRelay') ?? Number(usesOutbox(profile));
-  return resends + republishes > 0 || isStated(profile, 'inbox.shortWindow.length');
+  return resends + republishes > 0 || isExplicit(profile, 'inbox.shortWindow.length');
 }
 
 /** Every design and combination, in the order of a comparison. */

@@ -1,11 +1,11 @@
-import { printEstimate } from '../../units/index.ts';
+import { printEstimate, printQuantity } from '../../units/index.ts';
 import { countDuplicates, describeCure, listCures, toValues } from '../capacity/cure.ts';
 import { listShortfalls } from '../capacity/feasibility.ts';
 import { describeSmallerValues } from '../capacity/remedies.ts';
 import { publishesOnly } from '../delivery/relay.ts';
-import { designOf } from '../designs/index.ts';
+import { designOf, hasShortWindow } from '../designs/index.ts';
 import { inputAt } from '../inputs/index.ts';
-import type { Profile } from '../inputs/profile.ts';
+import { type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import type { Correction, Cure } from '../results/cure.ts';
@@ -14,6 +14,7 @@ import type { Change, Choice } from '../results/plan.ts';
 import { createRuleContext, type Rule, type RuleContext } from '../rules/rule.ts';
 import { applyRule, type Judged } from '../rules/scope.ts';
 import { proposeCleanup } from '../rules/uncleaned.ts';
+import { followsWindow, shortWindowInput } from '../tables/shared-window.ts';
 
 type Option = Cure['options'][number];
 
@@ -60,6 +61,20 @@ function describeValue(profile: Profile, input: string, value: number | string |
   return `set ${input} to ${isQuantity ? printEstimate(value, declaration.unit) : String(value)}`;
 }
 
+/** A fix that moves the keys keeps their window. In the effect's database, the planner would choose another. */
+function keepWindow(finding: Judged, { profile }: RuleContext): Judged {
+  const { proposed = {}, advice } = finding;
+  const window = quantity(profile, shortWindowInput);
+  if (window === undefined || !followsWindow(profile) || !('inbox.store' in proposed)) return finding;
+  const { context, choice } = reconfigure(profile, proposed);
+  if (followsWindow(context.profile) || !hasShortWindow(choice.selected)) return finding;
+  return {
+    ...finding,
+    proposed: { ...proposed, [shortWindowInput]: window },
+    advice: `${advice} To keep your window, set ${shortWindowInput} to ${printQuantity(window, 's')}.`,
+  };
+}
+
 /** The values that the rule proposes, if a plan with them no longer has the finding. */
 function testProposal(
   { proposed = {}, level, message, advice }: Judged,
@@ -91,5 +106,9 @@ function testCleanup(finding: Judged, rule: Rule, context: RuleContext): Fix | u
 export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
   const cure = listCures(context).find(({ rules }) => rules.includes(rule.id));
   if (cure !== undefined) return { fix: cure, advice: describeCure(cure) };
-  return testProposal(finding, rule, context) ?? testCleanup(finding, rule, context) ?? findRemedy(finding, context);
+  return (
+    testProposal(keepWindow(finding, context), rule, context) ??
+    testCleanup(finding, rule, context) ??
+    findRemedy(finding, context)
+  );
 }

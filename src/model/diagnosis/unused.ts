@@ -9,6 +9,7 @@ import {
   applies,
   chosen,
   hasOneWindow,
+  isFromPreset,
   isOpen,
   isTyped,
   withValues,
@@ -103,8 +104,16 @@ const listMissingHeads = ({ inputs }: Profile, input: string): readonly string[]
     (head) => input.startsWith(head.replace(/\w+$/, '')) && !input.endsWith('.table.name') && !inputs.has(head),
   );
 
+/** The rate still enters a count of retries, but no count of duplicates. */
+const isRemovedRetryRate = ({ evaluation }: Base, path: string): boolean =>
+  path === 'producer.retryRate' && evaluation.read('producer.removesRetries') === 1;
+
 function explain(base: Base, input: string): UnusedInput {
   const { profile } = base;
+  if (isRemovedRetryRate(base, input)) {
+    const owner = isFromPreset(profile, 'producer.idempotent') ? "the preset's" : 'the';
+    return { input, reason: `${owner} producer is idempotent, so its retries cause no duplicates` };
+  }
   if (input === 'source.messageSize' && publishesOnly(profile))
     return { input, reason: 'the outbox uses outbox.payload' };
   const condition = inputAt(input)?.onlyWhen;
@@ -139,7 +148,7 @@ function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (readByAll.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
     return true;
   if (path === 'consumer.framework')
-    return (chosen(profile, path) === 'lambda') === (chosen(profile, 'source.kind') === 'log');
+    return chosen(profile, path) === 'lambda' || chosen(profile, 'source.kind') !== 'log';
   if (path === 'inbox.window') return hasOneWindow(profile);
   // A cache node decides which price leads.
   if (path === 'cost.existing.instance') return findStatedNode(profile) !== undefined;
@@ -168,6 +177,7 @@ const matters = (base: Base, path: string): boolean =>
 function isUsed(base: Base, path: string): boolean {
   const { profile } = base;
   if (path === 'library') return profile.library !== undefined;
+  if (isRemovedRetryRate(base, path)) return false;
   if (!applies(profile, path) || listMissingHeads(profile, path).length > 0) return matters(base, path);
   if (isReadElsewhere(base, path) || matters(base, path)) return true;
   // No other value of a text or list can be made up, so one that a rule reads counts as checked.

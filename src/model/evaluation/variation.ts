@@ -1,6 +1,14 @@
 import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import { findDependencies, findDependents } from '../formula/dependencies.ts';
-import { drainInput, type InputValue, type Intermediate, type Profile, type ResolvedInput, scaleCapacity } from '../inputs/profile.ts';
+import {
+  drainInput,
+  type InputValue,
+  type Intermediate,
+  type Profile,
+  type ResolvedInput,
+  scaleCapacity,
+} from '../inputs/profile.ts';
+import { shareWindow, shortWindowInput } from '../tables/shared-window.ts';
 import { findIntermediate, inputNumber, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { isOfSelectedDesign } from './worksheet.ts';
@@ -13,6 +21,26 @@ interface Update {
   readonly index: number;
   /** It need not be read again while this stays the same. */
   readonly through: Intermediate | undefined;
+}
+
+/** An input whose value follows from a varied one. */
+interface Follower {
+  readonly input: VariedInput;
+  /** The index of the varied input. */
+  readonly leader: number;
+  readonly follow: (value: number) => number;
+}
+
+function listFollowers(inputs: Profile['inputs'], paths: readonly string[]): readonly Follower[] {
+  const [drain, short] = [inputs.get(drainInput), inputs.get(shortWindowInput)];
+  const followers: Follower[] = [];
+  const add = (input: ResolvedInput, path: string, follow: Follower['follow']): void => {
+    if (paths.includes(path)) followers.push({ input: { ...input }, leader: paths.indexOf(path), follow });
+  };
+  const growth = drain?.growth;
+  if (drain && growth) add(drain, 'workload.throughput', (rate) => scaleCapacity(growth, rate));
+  if (short?.followsWindow) add(short, 'inbox.window', (seconds) => seconds);
+  return followers;
 }
 
 /** The input values already read from a profile, in the order of its sheet. */
@@ -35,8 +63,7 @@ export class Variation {
   /** The varied inputs and those derived from them. */
   readonly changingInputs: readonly string[];
   readonly #varied: readonly VariedInput[];
-  /** A drain rate that follows the varied throughput. */
-  readonly #drain: VariedInput | undefined;
+  readonly #followers: readonly Follower[];
   readonly #sheet: Sheet;
   readonly #knownResults: Float64Array | undefined;
   readonly #inputs: number[];
@@ -62,16 +89,16 @@ export class Variation {
     });
     const inputs = new Map<string, ResolvedInput>(profile.inputs);
     for (const input of this.#varied) inputs.set(input.path, input);
-    const drain = inputs.get(drainInput);
-    this.#drain = drain?.growth && paths.includes('workload.throughput') ? { ...drain } : undefined;
-    if (this.#drain !== undefined) inputs.set(drainInput, this.#drain);
+    const shared = paths.includes('inbox.window') ? shareWindow({ ...profile, inputs }).inputs : inputs;
+    this.#followers = listFollowers(shared, paths);
+    for (const { input } of this.#followers) inputs.set(input.path, input);
     this.profile = { ...profile, inputs };
     // Setting an input can select other formulas: inbox.rowSize replaces the store's row model.
     const sheet = sheetOf(this.profile);
     this.#sheet = sheet;
     this.figures = sheet.figures;
     this.numbers = new Float64Array(sheet.figures.length);
-    this.changingInputs = withDerivedInputs(this.#drain ? [...paths, drainInput] : paths);
+    this.changingInputs = withDerivedInputs([...paths, ...this.#followers.map(({ input }) => input.path)]);
     this.#inputs =
       known?.sheet === sheet ? [...known.inputs] : sheet.inputs.map((name) => inputNumber(this.profile, name));
     this.#knownResults = known?.sheet === sheet ? known.results : undefined;
@@ -84,8 +111,8 @@ export class Variation {
   set(index: number, value: number): void {
     const input = this.#varied[index];
     if (input !== undefined) input.value = value;
-    if (this.#drain?.growth && input?.path === 'workload.throughput')
-      this.#drain.value = scaleCapacity(this.#drain.growth, value);
+    for (const follower of this.#followers)
+      if (follower.leader === index) follower.input.value = follower.follow(value);
   }
 
   /** The current value of a varied input, or NaN if it is not set. */

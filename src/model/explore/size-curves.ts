@@ -10,11 +10,11 @@ import { measureTables } from '../plan/headline.ts';
 import { plan, unprinted } from '../plan/plan.ts';
 import { type Configuration, configure, reconfigure } from '../recommend/configuration.ts';
 import { deployDesign } from '../recommend/deployment.ts';
-import { shortWindowInput } from '../recommend/fitting-window.ts';
 import { compareWith } from '../recommend/review.ts';
 import type { Headline } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { findFirstChange } from './first-change.ts';
+import { shortWindowInput } from '../tables/shared-window.ts';
 
 /** The designs at one throughput. They are named by what they store, so variants with the same tables count once. */
 export interface SizeStep {

@@ -1,8 +1,10 @@
 import { publishesOnly } from '../delivery/relay.ts';
 import { usesWindow } from '../designs/design.ts';
+import { hasShortWindow } from '../designs/index.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import { canRun, findPlainInbox } from '../recommend/alternative.ts';
 import { reconfigure } from '../recommend/configuration.ts';
+import { followsWindow } from '../tables/shared-window.ts';
 
 /**
  * The profile for a question about the window. The window sizes an inbox, so that design is selected if the planner
@@ -13,7 +15,8 @@ export function selectWindowSubject(profile: Profile, points: readonly Values[])
   const isIdle = (values: Values): boolean => {
     if (values['inbox.window'] === undefined || publishesOnly(profile) || profile.inputs.has('design')) return false;
     const { context, choice } = reconfigure(profile, values);
-    return !usesWindow(choice.selected) && canRun(context, findPlainInbox(profile));
+    const isUsed = usesWindow(choice.selected) || (hasShortWindow(choice.selected) && followsWindow(context.profile));
+    return !isUsed && canRun(context, findPlainInbox(profile));
   };
   return points.some(isIdle) ? withValues(profile, { design: 'inbox-table' }) : profile;
 }

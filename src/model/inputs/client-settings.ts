@@ -23,7 +23,7 @@ export const clientSettings = {
     kind: 'choice',
     choices: ['celery', 'lambda'],
     label: 'consumer framework',
-    note: 'A framework that acknowledges messages itself: Celery on a queue, or AWS Lambda on a log. Its defaults and requirements apply on any such broker, and any of its settings implies it.',
+    note: 'A framework that acknowledges messages itself: Celery on a queue, or AWS Lambda. Its defaults and requirements apply on any such broker, and any of its settings implies it.',
   },
   'consumer.requeuesKilled': {
     kind: 'switch',

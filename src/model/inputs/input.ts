@@ -36,6 +36,8 @@ export interface ChoiceInput<Word extends string = string> extends Described {
   readonly meanings?: Readonly<Record<Word, string>>;
   /** Everyday words for a choice. A short name accepts them; under a path they lead to a suggestion. */
   readonly synonyms?: Readonly<Record<string, Word>>;
+  /** The names that a report prints for a choice, with hyphens between the words. The help does not list them. */
+  readonly printedAs?: Readonly<Record<string, Word>>;
   /** The choices that can lose a message or apply it twice, in at least one design. */
   readonly unsafe?: readonly Word[];
   readonly default?: Word;
@@ -111,3 +113,16 @@ export type InputDeclaration =
   | ColumnListInput
   | RecordListInput
   | TieListInput;
+
+/** The words that a choice accepts. */
+export interface Vocabulary {
+  readonly choices?: readonly string[] | undefined;
+  readonly synonyms?: Readonly<Record<string, string>> | undefined;
+  readonly printedAs?: Readonly<Record<string, string>> | undefined;
+}
+
+/** The choice that a synonym stands for, or a name as a report prints it: `offsets + dedup table`. */
+export function findChoice(text: string, { choices = [], synonyms, printedAs }: Vocabulary): string | undefined {
+  const word = printedAs === undefined ? text : text.toLowerCase().replaceAll(/[\s+]+/g, '-');
+  return choices.includes(word) ? word : new Map(Object.entries({ ...synonyms, ...printedAs })).get(word);
+}

@@ -96,6 +96,8 @@ export interface Pricing {
   readonly family?: readonly Service[];
   /** Every service of the provider, if a provider was named. */
   readonly compared: readonly Service[];
+  /** The one of those that prices the effect's database, if that product has a price list of its own. */
+  readonly ofDatabase?: Service;
   /** The provider's other ways to bill the same store, such as provisioned instead of on demand. */
   readonly otherModes?: readonly Service[];
   /** Where the service was named, for messages. */

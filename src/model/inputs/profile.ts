@@ -12,6 +12,7 @@ import {
   type TextPath,
 } from './index.ts';
 import { printExact, type QuantityRange, type Unit } from '../../units/index.ts';
+import { listMeanings } from './names.ts';
 import type { Library } from './library.ts';
 import { type NamedSystem, type NamedSystems } from './system.ts';
 import type { Pricing } from './prices.ts';
@@ -82,6 +83,8 @@ export interface ResolvedInput {
   readonly isMeasured?: true;
   /** It was stated as `resend-window`, which `window` never replaces. */
   readonly outranksWindow?: true;
+  /** It was not stated, and repeats `inbox.window`. */
+  readonly followsWindow?: true;
   /** Present for a capacity that can grow with the throughput. */
   readonly growth?: Growth;
 }
@@ -98,7 +101,7 @@ export const drainInput = 'consumer.drainRate';
 /** A multiple such as `3x` stays as the user wrote it. A preset's does not, because it stops at the preset's own value. */
 export function withCapacity<Input extends ResolvedInput>(input: Input, value: number): Input {
   const declaration = inputAt(input.path);
-  const isRewritten = input.origin.kind === 'preset' && declaration?.kind === 'quantity';
+  const isRewritten = input.growth?.least !== 0 && declaration?.kind === 'quantity';
   return { ...input, value, ...(isRewritten && { written: printExact(value, declaration.unit) }) };
 }
 
@@ -186,7 +189,12 @@ export function applies<Path extends string>(profile: Profile, path: Checked<Pat
   const condition = inputAt(path)?.onlyWhen;
   if (condition === undefined) return true;
   const value = profile.inputs.get(condition.path)?.value;
-  return typeof value === 'string' && condition.is.includes(value.toLowerCase());
+  if (typeof value !== 'string') return false;
+  return (
+    condition.is.includes(value.toLowerCase()) ||
+    // A product stands for its engine.
+    (condition.path === 'inbox.store' && listMeanings(value).some(({ system = '' }) => condition.is.includes(system)))
+  );
 }
 
 /** A number that formulas read and that is computed from inputs, such as the sum of a list or a choice as 1 or 0. */
@@ -243,13 +251,15 @@ export const isGuessed = (profile: Profile, path: InputPath): boolean =>
 export const isStated = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   precedenceOf<string>(profile, path) >= precedences.preset;
 
-/** Whether this input itself is stated, as opposed to a measurement that it is calculated from. */
+/** Whether this input itself is stated, as opposed to another one that it is calculated from. */
 export const isExplicit = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
-  isStated<string>(profile, path) && profile.inputs.get<string>(path)?.isMeasured !== true;
+  isStated<string>(profile, path) && !isDerived(profile.inputs.get<string>(path));
+
+const isDerived = (input: ResolvedInput | undefined): boolean => (input?.isMeasured ?? input?.followsWindow) === true;
 
 /** Whether the user wrote this value for the planner, as opposed to a preset, a configuration file or a measurement. */
 export const isTyped = (input: ResolvedInput | undefined): boolean =>
-  input !== undefined && ['flag', 'file', 'program'].includes(input.origin.kind) && input.isMeasured !== true;
+  input !== undefined && ['flag', 'file', 'program'].includes(input.origin.kind) && !isDerived(input);
 
 /** Whether one statement of the user sets the windows of both the inbox and the dedup table of stored offsets. */
 export function hasOneWindow({ inputs: given }: Profile): boolean {
@@ -268,6 +278,10 @@ export function hasPresetLimit(profile: Profile): boolean {
   const drain = profile.inputs.get(drainInput);
   return drain?.origin.kind === 'preset' && !drain.growth && choice(profile, 'effect.kind') === 'external-call';
 }
+
+/** Whether the consumer is a serverless function, which its framework or its timeout says. */
+export const isFunction = (profile: Profile): boolean =>
+  chosen(profile, 'consumer.framework') === 'lambda' || profile.inputs.has('consumer.functionTimeout');
 
 /** The section of a profile that describes a table and its store. */
 export type TableSection = 'inbox' | 'outbox';

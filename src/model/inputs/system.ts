@@ -239,6 +239,7 @@ export interface SystemName {
   readonly traits?: readonly Trait[];
   readonly sets?: Readonly<Record<string, string | undefined>>;
   readonly deliversTo?: readonly string[];
+  readonly service?: string;
   readonly question?: { readonly role: Role; readonly part: string; readonly choices: readonly string[] };
   readonly keys?: 'in-process' | 'none';
 }

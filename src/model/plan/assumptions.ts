@@ -17,7 +17,7 @@ import { batchInput, isBusy, shardInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
 import { isOfRule } from '../rules/catalogue.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
-import { findStore, storeOf } from '../stores/index.ts';
+import { findStore, findStoreProduct, storeOf } from '../stores/index.ts';
 import { rowSizeBasis } from '../tables/row-size-basis.ts';
 import { listDecidingValues } from './preset-values.ts';
 import { withUsedDefaults } from './used-inputs.ts';
@@ -215,15 +215,29 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
 }
 
 /** How each product without a record of its own is planned. The record of an engine also covers its variants. */
-function listReadings({ profile }: Plan): readonly Assumption[] {
+function listReadings({ profile }: Plan, design: Design): readonly Assumption[] {
   const systems = { ...(!publishesOnly(profile) && { source: profile.unnamedQueue }), ...profile.systems };
-  return roles.flatMap((role) => {
+  const product = findStoreProduct(profile);
+  const note = product?.note === undefined ? '' : `. ${product.note.slice(0, -1)}`;
+  const ofStore: readonly Assumption[] =
+    product === undefined || design.tables.length === 0
+      ? []
+      : [
+          {
+            input: 'inbox.store',
+            text: `${product.name} is planned as ${storeOf(profile).name}${note}`,
+            weight: ranks.source,
+            isReading: true,
+          },
+        ];
+  const ofSystems = roles.flatMap((role): Assumption | readonly Assumption[] => {
     const [input, { name, unchecked, reading } = {}] = [`${role}.system` as const, systems[role]];
     const text = reading ?? (unchecked && `The ${unchecked} of your ${name} were not checked`);
     return text === undefined || findStore(profile.inputs.get(input)?.alias)
       ? []
       : { input, text, weight: ranks.source, isReading: true };
   });
+  return [...ofSystems, ...ofStore];
 }
 
 /** A graceful stop repeats nothing, so the count depends on which rebalances are crashes. */
@@ -333,7 +347,7 @@ const leastWeight = 0.1;
 export function weighAssumptions(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
   const ofPreset = listPresetValues(plan, design);
   return [
-    ...listReadings(plan),
+    ...listReadings(plan, design),
     ...listChoices(plan, design),
     ...listStops(plan),
     ...listPolls(plan),

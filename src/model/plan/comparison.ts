@@ -61,7 +61,7 @@ function nameRow(design: Design, figures: Headline): string {
 function findBill(plan: Plan, design: Design): number | undefined {
   if (listOwnTables(design).length > 0) return findResources(plan, design)?.totalMonthly ?? undefined;
   const base = (plan.cost?.totalMonthly ?? Number.NaN) - (plan.cost?.monthly ?? Number.NaN);
-  return design.hasUniqueRow || Number.isNaN(base) ? undefined : base;
+  return findKeyPlace(plan.profile, design) !== undefined || Number.isNaN(base) ? undefined : base;
 }
 
 /** A plan as stated, or with its fixes. */

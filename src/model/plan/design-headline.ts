@@ -6,6 +6,7 @@ import type { DesignResources } from '../results/cost.ts';
 import type { Headline, HeadlineFigure, HeadlineId } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { headlineDeclarations, measureTables } from './headline.ts';
+import { lacksKeyLoad } from './partial.ts';
 
 /** A plan sizes only one of several designs with the same tables. */
 export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
@@ -37,5 +38,7 @@ export function measureDesign(plan: Plan, design: Design): Headline {
     if (value === undefined) delete figures[id];
     else if (value !== figures[id]?.value) figures[id] = toFigure(id, value);
   }
+  // Writing the keys into the user's own rows has no price, which does not make it free.
+  if (figures.cost && lacksKeyLoad(plan.profile, design)) figures.cost = { ...figures.cost, bound: 'at-least' };
   return { design: name, ...figures };
 }

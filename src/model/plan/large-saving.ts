@@ -4,7 +4,6 @@ import { hasShortWindow } from '../designs/index.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { flag, type Profile } from '../inputs/profile.ts';
 import { configureFor, restate } from '../recommend/configuration.ts';
-import { shortWindowInput } from '../recommend/fitting-window.ts';
 import { batchInput } from '../recommend/scale.ts';
 import type { Correction } from '../results/cure.ts';
 import { countShards } from '../tables/load-settings.ts';
@@ -20,6 +19,7 @@ import {
 } from './expense.ts';
 import { measureTables, toSource } from './headline.ts';
 import { expandChange, isAsSafe, listChanges, proposeMode } from './savings.ts';
+import { shortWindowInput } from '../tables/shared-window.ts';
 
 /** A change within a design that saves enough for the summary. */
 export interface LargeSaving {

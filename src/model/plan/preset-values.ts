@@ -17,14 +17,16 @@ import type { Plan } from '../results/plan.ts';
 import { measureTables, toSource } from './headline.ts';
 
 /** What the heading and the steps of a summary already say, and what describes no amount. */
-const isDescribed = /^(?:workload\.throughput|inbox\.(?:window|store)|practices\..*|.*\.(?:system|kind|transactional))$/;
+const isDescribed =
+  /^(?:workload\.throughput|inbox\.(?:window|store)|practices\..*|.*\.(?:system|kind|transactional))$/;
 
 /** A figure that is this many times larger or smaller is another answer. */
 const decisiveRatio = 2;
 
 function readDefault(path: string): InputValue | undefined {
   const declaration = inputAt(path);
-  if (declaration?.kind !== 'quantity') return declaration && 'default' in declaration ? declaration.default : undefined;
+  if (declaration?.kind !== 'quantity')
+    return declaration && 'default' in declaration ? declaration.default : undefined;
   const parsed = parseQuantity(declaration.default ?? '', declaration.unit);
   return parsed.ok ? parsed.value : undefined;
 }

@@ -3,12 +3,12 @@ import { hasTable } from '../designs/design.ts';
 import { designOf, hasShortWindow } from '../designs/index.ts';
 import { isOpen, type Values, withValues } from '../inputs/profile.ts';
 import { findPlainInbox, haveSameTables, isInboxEnough } from '../recommend/alternative.ts';
-import { shortWindowInput } from '../recommend/fitting-window.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Plan } from '../results/plan.ts';
 import type { ComparedDesign, DesignComparison } from './comparison.ts';
 import { isClearlyCheaper, readExpense } from './expense.ts';
 import { plan, unprinted } from './plan.ts';
+import { shortWindowInput } from '../tables/shared-window.ts';
 
 /** The best alternative to the design that a summary advises. */
 export interface Rival {

@@ -12,15 +12,16 @@ import { type InputPath, isDuration } from '../inputs/index.ts';
 import { isDatabaseServer, type Pricing, type Service } from '../inputs/prices.ts';
 import { choice, findOwner, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
-import { findShorterResendWindow, shortWindowInput } from '../recommend/fitting-window.ts';
+import { findShorterResendWindow } from '../recommend/fitting-window.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { batchInput, canBatch } from '../recommend/scale.ts';
 import type { Saving, ServiceCost } from '../results/cost.ts';
 import type { Correction } from '../results/cure.ts';
-import { storeOf, findStore, keysAreSeparate } from '../stores/index.ts';
+import { storeOf, findEngine, findStore, keysAreSeparate } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { shortTable } from '../tables/short-window.ts';
 import { lacksKeyLoad } from './partial.ts';
+import { shortWindowInput } from '../tables/shared-window.ts';
 
 /** In USD per month. A smaller saving is not worth a change. */
 const smallestSaving = 1;
@@ -138,7 +139,7 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
     // A second SQL engine next to the one in use is not an alternative.
     if (inUse === undefined && isDatabaseServer(service) && isDatabaseServer(pricing.service)) return [];
     const store = service === pricing.service ? current : (inUse ?? service.stores[0] ?? current);
-    const hasTtl = findStore(store)?.ttl !== undefined;
+    const hasTtl = findEngine(store)?.ttl !== undefined;
     const inputs = new Map(profile.inputs);
     if (store !== current) for (const path of storeSpecific) inputs.delete(path);
     const { context, design } = replan(

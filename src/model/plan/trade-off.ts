@@ -6,12 +6,13 @@ import { hasShortWindow } from '../designs/index.ts';
 import { flag, isStated, quantity } from '../inputs/profile.ts';
 import { joinWords, lowerFirst } from '../inputs/template.ts';
 import { listOwnTables } from '../recommend/alternative.ts';
-import { findShorterResendWindow, shortWindowInput } from '../recommend/fitting-window.ts';
+import { findShorterResendWindow } from '../recommend/fitting-window.ts';
 import { partitionedTable } from '../tables/inbox.ts';
 import type { ComparedDesign } from './comparison.ts';
 import { type Expenses, isClearlyCheaper, type LoadMeasure, needsFarLess, needsLess, readExpense } from './expense.ts';
 import { measureChanged } from './large-saving.ts';
 import { isManageableInbox, type Rival } from './rival.ts';
+import { shortWindowInput } from '../tables/shared-window.ts';
 
 const isPartitioned = ({ tables }: Design): boolean => tables.includes(partitionedTable);
 

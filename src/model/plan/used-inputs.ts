@@ -3,6 +3,7 @@ import { isDefault, type Profile, type Values, withValues } from '../inputs/prof
 import type { Plan } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { hasFlatRowSize } from '../tables/row-size-basis.ts';
+import { unshareWindow } from '../tables/shared-window.ts';
 
 /**
  * The profile as reports list it, with no default that the plan does not use. The plan's own profile keeps the declared
@@ -25,7 +26,7 @@ export function withUsedDefaults({ profile, decisions }: Pick<Plan, 'profile' | 
     ...Object.fromEntries(replaced.map(({ input, value }) => [input, value])),
     ...Object.fromEntries(unused.filter((path) => isDefault(profile, path)).map((path) => [path, undefined])),
   };
-  return withValues(profile, values, 'default');
+  return withValues(unshareWindow(profile), values, 'default');
 }
 
 const listedAsUsed = [

@@ -7,11 +7,12 @@ import { isDefault, isOpen, isStated, type Profile, text, type Values, withValue
 import { addJobIndexes } from '../tables/cleanup-index.ts';
 import { usesMeasuredSize } from '../tables/row-size-basis.ts';
 import { chooseDesigns, recommendDesign, selectOnly, type DesignChoice } from './choice.ts';
-import { fitToServer, shortWindowInput } from './fitting-window.ts';
+import { fitToServer } from './fitting-window.ts';
 import { countPartitions, partitionInput } from './partitions.ts';
 import { growCounts, resetCounts } from './preset-counts.ts';
 import { dropConsumer } from './producer.ts';
 import { batchInput, type Scale, shardInput } from './scale.ts';
+import { followsWindow, shareWindow, shortWindowInput, unshareWindow } from '../tables/shared-window.ts';
 
 /** A profile with the planner's choices in it, evaluated. Everything that follows reads this one configuration. */
 export interface Configuration {
@@ -35,7 +36,8 @@ export function reopen(profile: Profile): Profile {
   const earlier = Object.entries(unchosen).filter(
     ([path, value]) => isDefault(profile, path) && profile.inputs.get(path)?.value !== value,
   );
-  return resetCounts(earlier.length === 0 ? profile : withValues(profile, Object.fromEntries(earlier), 'default'));
+  const open = earlier.length === 0 ? profile : withValues(profile, Object.fromEntries(earlier), 'default');
+  return shareWindow(resetCounts(open));
 }
 
 type Choose = typeof chooseDesigns;
@@ -62,6 +64,13 @@ function complete(open: Configuration, choose: Choose): Configuration {
 
 /** Chooses or assumes what the profile leaves open. */
 export function configure(stated: Profile): Configuration {
+  const open = reopen(stated);
+  if (!followsWindow(open)) return configureOpen(open);
+  const { choice } = configureOpen(unshareWindow(open));
+  return configureBy(open, () => choice);
+}
+
+function configureOpen(stated: Profile): Configuration {
   const own = configureBy(stated, chooseDesigns);
   if (own.choice.stated === undefined) return own;
   // A batch or shards can decide between designs, so those of the user's design must not.
@@ -71,7 +80,7 @@ export function configure(stated: Profile): Configuration {
 
 /** The same for one design, whether or not the planner would select it. */
 export const configureFor = (profile: Profile, design: Design): Configuration =>
-  configureBy(profile, () => selectOnly(design));
+  configureBy(reopen(profile), () => selectOnly(design));
 
 /** A batch comes before more partitions than a preset has, so its counts grow last. */
 function configureBy(stated: Profile, choose: Choose): Configuration {
@@ -83,7 +92,7 @@ function configureBy(stated: Profile, choose: Choose): Configuration {
 function chooseValues(stated: Profile, choose: Choose): Configuration {
   const withPartitions = ({ context }: Configuration, count: number): Configuration =>
     evaluate(withValues(context.profile, { [partitionInput]: count }, 'default'), choose);
-  const open = evaluate(reopen(stated), choose);
+  const open = evaluate(stated, choose);
   if (publishesOnly(open.context.profile)) return open;
   const most = countPartitions(open.context, open.choice.selected);
   if (most === 1) return complete(open, choose);

@@ -210,7 +210,7 @@ const cheapEnough: Criterion = {
         ? 'take {uniqueKey.bytes}'
         : 'grow by {uniqueKey.monthBytes} a month';
       return {
-        reason: `A unique key on your own rows is simpler, but would ${size}.`,
+        reason: `A unique key on your own rows is simpler, but a new one would ${size}. If they already have one on the event id, you need no inbox (--design unique-key).`,
         ...evidenceOf(context, 'uniqueKey.bytes', context.value('uniqueKey.limit')),
       };
     }

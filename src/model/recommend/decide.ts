@@ -1,8 +1,10 @@
 import { isCandidate, simplestFirst } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
+import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
 import { type Candidate, criteria, type Criterion, evidenceOf, explainCondition } from './criteria.ts';
 import { comparePrice } from './price.ts';
 
@@ -59,7 +61,8 @@ function isRival(context: DesignContext, design: Design, best: Ranked): boolean 
  * The design to recommend: the best by the criteria, unless a rival is clearly cheaper.
  * @param among the designs to choose from, the simplest first
  */
-export function decide(context: DesignContext, among: readonly Design[] = simplestFirst): Design {
+export function decide(stated: DesignContext, among: readonly Design[] = simplestFirst): Design {
+  const context = followsWindow(stated.profile) ? contextOf(unshareWindow(stated.profile)) : stated;
   const best = findBest(context, among);
   if (best === undefined) throw new Error('there is no candidate design');
   const losesTo = comparePrice(context, best.design);

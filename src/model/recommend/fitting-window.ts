@@ -8,8 +8,7 @@ import { shortTable, usualShortHours } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { chooseDesigns } from './choice.ts';
 import { chooseScale, describesServer, type Scale } from './scale.ts';
-
-export const shortWindowInput = 'inbox.shortWindow.length';
+import { shortWindowInput } from '../tables/shared-window.ts';
 
 /** The safe windows below the one that the size of a small inbox allows, the longest first. */
 function listShorterWindows({ profile, value }: DesignContext): readonly number[] {

@@ -2,7 +2,7 @@ import { isCandidate, listDesignsNamed } from '../designs/choices.ts';
 import { offered } from '../designs/condition.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { chosen, isStated, type ResolvedInput } from '../inputs/profile.ts';
+import { chosen, isExplicit, isStated, type ResolvedInput } from '../inputs/profile.ts';
 
 /**
  * Whether this is how 0.4.0 saved a provider's key with reconciliation: as `at-least-once`, with the window of its call
@@ -40,13 +40,13 @@ export function listStatedDesigns(context: DesignContext, name: string, recommen
   if (name === 'at-least-once') return [named.includes(recommended) ? recommended : designs.atLeastOnce];
   if (name === 'broker-transactions') {
     const hasStore =
-      isStated(profile, 'inbox.shortWindow.length') && isCandidate(context, designs.brokerTransactionsNarrow);
+      isExplicit(profile, 'inbox.shortWindow.length') && isCandidate(context, designs.brokerTransactionsNarrow);
     return [hasStore ? designs.brokerTransactionsNarrow : designs.brokerTransactions];
   }
   // Offsets alone would hide what is wrong with the dedup table that the user has.
   if (
     name !== 'stored-offsets-only' &&
-    isStated(profile, 'inbox.shortWindow.length') &&
+    isExplicit(profile, 'inbox.shortWindow.length') &&
     named.includes(designs.storedPosition)
   )
     return named.filter((design) => design !== designs.storedPosition);

@@ -7,7 +7,9 @@ import { namePartition } from '../inputs/system.ts';
 import { printCount } from '../../units/index.ts';
 
 export const describePresetLimit = (profile: Profile): string =>
-  hasPresetLimit(profile) ? " The preset takes {consumer.drainRate} as the provider's rate limit; state yours as consumer.drainRate." : '';
+  hasPresetLimit(profile)
+    ? " The preset takes {consumer.drainRate} as the provider's rate limit; state yours as consumer.drainRate."
+    : '';
 
 export const consumerRules: readonly Rule[] = [
   reportCheck({

@@ -167,7 +167,7 @@ export const designRules: readonly Rule[] = [
       const isClaimed = hasTable(about, 'claims');
       if (!(isClaimed ? isAvoidable : hasSeparateKeys(profile, about))) return undefined;
       const effect = databaseOf(profile);
-      const elsewhere = effect === undefined || effect.id === storeOf(profile).id ? '' : ` in ${effect.name}`;
+      const elsewhere = effect === undefined || effect.name === storeName(profile) ? '' : ` in ${effect.name}`;
       const despite =
         chosen(profile, 'practices.marker') === 'same-transaction' ? ', although practices.marker says so' : '';
       const isRepeated = isClaimed && !deliversOnce(profile);

@@ -6,13 +6,12 @@ import { statesDatabase } from '../capacity/machines.ts';
 import { weighSnapshots } from '../capacity/snapshots.ts';
 import { roundAmount, roundCapacity } from '../capacity/usual-values.ts';
 import { publishesOnly } from '../delivery/relay.ts';
-import { findKeyTable, usesWindow } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
-import { metricOf } from '../tables/metric-ids.ts';
 import { reportCheck } from './report-check.ts';
 import type { Rule, RuleContext } from './rule.ts';
+import { findCacheMetric, listMissed, needsOperator } from './window.ts';
 
 const shorterWindows = [168, 72, 48, 24, 12, 6, 1].map((hours) => hours * constants.oneHour.value);
 
@@ -24,6 +23,21 @@ function adviseOnQuota(context: RuleContext): string {
   if (!(read('provision.itemUtilization') > 1)) return request;
   const partitions = 'Add partitions, so that each offset item takes fewer writes.';
   return needed > constants.tableWriteUnits.value ? `${partitions} ${request}` : partitions;
+}
+
+/** @param window a shorter one that fits and covers the known delays */
+function adviseOnMemory(context: RuleContext, window: number | undefined): string {
+  // Keys on disk could not commit with writes that are in this store.
+  const onDisk = keysAreSeparate(context.profile) ? ', or keep the keys in a database on disk (inbox.store)' : '';
+  if (window !== undefined)
+    return `Shorten the window to ${printQuantity(window, 's')}, which covers the known delays${onDisk}.`;
+  // Another finding asks for a longer window, or would after a shorter one.
+  const half = (context.value('window.requested') ?? 0) / 2;
+  const isNeeded =
+    listMissed(context).length > 0 || context.horizons.some((delay) => !needsOperator(delay) && delay.seconds > half);
+  return isNeeded
+    ? `Provide that much memory and state it (inbox.memory)${onDisk}.`
+    : `Limit how late a duplicate can come and shorten the window (inbox.window)${onDisk}.`;
 }
 
 function adviseOnLoad(context: RuleContext): string {
@@ -70,11 +84,9 @@ export const loadRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The keys of the dedup window need more RAM than the largest cache node holds, and inbox.memory is not set.',
     why: 'Terabytes of cache cost far more than the same keys on disk.',
-    check: ({ profile, value, choice }) => {
-      if (storeOf(profile).medium !== 'memory' || profile.inputs.has('inbox.memory')) return undefined;
-      const { selected } = choice();
-      const table = usesWindow(selected) ? findKeyTable(selected) : undefined;
-      const size = table && metricOf(table, 'maxBytes');
+    check: (context) => {
+      const { profile, value } = context;
+      const size = findCacheMetric(context);
       if (size === undefined || (value(size) ?? 0) <= largestCache) return undefined;
       const least = (value('window.required') || Infinity) * (1 + constants.windowMargin.value);
       const most =
@@ -84,17 +96,12 @@ export const loadRules: readonly Rule[] = [
       const window = shorterWindows.find(
         (length) => length >= least && length * (length < constants.oneDay.value ? peak : 1) <= most,
       );
-      // Keys on disk could not commit with writes that are in this store.
-      const onDisk = keysAreSeparate(profile) ? ', or keep the keys in a database on disk (inbox.store)' : '';
       return {
         message: `Keys for {window.requested} need {${size}} of RAM.`,
         related: [size],
         inputs: ['inbox.store', 'inbox.window'],
         ...(window !== undefined && { fix: { 'inbox.window': window } }),
-        advice:
-          window === undefined
-            ? `Limit how late a duplicate can come and shorten the window (inbox.window)${onDisk}.`
-            : `Shorten the window to ${printQuantity(window, 's')}, which covers the known delays${onDisk}.`,
+        advice: adviseOnMemory(context, window),
       };
     },
   },

@@ -2,7 +2,7 @@ import { publishesOnly, skipsClaimedRows } from '../delivery/relay.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { choice, chosen, quantity, text, type Profile } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
-import { databaseOf, findStore } from '../stores/index.ts';
+import { databaseOf, findEngine } from '../stores/index.ts';
 import { proposeRecommended } from './propose-design.ts';
 import { isHarmful, type Found, type Rule, type RuleContext } from './rule.ts';
 
@@ -30,7 +30,7 @@ function afterLostSlot(profile: Profile): string {
 
 /** Only for a producer alone is the profile's database that of the business change. */
 function checkOutboxStore(profile: Profile): Found | undefined {
-  const [outbox, data] = [findStore(text(profile, 'outbox.store')), databaseOf(profile)];
+  const [outbox, data] = [findEngine(text(profile, 'outbox.store')), databaseOf(profile)];
   if (outbox === undefined || data === undefined || outbox.id === data.id) return undefined;
   const isCertain = publishesOnly(profile);
   if (!isCertain && outbox.transactions) return undefined;

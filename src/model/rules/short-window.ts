@@ -10,6 +10,7 @@ import { isInputPath } from '../inputs/ids.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
+import { findShortWindowInput } from '../tables/shared-window.ts';
 import type { ComputedFinding, Found, Rule, RuleContext } from './rule.ts';
 import { adviseWindow, listMissed } from './window.ts';
 
@@ -39,8 +40,8 @@ const checkStatedLength = withShortWindow(
       level: isFailure ? 'failure' : 'warning',
       message: `The short dedup window of {narrowCheck.window} ${isFailure ? 'does not cover' : 'has too little margin over'} the longest resend delay ({narrowCheck.required}).${lags ? ' A TTL runs on while consumers lag after an outage ({outage.recoveryTime}).' : ''}`,
       figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
-      inputs: ['inbox.shortWindow.length'],
-      fix: { 'inbox.shortWindow.length': roundDuration(safe) },
+      inputs: [findShortWindowInput(profile)],
+      fix: { [findShortWindowInput(profile)]: roundDuration(safe) },
       advice: `Keep keys for ${printQuantity(roundDuration(safe), 's')}.`,
     };
   },
@@ -113,7 +114,7 @@ export const shortWindowRules: readonly Rule[] = [
           message:
             'Keys expire after {narrowCheck.window}, so a redrive after {horizon.deadLetter} cannot tell whether a resend was applied.',
           figures: ['narrowCheck.window', 'horizon.deadLetter'],
-          fix: { 'inbox.shortWindow.length': window },
+          fix: { [findShortWindowInput(context.profile)]: window },
           advice: `Keep keys for ${printQuantity(window, 's')}, or review each dead letter before the redrive.`,
         };
       },

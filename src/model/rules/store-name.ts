@@ -1,7 +1,7 @@
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
 import { isStated, type Profile, text } from '../inputs/profile.ts';
-import { databaseOf, findStore, findStoreName, modelledStores, storeName, storeOf } from '../stores/index.ts';
+import { databaseOf, findEngine, findStoreName, modelledStores, storeName, storeOf } from '../stores/index.ts';
 import { rowSizeBasis, usesMeasuredSize } from '../tables/row-size-basis.ts';
 import { ifKeysRedundant } from './harmless.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
@@ -11,7 +11,6 @@ export const modelNames = modelledStores.map(({ id }) => id).join(', ');
 /** The name to use for a store that the plan does not recognize. */
 function adviseName(profile: Profile): string {
   const { system, question, words } = findStoreName(profile) ?? {};
-  if (findStore(system) !== undefined) return `Name its engine with --store ${system}.`;
   if (question !== undefined) return `Name its ${question.part} instead: ${question.choices.join(', ')}.`;
   return system?.endsWith('-database') === true
     ? `If your own data is there too, use --database ${words?.[0]} instead. Size models exist for ${modelNames}.`
@@ -23,7 +22,7 @@ function checkStoreName({ profile, choice }: RuleContext): Found | undefined {
   if (store === undefined || storeOf(profile).model !== undefined || usesMeasuredSize(profile)) return undefined;
   if (meaning?.keys !== undefined) return undefined;
   const [figures, isSized] = [['inbox.bytesPerRow'] as const, rowSizeBasis(profile) !== 'assumed'];
-  if (findStore(store) !== undefined || !isStated(profile, 'inbox.store') || store === databaseOf(profile)?.id)
+  if (findEngine(store) !== undefined || !isStated(profile, 'inbox.store') || store === databaseOf(profile)?.id)
     return {
       level: 'info',
       message: `There is no size model for ${storeName(profile)}, so a row size of {inbox.bytesPerRow} is assumed.`,

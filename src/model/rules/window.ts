@@ -1,16 +1,20 @@
 import { printQuantity } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
+import { largestCache } from '../capacity/largest-size.ts';
 import { allDelays, findDelay, inputDelays, nameBriefly } from '../delivery/delays.ts';
 import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { assumesReplay, needsRepeatedTimeouts } from '../delivery/unknown-delays.ts';
-import { hasTable } from '../designs/design.ts';
+import { findKeyTable, hasTable, usesWindow } from '../designs/design.ts';
 import { dropsByKey } from '../designs/index.ts';
+import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inboxWindowLimit } from '../evaluation/horizons.ts';
 import { choice, flag, isDefault, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
+import { storeOf } from '../stores/index.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
+import { metricOf } from '../tables/metric-ids.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { describePresetLimit } from './consumers.ts';
 import { reportCheck } from './report-check.ts';
@@ -62,12 +66,28 @@ function outcomeOf(context: RuleContext, { id, escapes }: HorizonVerdict): LateO
   };
 }
 
-const needsOperator = ({ id }: HorizonVerdict): boolean => findDelay(id)?.trigger === 'operator';
+export const needsOperator = ({ id }: HorizonVerdict): boolean => findDelay(id)?.trigger === 'operator';
 
 function describeDelay(profile: Profile, { id, label, figure }: HorizonVerdict): string {
   if (id === 'outage') return `a redelivery that an outage delays by {${figure}}`;
   const isPushed = id === 'redelivery' && flag(profile, 'source.pushes') === true;
   return `${isPushed ? 'an automatic retry by the sender' : label} after {${figure}}`;
+}
+
+/** The metric of the RAM that the keys of the window need. Undefined if they are on disk, or the profile states its memory. */
+export function findCacheMetric({ profile, choice: choose }: RuleContext): string | undefined {
+  if (storeOf(profile).medium !== 'memory' || profile.inputs.has('inbox.memory')) return undefined;
+  const { selected } = choose();
+  const table = usesWindow(selected) ? findKeyTable(selected) : undefined;
+  return table && metricOf(table, 'maxBytes');
+}
+
+/** Such a window would be reported as too long as soon as the user followed the advice. */
+function outgrowsCache(context: RuleContext, window: number): boolean {
+  const size = findCacheMetric(context);
+  return (
+    size !== undefined && (evaluateWith(context.profile, { 'inbox.window': window }).value(size) ?? 0) > largestCache
+  );
 }
 
 /** A window for every delay, or a shorter one with a limit on what operators do. */
@@ -84,6 +104,15 @@ export function adviseWindow(context: RuleContext, open: readonly HorizonVerdict
     least === 0
       ? `limit ${actions} to {window.effective}`
       : `to ${printQuantity(least, 's')} if you limit ${actions} to that`;
+  if (manual.length > 0 && outgrowsCache(context, window)) {
+    const kept = least || (context.value('window.effective') ?? 0);
+    const limits = manual.flatMap(({ id }) => findDelay(id) ?? []).map(({ input }) => [input, kept] as const);
+    const limit = `${actions} to ${printQuantity(kept, 's')}`;
+    return {
+      fix: { ...(least > 0 && { 'inbox.window': least }), ...Object.fromEntries(limits) },
+      advice: `${least > 0 ? `Lengthen the window to ${printQuantity(least, 's')}, and limit` : 'Limit'} ${limit}. Keys for ${printQuantity(window, 's')} would need too much RAM.`,
+    };
+  }
   const isDeletedEarly = (quantity(context.profile, 'inbox.rowRetention') ?? Infinity) < window;
   // A longer window does not help while something else removes the keys first.
   const limit = inboxWindowLimit(context.read);

@@ -44,6 +44,19 @@ const byName = new Map(stores.flatMap((store) => storeNames(store).map((name) =>
 export const findStore = (name: unknown): Store | undefined =>
   typeof name === 'string' ? (byName.get(name) ?? byName.get(name.toLowerCase())) : undefined;
 
+/** The same for a name that can also be a product, such as ElastiCache. */
+export const findEngine = (name: unknown): Store | undefined =>
+  findStore(name) ?? (typeof name === 'string' ? findStore(findProduct(name)?.system) : undefined);
+
+const findProduct = (name: string): SystemName | undefined =>
+  findStore(name) ? undefined : listMeanings(name).find(({ system }) => findStore(system) !== undefined);
+
+/** The product in `inbox.store` that runs a listed engine. The loader has replaced one that is also the database. */
+export const findStoreProduct = (profile: Profile): SystemName | undefined => {
+  const name = text(profile, 'inbox.store');
+  return name === undefined ? undefined : findProduct(name);
+};
+
 export const unnamedStore: Store = { ...relational, id: '', name: 'the dedup store', aliases: [] };
 const unlisted: Store = { ...unnamedStore, timePartitions: false };
 const unlistedWithTtl: Store = { ...unlisted, ttl: { lag: 0 } };
@@ -51,7 +64,7 @@ const unlistedWithTtl: Store = { ...unlisted, ttl: { lag: 0 } };
 /** An unnamed store is assumed to be relational. An unlisted one has only the cleanup method that the profile states. */
 export function storeOf(profile: Profile, section: TableSection = 'inbox'): Store {
   const name = text(profile, section === 'inbox' ? 'inbox.store' : 'outbox.store');
-  const known = findStore(name);
+  const known = findEngine(name);
   if (known !== undefined) return known;
   const cleanup = choice(profile, section === 'inbox' ? 'inbox.retention.kind' : 'outbox.retention.kind');
   const expires =
@@ -71,7 +84,8 @@ export function databaseOf(profile: Profile): Store | undefined {
 }
 
 export const growsByItself = (profile: Profile): boolean =>
-  hasTrait(profile, 'effect', 'elastic-storage') && text(profile, 'inbox.store') === databaseOf(profile)?.id;
+  findStoreProduct(profile)?.traits?.includes('elastic-storage') ??
+  (hasTrait(profile, 'effect', 'elastic-storage') && text(profile, 'inbox.store') === databaseOf(profile)?.id);
 
 /** What the word in `inbox.store` means, unless it is the id of a store. */
 export const findStoreName = (profile: Profile): SystemName | undefined =>
@@ -94,7 +108,9 @@ export function keysAreSeparate(profile: Profile): boolean {
   const name = text(profile, 'inbox.store');
   if (name === undefined) return false;
   if (flag(profile, 'effect.transactional') === false) return true;
-  const [keys, effect] = [findStore(name), databaseOf(profile)?.id];
+  const [keys, effect] = [findEngine(name), databaseOf(profile)?.id];
+  // Another product is another server, even with the same engine.
+  if (effect !== undefined && findProduct(name) !== undefined) return true;
   if (keys?.transactions === false) return keys.scripts !== true || effect !== keys.id;
   return effect !== undefined && effect !== (keys?.id ?? name);
 }

@@ -5,7 +5,7 @@ type Layout = 'redis-7.0' | 'redis-7.2' | 'redis-8.2' | 'valkey-8.1' | 'valkey-9
 
 /** A version without a minor number means the newest of its series. */
 function findLayout(profile: Profile): Layout {
-  const isValkey = text(profile, 'inbox.store')?.toLowerCase() === 'valkey';
+  const isValkey = /valkey/i.test(text(profile, 'inbox.store') ?? '');
   const version = text(profile, 'inbox.storeVersion');
   if (version === undefined) return isValkey ? 'valkey-9.1' : 'redis-7.0';
   const [major = 0, minor = Infinity] = version.split('.').map(Number);

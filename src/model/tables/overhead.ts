@@ -1,11 +1,11 @@
 import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { type DerivedInput, type Profile, text } from '../inputs/profile.ts';
-import { findStore } from '../stores/index.ts';
+import { findEngine } from '../stores/index.ts';
 
 function runsOnPostgres(profile: Profile): boolean {
   const named = [profile.systems?.effect?.id, text(profile, 'inbox.store')].filter((name) => name !== undefined);
-  return named.length > 0 && named.every((name) => findStore(name)?.id === 'postgres');
+  return named.length > 0 && named.every((name) => findEngine(name)?.id === 'postgres');
 }
 
 export const overheadInputs = {

@@ -1,6 +1,6 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
-import { findInstance, findServiceFor } from '../../model/index.ts';
-import { isDatabaseServer, type Profile, type Service } from '../../model/inputs.ts';
+import { findInstance, findServiceFor, findStore } from '../../model/index.ts';
+import { isDatabaseServer, listMeanings, type Profile, type Service } from '../../model/inputs.ts';
 import { nearest } from '../../units/index.ts';
 import type { ProfileSources, ProfileText } from '../layers.ts';
 import type { Layer } from '../merge.ts';
@@ -38,8 +38,15 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
     const names = [...new Set(catalog.flatMap(({ provider, id }) => [provider, id]))];
     throw new InputError([unknownName(named, 'service', names)]);
   }
-  const store = merged.get('inbox.store');
-  const matching = store && findServiceFor([...family, ...compared], store.written);
+  const [store, database] = [merged.get('inbox.store'), merged.get('effect.system')];
+  const findOwn = (name: string | undefined): Service | undefined =>
+    compared.find(({ id }) => listMeanings(name).some(({ service }) => service === id));
+  const ofDatabase = findOwn(database?.alias);
+  const select = ({ written }: Statement): Service | undefined =>
+    findOwn(written) ??
+    (findStore(written) === findStore(database?.written) ? ofDatabase : undefined) ??
+    findServiceFor([...family, ...compared], written);
+  const matching = store && select(store);
   // Naming a cache or DynamoDB moves the keys there, unless the profile says where they are.
   const movesKeys = store?.origin.kind === 'default' && !isDatabaseServer(first);
   if (store !== undefined && matching === undefined && !movesKeys) {
@@ -47,12 +54,18 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
   }
   // Without a dedup store, the database to price may be that of the outbox.
   const outbox = merged.get('outbox.store');
-  const ofOutbox =
-    outbox && isDatabaseServer(first) ? findServiceFor([...family, ...compared], outbox.written) : undefined;
+  const ofOutbox = outbox && isDatabaseServer(first) ? select(outbox) : undefined;
   const service = matching ?? ofOutbox ?? first;
   checkInstance(merged.get('cost.existing.instance'), service);
   return {
-    pricing: { service, family, compared, otherModes: listOtherModes(service, catalog), place: named.place },
+    pricing: {
+      service,
+      family,
+      compared,
+      ...(ofDatabase && { ofDatabase }),
+      otherModes: listOtherModes(service, catalog),
+      place: named.place,
+    },
     ...(priceFile && { priceFile }),
     ...(matching === undefined && { store: defaultStoreOf(service) }),
   };

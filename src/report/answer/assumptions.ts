@@ -35,7 +35,10 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
         isDecisive: isDecisive({ weight }),
         ...(isFromPreset<string>(plan.profile, input) &&
           !isReading && {
-            ofPreset: { text: withInputs(plan, lowerFirst(text), inputs), brief: withFlags(plan, lowerFirst(text), inputs) },
+            ofPreset: {
+              text: withInputs(plan, lowerFirst(text), inputs),
+              brief: withFlags(plan, lowerFirst(text), inputs),
+            },
           }),
       };
     });
@@ -73,6 +76,8 @@ export function printAssumptions(assumptions: readonly ListedAssumption[], isFul
   const clauses = assumptions.flatMap(({ ofPreset }) => (ofPreset ? [ofPreset[form]] : []));
   return [
     ...assumptions.filter(({ ofPreset }) => !ofPreset).map((each) => each[form]),
-    ...(clauses.length === 0 ? [] : [endSentence(clauses.flatMap((clause, at) => [at === 0 ? 'From the preset: ' : '; ', clause].flat()))]),
+    ...(clauses.length === 0
+      ? []
+      : [endSentence(clauses.flatMap((clause, at) => [at === 0 ? 'From the preset: ' : '; ', clause].flat()))]),
   ];
 }

@@ -15,8 +15,9 @@ import {
   type Plan,
   shortenInbox,
   toFigure,
+  usesWindow,
 } from '../../model/index.ts';
-import { lowerFirst, namePartition, quantity } from '../../model/inputs.ts';
+import { isFromPreset, isStated, lowerFirst, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { type Cell, plainText, type Table, type Text } from '../content.ts';
 import { listHeadlineColumns, printExpense, printHeadline } from '../headline.ts';
@@ -65,7 +66,12 @@ function listDesignRows({ rows, advised }: DesignComparison): readonly Row[] {
   const introduce = (row: ComparedDesign): string => {
     if (row === advised) return '→ ';
     if (row.isOwn) return isOwnFixed && row.isFixed ? 'fixed: ' : 'yours: ';
-    return (row.isFixed === advised?.isFixed || isOwnFixed) && !row.isFilter ? '' : 'as stated: ';
+    if ((row.isFixed === advised?.isFixed || isOwnFixed) && !row.isFilter) return '';
+    // The planner chose the offsets, and any window that the user did not give.
+    const { profile } = row.plan;
+    const isGiven =
+      usesWindow(row.design) && isStated(profile, 'inbox.window') && !isFromPreset(profile, 'inbox.window');
+    return isGiven || row.isFilter ? 'as stated: ' : 'before the fix: ';
   };
   const isInbox = ({ design }: ComparedDesign): number => Number(hasTable(design, 'keys'));
   return rows

@@ -8,7 +8,7 @@ import {
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
-import { findOwner, isStated, lacksCleanup, type Origin, type Profile } from '../../model/inputs.ts';
+import { findOwner, isExplicit, isStated, lacksCleanup, type Origin, type Profile } from '../../model/inputs.ts';
 import type { Inline } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
@@ -62,7 +62,7 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly
     ];
   const typed = option.map(({ input }) => {
     const origin = inputs.get(input)?.origin;
-    return origin?.kind === 'flag' ? origin.flag : undefined;
+    return origin?.kind === 'flag' && isExplicit<string>(profile, input) ? origin.flag : undefined;
   });
   const code = option.map((correction, at) => writeFlag(correction, typed[at], profile)).join(' ');
   const replaced = [...new Set(present(typed))];

@@ -15,7 +15,16 @@ import {
   type Design,
   type Plan,
 } from '../../model/index.ts';
-import { findOwner, hasOneWindow, hasTrait, isFromPreset, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
+import {
+  findOwner,
+  hasOneWindow,
+  hasTrait,
+  isFromPreset,
+  isOpen,
+  isStated,
+  isTyped,
+  joinWords,
+} from '../../model/inputs.ts';
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
 import { boundsMerge } from './sizes.ts';

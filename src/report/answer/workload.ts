@@ -1,4 +1,4 @@
-import { chosen, findOwner, isDefault, isOpen, namePartition, quantity } from '../../model/inputs.ts';
+import { chosen, findOwner, isDefault, isFunction, isOpen, namePartition, quantity } from '../../model/inputs.ts';
 import { databaseOf, type Plan, publishesOnly, storeOf, usesOutbox } from '../../model/index.ts';
 import { printCount, printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
@@ -67,12 +67,12 @@ function listStages({ profile, systems }: Plan): readonly string[] {
   const kind = effects[chosen(profile, 'effect.kind') ?? ''];
   // A database that is named for a call only holds the keys.
   const isStore = kind !== undefined && databaseOf(profile) !== undefined;
-  const isFunction = profile.inputs.has('consumer.functionTimeout') && profile.framework === undefined;
+  const isInvoked = isFunction(profile) && profile.framework === undefined;
   const isOnAws = /^(?:Amazon|AWS) /.test(source?.name ?? '');
   return present([
     usesOutbox(profile) && !findOwner(profile, 'outbox') ? 'outbox' : undefined,
     broker,
-    isFunction ? (isOnAws ? 'Lambda' : 'function') : undefined,
+    isInvoked ? (isOnAws ? 'Lambda' : 'function') : undefined,
     profile.framework?.name,
     profile.library?.name,
     effect === undefined || isStore ? kind : shortenName(effect.name),

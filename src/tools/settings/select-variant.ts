@@ -1,5 +1,5 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
-import { findStore } from '../../model/index.ts';
+import { findEngine, findStore } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import type { ProfileRequest } from '../../profile/index.ts';
 import { type Where, whereOf } from '../../profile/provenance.ts';
@@ -30,7 +30,7 @@ export const requestSettings = (variant: SettingsVariant | undefined): ProfileRe
 export function refuseConflicts({ conflicts }: SettingsVariant, { inputs }: Profile): void {
   const isDecided = (input: string): boolean =>
     ['flag', 'file', 'program'].includes(inputs.get(input)?.origin.kind ?? '');
-  const used = findStore(String(inputs.get('inbox.store')?.written));
+  const used = findEngine(String(inputs.get('inbox.store')?.written));
   // Two caches can differ without affecting the plan.
   const open = conflicts.filter(
     ({ input, store }) => !isDecided(input) && (store === undefined || findStore(store) === used),

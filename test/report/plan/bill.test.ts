@@ -25,7 +25,8 @@ test.each<[string, Given, string]>([
   ],
   // 2,000 writes/s for 730 h at $0.625 per million.
   ['aws-dynamodb', { ...flatInbox, 'inbox.store': 'dynamodb' }, 'Transactions add $3,285 per month to your own writes'],
-  ['aws-elasticache', {}, 'The whole bill for a cache.'],
+  ['aws-elasticache', { 'inbox.window': '1 h' }, 'The whole bill for a cache.'],
+  ['aws-elasticache', {}, 'The whole bill for 2 shards of cache.'],
   ['aws-elasticache', { 'workload.throughput': '1/min' }, 'A new one would cost $23.36 per month (list prices'],
   ['aws-elasticache', { 'cost.existing.instance': 'cache.r7g.16xlarge' }, "The keys' share of your cache.r7g.16xlarge"],
   ['aws-elasticache', { 'effect.system': 'redis' }, "The dedup's share of "],

@@ -1,4 +1,4 @@
-import { findStore } from '../../../model/index.ts';
+import { findEngine, findStore } from '../../../model/index.ts';
 import { findSystem } from '../../../systems/index.ts';
 import { canDeliverTo, findBroker, findSourceKind } from '../../../systems/brokers.ts';
 import type { Candidate } from './candidates.ts';
@@ -77,5 +77,5 @@ function judgeStore(candidate: Candidate, store: string, inputs: SystemInputs): 
     (each) => (each === 'effect.system' ? findStore(inputs.get(each)) : inputs.get(each)) !== undefined,
   );
   if (path === undefined) return { is: 'possible', implies: new Map(isOutbox ? [] : [['inbox.store', store]]) };
-  return findStore(inputs.get(path))?.id === store ? { is: 'named' } : { is: 'foreign', path };
+  return findEngine(inputs.get(path))?.id === store ? { is: 'named' } : { is: 'foreign', path };
 }

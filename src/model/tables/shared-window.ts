@@ -1,0 +1,35 @@
+// A window that the user states next to a store of their own is how long that store keeps its keys, whichever design
+// the planner selects. It therefore sets the window of a dedup table too.
+import { choice, chosen, isTyped, type Profile, text, withValues } from '../inputs/profile.ts';
+import { databaseOf, keysAreSeparate } from '../stores/index.ts';
+
+export const shortWindowInput = 'inbox.shortWindow.length';
+
+export const followsWindow = ({ inputs }: Profile): boolean => inputs.get(shortWindowInput)?.followsWindow === true;
+
+/** The input that sets how long a dedup table keeps its keys. */
+export const findShortWindowInput = (profile: Profile): 'inbox.window' | typeof shortWindowInput =>
+  followsWindow(profile) ? 'inbox.window' : shortWindowInput;
+
+/** The profile from which the design is chosen. Tables, key names and generated code must not change with the window. */
+export const unshareWindow = (profile: Profile): Profile =>
+  followsWindow(profile) ? withValues(profile, { [shortWindowInput]: undefined }) : profile;
+
+/** A stated design has a rule of its own for `window`. */
+const hasOwnStore = (profile: Profile): boolean =>
+  choice(profile, 'source.kind') === 'log' &&
+  !profile.inputs.has('design') &&
+  (chosen(profile, 'practices.reliesOn') ?? 'stored-position') === 'stored-position' &&
+  (text(profile, 'inbox.store') ?? databaseOf(profile)?.id) !== databaseOf(profile)?.id &&
+  keysAreSeparate(profile);
+
+/** The profile with the window of a dedup table that follows from its present inputs, if one does. */
+export function shareWindow(stated: Profile): Profile {
+  const profile = unshareWindow(stated);
+  const window = profile.inputs.get('inbox.window');
+  if (window === undefined || !isTyped(window) || profile.inputs.has(shortWindowInput) || !hasOwnStore(profile))
+    return profile;
+  const { value, written, origin } = window;
+  const short = { path: shortWindowInput, value, written, origin, followsWindow: true } as const;
+  return { ...profile, inputs: new Map(profile.inputs).set(shortWindowInput, short) };
+}
