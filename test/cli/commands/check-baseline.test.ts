@@ -74,13 +74,16 @@ describe('prices', () => {
     expect(stdout).toContain('Cost unchanged');
   });
 
-  it('that cannot apply to the old store leave its size to compare', async () => {
-    const cwd = createChange('extends: sqs-fifo-to-dynamodb\n', unpriced + grown, {
-      'budgets.yaml':
-        '[{ expression: provision.dataBytes, baseline: +10% }, { expression: cost.monthly, baseline: +10% }]',
-    });
-    expect((await readCheck(cwd, `${gate} --cost aws-rds`)).totals.budgets).toMatchObject({ broken: 1, new: 1 });
-  });
+  it.each(['--cost aws-rds', '--set cost=aws-rds'])(
+    'from %s leave the size of an old store that they cannot price',
+    async (flag) => {
+      const cwd = createChange('extends: sqs-fifo-to-dynamodb\n', unpriced + grown, {
+        'budgets.yaml':
+          '[{ expression: provision.dataBytes, baseline: +10% }, { expression: cost.monthly, baseline: +10% }]',
+      });
+      expect((await readCheck(cwd, `${gate} ${flag}`)).totals.budgets).toMatchObject({ broken: 1, new: 1 });
+    },
+  );
 
   it('count as new when a change adds them, and fail when it removes them', async () => {
     expect((await readCheck(createChange(unpriced, priced), gate)).totals).toMatchObject({

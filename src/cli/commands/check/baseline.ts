@@ -174,8 +174,8 @@ async function planBaseline(text: OperandText, options: OperandOptions): Promise
   try {
     return { kind: 'plan', ...(await parseOperand(text, options)) };
   } catch (error) {
-    if (!(error instanceof InputError) || !options.prices.some(({ path }) => resolveKey(path) === 'cost.service'))
-      throw error;
-    return planBaseline(text, { ...options, prices: options.prices.filter(({ path }) => path !== 'cost.service') });
+    const prices = options.prices.filter(({ path }) => resolveKey(path) !== 'cost.service');
+    if (!(error instanceof InputError) || prices.length === options.prices.length) throw error;
+    return planBaseline(text, { ...options, prices });
   }
 }
