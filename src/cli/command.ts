@@ -47,6 +47,18 @@ export type Flags = Readonly<Record<string, Flag>>;
 /** Positionals by name, in order. */
 export type Positionals = Readonly<Record<string, Positional>>;
 
+/** A flag that was given with a value. */
+export interface GivenFlag {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** What the parser adds to the arguments of every command. */
+export interface OrderedArguments {
+  /** In the order of the command line, which yargs does not keep between different flags. */
+  readonly givenFlags?: readonly GivenFlag[];
+}
+
 interface Declared {
   /** Command lines without the program's name, each with what it does. */
   readonly examples: readonly (readonly [line: string, purpose: string])[];
@@ -65,7 +77,7 @@ export interface Command extends Declared {
 interface Typed<F extends Flags, P extends Positionals> extends Declared {
   readonly positionals: P;
   readonly flags: F;
-  readonly run: (args: Readonly<InferredOptionTypes<F & P>>, io: Io) => ExitCode | Promise<ExitCode>;
+  readonly run: (args: Readonly<InferredOptionTypes<F & P>> & OrderedArguments, io: Io) => ExitCode | Promise<ExitCode>;
 }
 
 /** Declares a command; `run` gets its arguments with the types that yargs infers. */

@@ -1,11 +1,11 @@
 import { inputAt, type InputPath } from '../model/inputs.ts';
 import { libraries } from '../systems/libraries.ts';
-import type { Flag, FlagGroup, Positional } from './command.ts';
+import type { Flag, FlagGroup, Flags, OrderedArguments, Positional } from './command.ts';
 import { formatNames, type DocumentKind, formats } from './output/formats.ts';
 import { failOnLevels, findingThresholds } from '../gate/fail-on.ts';
 import { type FlagValue, readSetting } from '../profile/index.ts';
 import { headlineIds } from '../model/index.ts';
-import { type ShortNameId, type ShortNameRecord, shortNameRecords } from '../profile/short-names.ts';
+import { findShortName, type ShortNameId, type ShortNameRecord, shortNameRecords } from '../profile/short-names.ts';
 
 interface TextFlag extends Flag {
   readonly type: 'string';
@@ -93,23 +93,12 @@ export const workloadFlags = others;
 /** The flags that price a plan. */
 export const costFlags = { cost: costFlag, prices: pricesFlag };
 
+export type CostArguments = Partial<Record<keyof typeof costFlags, string | undefined>>;
+
 /** The values of `costFlags`, for commands that load several profiles. */
-export const readCostFlags = ({
-  cost,
-  prices,
-}: Partial<Record<keyof typeof costFlags, string | undefined>>): FlagValue[] => [
+export const readCostFlags = ({ cost, prices }: CostArguments): FlagValue[] => [
   ...(cost === undefined ? [] : [{ flag: '--cost', path: 'cost.service', text: cost }]),
   ...(prices === undefined ? [] : [{ flag: '--prices', path: 'cost.prices', text: prices }]),
-];
-
-/** The arguments that change every profile of a run. */
-export interface InputArguments extends Partial<Record<keyof typeof costFlags, string | undefined>> {
-  readonly set?: readonly string[] | undefined;
-}
-
-export const readInputFlags = (args: InputArguments): FlagValue[] => [
-  ...(args.set ?? []).map((setting) => readSetting(setting)),
-  ...readCostFlags(args),
 ];
 
 /** The inputs of a key that have a flag where a store is measured. */
@@ -120,6 +109,16 @@ export const keyFlags = inputFlags('Key', {
   streams: 'inbox.key.streams',
   jitter: 'inbox.key.jitter',
 });
+
+const otherInputFlags: Flags = keyFlags;
+
+/** The inputs that flags give, in the order of the command line. A flag that was removed from `args` gives none. */
+export const readInputFlags = (args: OrderedArguments): FlagValue[] =>
+  (args.givenFlags ?? []).flatMap(({ name, text }) => {
+    if (name === 'set') return readSetting(text);
+    const path = findShortName(name) === undefined ? otherInputFlags[name]?.path : name;
+    return path !== undefined && name in args ? { flag: `--${name}`, path, text } : [];
+  });
 
 /** The flag that sets any input. */
 export const setFlag = {

@@ -2,7 +2,8 @@ import { type Budget, BudgetBook, fileStatements, judgeGate } from '../../gate/i
 import type { Gate, Plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { profileSources, readProfile } from '../../files/profile-files.ts';
-import { type InputArguments, readInputFlags } from '../flags.ts';
+import type { OrderedArguments } from '../command.ts';
+import { readInputFlags } from '../flags.ts';
 import { InputError, type ProfileText } from '../../profile/index.ts';
 import type { Io } from '../io.ts';
 import { openBaseline, renewCounterpart } from '../commands/check/baseline.ts';
@@ -45,7 +46,7 @@ function readBudgetFile(file: string, io: Io): ProfileText {
  * @throws InputError when a budget or the baseline cannot be read.
  */
 export async function planGate(
-  args: BudgetArguments & InputArguments & { readonly PROFILE?: string | undefined },
+  args: BudgetArguments & OrderedArguments & { readonly PROFILE?: string | undefined },
   io: Io,
   profile: Profile,
 ): Promise<(plan: Plan) => { readonly plan: Plan; readonly gate: Gate }> {

@@ -13,12 +13,6 @@ export function withoutValue(name: string, { example }: Flag): Fault {
   };
 }
 
-/** A flag that takes one value and got several. */
-export function givenTwice(name: string, values: readonly string[]): Fault {
-  const list = values.map((value) => `"${value}"`).join(' and ');
-  return { place: `--${name}`, message: `given more than once, as ${list}` };
-}
-
 /** A value that is not on the list of those allowed. */
 export function notOneOf(place: string, value: string, words: readonly string[]): Fault {
   const meant = nearest(value, words);

@@ -2,10 +2,11 @@ import yargs, { type Argv } from 'yargs';
 import { InputError } from '../../errors/input-error.ts';
 import { version } from '../../version.ts';
 import { describeBareNumbers } from './bare-numbers.ts';
-import type { Command, Flag } from '../command.ts';
+import type { Command, Flag, Flags, GivenFlag } from '../command.ts';
 import { commands, type CommandName, type Listed } from '../commands/index.ts';
-import { givenTwice, withoutValue } from './faults.ts';
+import { withoutValue } from './faults.ts';
 import type { Io } from '../io.ts';
+import { keepLast } from './repeated-flags.ts';
 import { expandShorthand } from './shorthands.ts';
 import type { ExitCode } from '../verdict.ts';
 
@@ -51,6 +52,7 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
     return undefined;
   }
   let code: ExitCode | undefined;
+  let givenFlags: readonly GivenFlag[] = [];
   // Run as the default command: after a named one, yargs spends time on a help page that is never shown.
   const parser: Argv = base()
     .command(
@@ -62,12 +64,13 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
         const isRedirected = name === 'plan' ? args['output'] !== undefined : typeof args['output'] === 'string';
         const isForProgram = args['format'] === 'json' && !isRedirected;
         if (!isForProgram) for (const note of describeBareNumbers(args, command.flags)) io.stderr.write(`${note}\n`);
-        code = await command.run(args, io);
+        code = await command.run({ ...args, givenFlags }, io);
       },
     )
     .middleware((args) => {
       unshield(args);
-      singleValues(args, command);
+      rejectEmptyValues(args, command);
+      givenFlags = settleRepeats(args, words, command.flags, io);
     }, true)
     .fail((message: string | undefined, error: Error | undefined) => {
       if (error !== undefined && error.name !== 'YError') throw error;
@@ -146,8 +149,7 @@ function unshield(args: Record<string, unknown>): void {
   for (const [name, value] of Object.entries(args)) args[name] = Array.isArray(value) ? value.map(bare) : bare(value);
 }
 
-/** Refuses empty values and different values of one flag, and makes the same value given twice one. */
-function singleValues(args: Record<string, unknown>, { flags, positionals }: Command): void {
+function rejectEmptyValues(args: Readonly<Record<string, unknown>>, { flags, positionals }: Command): void {
   for (const [name, { describe }] of Object.entries(positionals)) {
     if ([args[name]].flat().some((value) => typeof value === 'string' && value.trim() === ''))
       throw new InputError([{ place: name, message: 'is empty', expected: describe }]);
@@ -156,11 +158,27 @@ function singleValues(args: Record<string, unknown>, { flags, positionals }: Com
     if (flag.type === 'boolean' || args[name] === undefined) continue;
     const values = [args[name]].flat().map(String);
     if (values.some((value) => value.trim() === '')) throw new InputError([withoutValue(name, flag)]);
-    if (flag.array === true) continue;
-    const different = [...new Set(values.map((value) => resolveSynonym(value, flag)))];
-    if (different.length > 1) throw new InputError([givenTwice(name, different)]);
-    args[name] = different[0];
   }
+}
+
+/** Leaves each single-value flag in `args` with its last value, and returns the flags that count. */
+function settleRepeats(args: Record<string, unknown>, words: readonly string[], flags: Flags, io: Io): GivenFlag[] {
+  // Yargs takes no word that looks like a flag as a value.
+  const names = words.flatMap((word) => /^--?([^=]+)/.exec(word)?.[1] ?? []);
+  const given = names.flatMap((name, index) => {
+    const flag = flags[name];
+    const value = [args[name]].flat()[names.slice(0, index).filter((each) => each === name).length];
+    if (flag === undefined || typeof value !== 'string') return [];
+    return { flag: `--${name}`, path: name, text: resolveSynonym(value, flag) };
+  });
+  const isSingle = (name: string): boolean => flags[name]?.array !== true;
+  const kept = keepLast(
+    given,
+    (one, other) => one.path === other.path && isSingle(one.path) && one.text !== other.text,
+    (note) => io.stderr.write(`${note}\n`),
+  );
+  for (const { path, text } of kept) if (isSingle(path)) args[path] = text;
+  return kept.map(({ path, text }) => ({ name: path, text }));
 }
 
 function resolveSynonym(value: string, { synonyms = {} }: Flag): string {

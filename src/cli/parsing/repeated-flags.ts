@@ -1,32 +1,50 @@
-import { type Fault, type FlagValue, InputError } from '../../profile/index.ts';
-import { findShortName } from '../../profile/short-names.ts';
+import { printable } from '../../errors/input-error.ts';
+import type { FlagValue } from '../../profile/index.ts';
+import { findShortName, resolveKey, type SourceKind } from '../../profile/short-names.ts';
 import { resolveAssignment } from '../../profile/short-values.ts';
 
-/** @throws InputError if two flags give one input different values, under any of its names. */
-export function rejectRepeats(flags: readonly FlagValue[]): void {
-  const resolved = flags.map((flag) => {
-    const short = findShortName(flag.path);
-    // Only the loader knows which input a name sets that depends on the source.
-    return { flag, ...resolveAssignment(flag), ...(short?.onLog && { path: short.name }) };
-  });
-  const faults = resolved.flatMap((later, index): Fault[] => {
-    const earlier = resolved
-      .slice(0, index)
-      .find(
-        ({ flag, path, text }) =>
-          (path === later.path || [flag, later.flag].every((each) => /^window$/i.test(each.path))) &&
-          text !== later.text,
-      );
-    if (earlier === undefined) return [];
-    const message = `given more than once: ${printFlag(earlier.flag)} and ${printFlag(later.flag)}`;
-    return [{ place: later.flag.path, message }];
-  });
-  if (faults.length > 0) throw new InputError(faults);
+/** Whether two flags cannot both apply. */
+type Conflict = (one: FlagValue, other: FlagValue) => boolean;
+
+/**
+ * Drops each flag that a later one conflicts with.
+ * @param onNote receives one line for each flag that overrides others
+ */
+export function keepLast(
+  flags: readonly FlagValue[],
+  conflicts: Conflict,
+  onNote: (note: string) => void,
+): readonly FlagValue[] {
+  const kept = flags.reduceRight<readonly FlagValue[]>(
+    (later, flag) => (later.some((other) => conflicts(flag, other)) ? later : [flag, ...later]),
+    [],
+  );
+  for (const last of kept) {
+    const dropped = flags.filter((flag) => kept.findLast((other) => conflicts(flag, other)) === last);
+    if (dropped.length > 0)
+      onNote(printable(`${printFlag(last)} overrides ${[...new Set(dropped.map(printFlag))].join(' and ')}`));
+  }
+  return kept;
 }
 
-function printFlag({ flag, path, text, setting }: FlagValue): string {
-  // A URL may contain a password.
-  if (text.includes('://')) return `${flag} with a URL`;
-  if (setting !== undefined) return `${flag} ${setting.name}=${setting.text}`;
-  return flag === '--set' || flag === '--vary' ? `${flag} ${path}=${text}` : `${flag} ${text}`;
+/** Whether two flags give one input different values, under any of its names. */
+export function conflictOnInput(one: FlagValue, other: FlagValue, kind?: SourceKind): boolean {
+  const [first, second] = [resolveInput(one, kind), resolveInput(other, kind)];
+  // `window=forever` sets another input than a duration does.
+  const areWindows = [one, other].every(({ path }) => resolveKey(path) === 'inbox.window');
+  return (first.path === second.path || areWindows) && first.text !== second.text;
+}
+
+function resolveInput(flag: FlagValue, kind: SourceKind): Pick<FlagValue, 'path' | 'text'> {
+  const short = findShortName(flag.path);
+  if (short?.onLog === undefined) return resolveAssignment(flag);
+  return { path: kind === undefined ? short.name : resolveKey(flag.path, kind), text: flag.text };
+}
+
+/** A URL, an address with a user, a connection string, or a setting that is named like a credential. */
+const mayBeSecret = /:\/\/|@|pass|pwd|secret|token|credential|jaas|\w[._-]?key=/i;
+
+function printFlag({ flag, path, text, setting = { name: path, text } }: FlagValue): string {
+  const argument = flag === '--set' || flag === '--vary' ? `${setting.name}=${setting.text}` : text;
+  return `${flag} ${mayBeSecret.test(argument) ? '(value not shown)' : argument}`;
 }

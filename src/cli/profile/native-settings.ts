@@ -7,7 +7,10 @@ import {
   readStatedInputs,
 } from '../../profile/index.ts';
 import { isProfileKey } from '../../profile/keys.ts';
-import { rejectRepeats } from '../parsing/repeated-flags.ts';
+import { findShortName } from '../../profile/short-names.ts';
+import { findSourceKind } from '../../profile/short-values.ts';
+import type { ConvertedSettings } from '../../tools/settings/native/convert.ts';
+import { conflictOnInput, keepLast } from '../parsing/repeated-flags.ts';
 
 /** These short names are also settings of SQS, Celery and Lambda. There, `--set` keeps reading them as such, with a bare number in their unit. */
 const sharedNames = /^(?:visibility[-_]?timeout|batch[-_]?size)$/i;
@@ -15,23 +18,51 @@ const sharedNames = /^(?:visibility[-_]?timeout|batch[-_]?size)$/i;
 const isNative = ({ flag, path }: FlagValue): boolean =>
   flag === '--set' && (!isProfileKey(path) || sharedNames.test(path));
 
+type NoteListener = (note: string) => void;
+
 /**
- * Loads a profile whose `--set` flags may use the names of brokers and clients.
- * @param onNote receives one line for each such setting, which says how it was read
+ * Loads a profile whose `--set` flags may use the names of brokers and clients, and whose flags may repeat an input.
+ * @param onNote receives one line for each such setting, which says how it was read, and for each repeated input
  */
 export async function loadWithNativeSettings(
   request: ProfileRequest,
   sources: ProfileSources,
-  onNote: (note: string) => void,
+  onNote: NoteListener,
 ): Promise<Profile> {
-  const { flags = [] } = request;
-  if (!flags.some(isNative)) return loadProfile(request, sources);
-  rejectRepeats(flags);
-  const { convertSettings } = await import('../../tools/settings/native/convert.ts');
-  const own = flags.filter((flag) => !isNative(flag));
-  const stated = readStatedInputs({ ...request, flags: own }, sources);
-  const { values, context, unset, notes } = convertSettings(flags.filter(isNative), stated);
-  rejectRepeats([...own, ...values]);
+  return loadProfile(await resolveFlags(request, sources, onNote), sources);
+}
+
+/** The same request with native settings converted, and with only the last value of each input. */
+async function resolveFlags(
+  request: ProfileRequest,
+  sources: ProfileSources,
+  onNote: NoteListener,
+): Promise<ProfileRequest> {
+  const typed = keepLast(request.flags ?? [], conflictOnInput, onNote);
+  const { values, context, unset, notes } = await convertNative(typed, request, sources);
   for (const note of notes) onNote(note);
-  return loadProfile({ ...request, flags: [...own, ...values, ...context], unset }, sources);
+  const flags = typed.flatMap((flag) =>
+    isNative(flag) ? values.filter((value) => value === flag || value.setting?.name === flag.path) : flag,
+  );
+  const complete = (given: readonly FlagValue[]): ProfileRequest => ({
+    ...request,
+    flags: [...given, ...context],
+    unset,
+  });
+  // Only now is it known which input each setting gives, and each name that depends on the source.
+  const dependsOnSource = flags.some(({ path }) => findShortName(path)?.onLog !== undefined);
+  const stated = dependsOnSource ? readStatedInputs(complete(flags), sources) : undefined;
+  const kind = stated && findSourceKind((path) => stated.get(path));
+  return complete(keepLast(flags, (one, other) => conflictOnInput(one, other, kind), onNote));
+}
+
+async function convertNative(
+  flags: readonly FlagValue[],
+  request: ProfileRequest,
+  sources: ProfileSources,
+): Promise<ConvertedSettings> {
+  if (!flags.some(isNative)) return { values: [], context: [], unset: [], notes: [] };
+  const { convertSettings } = await import('../../tools/settings/native/convert.ts');
+  const stated = readStatedInputs({ ...request, flags: flags.filter((flag) => !isNative(flag)) }, sources);
+  return convertSettings(flags.filter(isNative), stated);
 }

@@ -1,20 +1,13 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import {
-  type FlagValue,
-  type ProfileRequest,
-  type ProfileText,
-  type ProfileValues,
-  readSetting,
-} from '../../profile/index.ts';
+import { type FlagValue, type ProfileRequest, type ProfileText, type ProfileValues } from '../../profile/index.ts';
 import type { Profile } from '../../model/inputs.ts';
-import type { Flags } from '../command.ts';
+import type { OrderedArguments } from '../command.ts';
 import { profileSources, readProfile, readStandardInput } from '../../files/profile-files.ts';
-import { keyFlags } from '../flags.ts';
+import { readInputFlags } from '../flags.ts';
 import type { Io } from '../io.ts';
 import { loadWithNativeSettings } from './native-settings.ts';
-import { rejectRepeats } from '../parsing/repeated-flags.ts';
-import { findShortName, mayBeSameInput } from '../../profile/short-names.ts';
+import { mayBeSameInput } from '../../profile/short-names.ts';
 import {
   Configuration,
   noteUnused,
@@ -24,10 +17,9 @@ import {
 } from './settings-files.ts';
 
 /** What of the arguments makes a profile. */
-export interface ProfileArguments extends SettingsArguments {
+export interface ProfileArguments extends SettingsArguments, OrderedArguments {
   readonly PROFILE?: string | undefined;
   readonly preset?: string | undefined;
-  readonly set?: readonly string[] | undefined;
 }
 
 /** What a command adds to the arguments. */
@@ -90,17 +82,9 @@ async function profileText(file: string, io: Io): Promise<ProfileText> {
   return file === '-' ? readStandardInput(io.stdin) : readProfile(file, io.cwd, io.filesRead);
 }
 
-const otherFlags: Flags = keyFlags;
-
-/** The values that flags give, each path by one of them. A varied input replaces its flag. */
+/** The values that flags give. A varied input replaces its flag. */
 function flagsOf(args: ProfileArguments, others: readonly FlagValue[]): readonly FlagValue[] {
-  const inputs = Object.entries(args).flatMap(([name, value]): FlagValue[] => {
-    const path = findShortName(name) === undefined ? otherFlags[name]?.path : name;
-    return path === undefined || typeof value !== 'string' ? [] : [{ flag: `--${name}`, path, text: value }];
-  });
   const isVaried = ({ path }: FlagValue): boolean =>
     others.some((other) => other.flag === '--vary' && mayBeSameInput(other.path, path));
-  const flags = [...[...inputs, ...(args.set ?? []).map(readSetting)].filter((flag) => !isVaried(flag)), ...others];
-  rejectRepeats(flags);
-  return flags;
+  return [...readInputFlags(args).filter((flag) => !isVaried(flag)), ...others];
 }

@@ -264,3 +264,17 @@ describe('progress of a check', () => {
     expect((await check(cwd, '.')).stderr).toBe('');
   });
 });
+
+it.each([
+  ['--set window=7d', '--set inbox.window=1d'],
+  ['--cost aws', '--set cost=gcp'],
+  ['--set cost=gcp', '--cost aws'],
+])('%s is overridden by a later %s, with one note for all profiles', async (earlier, later) => {
+  const line = 'check preset:payments-ledger preset:sqs-to-postgres --json';
+  const alone = await runInMemory(`${line} ${later}`.split(' '));
+  expect(await runInMemory(`${line} ${earlier} ${later}`.split(' '))).toEqual({
+    code: 0,
+    stdout: alone.stdout,
+    stderr: `${later} overrides ${earlier}\n`,
+  });
+});

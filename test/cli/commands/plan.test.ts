@@ -59,7 +59,34 @@ test('collects repeated --set', async () => {
 
 test('accepts the same value twice', async () => {
   const argv = [...preset, '--window', '24h', '--window', '24h', '--set', 'inbox.window=24h'];
-  expect((await runInMemory(argv)).code).toBe(0);
+  expect(await runInMemory(argv)).toMatchObject({ code: 0, stderr: '' });
+});
+
+test.each([
+  ['--window 7d', '--window 1d', '--window 1d overrides --window 7d'],
+  ['--window 7d --window=3d', '--window 1d', '--window 1d overrides --window 7d and --window 3d'],
+  ['--window forever', '--window 1d', '--window 1d overrides --window forever'],
+  ['--window forever', '--set inbox.window=1d', '--set inbox.window=1d overrides --window forever'],
+  ['--set window=1d', '--window forever', '--window forever overrides --set window=1d'],
+  ['--window 7d', '--set window=1d', '--set window=1d overrides --window 7d'],
+  ['--set inbox.window=1d', '--window 7d', '--window 7d overrides --set inbox.window=1d'],
+  ['--set replay=1d', '--set replay=2d', '--set replay=2d overrides --set replay=1d'],
+  ['--work-time 1ms', '--processingTime 2ms', '--processing-time 2ms overrides --processing-time 1ms'],
+  ['--format html', '--json', '--format json overrides --format html'],
+  ['--fail-on info', '--fail-on failure', '--fail-on failure overrides --fail-on info'],
+  ['--database postgres://u:secret@db', '--database mysql', '--database mysql overrides --database (value not shown)'],
+  ['--set store=u:hunter2@db', '--store postgres', '--store postgres overrides --set (value not shown)'],
+])('%s is overridden by a later %s', async (earlier, later, note) => {
+  const alone = await runInMemory([...preset, ...later.split(' '), '--json']);
+  const both = await runInMemory([...preset, ...`${earlier} ${later}`.split(' '), '--json']);
+  expect(JSON.parse(both.stdout)).toEqual(JSON.parse(alone.stdout));
+  expect(both).toMatchObject({ code: 0, stderr: `${note}\n` });
+});
+
+test('the note on a repeated setting has no password', async () => {
+  const { stderr } = await runInMemory([...preset, '--set=sasl.password=hunter1', '--set=sasl.password=hunter2']);
+  expect(stderr).toContain('overrides');
+  expect(stderr).not.toContain('hunter');
 });
 
 test('colours on a terminal that wants it', async () => {

@@ -31,7 +31,6 @@ test.each(['-o plan.json', '-o=plan.json'])('%s writes the file', async (flag) =
 });
 
 test.each([
-  [`${plan} --json --format html`, '--format: given more than once, as "json" and "html"'],
   ['plan --json=true', '--json: takes no value'],
   ['plan -- -o', '-o: cannot be read'],
   // Printing the version would pass a check that never ran.

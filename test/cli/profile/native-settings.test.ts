@@ -58,6 +58,25 @@ test.each([
   expect(await explain(path, line)).toContain(text);
 });
 
+test.each([
+  ['source.lease', 'VisibilityTimeout=30 source.lease=1min', '--set source.lease', '--set VisibilityTimeout=30'],
+  ['source.lease', '--ack-timeout=1min VisibilityTimeout=30', '--set VisibilityTimeout', '--ack-timeout 1min'],
+  [
+    'source.lease',
+    'VisibilityTimeout=30 VisibilityTimeout=60',
+    '--set VisibilityTimeout',
+    '--set VisibilityTimeout=30',
+  ],
+  ['consumer.fetch', 'max.poll.records=5 MAX_POLL_RECORDS=7', '--set MAX_POLL_RECORDS', '--set max.poll.records=5'],
+  ['consumer.fetch', 'max.poll.records=5 --batch-size=7', '--batch-size', '--set max.poll.records=5'],
+  ['consumer.fetch', '--batch-size=7 max.poll.records=5', '--set max.poll.records', '--batch-size 7'],
+  ['consumer.batch', '--source=sqs consumer.batch=3 --batch-size=7', '--batch-size', '--set consumer.batch=3'],
+])('%s after %s is set by %s', async (path, line, winner, loser) => {
+  const text = await explain(path, line);
+  expect(text).toContain(` by ${winner}.`);
+  expect(text.match(/(?<= overrides ).*/g)).toEqual([loser]);
+});
+
 test('a setting without a limit removes the value of the profile and the default of the system', async () => {
   const cwd = folderWith({ 'dedup-planner.yaml': 'source: {system: kafka, retention: 3 d}' });
   expect(await explain('source.retention', 'max.poll.records=5', cwd)).toContain('Set to 3 d');
@@ -88,8 +107,6 @@ test.each([
   ['FifoQueue=maybe', /not a valid value/],
   ['acks=most', /not a valid value/],
   ['max.poll.records=0', /--set max.poll.records: is zero/],
-  ['VisibilityTimeout=30 source.lease=1min', /more than once: --set source.lease=1min and --set VisibilityTimeout=30/],
-  ['VisibilityTimeout=30 visibility_timeout_seconds=60', /more than once/],
   ['VisibilityTimeout=30 --source=homegrown', /unknown system "homegrown"/],
 ])('%s is rejected', async (line, message) => {
   expect(await runPlan(line)).toMatchObject({ code: 2, stdout: '', stderr: expect.stringMatching(message) });

@@ -15,7 +15,6 @@ test.each([
 test.each([
   [['--database', 'postgress'], /--database.*"postgres"/s],
   [['--database', 'postgres://app:hunter2@localhost/app'], /--database.*not a URL/s],
-  [['--source', 'kafka', '--set', 'source.system=pubsub'], /--source kafka.*--set source.system=pubsub/s],
 ])('%j is rejected with its place', async (flags, message) => {
   const { code, stderr } = await runInMemory([...plan, ...flags]);
   expect(code).toBe(2);

@@ -10,6 +10,7 @@ test.each([
   ['--effect append', 'effect.kind', 'append'],
   ['--effect email', 'effect.kind', 'external-call'],
   ['--effect upsert --effect absolute', 'effect.kind', 'absolute'],
+  ['--effect email --set effect.kind=append', 'effect.kind', 'append'],
   ['--impact user-visible', 'effect.harm', 'user-visible'],
   ['--impact harmless', 'effect.harm', 'none'],
   ['--design inbox', 'design', 'inbox-table'],
@@ -31,7 +32,6 @@ test.each([
   ['--peak 50/s', '--peak: "50/s" is a rate, but the mean rate is not set'],
   ['--peak 50/s --throughput 1/s..9/s', 'is a rate, but the mean rate is a range'],
   ['--peak 50/s --throughput 100', '--throughput: "100" has no unit'],
-  ['--throughput 5/s --effect email --set effect.kind=append', 'given more than once'],
 ])('%s is rejected', async (flags, message) => {
   const { code, stderr } = await runInMemory(['plan', ...flags.split(' ')]);
   expect(code).toBe(2);

@@ -39,14 +39,19 @@ test.each([
   expect(() => parseBroker(url)).toThrow(message);
 });
 
-test('the repeat command keeps inputs and TLS, and drops credentials', () => {
+test('the repeat command keeps TLS and the order of inputs, and drops credentials', () => {
   const args = {
-    from: ['my config'],
+    givenFlags: [
+      { name: 'window', text: '7d' },
+      { name: 'set', text: 'window=1d' },
+      { name: 'broker', text: 'nats://TOKEN@host?tls=true' },
+      { name: 'from', text: 'my config' },
+    ],
     broker: 'nats://TOKEN@host?tls=true',
     database: 'postgres://u:SECRET@db/app?sslmode=require&password=SECRET',
   };
   expect(writeRepeatCommand(args, { crashes: 2, seed: 7 })).toBe(
-    "dedup-planner drill --from 'my config' --crashes 2 --seed 7 --broker 'nats://host?tls=true' --database 'postgres://db/app?sslmode=require&password=***'",
+    "dedup-planner drill --window 7d --set window=1d --from 'my config' --crashes 2 --seed 7 --broker 'nats://host?tls=true' --database 'postgres://db/app?sslmode=require&password=***'",
   );
 });
 

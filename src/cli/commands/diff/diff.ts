@@ -8,7 +8,7 @@ import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import { labelSource } from '../../../tools/connections/database-url.ts';
 import { command } from '../../command.ts';
 import { diffDirectories } from './diff-directories.ts';
-import { costFlags, fromFlag, fullFlag, type InputArguments, readCostFlags, reportFlags } from '../../flags.ts';
+import { costFlags, fromFlag, fullFlag, type CostArguments, readCostFlags, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
@@ -68,7 +68,7 @@ export const diff = command({
   },
 });
 
-type DiffArguments = InputArguments & Pick<ProfileArguments, 'from' | 'table'>;
+type DiffArguments = CostArguments & Pick<ProfileArguments, 'from' | 'table'>;
 
 interface Sides {
   readonly base: PlanSnapshot;

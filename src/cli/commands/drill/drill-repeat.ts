@@ -31,19 +31,15 @@ export function writeRepeatCommand(
     broker: removeCredentials(args.broker),
     database: removeCredentials(args.database),
   };
-  const names = new Set([
-    ...Object.keys({ ...profileFlags, ...workloadFlags }),
-    'crashes',
-    'cause',
-    'rate',
-    'rows',
-    'seed',
-    'broker',
-    'database',
-  ]);
-  const flags = [...names].flatMap((name) =>
-    [values[name]].flat().flatMap((value) => (typeof value === 'string' ? [`--${name}`, value] : [])),
-  );
+  // Their order decides which of two values of one input counts.
+  const inputs = (args.givenFlags ?? []).filter(({ name }) => name in profileFlags || name in workloadFlags);
+  const flags = [
+    ...inputs.flatMap(({ name, text }) => [`--${name}`, text]),
+    ...['crashes', 'cause', 'rate', 'rows', 'seed', 'broker', 'database'].flatMap((name) => {
+      const value = values[name];
+      return typeof value === 'string' ? [`--${name}`, value] : [];
+    }),
+  ];
   return ['dedup-planner', 'drill', ...(args.PROFILE === undefined ? [] : [args.PROFILE]), ...flags]
     .map(quoteForShell)
     .join(' ');

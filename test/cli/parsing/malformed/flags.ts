@@ -31,21 +31,7 @@ export const malformedFlags: readonly MalformedRun[] = [
   },
   { what: 'an empty value', argv: ['plan', '--window='], says: ['--window: requires a value'] },
   { what: 'a value of spaces', argv: ['plan', '--window', '  '], says: ['--window: requires a value'] },
-  {
-    what: 'one flag with two values',
-    argv: ['plan', '--window', '7d', '--window', '24h'],
-    says: ['--window', '"7d" and "24h"'],
-  },
-  {
-    what: 'a flag and --set that differ',
-    argv: ['plan', ...workload, '--window', '7d', '--set', 'inbox.window=1h'],
-    says: ['inbox.window', '--window 7d', '--set inbox.window=1h'],
-  },
-  {
-    what: 'two --set that differ',
-    argv: ['plan', ...workload, '--set', 'inbox.window=2h', '--set', 'inbox.window=1h'],
-    says: ['inbox.window', '2h', '1h'],
-  },
+  { what: 'an empty value before another', argv: ['plan', '--window=', '--window', '1d'], says: ['requires a value'] },
   { what: 'an empty profile name', argv: ['plan', ''], says: ['PROFILE: is empty'] },
   {
     what: 'a profile whose name begins with a dash',
