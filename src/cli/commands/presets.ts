@@ -1,6 +1,7 @@
 import { parse } from 'yaml';
 import { InputError } from '../../errors/input-error.ts';
 import { renderPresets } from '../../report/reference/catalogue.ts';
+import { nearest } from '../../units/index.ts';
 import { command } from '../command.ts';
 import { notOneOf } from '../parsing/faults.ts';
 import { presetNames } from '../../files/profile-files.ts';
@@ -12,16 +13,18 @@ import { exitCodes } from '../verdict.ts';
 /** `dedup-planner presets`: the profiles that come with the tool. */
 export const presets = command({
   positionals: {
-    show: { type: 'string', describe: 'Print one preset instead of listing them', choices: ['show'] },
+    show: { type: 'string', describe: 'Optional before NAME' },
     NAME: { type: 'string', describe: 'The preset to print' },
   },
   flags: {},
   examples: [
     ['presets', 'List the presets with their descriptions'],
+    ['presets sqs-to-postgres', 'Print one preset'],
     ['presets show payments-ledger > service.yaml', 'Copy a preset as a starting point'],
   ],
-  run: ({ show, NAME: name }, io) => {
-    io.stdout.write(show === undefined ? listed(io) : shown(name));
+  run: ({ show: first, NAME: second }, io) => {
+    if (first === undefined) io.stdout.write(listed(io));
+    else io.stdout.write(shown(first === 'show' ? second : readBareName(first, second)));
     return exitCodes.fine;
   },
 });
@@ -29,6 +32,18 @@ export const presets = command({
 function listed(io: Io): string {
   const described = presetNames().map((name) => [name, description(name)] as const);
   return renderPresets(described, layoutOf({}, io, openOutput(undefined, io)));
+}
+
+/** Without `show`, the name is the first argument. */
+function readBareName(name: string, surplus: string | undefined): string {
+  if (!presetTexts.has(name)) {
+    const meant = name === 'list' ? 'dedup-planner presets' : nearest(name, ['show']);
+    throw new InputError([
+      { ...(meant !== undefined && { suggestion: meant }), ...notOneOf('presets', name, presetNames()) },
+    ]);
+  }
+  if (surplus === undefined) return name;
+  throw new InputError([{ place: 'presets', message: `unexpected argument "${surplus}"`, expected: 'one preset' }]);
 }
 
 function shown(name: string | undefined): string {

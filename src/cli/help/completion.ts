@@ -61,7 +61,7 @@ async function candidates(typed: readonly string[], current: string): Promise<re
   if (flag !== undefined && option !== undefined && option.type !== 'boolean') return flagValues(flag, option, current);
   if (current.startsWith('-')) return unusedFlags(command, before);
   const positional = Object.entries(command.positionals)[positionalsIn(command, before)];
-  return positional === undefined ? [] : positionalValues(name, ...positional);
+  return positional === undefined ? [] : positionalValues(before, ...positional);
 }
 
 function flagValues(
@@ -94,9 +94,14 @@ function inputValues(current: string): readonly string[] {
 
 const figureIds = (): readonly string[] => [...headlineIds, ...listKnownFigures().keys()];
 
-function positionalValues(command: string, name: string, { choices = [] }: Positional): readonly string[] {
+function positionalValues(
+  [command, first]: readonly string[],
+  name: string,
+  { choices = [] }: Positional,
+): readonly string[] {
   if (name === 'FIGURE') return [...new Set([...figureIds(), ...names, ...ruleCatalogue.map(({ id }) => id)])];
-  if (command === 'presets' && name === 'NAME') return presetNames();
+  if (command === 'presets' && name === 'show') return [name, ...presetNames()];
+  if (command === 'presets') return first === 'show' ? presetNames() : [];
   if (command === 'systems' && name === 'NAME')
     return [...new Set(roles.flatMap((role) => knownWords(`${role}.system`)))];
   if (name === 'ID') return ruleCatalogue.map(({ id }) => id);

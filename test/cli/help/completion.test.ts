@@ -61,7 +61,8 @@ test('offers the words that an input knows', async () => {
 test('offers figures, presets and other arguments where they belong', async () => {
   expect(await complete(['explain', 'inbox.by'])).toContain('inbox.bytes');
   expect(await complete(['explain', '--preset', 'payments-ledger', 'inbox.by'])).toContain('inbox.bytes');
-  expect(await complete(['presets', ''])).toEqual(['show']);
+  expect(await complete(['presets', ''])).toEqual(['show', ...presetNames()]);
+  expect(await complete(['presets', 'telemetry', ''])).toEqual([]);
   expect(await complete(['presets', 'show', 'payments'])).toEqual(['payments-ledger', 'payments-ledger-queue']);
   expect(await complete(['schema', ''])).toEqual(['profile', ...Object.keys(documentSchemas), 'prices']);
 });

@@ -39,6 +39,9 @@ test.each([
   ['cost', 'dedup-planner plan --cost aws'],
   ['compare', 'diff'],
   ['payments-ledger', 'dedup-planner plan --preset payments-ledger'],
+  ['presets sqs-to-postgre', 'sqs-to-postgres'],
+  ['presets shwo telemetry', 'show'],
+  ['presets list', 'dedup-planner presets'],
   ['systems kafka', 'dedup-planner systems show kafka'],
   ['explain window.not-coverd', 'window.not-covered'],
 ])('%s suggests %s', async (line, suggestion) => {

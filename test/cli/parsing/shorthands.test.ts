@@ -14,6 +14,7 @@ test.each([
   [`${plan} -v`, `${plan} --full`],
   [`${plan} --no-color`, `${plan} --color never`],
   ['systems --json', 'systems --format json'],
+  ['presets sqs-to-postgres', 'presets show sqs-to-postgres'],
   ['-v', '--version'],
   ['explain position.flush-ceiling', 'rules show position.flush-ceiling'],
   ['explain window.not-covered --json', 'rules show window.not-covered --format json'],

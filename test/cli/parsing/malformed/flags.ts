@@ -154,6 +154,7 @@ export const malformedFlags: readonly MalformedRun[] = [
     says: ['"inbox.byte"', 'did you mean inbox.bytes?'],
   },
   { what: 'presets with another word', argv: ['presets', 'shwo'], says: ['"shwo"', 'did you mean show?'] },
+  { what: 'two presets', argv: ['presets', 'telemetry', 'iot-ingest'], says: ['unexpected argument "iot-ingest"'] },
   { what: 'presets show without a name', argv: ['presets', 'show'], says: ['missing preset name', 'payments-ledger'] },
   {
     what: 'presets show of an unknown one',
