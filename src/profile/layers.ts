@@ -1,5 +1,6 @@
 import { nearest } from '../units/index.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
+import { quoteForShell } from '../errors/shell-word.ts';
 import { FaultList } from './fault-list.ts';
 import type { Tree } from './tree.ts';
 import { inFile, inPreset, type Provenance, type Where, whereOf } from './provenance.ts';
@@ -61,12 +62,23 @@ export function readPresetChain(name: string, sources: ProfileSources): Chain {
   const text = sources.preset(name);
   if (text !== undefined) return readChain({ name, text, preset: true }, sources);
   const names = sources.presetNames();
-  return {
-    layers: [],
-    files: 0,
-    faults: [unknownPreset(name, names, { place: '--preset' }, `--preset ${names[0] ?? 'payments-ledger'}`)],
-  };
+  const unknown = unknownPreset(name, names, { place: '--preset' }, `--preset ${names[0] ?? 'payments-ledger'}`);
+  // A URL has slashes too, but is no profile.
+  const isFile = looksLikeFile(name) && !name.includes('://');
+  return { layers: [], files: 0, faults: [isFile ? { ...unknown, ...describeFileAsPreset(name) } : unknown] };
 }
+
+const looksLikeFile = (name: string): boolean => /[/\\]|\.(?:ya?ml|json)$/i.test(name);
+
+const describeFileAsPreset = (file: string): Pick<Fault, 'message' | 'details' | 'expected' | 'example'> => ({
+  message: `"${file}" looks like a file, but a preset is a built-in profile`,
+  details: [
+    'Give a file as an argument of its own, without --preset or preset:.',
+    `To inherit its values, write "extends: ${file}" in your profile.`,
+  ],
+  expected: 'a name that `dedup-planner presets` lists',
+  example: `dedup-planner plan ${quoteForShell(file.replace(/^-/, './-'))}`,
+});
 
 const isSameLink = (one: Link, other: Link): boolean => one.name === other.name && one.preset === other.preset;
 
@@ -167,7 +179,7 @@ function find(heading: ProfileHeading, from: Link, sources: ProfileSources): Lin
   const { text: target } = heading;
   const preset = sources.preset(target);
   if (preset !== undefined) return { name: target, text: preset, preset: true };
-  if (from.preset || !/[/\\]|\.(?:ya?ml|json)$/i.test(target)) {
+  if (from.preset || !looksLikeFile(target)) {
     throw new InputError([unknownPreset(target, sources.presetNames(), whereOf(heading), 'extends: payments-ledger')]);
   }
   try {

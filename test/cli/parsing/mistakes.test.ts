@@ -61,6 +61,18 @@ test('the example for an unknown key uses the flag of the suggested one', async 
   expect(await reject('plan --set tps=5/s')).toContain('for example: --throughput 5/s');
 });
 
+test.each([
+  ['plan --preset shared/company.yaml', 'shared/company.yaml', 'shared/company.yaml'],
+  ['ddl --preset company.JSON', 'company.JSON', 'company.JSON'],
+  ['plan --preset shared\\company', 'shared\\company', "'shared\\company'"],
+  ['diff preset:a$b.yml preset:telemetry', 'a$b.yml', "'a$b.yml'"],
+])('%s says how to use a file, and lists no presets', async (line, file, argument) => {
+  const stderr = await reject(line);
+  expect(stderr).toContain(`for example: dedup-planner plan ${argument}\n`);
+  expect(stderr).toContain(`extends: ${file}`);
+  expect(stderr).not.toContain('payments-ledger');
+});
+
 test('a command that is suggested is not buried in the list of commands', async () => {
   expect(await reject('compare')).not.toContain('sensitivity');
   expect(await reject('zebra')).toContain('sensitivity');
