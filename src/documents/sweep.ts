@@ -31,7 +31,9 @@ export const sweepSchema = documentSchema(
   },
   {
     profile,
-    vary: v.array(v.object({ path: text, unit, scale: v.picklist(['log', 'linear']), values: v.array(number) })),
+    vary: v.array(
+      v.object({ path: text, unit, scale: v.picklist(['log', 'linear', 'list']), values: v.array(number) }),
+    ),
     figures: v.record(text, v.object({ unit, label: text })),
     verdicts: v.array(v.object({ ...namedDesign, findings: v.array(finding) })),
     cells: v.array(

@@ -37,7 +37,8 @@ export interface SweepAxis {
   readonly linked?: readonly string[];
   readonly label: string;
   readonly unit: Unit;
-  readonly scale: SweepScale;
+  /** `list` if the user listed the values. */
+  readonly scale: SweepScale | 'list';
   readonly values: readonly number[];
 }
 

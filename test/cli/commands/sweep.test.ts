@@ -59,6 +59,44 @@ test('a way of saying a thing that varies beats the other way that the preset us
   expect(rows.slice(1).map((row) => row[1])).toEqual(['1188', '2388']);
 });
 
+test.each([
+  ['window=1d,3d,7d', [86_400, 259_200, 604_800]],
+  ['window=1 h, 90 min', [3600, 5400]],
+  ['throughput=500/s,1,000/s,2,500/s', [500, 1000, 2500]],
+  ['partitions=1,10,100', [1, 10, 100]],
+  ['partitions=500,1,000', [500, 1000]],
+  ['partitions=100, 1,500', [100, 1500]],
+  ['retry-rate=0,0.5%,1%', [0, 0.005, 0.01]],
+  ['replay=none,1d', [0, 86_400]],
+])('the list %s has exactly its values', async (list, values) => {
+  const { stdout } = await sweep('--vary', list, '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ vary: [{ scale: 'list', values }] });
+});
+
+test.each([[['throughput=2,000/s..10,000/s', 'window=1d,7d']], [['window=1d,7d', 'throughput=2,000/s..10,000/s']]])(
+  'with %j, --steps divides the range and leaves the list',
+  async (axes) => {
+    const { stdout } = await sweep(...axes.map((axis) => `--vary=${axis}`), '--steps=3', '--json');
+    expect(JSON.parse(stdout)).toHaveProperty(
+      'vary',
+      expect.arrayContaining([
+        expect.objectContaining({ values: [2000, 6000, 10_000] }),
+        expect.objectContaining({ values: [86_400, 604_800] }),
+      ]),
+    );
+  },
+);
+
+test('the table of a list is not rounded', async () => {
+  const { stdout } = await sweep('--vary', 'window=1d,11d,17d');
+  expect(stdout.match(/^ *\d+(?= d )/gm)?.map(Number)).toEqual([1, 11, 17]);
+});
+
+test('a list of bare fractions says how it was read', async () => {
+  const { stderr } = await sweep('--vary', 'retry-rate=0.01,0.05');
+  expect(stderr).toContain('read as 1%,5%. If you meant 0.01%,0.05%');
+});
+
 describe('what is wrong exits with 2 and names the flag', () => {
   test.each([
     [[], 'sweep: --vary is required'],
@@ -67,6 +105,15 @@ describe('what is wrong exits with 2 and names the flag', () => {
     [['--vary', 'inbox.window=30d..1h'], 'did you mean "1h..30d"?'],
     [['--vary', 'inbox.window=1h-30d'], 'did you mean "1h..30d"?'],
     [['--vary', 'inbox.window=7d'], '--vary inbox.window: "7d" is a single value'],
+    [['--vary', 'window=7d,1d'], 'the values 7d, 1d do not increase'],
+    [['--vary', 'partitions=1,500,2,500'], 'the values 1, 500, 2, 500 do not increase'],
+    [['--vary', 'batch-size=1,10,100msg'], '"1" has no unit'],
+    [['--vary', 'window=1d,2GB,7d'], 'is a size, not a duration'],
+    [['--vary', 'partitions=1,2.5,4'], 'whole number'],
+    [['--vary', 'throughput=2,000/s'], 'is a single value'],
+    [['--vary', 'window=1d,7d', '--steps', '5'], '--steps: applies only to a range'],
+    [['--vary', 'window=1d,7d', '--scale', 'log'], '--scale: applies only to a range'],
+    [['--vary', 'window=1d,7d', ...vary], 'the same input is varied twice'],
     [['--vary', 'inbox.window=7d..7d'], '--vary inbox.window: the lower and upper bounds are equal'],
     [['--vary', 'inbox.window=1h..1d..30d'], 'has three values'],
     [['--vary', 'inbox.window=1 GB..2 GB'], 'is a size, not a duration'],

@@ -9,7 +9,10 @@ import {
   usualScale,
 } from '../../../model/explore.ts';
 import { type Fault, type FlagValue, InputError, readAssignment } from '../../../profile/index.ts';
-import { isRangeText } from '../../../units/index.ts';
+import { scalar } from '../../../profile/tree.ts';
+import { readValue } from '../../../profile/value.ts';
+import { isRangeText, printExact } from '../../../units/index.ts';
+import { isBareNumber, splitValues } from '../../parsing/value-list.ts';
 import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 import type { DeprecationLog } from '../../profile/deprecations.ts';
 import { mayBeSameInput, resolveKey } from '../../../profile/short-names.ts';
@@ -17,7 +20,7 @@ import { listPathsSet } from '../../../profile/short-values.ts';
 
 const flag = '--vary';
 const example = 'window=1h..30d';
-const expected = 'an input and a range, KEY=LOW..HIGH';
+const expected = `an input and a range, KEY=LOW..HIGH, or a list in quotes, 'KEY=A, B, C'`;
 
 /** What of the arguments says how an axis is cut. */
 interface AxisArguments {
@@ -25,17 +28,22 @@ interface AxisArguments {
   readonly steps?: string | undefined;
 }
 
+export interface VariedInput extends FlagValue {
+  /** The values of a list. `text` is then the range that they span. */
+  readonly listed?: readonly number[];
+}
+
 /**
  * The inputs that `--vary` names, as values of flags: a sweep is read like any range, with the same words for faults.
  * @throws InputError when there is none or are more than two, or one cannot vary.
  */
-export function variedInputs(given: readonly string[], deprecations: DeprecationLog): readonly FlagValue[] {
+export function variedInputs(given: readonly string[], deprecations: DeprecationLog): readonly VariedInput[] {
   if (given.length === 0) throw refuse({ place: 'sweep', message: '--vary is required' });
   if (given.length > 2)
     throw refuse({ place: flag, message: `given ${given.length} times; at most two inputs can vary` });
   const inputs = given
     .map((argument) => readAssignment(flag, argument, example))
-    .map((input) => ({ ...input, path: deprecations.resolvePath(input.path) }));
+    .map((input) => readList({ ...input, path: deprecations.resolvePath(input.path) }));
   const faults = inputs.flatMap((input) => cannotVary(input) ?? []);
   const [first, second] = inputs;
   if (first && second && mayBeSameInput(first.path, second.path)) {
@@ -44,6 +52,31 @@ export function variedInputs(given: readonly string[], deprecations: Deprecation
   if (faults.length > 0)
     throw new InputError(faults.map((fault) => ({ expected, example: `${flag} ${example}`, ...fault })));
   return inputs;
+}
+
+/** Reads the values of a list. Any other input is unchanged. */
+function readList(input: FlagValue): VariedInput {
+  const { path: key, text } = input;
+  const [path, parts, place] = [resolveKey(key), splitValues(text), `${flag} ${key}`];
+  const declaration = inputAt(path);
+  if (declaration?.kind !== 'quantity' || isRangeText(text) || parts.length < 2) return input;
+  const reject = (fault: Omit<Fault, 'place'>): InputError =>
+    refuse({ place, given: text, example: `${flag} 'window=1d,3d,7d'`, ...fault });
+  // In `1,10,100msg`, the missing units would turn two values into one of 10,100.
+  const bare = parts.find((part) => isBareNumber(part) && part !== '0');
+  if (bare !== undefined && parts.some((part) => /\d/.test(part) && !isBareNumber(part)))
+    throw reject({ message: `"${bare}" has no unit`, expected: 'a unit for each value of the list' });
+  const listed = parts.map((part) => {
+    const reading = readValue(path, declaration, scalar(part));
+    if (reading.ok) return Number(reading.value);
+    const [problem] = reading.problems;
+    throw reject({ message: problem?.message ?? '', expected: problem?.expected ?? expected });
+  });
+  // Sorting would hide a comma that was meant as part of a number.
+  if (listed.some((value, index) => value <= (listed[index - 1] ?? -Infinity)))
+    throw reject({ message: `the values ${parts.join(', ')} do not increase`, expected: 'a list in ascending order' });
+  const bounds = [Math.min(...listed), Math.max(...listed)].map((value) => printExact(value, declaration.unit));
+  return { ...input, text: bounds.join('..'), listed };
 }
 
 /** What the loader cannot know: that the value is about to vary. Unknown paths and bad values are the loader's. */
@@ -58,7 +91,7 @@ function cannotVary({ path, text }: FlagValue): Fault | undefined {
     // Another sign between two ends is the loader's to explain.
     return /\d.*(?:[-–—…~]|\bto\b).*\d/.test(text)
       ? undefined
-      : { place, given: text, message: `"${text}" is a single value, but a sweep needs a range` };
+      : { place, given: text, message: `"${text}" is a single value, but a sweep needs a range or a list` };
   }
   return text.split('..').length > 2
     ? { place, given: text, message: `"${text}" has three values, but a sweep takes only two bounds` }
@@ -71,12 +104,23 @@ function cannotVary({ path, text }: FlagValue): Fault | undefined {
  */
 export function axesOf(
   { scale, steps: asked }: AxisArguments,
-  inputs: readonly FlagValue[],
+  inputs: readonly VariedInput[],
   profile: Profile,
   usualSteps: readonly number[],
 ) {
-  const steps = stepsOf(asked, inputs.length) ?? usualSteps;
-  const axes = inputs.map(({ path, text }, index) => axisOf(profile, path, text, steps[index] ?? 2, scale));
+  const ranges = inputs.filter(({ listed }) => listed === undefined);
+  if (ranges.length === 0 && (asked ?? scale) !== undefined) {
+    const place = asked === undefined ? '--scale' : '--steps';
+    throw refuse({
+      place,
+      message: 'applies only to a range, but --vary lists its values',
+      expected: `a range, or no ${place}`,
+    });
+  }
+  const steps = stepsOf(asked, ranges.length);
+  const axes = inputs.map((input, index) =>
+    axisOf(profile, input, steps?.[ranges.indexOf(input)] ?? usualSteps[index] ?? 2, scale),
+  );
   const cells = axes.reduce((product, { values }) => product * values.length, 1);
   if (cells <= mostCells) return axes;
   const message = `${cells.toLocaleString('en')} combinations exceed the limit of ${mostCells.toLocaleString('en')}`;
@@ -89,6 +133,7 @@ const mostInner = [[12], [4, 2]];
 /** The same axes with values that a person would choose. `--steps` still sets their number. */
 export const roundAxes = (axes: readonly SweepAxis[], { steps }: AxisArguments): readonly SweepAxis[] =>
   axes.map((axis, index) => {
+    if (axis.scale === 'list') return axis;
     const input = inputAt(axis.path);
     const [most = 0, isWhole] = [
       mostInner[axes.length - 1]?.[index],
@@ -107,13 +152,18 @@ function stepsOf(text: string | undefined, count: number): readonly number[] | u
   const [all = 2] = parts;
   if (parts.length === 1) return Array.from({ length: count }, () => all);
   if (parts.length === count) return parts;
-  const message = `has ${parts.length} numbers for ${count === 1 ? 'one input' : `${count} inputs`}`;
+  const message = `has ${parts.length} numbers for ${count === 1 ? 'one input' : `${count} inputs`} with a range`;
   throw new InputError([
-    { place: '--steps', given: text, message, expected: 'one number, or one for each --vary', example: '--steps 20' },
+    { place: '--steps', given: text, message, expected: 'one number, or one for each range', example: '--steps 20' },
   ]);
 }
 
-function axisOf(profile: Profile, key: string, text: string, steps: number, asked: SweepScale | undefined): SweepAxis {
+function axisOf(
+  profile: Profile,
+  { path: key, text, listed }: VariedInput,
+  steps: number,
+  asked: SweepScale | undefined,
+): SweepAxis {
   const [path, ...linked] = listPathsSet(key, profile);
   const declaration = inputAt(path);
   const range = profile.inputs.get(path)?.range;
@@ -125,6 +175,8 @@ function axisOf(profile: Profile, key: string, text: string, steps: number, aske
     const condition = onlyWhen === undefined ? '' : `: only with ${onlyWhen.path} ${onlyWhen.is.join(' or ')}`;
     throw refuse({ place, message: `does not apply to this profile${condition}` });
   }
+  const { label, unit, whole } = declaration;
+  if (listed !== undefined) return { path, linked, label, unit, scale: 'list', values: listed };
   const { low, high } = range;
   if (asked === 'log' && low === 0) {
     throw refuse({
@@ -132,7 +184,6 @@ function axisOf(profile: Profile, key: string, text: string, steps: number, aske
       message: `${key} starts at zero, but a logarithmic scale needs a positive lower bound`,
     });
   }
-  const { label, unit, whole } = declaration;
   const scale = asked ?? usualScale(low, high);
   return { path, linked, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
 }

@@ -12,7 +12,7 @@ import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../.
 import { figureList } from '../../parsing/numbers.ts';
 import { profileOf } from '../../profile/profile-arguments.ts';
 import { report } from '../../skeleton.ts';
-import { axesOf, roundAxes, variedInputs } from './sweep-axes.ts';
+import { axesOf, roundAxes, type VariedInput, variedInputs } from './sweep-axes.ts';
 import { isHeadlineId, plan, type Plan, unprinted } from '../../../model/index.ts';
 import type { Profile, Values } from '../../../model/inputs.ts';
 import { remembering } from '../../../files/profile-files.ts';
@@ -33,13 +33,15 @@ export const sweep = command({
       type: 'string',
       array: true,
       group: 'Sweep',
-      describe: 'The input to vary, as KEY=LOW..HIGH. Repeat it to vary a second input.',
+      describe:
+        "The input to vary, as KEY=LOW..HIGH or an ascending list, 'KEY=A,B,C'. Repeat it to vary a second input.",
+      brief: 'The input to vary, with a range or a list',
       example: 'window=1h..30d',
     },
     steps: {
       type: 'string',
       group: 'Sweep',
-      describe: 'The number of values per input, or two comma-separated numbers for two inputs.',
+      describe: 'The number of values per range, or two comma-separated numbers for two ranges.',
       example: '20,5',
       defaultDescription: 'round values, or 20 with metric ids, JSON or CSV',
     },
@@ -53,7 +55,7 @@ export const sweep = command({
     scale: {
       type: 'string',
       group: 'Sweep',
-      describe: 'Spacing of the values (default: log if the bounds differ by a factor of 10 or more).',
+      describe: 'Spacing of the values of a range (default: log if the bounds differ by a factor of 10 or more).',
       example: 'linear',
       choices: sweepScales,
     },
@@ -70,6 +72,7 @@ export const sweep = command({
       "sweep --preset payments-ledger --vary window=1h..30d --show 'inbox.bytes,window.coverage'",
       'Show storage and coverage as the window grows',
     ],
+    ["sweep service.yaml --vary 'window=1d,3d,7d'", 'Compare exactly these values'],
     [
       "sweep service.yaml --vary commit-interval=1s..30s --vary rebalance-rate=1/day..100/day --steps '8,4'",
       'Vary two inputs',
@@ -86,7 +89,7 @@ export const sweep = command({
           const profile = await profileOf(args, io, { flags: inputs });
           const axes = axesOf(args, inputs, profile, isChart ? usualSteps.chart : usualSteps.table);
           const charts = axes[1]?.values.length ?? 1;
-          if (isChart && charts > mostCharts) throw tooManyCharts(charts);
+          if (isChart && charts > mostCharts) throw tooManyCharts(charts, inputs);
           const shown = figureList('--show', args.show, profile);
           // Programs rely on the default metrics and steps of JSON and CSV.
           const isHeadline = (shown ?? []).every(isHeadlineId) && !forms.includes('json') && !forms.includes('csv');
@@ -127,13 +130,13 @@ function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (at: r
   };
 }
 
-function tooManyCharts(count: number): InputError {
+function tooManyCharts(count: number, inputs: readonly VariedInput[]): InputError {
   return new InputError([
     {
       place: '--format chart',
       message: `would draw ${count} charts, one for each value of the second input`,
       expected: `at most ${mostCharts} steps of the second input`,
-      example: "--steps '60,3'",
+      ...(inputs.every(({ listed }) => listed === undefined) && { example: "--steps '60,3'" }),
     },
   ]);
 }

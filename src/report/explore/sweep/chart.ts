@@ -2,7 +2,7 @@ import { plot } from 'asciichart';
 import type { Sweep, SweepAxis, SweepCell, SweepFigure } from '../../../model/explore.ts';
 import { printRounded } from '../../content.ts';
 import { displayWidth, type Layout, wrap, wrapBeside } from '../../text/wrap.ts';
-import { changesLegend, changeText, sweepTitle, verdictText } from './review.ts';
+import { changesLegend, changeText, scaleWords, sweepTitle, verdictText } from './review.ts';
 import { nameKey } from '../../../profile/input-names.ts';
 
 const height = 10;
@@ -102,8 +102,6 @@ function chart(
         )),
   ];
 }
-
-const scaleWords = { log: 'logarithmic', linear: 'linear' } as const;
 
 /** A curve of more points than were computed: straight lines between those. */
 function stretched(heights: readonly number[], room: number): readonly number[] {

@@ -135,4 +135,4 @@ function figureTable(
 const sectionTitle = (axes: readonly SweepAxis[]): string =>
   axes.map(({ path, values, scale }) => `${nameKey(path)}, ${values.length} steps (${scaleWords[scale]})`).join('; ');
 
-const scaleWords = { log: 'logarithmic', linear: 'linear' } as const;
+export const scaleWords = { log: 'logarithmic', linear: 'linear', list: 'listed values' } as const;
