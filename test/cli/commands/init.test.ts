@@ -261,3 +261,40 @@ test('products are found and saved under their names', async () => {
   expect(written).toMatchObject({ source: 'redpanda', database: 'cockroachdb' });
   expect(stdout).toContain('Redpanda → CockroachDB');
 });
+
+test.each(['kafka', 'sqs'])(
+  'without a rate, %s gets no recommendation and no design in its profile',
+  async (source) => {
+    const { code, stdout, written, text } = await runInit({ 'source.system': source });
+    expect(code).toBe(0);
+    expect(stdout).toContain('The message rate is needed');
+    expect(stdout).toMatch(/Next: add your rate.*dedup-planner plan dedup-planner.yaml/s);
+    expect(stdout).not.toMatch(/✓|Recommended|ddl/);
+    expect(written).toEqual({
+      name: 'service',
+      source: expect.any(String),
+      effect: 'relative',
+      database: 'postgres',
+      impact: 'financial',
+    });
+    expect(text).toContain('# throughput: ');
+  },
+);
+
+test('without a rate, a window that is too short is still reported', async () => {
+  const { stdout } = await runInit({ 'source.system': 'sqs', design: down, 'inbox.window': '1h' });
+  expect(stdout).toContain('✗ The window of 1 h is too short');
+  expect(stdout).toContain('Next: add your rate');
+});
+
+test('without a rate, a design that suits every rate is still recommended', async () => {
+  const { stdout } = await runInit({ 'effect.harm': down.repeat(3) });
+  expect(stdout).toContain('✓ Recommended: at-least-once');
+  expect(stdout).toContain('Next: add your rate');
+});
+
+test('without a rate, - still writes only the profile to standard output', async () => {
+  const { stdout, stderr } = await runInit({}, ['-']);
+  expect(parse(stdout)).toHaveProperty('source', 'kafka');
+  expect(stderr).toContain('The message rate is needed');
+});

@@ -2,12 +2,13 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { quoteForShell } from '../../../errors/shell-word.ts';
-import { type Fault, InputError } from '../../../profile/index.ts';
+import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
 import { command } from '../../command.ts';
 import { profileSources } from '../../../files/profile-files.ts';
 import { writeFirstProfile } from './first-profile.ts';
+import { renderWithoutRate } from './missing-rate.ts';
 import { forceFlag, profileFlags } from '../../flags.ts';
-import { openOutput } from '../../output/output.ts';
+import { layoutOf, openOutput } from '../../output/output.ts';
 import { usualProfile } from '../../profile/profile-arguments.ts';
 import { exitCodes } from '../../verdict.ts';
 import { plan } from '../plan.ts';
@@ -29,7 +30,8 @@ export const init = command({
     const output = openOutput(file, io, { force, format: 'yaml' });
     // The library that asks takes longer to load than a plan takes to make.
     const { interview } = await import('./interview.ts');
-    const answers = await interview(conversation, preset, profileSources(io.cwd, io.filesRead));
+    const sources = profileSources(io.cwd, io.filesRead);
+    const answers = await interview(conversation, preset, sources);
     if (answers === 'cancelled') {
       io.stderr.write('\nCancelled; no profile was written.\n');
       return exitCodes.cancelled;
@@ -37,14 +39,18 @@ export const init = command({
     const name = file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
     const text = writeFirstProfile(name === 'dedup-planner' || name === '-' ? 'service' : name, preset, answers);
     output.write(text);
+    const { isStandardOutput } = output;
+    const again = `dedup-planner plan ${isStandardOutput ? 'FILE' : quoteForShell(file)}`;
+    const hasRate = answers.profile.inputs.has('workload.throughput');
     io.stderr.write(
-      output.isStandardOutput
-        ? '\n'
-        : `\nWrote ${file}. To print its plan again: dedup-planner plan ${quoteForShell(file)}\n\n`,
+      isStandardOutput ? '\n' : `\nWrote ${file}.${hasRate ? ` To print its plan again: ${again}` : ''}\n\n`,
     );
-    if (!output.isStandardOutput) return plan.run({ PROFILE: file }, io);
-    // Standard output has the profile, and must stay valid YAML.
-    return plan.run({ PROFILE: '-' }, { ...io, stdin: Readable.from([text]), stdout: io.stderr });
+    // If standard output has the profile, it must stay valid YAML.
+    const planIo = isStandardOutput ? { ...io, stdin: Readable.from([text]), stdout: io.stderr } : io;
+    if (hasRate) return plan.run({ PROFILE: file }, planIo);
+    const profile = loadProfile({ profile: { name: file, text } }, sources);
+    planIo.stdout.write(renderWithoutRate(profile, again, layoutOf({}, planIo, openOutput(undefined, planIo))));
+    return exitCodes.fine;
   },
 });
 
