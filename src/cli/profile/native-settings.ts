@@ -33,7 +33,7 @@ export async function loadWithNativeSettings(
 }
 
 /** The same request with native settings converted, and with only the last value of each input. */
-async function resolveFlags(
+export async function resolveFlags(
   request: ProfileRequest,
   sources: ProfileSources,
   onNote: NoteListener,

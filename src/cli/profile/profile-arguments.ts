@@ -1,12 +1,20 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type FlagValue, type ProfileRequest, type ProfileText, type ProfileValues } from '../../profile/index.ts';
+import {
+  type FlagValue,
+  loadProfile,
+  type ProfileRequest,
+  type ProfileText,
+  type ProfileValues,
+  readStatedInputs,
+} from '../../profile/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import type { OrderedArguments } from '../command.ts';
 import { profileSources, readProfile, readStandardInput } from '../../files/profile-files.ts';
 import { readInputFlags } from '../flags.ts';
 import type { Io } from '../io.ts';
-import { loadWithNativeSettings } from './native-settings.ts';
+import { describeInherited } from './inherited-values.ts';
+import { resolveFlags } from './native-settings.ts';
 import { mayBeSameInput } from '../../profile/short-names.ts';
 import {
   Configuration,
@@ -51,7 +59,7 @@ export async function profileOf(
   const configuration = new Configuration(args, io, sources);
   const settings = await configuration.selectVariant(request, from ?? (args.table && []));
   if (!printsIgnored) configuration.noteIgnored(settings);
-  const profile = await loadWithNativeSettings(
+  const resolved = await resolveFlags(
     {
       ...request,
       ...requestSettings(settings),
@@ -60,6 +68,13 @@ export async function profileOf(
     sources,
     (note) => io.stderr.write(`${note}\n`),
   );
+  const isOverridden = from !== undefined || readInputFlags(args).length > 0;
+  if (file !== args.PROFILE && isOverridden) {
+    // This comes before the loader, which may reject a flag because of an inherited value.
+    const inherited = describeInherited(readStatedInputs(resolved, sources));
+    if (inherited !== undefined) io.stderr.write(`Inherited from ${usualProfile}: ${inherited}\n`);
+  }
+  const profile = loadProfile(resolved, sources);
   if (settings !== undefined) {
     refuseConflicts(settings, profile);
     noteUnused(settings, profile, io);

@@ -160,6 +160,25 @@ test('init replaces no file unless it is told to', async () => {
   expect(readFileSync(join(cwd, 'dedup-planner.yaml'), 'utf8')).toBe('name: mine\n');
 });
 
+const mine = 'source: sqs-standard\nthroughput: 5/s\nack-timeout: 1min\nwindow: 1h\ndesign: inbox-table';
+
+test.each([
+  [mine, '--throughput 9/s', 'design: inbox-table, window: 1h, source: sqs-standard and 1 more'],
+  [mine, '--window 7d --design none --set VisibilityTimeout=30', 'throughput: 5/s, source: sqs-standard'],
+  [mine, '--window forever --design none --source kafka', 'throughput: 5/s, ack-timeout: 1min'],
+  ['design: stored-offsets\nwindow: 2h', '--source kafka', 'design: stored-offsets, window: 2h'],
+  ['window: forever', '--source sqs', 'window: forever'],
+  ['window: forever', '--source sqs --window 1d', undefined],
+  ['prices: app:hunter2@host/prices.yaml\nwindow: 1h', '--source sqs', 'window: 1h and 1 more'],
+  [mine, '--full', undefined],
+  [mine, 'dedup-planner.yaml --throughput 9/s', undefined],
+])('the profile %j in the folder, with %s, passes on %s', async (text, flags, inherited) => {
+  const cwd = folderWith({ 'dedup-planner.yaml': text });
+  const { stderr } = await runInMemory(['plan', ...flags.split(' ')], { cwd });
+  expect(/^Inherited from dedup-planner.yaml: (.*)/m.exec(stderr)?.[1]).toBe(inherited);
+  expect(stderr).not.toContain('hunter2');
+});
+
 test('a profile that is named wins over the one in the folder', async () => {
   const cwd = folderWith({ 'dedup-planner.yaml': 'name: mine\nworkload: {throughput: 1/s}\n' });
   const { stdout, stderr } = await runInMemory(['plan', '--preset', 'payments-ledger', '--json'], { cwd });

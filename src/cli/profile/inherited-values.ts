@@ -1,0 +1,48 @@
+import { commonInputs } from '../../profile/common-inputs.ts';
+import { nameKey } from '../../profile/input-names.ts';
+import type { Layer } from '../../profile/merge.ts';
+import { keptForever, shortWindow } from '../../profile/short-values.ts';
+import type { Statement } from '../../profile/statement.ts';
+
+/** What describes an existing solution comes first, because another service can fail on it. */
+const mostImportantFirst: readonly string[] = [
+  'design',
+  'library',
+  'inbox.window',
+  keptForever.path,
+  shortWindow,
+  ...commonInputs,
+];
+
+const mostNamed = 3;
+
+/** No URL, connection string or control character looks like this. */
+const plainValue = /^[\w .,%/-]{1,30}$/;
+
+function rank({ path }: Statement): number {
+  const index = mostImportantFirst.indexOf(path);
+  return index < 0 ? mostImportantFirst.length : index;
+}
+
+/** `window: forever` sets another input than a duration does. */
+const isForever = ({ path, short }: Statement): boolean => short?.name === 'window' && path === keptForever.path;
+
+const printValue = (value: Statement): string =>
+  `${value.short?.name ?? nameKey(value.path)}: ${isForever(value) ? 'forever' : value.written}`;
+
+/** The values that a profile states or extends and no flag overrides. Undefined if there are none. */
+export function describeInherited(stated: Layer): string | undefined {
+  const expiry = stated.get(keptForever.path);
+  const hasForeverFlag = expiry?.origin.kind === 'flag' && isForever(expiry);
+  const inherited = [...stated.values()]
+    .filter(({ path }) => !(hasForeverFlag && path === 'inbox.window'))
+    .filter(({ origin }) => origin.kind === 'file' || origin.kind === 'preset')
+    .toSorted((one, other) => rank(one) - rank(other))
+    // One key can set several inputs.
+    .filter((each, _index, all) => each === all.find(({ origin }) => origin === each.origin));
+  if (inherited.length === 0) return undefined;
+  const named = inherited.filter(({ written }) => plainValue.test(written)).slice(0, mostNamed);
+  const others = inherited.length - named.length;
+  if (named.length === 0) return others === 1 ? '1 value' : `${others} values`;
+  return `${named.map(printValue).join(', ')}${others > 0 ? ` and ${others} more` : ''}`;
+}
