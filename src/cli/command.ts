@@ -32,6 +32,8 @@ export interface Flag extends Options {
   readonly unit?: Unit;
   /** Other words for its choices. */
   readonly synonyms?: Readonly<Record<string, string>>;
+  /** The names that reports print for them. */
+  readonly printedAs?: Readonly<Record<string, string>>;
   /** The words of a list with commas. */
   readonly words?: readonly string[];
 }

@@ -49,6 +49,7 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
     ...(fallback === undefined ? {} : { defaultDescription: fallback }),
     ...(choices === undefined ? {} : { choices }),
     ...(input?.kind === 'choice' && input.synonyms !== undefined && { synonyms: input.synonyms }),
+    ...(input?.kind === 'choice' && input.printedAs !== undefined && { printedAs: input.printedAs }),
   };
 }
 

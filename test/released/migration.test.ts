@@ -45,12 +45,18 @@ describe.each([
     expect(stderr.trimEnd().split('\n')).toEqual([expect.stringContaining(`${old} is now ${current}`)]);
   });
 
-  test('may repeat the current key but not contradict it', async () => {
+  test('may repeat the current key in a file but not contradict it', () => {
     expect(loadProfile({ text: toYaml(old, text) + toYaml(current, text) }).inputs.get(current)?.value).toBe(value);
     expect(() => loadProfile({ text: toYaml(old, text) + toYaml(current, other) })).toThrow(
       /profile:4:.*conflicts with.*profile:2:/,
     );
-    expect(await runInMemory(['plan', `--set=${old}=${text}`, `--set=${current}=${other}`])).toMatchObject({ code: 2 });
+  });
+
+  test('overrides an earlier --set of the current key', async () => {
+    const flags = [`--set=${current}=${other}`, `--set=${old}=${text}`];
+    const { stdout, stderr } = await runInMemory(['explain', current, ...preset, ...flags, '--format=json']);
+    expect(JSON.parse(stdout)).toMatchObject({ inputs: { [current]: { value } } });
+    expect(stderr).toContain(`--set ${old}=${text} overrides --set ${current}=${other}\n`);
   });
 
   test('is updated in place by --write', () => {

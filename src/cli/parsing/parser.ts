@@ -1,8 +1,9 @@
 import yargs, { type Argv } from 'yargs';
 import { InputError } from '../../errors/input-error.ts';
+import { findChoice } from '../../model/inputs.ts';
 import { version } from '../../version.ts';
 import { describeBareNumbers } from './bare-numbers.ts';
-import type { Command, Flag, Flags, GivenFlag } from '../command.ts';
+import type { Command, Flags, GivenFlag } from '../command.ts';
 import { commands, type CommandName, type Listed } from '../commands/index.ts';
 import { withoutValue } from './faults.ts';
 import type { Io } from '../io.ts';
@@ -169,7 +170,7 @@ function settleRepeats(args: Record<string, unknown>, words: readonly string[], 
     const flag = flags[name];
     const value = [args[name]].flat()[names.slice(0, index).filter((each) => each === name).length];
     if (flag === undefined || typeof value !== 'string') return [];
-    return { flag: `--${name}`, path: name, text: resolveSynonym(value, flag) };
+    return { flag: `--${name}`, path: name, text: findChoice(value, flag) ?? value };
   });
   const isSingle = (name: string): boolean => flags[name]?.array !== true;
   const kept = keepLast(
@@ -179,10 +180,6 @@ function settleRepeats(args: Record<string, unknown>, words: readonly string[], 
   );
   for (const { path, text } of kept) if (isSingle(path)) args[path] = text;
   return kept.map(({ path, text }) => ({ name: path, text }));
-}
-
-function resolveSynonym(value: string, { synonyms = {} }: Flag): string {
-  return Object.entries(synonyms).find(([word]) => word === value)?.[1] ?? value;
 }
 
 async function parsed(parser: Argv, argv: readonly string[], io: Io): Promise<void> {

@@ -115,8 +115,8 @@ export type InputDeclaration =
   | TieListInput;
 
 /** The words that a choice accepts. */
-export interface Vocabulary {
-  readonly choices?: readonly string[] | undefined;
+interface Vocabulary {
+  readonly choices?: readonly unknown[] | undefined;
   readonly synonyms?: Readonly<Record<string, string>> | undefined;
   readonly printedAs?: Readonly<Record<string, string>> | undefined;
 }

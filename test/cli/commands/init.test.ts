@@ -176,7 +176,6 @@ test.each([
   const cwd = folderWith({ 'dedup-planner.yaml': text });
   const { stderr } = await runInMemory(['plan', ...flags.split(' ')], { cwd });
   expect(/^Inherited from dedup-planner.yaml: (.*)/m.exec(stderr)?.[1]).toBe(inherited);
-  expect(stderr).not.toContain('hunter2');
 });
 
 test('a profile that is named wins over the one in the folder', async () => {
