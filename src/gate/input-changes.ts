@@ -1,5 +1,14 @@
 import type { InputChange } from '../model/index.ts';
-import { applies, type NamedSystem, type Profile, type ResolvedInput, type Role, roles } from '../model/inputs.ts';
+import {
+  applies,
+  drainInput,
+  growTo,
+  type NamedSystem,
+  type Profile,
+  type ResolvedInput,
+  type Role,
+  roles,
+} from '../model/inputs.ts';
 
 export function inputChanges(base: Profile, head: Profile): InputChange[] {
   const paths = new Set([...base.inputs.keys(), ...head.inputs.keys()]);
@@ -8,10 +17,14 @@ export function inputChanges(base: Profile, head: Profile): InputChange[] {
     if (isSame(before, after)) return [];
     // An input that another edit makes moot is still written on both sides.
     const [was, is] = [base.inputs.get(path), head.inputs.get(path)];
-    const isEdit = !isSame(was, is) && (isWritten(was) || isWritten(is));
+    const isEdit = !isSame(was, is) && (isWritten(was) || isWritten(is)) && !hasGrown(was, is);
     return [{ path, ...(before && { base: before }), ...(after && { head: after }), isEdit }];
   });
 }
+
+/** Whether only the throughput has changed a capacity. */
+const hasGrown = (was: ResolvedInput | undefined, is: ResolvedInput | undefined): boolean =>
+  is?.growth !== undefined && is.growth.factor === was?.growth?.factor;
 
 function counting(profile: Profile, path: string): ResolvedInput | undefined {
   const input = profile.inputs.get(path);
@@ -42,6 +55,8 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
     if (input === undefined) inputs.delete(path);
     else inputs.set(path, input);
   }
+  const [drain, throughput] = [inputs.get(drainInput), inputs.get('workload.throughput')?.value];
+  if (drain !== undefined && typeof throughput === 'number') inputs.set(drainInput, growTo(drain, throughput));
   const systems: Partial<Record<Role, NamedSystem>> = { ...profile.systems };
   for (const role of roles) {
     if (!paths.includes(`${role}.system`)) continue;
@@ -58,13 +73,11 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
 export const isByAuthor = ({ base, head }: InputChange): boolean =>
   [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
 
-/** The edit that brought this one about: a capacity follows the throughput, `window` also sets the short window, and a design or system overrides a preset. */
+/** The edit that brought this one about: `window` also sets the short window, and a design or system overrides a preset. */
 export function findLeadingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {
   const [window, design] = ['inbox.window', 'design'].map((path) => edits.find((each) => each.path === path));
   if (edit.path === 'inbox.retention.kind' || edit.path === 'practices.reliesOn')
     return isByAuthor(edit) ? undefined : design;
-  if (edit.head?.growth && edit.head.growth.factor === (edit.base?.growth ?? edit.head.growth).factor)
-    return edits.find((each) => each.path === 'workload.throughput');
   if (edit.head?.origin.kind === 'system' && !isByAuthor(edit))
     return edits.find((each) => each.path === edit.path.replace(/\..*/, '.system') && isByAuthor(each));
   if (edit.path !== 'inbox.shortWindow.length') return undefined;

@@ -5,6 +5,7 @@ import {
   allDesigns,
   assessProtection,
   type Design,
+  growingCounts,
   isBaselineRule,
   measureHeadline,
   measureResults,
@@ -15,6 +16,8 @@ import {
   withDeclaredDefaults,
 } from '../model/index.ts';
 import {
+  drainInput,
+  type Growth,
   type InputValue,
   type NamedSystem,
   type NamedSystems,
@@ -24,8 +27,10 @@ import {
   roles,
   systemNames,
 } from '../model/inputs.ts';
+import { loadPreset, presetSources } from '../profile/embedded-presets.ts';
 import { loadProfile, noSources } from '../profile/index.ts';
 import { migratePath, migrateTie, migrateValue } from '../profile/migration.ts';
+import { readMultiple } from '../profile/preset-capacities.ts';
 import { findSystem } from '../systems/index.ts';
 import { version as currentVersion } from '../version.ts';
 import { isUnit } from './dimension.ts';
@@ -119,12 +124,23 @@ function findProduct({ systems = [] }: SavedPlanDocument): string | undefined {
   return saved && systemNames.find(({ name, system }) => name === saved.name && system === saved.id)?.words[0];
 }
 
+/** A saved plan has only the value that a capacity had grown to. */
+function findGrowth(path: string, { written, origin }: Pick<ResolvedInput, 'written' | 'origin'>): Growth | undefined {
+  if (origin.kind === 'preset' && presetSources.preset(origin.preset) !== undefined)
+    return loadPreset(origin.preset).inputs.get(path)?.growth;
+  const factor = readMultiple(path, written);
+  return factor === undefined ? undefined : { factor, least: 0 };
+}
+
 function profileOf(document: SavedPlanDocument): Profile {
   const { name, description, inputs } = document.profile;
   const resolved = new Map<string, ResolvedInput>();
   for (const [savedPath, { value, range, written, origin }] of Object.entries(inputs)) {
     const path = migratePath(savedPath);
     const alias = path === 'effect.system' ? findProduct(document) : undefined;
+    const growth = [drainInput, ...growingCounts.flat()].includes(path)
+      ? findGrowth(path, { written, origin })
+      : undefined;
     resolved.set(path, {
       path,
       value: migrateSavedValue(path, value),
@@ -132,6 +148,7 @@ function profileOf(document: SavedPlanDocument): Profile {
       origin,
       ...(range && { range }),
       ...(alias !== undefined && { alias }),
+      ...(growth && { growth }),
     });
   }
   return {

@@ -23,7 +23,7 @@ describe('a diff of two plans', () => {
     expect(inputs).toMatchObject([
       { path: 'workload.throughput', base: { value: 2000 }, head: { value: 4000 } },
       // The preset drains at three times the throughput.
-      { path: 'consumer.drainRate', base: { value: 6000 }, head: { value: 12_000 } },
+      { path: 'consumer.drainRate', base: { value: 6000 }, head: { value: 12_000 }, isEdit: false },
     ]);
   });
 

@@ -479,8 +479,8 @@ function shortWindowsOf(inputs: Inputs, retry: number, lag: number, small: numbe
   if (has('memory.hasTtl')) transit += firstGiven(lag, has('memory.assumesOutage') ? 3600 : 0);
   const longest = read(inputs, 'narrowCheck.upstreamDelay') + transit;
   const padded = (seconds: number): number => (seconds < 300 ? seconds + 60 : seconds * 1.2);
-  const retained = (seconds: number): number =>
-    onLog(firstGiven(heldInAYear(inputs, 'narrowCheck'), read(inputs, 'inbox.shortWindow.length'), padded(seconds)));
+  const retained = (seconds: number, stated = 'inbox.shortWindow.length'): number =>
+    onLog(firstGiven(heldInAYear(inputs, 'narrowCheck'), read(inputs, stated), padded(seconds)));
   return {
     'narrowCheck.relayDelay': onLog(relay),
     'narrowCheck.transitDelay': onLog(transit),
@@ -490,7 +490,9 @@ function shortWindowsOf(inputs: Inputs, retry: number, lag: number, small: numbe
     'narrowCheck.window': has('inbox.shortWindow.length')
       ? retained(longest)
       : Math.max(retained(longest), ...[3600, 21_600, DAY].filter((usual) => usual <= small)),
-    'narrowCheck.otherWindow': has('narrowCheck.checksAll') ? retained(transit) : Number.NaN,
+    'narrowCheck.otherWindow': has('narrowCheck.checksAll')
+      ? retained(transit, 'narrowCheck.statedWindow')
+      : Number.NaN,
   };
 }
 

@@ -79,9 +79,12 @@ describe('Aurora', () => {
   });
 
   test('keeps its prices in a saved plan', async () => {
-    const [cwd, line] = [folderWith(), 'plan --source sqs --database aurora-postgresql --throughput 2000/s --cost aws'];
+    const [cwd, line] = [
+      folderWith({ 'budgets.yaml': '[{ expression: cost, baseline: ±1% }]' }),
+      'plan --source sqs --database aurora-postgresql --throughput 2000/s --cost aws',
+    ];
     await run(`${line} -o saved.json`, cwd);
-    expect(await run(`${line} --baseline saved.json --budget cost<=baseline.cost`, cwd)).toMatchObject({ code: 0 });
+    expect(await run(`${line} --baseline saved.json --budgets budgets.yaml`, cwd)).toMatchObject({ code: 0 });
   });
 });
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { findEngine } from '../../src/model/index.ts';
 import { loadProfile } from '../../src/index.ts';
 import { runInMemory } from '../cli/program.ts';
 import { planQuickly } from '../model/soundness/matrix.ts';
@@ -94,9 +95,8 @@ test.each(systemNames.filter(({ keys }) => keys).flatMap(({ words }) => words))(
   },
 );
 
-// These words named a store in 0.5.0. It planned any other word in the same way.
-const engines = ['pg', 'dynamo', 'dynamodb', 'redis', 'valkey', 'mariadb'];
-test.each(systemNames.flatMap(({ keys, words: [id] }) => (keys || engines.includes(id) ? [] : id)))(
+// A word that does not lead to a listed engine is planned like any other.
+test.each(systemNames.flatMap(({ keys, words: [id] }) => (keys || findEngine(id) ? [] : id)))(
   'the store %s keeps the plan of an unknown word',
   (store) => expect(answer({ store })).toEqual(answer({ store: 'clay' })),
 );

@@ -53,6 +53,16 @@ export const shortWindowInputs = {
     from: retryPaths,
     value: (profile) => Number(lacksIdempotentProducer(profile)),
   },
+  'narrowCheck.statedWindow': {
+    label: 'resend window as stated',
+    unit: 's',
+    note: 'inbox.shortWindow.length, unless it only repeats the window of a separate store. That window does not merge the two tables.',
+    from: ['inbox.shortWindow.length'],
+    value: (profile) =>
+      profile.inputs.get('inbox.shortWindow.length')?.followsWindow
+        ? Number.NaN
+        : (quantity(profile, 'inbox.shortWindow.length') ?? Number.NaN),
+  },
   'narrowCheck.checksAll': {
     label: 'any message can be published again',
     unit: '1',

@@ -319,6 +319,8 @@ const presetPhrases: ReadonlyMap<string, string> = new Map<InputPath, string>([
   ['producer.upstreamShare', 'Only {producer.upstreamShare} of messages can be resent'],
   ['source.partitions', 'The log has {source.partitions}'],
   ['consumer.commitEvery', 'Offsets are committed every {consumer.commitEvery}'],
+  ['consumer.movedShare', 'A rebalance moves {consumer.movedShare} of the partitions'],
+  ['consumer.gracefulShare', 'Consumers commit before {consumer.gracefulShare} of the rebalances'],
   ['consumer.drainRate', 'A backlog drains at {consumer.drainRate}'],
   ['inbox.key.order', 'Ids are {inbox.key.order}'],
   ['inbox.retention.batchesPerRun', 'A cleanup run has up to {inbox.retention.batchesPerRun} batches'],
@@ -327,7 +329,7 @@ const presetPhrases: ReadonlyMap<string, string> = new Map<InputPath, string>([
 
 function listPresetValues(plan: Plan, design: Design): readonly Assumption[] {
   const describe = (input: string): string => {
-    if (input === 'producer.idempotent') return 'The producer is idempotent';
+    if (input === 'producer.idempotent') return `The producer is ${flag(plan.profile, input) ? '' : 'not '}idempotent`;
     return isQuantity(input) ? phrase(plan, input) : `${sentenceCase(inputAt(input)?.label ?? input)}: {${input}}`;
   };
   return listDecidingValues(plan, design).map((input) => ({

@@ -1,6 +1,6 @@
 // A window that the user states next to a store of their own is how long that store keeps its keys, whichever design
 // the planner selects. It therefore sets the window of a dedup table too.
-import { choice, chosen, isTyped, type Profile, text, withValues } from '../inputs/profile.ts';
+import { choice, isTyped, type Profile, text, withValues } from '../inputs/profile.ts';
 import { databaseOf, keysAreSeparate } from '../stores/index.ts';
 
 export const shortWindowInput = 'inbox.shortWindow.length';
@@ -19,7 +19,7 @@ export const unshareWindow = (profile: Profile): Profile =>
 const hasOwnStore = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'log' &&
   !profile.inputs.has('design') &&
-  (chosen(profile, 'practices.reliesOn') ?? 'stored-position') === 'stored-position' &&
+  !profile.inputs.has('practices.reliesOn') &&
   (text(profile, 'inbox.store') ?? databaseOf(profile)?.id) !== databaseOf(profile)?.id &&
   keysAreSeparate(profile);
 

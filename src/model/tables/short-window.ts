@@ -69,7 +69,7 @@ export const shortWindowFigures = cite(sections.shortWindow, {
   'narrowCheck.otherWindow': {
     label: 'dedup table: retention of other keys',
     unit: 's',
-    expression: `given(source.partitions) * narrowCheck.checksAll * either(narrowCheck.isUncleaned * window.uncleaned, inbox.shortWindow.length, ${withMargin('narrowCheck.transitDelay')})`,
+    expression: `given(source.partitions) * narrowCheck.checksAll * either(narrowCheck.isUncleaned * window.uncleaned, narrowCheck.statedWindow, ${withMargin('narrowCheck.transitDelay')})`,
     note: 'For messages that upstream cannot resend, but that a client or relay can publish again.',
   },
   'narrowCheck.rows': {

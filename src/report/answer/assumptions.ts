@@ -28,6 +28,8 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
     .toSorted((one, other) => rate(other) - rate(one))
     .map(({ input, text, weight, isReading }) => {
       const inputs = isReading ? [] : [input];
+      // The name of a setting, such as VisibilityTimeout, keeps its capital.
+      const clause = /^[A-Z][a-z]* /.test(text) ? lowerFirst(text) : text;
       return {
         inputs,
         text: endSentence(withInputs(plan, text, inputs)),
@@ -36,8 +38,8 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
         ...(isFromPreset<string>(plan.profile, input) &&
           !isReading && {
             ofPreset: {
-              text: withInputs(plan, lowerFirst(text), inputs),
-              brief: withFlags(plan, lowerFirst(text), inputs),
+              text: withInputs(plan, clause, inputs),
+              brief: withFlags(plan, clause, inputs),
             },
           }),
       };

@@ -131,7 +131,7 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
     afterFix((each) => labelLine('note', attribute(each, 'Cost'), summarizeCost(each, column))),
     labelLine('note', 'Saving', isOfKey ? [] : present([savingText])),
     labelLine('note', 'Library', describeLibrary(fixed)),
-    labelLine('note', 'Configure', subject ? listSettings(fixed, subject) : []),
+    labelLine('note', 'Configure', subject ? listSettings(fixed, subject, isFull) : []),
     labelLine('safe-if', 'Safe if', limits.sentences),
     labelLine(
       'assumed',

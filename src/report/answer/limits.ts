@@ -11,13 +11,13 @@ import { chosen } from '../../model/inputs.ts';
 import { type Inline, joinedByCommas, type Text } from '../content.ts';
 
 /** The settings that a design and its systems need, unless the profile confirms them. */
-export function listSettings({ profile }: Plan, design: DesignVerdict): readonly Text[] {
+export function listSettings({ profile }: Plan, design: DesignVerdict, isFull: boolean): readonly Text[] {
   const settings = [...listSetup(profile, designOf(design)), ...design.conditions].flatMap(({ setting, holds }) =>
     holds === true ? [] : (setting ?? []),
   );
   const clauses = [...new Set(settings)].map((code) => ({ code }));
   const stop = /auto\.offset\.reset=(none|error)/.exec(settings.join())?.[1];
-  if (stop === undefined) return clauses.length === 0 ? [] : [joinedByCommas(clauses)];
+  if (stop === undefined || !isFull) return clauses.length === 0 ? [] : [joinedByCommas(clauses)];
   return [[...joinedByCommas(clauses), '.'], `With ${stop}, a new group fails to start until you set its offsets.`];
 }
 

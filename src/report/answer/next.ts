@@ -67,7 +67,10 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly
   const code = option.map((correction, at) => writeFlag(correction, typed[at], profile)).join(' ');
   const replaced = [...new Set(present(typed))];
   // A setting under the broker's own name would not be recognized as the same input.
-  const old = replaced.every((flag) => code.includes(flag)) ? 'your value' : replaced.join(' and ');
+  const isSame = typed.every((flag) => flag !== undefined && code.includes(flag));
+  const old = isSame
+    ? 'your value'
+    : replaced.map((flag) => (code.includes(flag) ? `your ${flag}` : flag)).join(' and ');
   const instead = replaced.length > 0 ? ` in place of ${old}` : '';
   return ['Next: apply the fix and plan again with ', { code }, `${instead}${describeDroppedCost(profile, option)}. `];
 }
@@ -96,6 +99,8 @@ export function describeNextStep(plan: Plan, ownFlags: readonly string[]): reado
   if (problem !== undefined) return describeReplanning(plan, problem);
   const { tables, hasUniqueRow } = designOf(plan.selected);
   if ((tables.length === 0 && hasUniqueRow !== true) || (plan.review && !isKept(plan.review))) return [];
+  if (!plan.profile.inputs.has('workload.throughput'))
+    return ['Next: add ', { code: '--throughput' }, ', which gives the size and can change the design. '];
   const store = askForStore(plan);
   if (store !== undefined) return ['Next: add ', { code: store }, ' for CPU, IOPS and SQL. '];
   const argument = findArgument(plan);

@@ -99,7 +99,7 @@ describe('a cause', () => {
     ['store: redis', sqs, 1],
     ['ack-timeout: 1 s', sqs, 1],
     ['impact: none', rabbit, 1],
-    ['throughput: 3000/s', rabbit, 1],
+    ['throughput: 3000/s', `${rabbit}, consumer.drainRate: 2000/s`, 1],
     ['replay: 60 d', `${rabbit}, budgets: [{ expression: size, baseline: +10% }]`, 1],
     ['window: 1 h, store: redis', rabbit, 2],
     ['window: 1 h, ack-timeout: 1 s', sqs, 2],

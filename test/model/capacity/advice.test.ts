@@ -7,8 +7,11 @@ import { unscaled } from '../given.ts';
 
 function load(preset: string, times: number, given: Record<string, string> = {}): Profile {
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
+  // Stated capacities do not grow with the load, so that there is advice to follow.
   const profile = loadProfile({ preset, flags }, profileSources('.'));
-  return withValues(profile, { 'workload.throughput': times * (quantity(profile, 'workload.throughput') ?? 0) });
+  const capacities = [...profile.inputs.values()].flatMap(({ path, value, growth }) => (growth ? [[path, value]] : []));
+  const throughput = times * (quantity(profile, 'workload.throughput') ?? 0);
+  return withValues(profile, { ...Object.fromEntries(capacities), 'workload.throughput': throughput });
 }
 
 /** Applies one remedy at a time until the plan fits, and returns the limits that remain. */

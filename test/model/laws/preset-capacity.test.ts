@@ -77,9 +77,12 @@ describe('the drain rate of a preset', () => {
   });
 
   test('follows the samples of a range', async () => {
-    const { text } = await print('plan --preset sqs-to-postgres --throughput 100/s..5000/s --samples 200 --json');
-    expect(text).toContain('"samples": 200');
-    expect(text).not.toContain('drain.never-ends');
+    const { stdout } = await print('plan --preset sqs-to-postgres --throughput 100/s..5000/s --samples 200 --json');
+    const near = (rate: number) => expect.closeTo(rate, -3.5);
+    // The interval has the middle 90% of the samples.
+    expect(JSON.parse(stdout)).toMatchObject({
+      figures: { 'drain.rate': { range: { low: near(5 * 345), high: near(5 * 4755) } } },
+    });
   });
 
   test('scales in a copy, and in a profile that extends the preset', async () => {

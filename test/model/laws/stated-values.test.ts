@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { presetNames } from '../../../src/files/profile-files.ts';
 import { loadProfile, plan, type ProfileValues } from '../../../src/index.ts';
-import { compareDesigns, planCorrected, readHeadline } from '../../../src/model/index.ts';
+import { compareDesigns, designOf, nameChoice, planCorrected, readHeadline } from '../../../src/model/index.ts';
 import { labelRow } from '../../../src/report/answer/comparison.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
@@ -77,7 +77,7 @@ describe('a window next to Redis on a log', () => {
     expect([own?.size?.value, own?.ram?.value]).toEqual([inbox?.size?.value, inbox?.ram?.value]);
     const { code, text } = await print(['plan', ...toFlags(service), '--budget', 'ram <= 32 GB']);
     expect([code, text]).toEqual([1, expect.stringMatching(/PostgreSQL ✗ Failed budget ram <= 32 GB: actual 68.5 GB/)]);
-    expect(text).toContain('plan again with --store postgres --resend-window 1d. ');
+    expect(text).toContain('plan again with --store postgres --resend-window 1d in place of your --store.');
   });
 
   test.each<[ProfileValues, number]>([
@@ -95,6 +95,13 @@ describe('a window next to Redis on a log', () => {
     expect([code, text]).toEqual([1, expect.stringContaining('plan again with --window 3d')]);
   });
 
+  test('keeps the second table for keys that no caller can resend', async () => {
+    const { stdout } = await print(
+      'ddl --source kinesis --database postgres --store mysql --throughput 5000/s --window 24h --set producer.upstreamShare=20%',
+    );
+    expect(stdout).toMatch(/Dedup window: 1 d at 1,000 rows\/s.*CREATE TABLE retried_inbox/s);
+  });
+
   test('is what sweep varies and solve finds', async () => {
     const unstated = flags.replace(' --window 24h', '');
     const swept = await print(`sweep ${unstated} --vary window=1d..30d --steps 2 --show rows --format csv`);
@@ -104,13 +111,16 @@ describe('a window next to Redis on a log', () => {
   });
 
   test.each(['24h', '7d'])('of %s is the same in a saved profile and a saved plan', async (window) => {
-    const [cwd, line] = [folderWith(), `plan ${flags.replace('24h', window)}`];
+    const [cwd, line] = [
+      folderWith({ 'budgets.yaml': '[{ expression: size, baseline: ±1% }]' }),
+      `plan ${flags.replace('24h', window)}`,
+    ];
     await print(`${line} -o saved.yaml`, cwd);
     await print(`${line} -o saved.json`, cwd);
     expect(readHeadline(plan(loadProfile({ file: `${cwd}/saved.yaml` })))).toEqual(
       readHeadline(planOf({ ...service, window })),
     );
-    expect(await print(`${line} --baseline saved.json --budget size<=baseline.size`, cwd)).toMatchObject({ code: 0 });
+    expect(await print(`${line} --baseline saved.json --budgets budgets.yaml`, cwd)).toMatchObject({ code: 0 });
   });
 });
 
@@ -166,10 +176,12 @@ test.each(selectPairs(compared))(
     const { rows } = compareDesigns(planOf(service));
     expect(rows).not.toEqual([]);
     for (const row of rows) {
-      const { stdout } = await print(['plan', ...toFlags(service), '--design', labelRow(row), '--json']);
-      expect([labelRow(row), JSON.parse(stdout)]).toMatchObject([
+      const { code } = await print(['plan', ...toFlags(service), '--design', labelRow(row)]);
+      const { assessment } = planOf({ ...service, design: labelRow(row) });
+      expect([labelRow(row), code, nameChoice(designOf(assessment))]).toEqual([
         labelRow(row),
-        { assessment: { design: row.design.id } },
+        0,
+        nameChoice(row.design),
       ]);
     }
   },

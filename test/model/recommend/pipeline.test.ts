@@ -41,7 +41,7 @@ describe('small workloads', () => {
 });
 
 describe('capacity', () => {
-  const huge: Given = { 'workload.throughput': '200000/s', 'consumer.drainRate': '1M/s' };
+  const huge: Given = { 'workload.throughput': '200000/s', 'consumer.drainRate': '1M/s', 'source.partitions': '12' };
 
   test('each change is the smallest usual value that reaches the target utilization', () => {
     const large: Given = { ...huge, ...unscaled, 'workload.throughput': '6200/s' };

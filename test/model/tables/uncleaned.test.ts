@@ -37,7 +37,7 @@ test.each(tables)('%s holds a year of rows, and fails any size budget', async (f
   const { code, stdout } = await run(`plan ${service} ${none} ${budget}`);
   expect(code).toBe(1);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /Design rows (?=.*(?:→|fixed:) ).*in a year 3,153,600,000 .*has no bound/,
+    /has no bound.*Design rows (?=.*(?:→|fixed:) ).*in a year 3,153,600,000 /,
   );
 });
 

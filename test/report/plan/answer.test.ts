@@ -30,7 +30,7 @@ consumer: {commitInterval: 5 s, rebalanceRate: 20/day}
 producer: {retryRate: 0.05%}
 inbox: {rowSize: 120 B, window: 7 d}`;
 const tiny = 'extends: kafka-to-postgres\nworkload: {throughput: 1/min}';
-const huge = 'extends: kafka-to-postgres\nworkload: {throughput: 200000/s}';
+const huge = 'extends: kafka-to-postgres\nworkload: {throughput: 200000/s}\npartitions: 12\nconsumer.drainRate: 2500/s';
 const impossible = 'extends: sqs-to-postgres\ndesign: stored-position';
 const bare = 'workload: {throughput: 5/s}';
 
