@@ -8,7 +8,7 @@ export function runsStore({ stores }: Service, store: string): boolean {
 
 /** The first service that runs a store. An exact name wins, because Valkey and Redis differ only in price. */
 export const findServiceFor = (services: readonly Service[], store: string): Service | undefined =>
-  services.find(({ stores }) => stores.includes(/valkey/i.test(store) ? 'valkey' : '')) ??
+  services.find(({ stores }) => stores.includes('valkey') && /valkey/i.test(store)) ??
   services.find((service) => runsStore(service, store));
 
 /** The service that prices the keys once they move to this store, among those that the profile names. */

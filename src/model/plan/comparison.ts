@@ -13,6 +13,7 @@ import { batchInput } from '../recommend/scale.ts';
 import { type Headline, headlineIds, type Miss } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { createRuleContext, type RuleContext } from '../rules/rule.ts';
+import { keysAreSeparate } from '../stores/index.ts';
 import { partitionedTable } from '../tables/inbox.ts';
 import { findResources, measureDesign } from './design-headline.ts';
 import { type Expenses, isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
@@ -128,9 +129,11 @@ const isSized = ({ review, assessment }: Plan): boolean =>
   review?.verdict !== 'impossible' || usesWindow(designOf(assessment));
 
 /** Bills of different services are not comparable, because only one of them includes the user's own writes. */
-function chooseLoad({ cost }: Plan, rows: readonly ComparedDesign[]): LoadMeasure {
+function chooseLoad({ cost, profile }: Plan, rows: readonly ComparedDesign[]): LoadMeasure {
   if (cost === undefined) return rows.some(({ figures }) => figures.iops !== undefined) ? 'iops' : 'writes';
-  const isOneService = rows.every(({ plan }) => plan.cost?.service === cost.service);
+  const isOneService = rows.every(
+    ({ plan }) => plan.cost?.service === cost.service && keysAreSeparate(plan.profile) === keysAreSeparate(profile),
+  );
   return cost.instance !== undefined && isOneService && rankBillsDifferently(rows) ? 'bill' : 'cost';
 }
 
