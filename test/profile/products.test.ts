@@ -105,6 +105,17 @@ describe('Lambda on a queue', () => {
     expect(named.problems).toEqual(summarize({ ...failing, source, 'consumer.functionTimeout': '5s' }).problems);
   });
 
+  test.each([
+    '--set consumer.framework=lambda',
+    '--set BatchSize=10',
+    '--batch-size 10 --set consumer.functionTimeout=5s',
+  ])('repeats batches of 10 with %s', async (flags) => {
+    const { stdout } = await run(
+      `plan --source sqs --effect email --throughput 20/s --max-deliveries 5 --set consumer.errorRate=0.1% ${flags}`,
+    );
+    expect(stdout.replaceAll(/\s+/g, ' ')).toContain('from 37,800 to 6,912 per day');
+  });
+
   test('is not lost in the answer to --source lambda', async () => {
     expect((await run('plan --source lambda')).stderr).toContain('--source sqs --set consumer.framework=lambda');
   });

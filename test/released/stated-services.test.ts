@@ -29,7 +29,9 @@ function correct(name: string): string {
   // ElastiCache is Redis, which has limits that an unknown store did not.
   if (name.includes('elasticache')) return correct(name.replace('elasticache', 'redis'));
   // Keys now last for the stated hour, and their TTL runs on during an assumed outage of one hour.
-  const added = /^store (?:kafka|kinesis) (?:redis|dynamodb) update .* 1h$/.test(name) ? ['warning window.resend-not-covered'] : [];
+  const added = /^store (?:kafka|kinesis) (?:redis|dynamodb) update .* 1h$/.test(name)
+    ? ['warning window.resend-not-covered']
+    : [];
   // This preset has no tick at any rate, because its design leaves duplicates.
   const isSafe = left.length === 0 && problems.length > 0 && !name.includes('flink-to-kafka');
   return [design, isSafe ? 'tick' : tick, ...left, ...added].join(', ');

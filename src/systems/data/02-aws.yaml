@@ -30,6 +30,12 @@ shared:
     - { path: source.deliveries, value: 10, fact: redrive-assumed }
     - { path: source.deadLetterAge, value: anew, fact: dead-letter-age }
     - { path: consumer.receive, value: whole, fact: receives-batches }
+    - &lambda-batch {
+        path: consumer.batch,
+        value: 10 msg,
+        fact: lambda-batch,
+        onlyWhen: { path: consumer.framework, is: [lambda] },
+      }
   - &fifo-api-facts
     - official awsApi:
         window: The deduplication interval is fixed at five minutes. An id is tracked even after its message is deleted.
@@ -90,6 +96,7 @@ systems:
         - { path: source.deliveries, value: 10, fact: redrive-assumed }
         - { path: source.deadLetterAge, value: kept, fact: dead-letter-age }
         - { path: consumer.receive, value: whole, fact: competing-receivers }
+        - *lambda-batch
     limits:
       - { name: lease, value: 30 s, fact: visibility-timeout }
       - { name: maximum visibility timeout, value: 12 h, fact: visibility-timeout }
@@ -166,6 +173,7 @@ systems:
           batch-deleted: >-
             Lambda deletes the messages of a batch when the function succeeds, except for those in a partial batch
             response.
+          lambda-batch: By default, Lambda passes up to 10 messages to one invocation.
       - &partial-send-fact
         quoted sqsBatchApi:
           partial-send: >-

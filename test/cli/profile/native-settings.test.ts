@@ -21,7 +21,7 @@ test.each([
   ['linger.ms=1..2s --source=kafka', 'linger.ms=1..2s read as producer.linger = 1 s..2 s'],
   ['ack_wait=30 --source=nats', 'ack_wait=30 read as ack-timeout = 30 s'],
   ['ack_wait=30000000000 --source=nats', 'ack_wait=30000000000 read as ack-timeout = 30 s'],
-  ['BatchSize=10 --source=sqs', 'BatchSize=10 read as consumer.batch = 10 msg'],
+  ['BatchSize=10 --source=sqs', 'BatchSize=10 read as consumer.batch = 10 msg; implies consumer.framework = lambda'],
   [
     'BatchSize=10 --source=kinesis',
     'BatchSize=10 read as consumer.fetch = 10 msg; implies consumer.framework = lambda',

@@ -9,7 +9,9 @@ function load(preset: string, times: number, given: Record<string, string> = {})
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
   // Stated capacities do not grow with the load, so that there is advice to follow.
   const profile = loadProfile({ preset, flags }, profileSources('.'));
-  const capacities = [...profile.inputs.values()].flatMap(({ path, value, growth }) => (growth ? [[path, value]] : []));
+  const capacities = [...profile.inputs.values()].flatMap(({ path, value, growth }) =>
+    growth ? [[path, value] as const] : [],
+  );
   const throughput = times * (quantity(profile, 'workload.throughput') ?? 0);
   return withValues(profile, { ...Object.fromEntries(capacities), 'workload.throughput': throughput });
 }

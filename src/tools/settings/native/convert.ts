@@ -5,6 +5,7 @@ import type { Layer } from '../../../profile/merge.ts';
 import { pushesIntoQueues } from '../../../systems/brokers.ts';
 import { findFramework, selectSource } from '../../../systems/clients.ts';
 import { findSystem } from '../../../systems/index.ts';
+import { lambdaMappingKind } from '../../../systems/sqs-settings.ts';
 import { isInvalidValue, type SectionEvaluation } from '../evaluate.ts';
 import { valueOf } from '../measure.ts';
 import type { Candidate } from './candidates.ts';
@@ -90,7 +91,12 @@ function implyClient(chosen: readonly Candidate[], inputs: SystemInputs): readon
     clients.map(({ text }) => text),
     String,
   );
+  // A file shows the function behind a mapping on a queue. A flag cannot.
+  const mappings = chosen.filter((each) => each.kind === lambdaMappingKind && !isOwnWord(each));
+  const isInvoked =
+    !inputs.has('consumer.framework') && findSystem(source ?? '')?.traits?.includes('lambda-queue') === true;
   return [
+    ...(isInvoked ? mappings.map((each) => deriveFlag(each, 'consumer.framework', 'lambda')) : []),
     ...clients.filter(({ text }) => text === selected),
     ...list('consumer.framework').filter(({ path, text }) => !inputs.has(path) && findFramework(text, source)),
   ];
