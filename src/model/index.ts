@@ -151,6 +151,7 @@ export { findUniqueIndex, laidOut } from './stores/postgres-layout.ts';
 export { postgres } from './stores/postgres.ts';
 export { media, type Store, type TableRole } from './stores/store.ts';
 export { expiringTable, findStatedLayout, partitionedTable, plainTable, statedInbox } from './tables/inbox.ts';
+export { countPartitionsAhead } from './tables/time-partitions.ts';
 export { countShards } from './tables/load-settings.ts';
 export { findWindowInput, showsCleanup } from './tables/measured-window.ts';
 export { metricOf } from './tables/metric-ids.ts';

@@ -1,0 +1,11 @@
+import { SECONDS } from '../../units/index.ts';
+
+/** How long the partition job of an inbox may stop before consumers have to create partitions themselves. */
+const leadSeconds = 2 * SECONDS.day;
+
+/** Partitions of minutes would need thousands for that time. */
+const mostAhead = leadSeconds / SECONDS.hour;
+
+/** The empty partitions that an inbox keeps ready after the current one. */
+export const countPartitionsAhead = (lengthSeconds: number): number =>
+  Math.min(mostAhead, Math.max(2, Math.ceil(leadSeconds / lengthSeconds)));
