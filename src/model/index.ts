@@ -39,12 +39,14 @@ export {
   type Design,
   findKeyTable,
   hasTable,
+  haveSameTables,
   ignoresDuplicates,
+  listOwnTables,
   listTables,
+  nameBeside,
   reliesOnWindow,
   sharesTransaction,
   usesWindow,
-  nameBeside,
 } from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
 export { findKeyPlace, keepsKeysInOwnRows, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
@@ -77,17 +79,12 @@ export {
 } from './results/headline.ts';
 export { type ComparedDesign, compareDesigns, type DesignComparison, keepsOwnDesign } from './plan/comparison.ts';
 export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
-export { type Expenses, isPerShard, type LoadMeasure, type Measure } from './plan/expense.ts';
+export { type Expenses, isPerShard, type LoadMeasure } from './plan/expense.ts';
+export { type Measure } from './recommend/clear-saving.ts';
 export { findLargeSaving, type LargeSaving } from './plan/large-saving.ts';
 export { findRival, type Rival } from './plan/rival.ts';
-export {
-  describeBillGap,
-  describeGains,
-  isOnlySimpler,
-  isSimpler,
-  shortenInbox,
-  weighRival,
-} from './plan/trade-off.ts';
+export { describeBillGap, describeGains, isOnlySimpler, shortenInbox, weighRival } from './plan/trade-off.ts';
+export { isSimpler } from './designs/simplicity.ts';
 export { provenCommits } from './capacity/load-checks.ts';
 export { once } from './evaluation/once.ts';
 export { type Assumption, isDecisive, weighAssumptions, weighProblem } from './plan/assumptions.ts';
@@ -103,7 +100,6 @@ export { listObjections, withFindings } from './verdict/verdict.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';
 export { listUnitScale } from './recommend/scale.ts';
 export { describeBatch, describeShards } from './recommend/parameters.ts';
-export { haveSameTables, listOwnTables } from './recommend/alternative.ts';
 export { configure, restate } from './recommend/configuration.ts';
 export { guarantees } from './recommend/guarantee.ts';
 export { describeTableConditions, isKept } from './recommend/review.ts';

@@ -3,7 +3,8 @@ import type { ChoiceWord } from '../inputs/index.ts';
 import { choice, chosen, type Profile } from '../inputs/profile.ts';
 import type { DesignVerdict, NamedDesign, Plan } from '../results/plan.ts';
 import type { Design, DesignContext } from './design.ts';
-import { allDesigns, designs } from './index.ts';
+import { designs } from './index.ts';
+import { simplestFirst } from './simplicity.ts';
 
 /** The designs that a value of `design` or `practices.reliesOn` can stand for, the simplest first. */
 export function listDesignsNamed(name: string): readonly Design[] {
@@ -29,30 +30,6 @@ export function reliesOn(profile: Profile): ChoiceWord<'practices.reliesOn'> | u
   if (family === 'at-least-once' || family === 'at-most-once' || family === 'natural-idempotence') return undefined;
   return family === 'external-idempotency-key' ? 'provider-key' : family;
 }
-
-/** A variant with an outbox precedes the same design without one: it is a candidate only if the producer has an outbox. */
-const preferred: readonly Design[] = [
-  designs.naturalIdempotence,
-  designs.atLeastOnce,
-  designs.atMostOnce,
-  designs.uniqueRow,
-  designs.idempotentUpsert,
-  designs.brokerTransactions,
-  designs.brokerTransactionsNarrow,
-  designs.externalKeyStoredResults,
-  designs.storedPositionIdempotentProducer,
-  designs.keyedInboxExpiring,
-  designs.keyedInbox,
-  designs.outboxStoredPosition,
-  designs.storedPositionNarrow,
-  designs.outboxStoredPositionUnnumbered,
-  designs.storedPositionUnnumbered,
-  designs.outboxKeyedInbox,
-  designs.keyedInboxPartitioned,
-];
-
-/** Every design, the simplest first. Of two designs that pass the same steps, the earlier one wins. */
-export const simplestFirst: readonly Design[] = [...new Set([...preferred, ...allDesigns])];
 
 /** Whether a design is worth listing for this profile. */
 export const isCandidate = (context: DesignContext, design: Design): boolean =>

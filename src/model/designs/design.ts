@@ -191,3 +191,12 @@ export function oncePerDesign<Result, Context extends DesignContext = DesignCont
 /** A part of the recommended design would seem to be rejected under its plain name. */
 export const nameBeside = (recommended: Pick<Design, 'name'>, { name }: Pick<Design, 'name'>): string =>
   name !== recommended.name && recommended.name.split(' + ').includes(name) ? `${name} alone` : name;
+
+/** The outbox is the producer's, whatever the consumer does, so it always has a row of its own. */
+export const listOwnTables = ({ tables }: Design): readonly TableSpec[] =>
+  tables.filter(({ role }) => role !== 'outbox');
+
+export const haveSameTables = (one: Design, other: Design): boolean =>
+  [one, other]
+    .map((design) => listOwnTables(design).map(({ key }) => key))
+    .every((keys, _index, [first]) => keys.join() === first?.join());

@@ -1,13 +1,13 @@
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { nameChoice } from '../designs/choices.ts';
-import { type Design, findKeyTable, hasTable, usesWindow } from '../designs/design.ts';
+import { type Design, findKeyTable, hasTable, haveSameTables, listOwnTables, usesWindow } from '../designs/design.ts';
 import { designOf, hasShortWindow } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import { isOpen } from '../inputs/profile.ts';
-import { findPlainInbox, haveSameTables, listBaselines, listOwnTables } from '../recommend/alternative.ts';
+import { findPlainInbox, listBaselines } from '../recommend/alternative.ts';
 import { restate } from '../recommend/configuration.ts';
 import { batchInput } from '../recommend/scale.ts';
 import { type Headline, headlineIds, type Miss } from '../results/headline.ts';

@@ -1,7 +1,6 @@
 import { chooseHeadline } from '../cost/headline.ts';
-import type { Design } from '../designs/design.ts';
+import { type Design, haveSameTables, listOwnTables } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
-import { haveSameTables, listOwnTables } from '../recommend/alternative.ts';
 import type { DesignResources } from '../results/cost.ts';
 import type { Headline, HeadlineFigure, HeadlineId } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';

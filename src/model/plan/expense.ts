@@ -1,3 +1,4 @@
+import { clearlyBelow, matters, type Measure } from '../recommend/clear-saving.ts';
 import type { HeadlineFigures, HeadlineId } from '../results/headline.ts';
 
 /** What a design takes of a store. */
@@ -10,11 +11,6 @@ export interface Expenses {
   /** It keeps no keys anywhere, so a missing size means 0. */
   readonly isStateless?: boolean;
 }
-
-/** A smaller saving is not worth changing a service for. In the units of the headline. */
-const leastSavings = { bill: 100, cost: 100, iops: 500, vcpus: 2, writes: 500, ram: 10e9, size: 20e9 } as const;
-
-export type Measure = keyof typeof leastSavings;
 
 /** The column by which a comparison weighs its designs, besides their size. */
 export type LoadMeasure = Extract<Measure, 'bill' | 'cost' | 'iops' | 'writes'>;
@@ -35,14 +31,9 @@ export const needsLess = (one: Expenses, other: Expenses, measure: Measure): boo
   readExpense(one, measure) < 0.9 * readExpense(other, measure) &&
   !(measure === 'cost' && readExpense(one, 'bill') >= readExpense(other, 'bill'));
 
-export const matters = (saving: number, measure: Measure): boolean => saving >= leastSavings[measure];
-
-/** Whether the first saves about a third, and an amount that matters. */
-export function needsFarLess(one: Expenses, other: Expenses, measure: Measure): boolean {
-  const before = readExpense(other, measure);
-  const saving = before - readExpense(one, measure);
-  return needsLess(one, other, measure) && saving >= 0.3 * before && matters(saving, measure);
-}
+/** Whether the first needs clearly less, by an amount that matters. */
+export const needsFarLess = (one: Expenses, other: Expenses, measure: Measure): boolean =>
+  needsLess(one, other, measure) && readExpense(one, measure) <= clearlyBelow(readExpense(other, measure), measure);
 
 /** A price includes the storage. Without one, a saving in size or in load must not come at the expense of the other. */
 export function isClearlyCheaper(one: Expenses, other: Expenses, load: LoadMeasure): boolean {

@@ -1,10 +1,9 @@
 import type { Unit } from '../../units/index.ts';
 import { headlineMetric } from '../cost/headline.ts';
-import { type Design, findKeyTable, reliesOnWindow, usesWindow } from '../designs/design.ts';
+import { type Design, findKeyTable, listOwnTables, reliesOnWindow, usesWindow } from '../designs/design.ts';
 import { designOf, designs, hasShortWindow } from '../designs/index.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import { isDefault } from '../inputs/profile.ts';
-import { listOwnTables } from '../recommend/alternative.ts';
 import { type Headline, type HeadlineFigure, type HeadlineId, headlineIds } from '../results/headline.ts';
 import type { PlanSnapshot } from '../results/diff.ts';
 import type { Plan } from '../results/plan.ts';

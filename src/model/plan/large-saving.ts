@@ -3,20 +3,13 @@ import { type Design, type DesignContext, findKeyTable } from '../designs/design
 import { hasShortWindow } from '../designs/index.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { flag, type Profile } from '../inputs/profile.ts';
+import { matters, type Measure } from '../recommend/clear-saving.ts';
 import { configureFor, restate } from '../recommend/configuration.ts';
 import { batchInput } from '../recommend/scale.ts';
 import type { Correction } from '../results/cure.ts';
 import { countShards } from '../tables/load-settings.ts';
 import type { ComparedDesign, DesignComparison } from './comparison.ts';
-import {
-  type Expenses,
-  type LoadMeasure,
-  matters,
-  type Measure,
-  needsFarLess,
-  needsLess,
-  readExpense,
-} from './expense.ts';
+import { type Expenses, type LoadMeasure, needsFarLess, needsLess, readExpense } from './expense.ts';
 import { measureTables, toSource } from './headline.ts';
 import { expandChange, isAsSafe, listChanges, proposeMode } from './savings.ts';
 import { shortWindowInput } from '../tables/shared-window.ts';
@@ -68,7 +61,7 @@ const measures: Readonly<Record<LoadMeasure, readonly Measure[]>> = {
   writes: ['ram', 'size'],
 };
 
-/** The change that saves most, if one saves about a third and the amount matters. */
+/** The change that saves most, if one saves clearly. */
 export function findLargeSaving(
   { rows, advised: row, load }: DesignComparison,
   rival?: ComparedDesign,

@@ -1,8 +1,8 @@
 import { nameChoice } from '../designs/choices.ts';
-import { hasTable } from '../designs/design.ts';
+import { hasTable, haveSameTables } from '../designs/design.ts';
 import { designOf, hasShortWindow } from '../designs/index.ts';
 import { isOpen, type Values, withValues } from '../inputs/profile.ts';
-import { findPlainInbox, haveSameTables, isInboxEnough } from '../recommend/alternative.ts';
+import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Plan } from '../results/plan.ts';
 import type { ComparedDesign, DesignComparison } from './comparison.ts';

@@ -1,11 +1,11 @@
 import { printEstimate } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { inputDelays } from '../delivery/delays.ts';
-import { type Design, findKeyTable, hasTable, when } from '../designs/design.ts';
+import { isSimpler } from '../designs/simplicity.ts';
+import { type Design, findKeyTable, hasTable, listOwnTables, when } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { flag, isStated, quantity } from '../inputs/profile.ts';
 import { joinWords, lowerFirst } from '../inputs/template.ts';
-import { listOwnTables } from '../recommend/alternative.ts';
 import { findShorterResendWindow } from '../recommend/fitting-window.ts';
 import { partitionedTable } from '../tables/inbox.ts';
 import type { ComparedDesign } from './comparison.ts';
@@ -15,10 +15,6 @@ import { isManageableInbox, type Rival } from './rival.ts';
 import { shortWindowInput } from '../tables/shared-window.ts';
 
 const isPartitioned = ({ tables }: Design): boolean => tables.includes(partitionedTable);
-
-/** Offsets need code to seek and to fence, and partitions a job that creates and drops them. */
-const rateCode = (design: Design): number =>
-  listOwnTables(design).length + 2 * Number(hasTable(design, 'offsets')) + Number(isPartitioned(design));
 
 const needsEventTime = ({ design, plan }: ComparedDesign): boolean =>
   isPartitioned(design) && flag(plan.profile, 'producer.stableEventTime') !== true;
@@ -48,8 +44,6 @@ function explainSaving(one: ComparedDesign, other: ComparedDesign): string {
     ? ' by dropping partitions instead of deleting rows'
     : '';
 }
-
-export const isSimpler = (one: Design, other: Design): boolean => rateCode(one) < rateCode(other);
 
 /** What one design has over another, as a predicate such as `is simpler and saves space`. Empty if nothing. */
 export function describeGains(one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): string {

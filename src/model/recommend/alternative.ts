@@ -5,17 +5,7 @@ import { smallInboxLimits } from '../designs/thresholds.ts';
 import { findOwner, isOpen, isTyped, type Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { partitionedTable } from '../tables/inbox.ts';
-import type { TableSpec } from '../tables/table.ts';
 import { failsAt, suitsLibrary } from './criteria.ts';
-
-/** The outbox is the producer's, whatever the consumer does, so it always has a row of its own. */
-export const listOwnTables = ({ tables }: Design): readonly TableSpec[] =>
-  tables.filter(({ role }) => role !== 'outbox');
-
-export const haveSameTables = (one: Design, other: Design): boolean =>
-  [one, other]
-    .map((design) => listOwnTables(design).map(({ key }) => key))
-    .every((keys, _index, [first]) => keys.join() === first?.join());
 
 /** Nobody writes a cleanup job for a store that expires keys itself. */
 export const findPlainInbox = (profile: Profile): Design =>

@@ -1,5 +1,6 @@
 import { publishesOnly } from '../delivery/relay.ts';
-import { isCandidate, listDesignsNamed, simplestFirst } from '../designs/choices.ts';
+import { isCandidate, listDesignsNamed } from '../designs/choices.ts';
+import { simplestFirst } from '../designs/simplicity.ts';
 import { type Design, type DesignContext, hasTable, isPossible } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { chosen, findOwner, isStated, isTyped, type Profile } from '../inputs/profile.ts';

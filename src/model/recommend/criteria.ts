@@ -14,8 +14,9 @@ import type { Rejection } from '../results/plan.ts';
 import { storeName, storeOf } from '../stores/index.ts';
 import { findStatedLayout } from '../tables/inbox.ts';
 import { cleanupOf } from '../tables/table.ts';
+import { clearlyBelow } from './clear-saving.ts';
 import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
-import { bytesPerWriteUnit, clearlyBelow } from './price.ts';
+import { bytesPerWriteUnit } from './price.ts';
 
 /** A design with its conditions, evaluated for one profile. */
 export interface Candidate {

@@ -1,4 +1,5 @@
-import { isCandidate, simplestFirst } from '../designs/choices.ts';
+import { isCandidate } from '../designs/choices.ts';
+import { simplestFirst } from '../designs/simplicity.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';

@@ -12,8 +12,9 @@ import { choice, flag, isOpen, type Profile, quantity, type Values, withValues }
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { chooseDesigns } from './choice.ts';
+import { clearlyBelow } from './clear-saving.ts';
 import { countPartitions, partitionInput } from './partitions.ts';
-import { bytesPerWriteUnit, clearlyBelow, clearlyCheaper } from './price.ts';
+import { bytesPerWriteUnit } from './price.ts';
 
 export const batchInput = 'inbox.messagesPerTransaction';
 export const shardInput = 'provision.shards';
@@ -146,7 +147,7 @@ function describeSaving(single: Trial, batched: Trial): string | undefined {
   const { load, medium } = storeOf(profile);
   if (load === undefined && profile.pricing !== undefined) {
     const cost = ({ context, design }: Trial): number => evaluateDesign(context, design).read('cost.usageMonthly');
-    if (cost(batched) <= clearlyCheaper(cost(single))) return 'costs clearly more';
+    if (cost(batched) <= clearlyBelow(cost(single), 'cost')) return 'costs clearly more';
   }
   const before = sizeLoadAtLimit(single.context, single.design).read;
   const after = sizeLoadAtLimit(batched.context, batched.design).read;
