@@ -52,6 +52,7 @@ const compared = v.object({
   ...v.pick(result, ['window', 'rows', 'size', 'writes', 'cost', 'qualifiers']).entries,
   iops: v.exactOptional(described(figure, 'I/O operations per second at peak, on each shard.')),
   shards: v.exactOptional(count),
+  partitionInterval: v.exactOptional(described(figure, 'Seconds per partition of a time-partitioned inbox.')),
   bill: v.exactOptional(described(figure, 'The whole bill in USD per month, as cost.total.')),
   misses: described(v.array(miss), 'What the design lets through even if its open requirements hold.'),
 });
@@ -59,7 +60,15 @@ const compared = v.object({
 export const planSummary = described(
   v.object({
     ...result.entries,
-    comparison: v.exactOptional(described(v.array(compared), 'The designs that the text summary compares.')),
+    recommendedInterval: v.exactOptional(
+      described(figure, 'The partition-interval to set, in seconds. The figures above are those without it.'),
+    ),
+    comparison: v.exactOptional(
+      described(
+        v.array(compared),
+        'The compared designs with the inputs as they are, and then the rows that the text summary shows at a better window or partition interval.',
+      ),
+    ),
   }),
   description,
 );

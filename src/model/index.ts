@@ -77,7 +77,9 @@ export {
   type PlanSummary,
   spellFigure,
 } from './results/headline.ts';
-export { type ComparedDesign, compareDesigns, type DesignComparison, keepsOwnDesign } from './plan/comparison.ts';
+export { compareDesigns, type DesignComparison } from './plan/comparison.ts';
+export { adviseInterval, keepsOwnDesign, planAdvised, proposeInterval } from './plan/advised.ts';
+export { type ComparedDesign } from './plan/compared-design.ts';
 export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
 export { type Expenses, isPerShard, type LoadMeasure } from './plan/expense.ts';
 export { type Measure } from './recommend/clear-saving.ts';
@@ -147,7 +149,7 @@ export { findUniqueIndex, laidOut } from './stores/postgres-layout.ts';
 export { postgres } from './stores/postgres.ts';
 export { media, type Store, type TableRole } from './stores/store.ts';
 export { expiringTable, findStatedLayout, partitionedTable, plainTable, statedInbox } from './tables/inbox.ts';
-export { countPartitionsAhead } from './tables/time-partitions.ts';
+export { countPartitionsAhead, intervalInput } from './tables/time-partitions.ts';
 export { countShards } from './tables/load-settings.ts';
 export { findWindowInput, showsCleanup } from './tables/measured-window.ts';
 export { metricOf } from './tables/metric-ids.ts';

@@ -42,3 +42,8 @@ export function printArgument(input: string, value: unknown): string {
 }
 
 export const writeValue = (input: string, value: unknown): string => writeArguments(input, printArgument(input, value));
+
+export const writeValues = (values: Readonly<Record<string, unknown>>): string =>
+  Object.entries(values)
+    .map(([input, value]) => writeValue(input, value))
+    .join(' ');

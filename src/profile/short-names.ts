@@ -83,6 +83,11 @@ export const shortNameRecords = {
   'key-type': { path: 'inbox.key.type', group: 'Dedup store' },
   'key-size': { path: 'inbox.key.length', group: 'Dedup store', alias: 'key-length' },
   'response-size': { path: 'inbox.responseSize', group: 'Dedup store' },
+  'partition-interval': {
+    path: 'inbox.retention.partition',
+    group: 'Dedup store',
+    note: 'Time span of one partition of a time-partitioned inbox. By default, 1 d for a window of 3 d or more.',
+  },
   cost: { path: 'cost.service', group: 'Cost' },
   prices: { path: 'cost.prices', group: 'Cost' },
 } as const satisfies Record<string, ShortNameRecord>;

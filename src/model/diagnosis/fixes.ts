@@ -1,6 +1,8 @@
 import { printEstimate, printQuantity } from '../../units/index.ts';
+import { listStoreChecks } from '../capacity/checks.ts';
 import { countDuplicates, describeCure, listCures, toValues } from '../capacity/cure.ts';
 import { listShortfalls } from '../capacity/feasibility.ts';
+import { listLoadChecks } from '../capacity/load-checks.ts';
 import { describeSmallerValues } from '../capacity/remedies.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { designOf, hasShortWindow } from '../designs/index.ts';
@@ -8,6 +10,7 @@ import { inputAt } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import { reconfigure } from '../recommend/configuration.ts';
+import { chooseInterval } from '../recommend/partition-interval.ts';
 import type { Correction, Cure } from '../results/cure.ts';
 import { levels } from '../results/finding.ts';
 import type { Change, Choice } from '../results/plan.ts';
@@ -15,6 +18,7 @@ import { createRuleContext, type Rule, type RuleContext } from '../rules/rule.ts
 import { applyRule, type Judged } from '../rules/scope.ts';
 import { proposeCleanup } from '../rules/uncleaned.ts';
 import { followsWindow, shortWindowInput } from '../tables/shared-window.ts';
+import { intervalInput } from '../tables/time-partitions.ts';
 
 type Option = Cure['options'][number];
 
@@ -102,6 +106,17 @@ function testCleanup(finding: Judged, rule: Rule, context: RuleContext): Fix | u
   return cleanup && testProposal({ ...finding, proposed: cleanup.fix, advice: cleanup.advice }, rule, context);
 }
 
+/** A larger database is no fix to propose if the interval that is recommended anyway fits into this one. */
+function testInterval(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
+  const { profile } = context;
+  const { selected } = context.choice();
+  const checks = [...listLoadChecks(profile, selected), ...listStoreChecks(profile, selected)];
+  const interval = checks.some((check) => check.rule === rule.id) ? chooseInterval(profile, selected) : undefined;
+  if (interval === undefined) return undefined;
+  const advice = `Use partitions of ${printQuantity(interval, 's')}, so that inserts go to a much smaller index.`;
+  return testProposal({ ...finding, proposed: { [intervalInput]: interval }, advice }, rule, context);
+}
+
 /** A cure comes first: capacity for redeliveries, or a window that covers them, would only hide their cause. */
 export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
   const cure = listCures(context).find(({ rules }) => rules.includes(rule.id));
@@ -109,6 +124,7 @@ export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix 
   return (
     testProposal(keepWindow(finding, context), rule, context) ??
     testCleanup(finding, rule, context) ??
+    testInterval(finding, rule, context) ??
     findRemedy(finding, context)
   );
 }

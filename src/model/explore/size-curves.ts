@@ -5,7 +5,7 @@ import { isCandidate } from '../designs/choices.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { allDesigns, designOf, hasShortWindow } from '../designs/index.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { isOpen, isStated, type Profile, quantity, withValues } from '../inputs/profile.ts';
+import { isOpen, isStated, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
 import { measureTables } from '../plan/headline.ts';
 import { plan, unprinted } from '../plan/plan.ts';
 import { type Configuration, configure, reconfigure } from '../recommend/configuration.ts';
@@ -14,7 +14,7 @@ import { compareWith } from '../recommend/review.ts';
 import type { Headline } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { findFirstChange } from './first-change.ts';
-import { shortWindowInput } from '../tables/shared-window.ts';
+import { followsWindow, shortWindowInput } from '../tables/shared-window.ts';
 
 /** The designs at one throughput. They are named by what they store, so variants with the same tables count once. */
 export interface SizeStep {
@@ -22,12 +22,14 @@ export interface SizeStep {
   readonly recommended: string;
   /** Those that protect as well as the recommended one and exceed no limit of the store. */
   readonly safe: ReadonlyMap<string, Headline>;
+  /** The others that would be safe, but exceed such a limit. */
+  readonly overloaded: ReadonlySet<string>;
 }
 
 export interface SizeCurves {
   readonly steps: readonly SizeStep[];
   /** The rates from which another design is recommended. */
-  readonly changes: readonly Omit<SizeStep, 'safe'>[];
+  readonly changes: readonly Pick<SizeStep, 'rate' | 'recommended'>[];
 }
 
 function measure(context: DesignContext, design: Design): Headline {
@@ -40,18 +42,21 @@ function measure(context: DesignContext, design: Design): Headline {
 
 const nameRecommended = ({ context, choice }: Configuration): string => measure(context, choice.recommended).design;
 
-function listSafe({ context, choice: { recommended } }: Configuration): SizeStep['safe'] {
-  const safe = new Map<string, Headline>();
+function listSafe({ context, choice: { recommended } }: Configuration): Pick<SizeStep, 'safe' | 'overloaded'> {
+  const [safe, overloaded] = [new Map<string, Headline>(), new Set<string>()];
   for (const design of new Set([recommended, ...allDesigns.filter((each) => isCandidate(context, each))])) {
     const { design: name, size } = measure(context, design);
     if (!size?.value || safe.has(name)) continue;
-    if (design !== recommended && compareWith(context, design, recommended)?.step !== 'cost') continue;
+    const { step = 'cost' } = compareWith(context, design, recommended) ?? {};
+    if (step === 'capacity') overloaded.add(name);
+    if (step !== 'cost') continue;
     const own = deployDesign(context, design).context;
     // The limits of the broker and the consumers would end every line alike, so only those of the store count.
     const checks = [...listLoadChecks(own.profile, design), ...listStoreChecks(own.profile, design)];
-    if (!checks.some((check) => makesInfeasible(own, check))) safe.set(name, measure(own, design));
+    if (checks.some((check) => makesInfeasible(own, check))) overloaded.add(name);
+    else safe.set(name, measure(own, design));
   }
-  return safe;
+  return { safe, overloaded };
 }
 
 /**
@@ -79,16 +84,19 @@ export function planAtRate({ profile, assessment, figures }: Plan, rate: number)
 /**
  * Sizes the safe designs at each of these ascending rates, with today's window. It only decides and sizes, because a
  * whole plan per rate would be too slow for a slider.
+ * @param ofInbox the window and the partition interval with which the inboxes are sized, if not the profile's
  */
-export function traceSizes(profile: Profile, rates: readonly number[]): SizeCurves {
+export function traceSizes(profile: Profile, rates: readonly number[], ofInbox: Values = {}): SizeCurves {
   const nameAt = (rate: number): string => nameRecommended(reconfigure(profile, { 'workload.throughput': rate }));
   const window = contextOf(profile).value('narrowCheck.window');
+  // A dedup table that shares the stated window keeps it.
+  const sized = withValues(profile, { ...(followsWindow(profile) && { [shortWindowInput]: window }), ...ofInbox });
   const steps = rates.map((rate): SizeStep => ({
     rate,
     recommended: nameAt(rate),
-    safe: listSafe(configure(growTo(profile, rate, window))),
+    ...listSafe(configure(growTo(sized, rate, window))),
   }));
-  const listChanges = (from: Omit<SizeStep, 'safe'>, to: SizeStep | undefined): SizeCurves['changes'] => {
+  const listChanges = (from: SizeCurves['changes'][number], to: SizeStep | undefined): SizeCurves['changes'] => {
     if (to === undefined || from.recommended === to.recommended) return [];
     const rate = findFirstChange(nameAt, from.rate, to.rate);
     const change = { rate, recommended: nameAt(rate) };

@@ -1,94 +1,31 @@
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { publishesOnly } from '../delivery/relay.ts';
-import { nameChoice } from '../designs/choices.ts';
 import { type Design, findKeyTable, hasTable, haveSameTables, listOwnTables, usesWindow } from '../designs/design.ts';
 import { designOf, hasShortWindow } from '../designs/index.ts';
-import { findKeyPlace } from '../designs/key-place.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
-import { evaluateProfile } from '../evaluation/evaluation.ts';
 import { isOpen } from '../inputs/profile.ts';
 import { findPlainInbox, listBaselines } from '../recommend/alternative.ts';
-import { restate } from '../recommend/configuration.ts';
 import { batchInput } from '../recommend/scale.ts';
-import { type Headline, headlineIds, type Miss } from '../results/headline.ts';
+import type { Miss } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
-import { createRuleContext, type RuleContext } from '../rules/rule.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import { partitionedTable } from '../tables/inbox.ts';
-import { findResources, measureDesign } from './design-headline.ts';
-import { type Expenses, isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
+import { keepsOwnDesign } from './advised.ts';
+import { improveInbox } from './best-inbox.ts';
+import { type ComparedDesign, createSide, measureRow, measureWith, type Side } from './compared-design.ts';
+import { isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
 import { measureFilter } from './headline.ts';
-import { findExpiry, listMisses, losesMessages } from './misses.ts';
-import { plan as planProfile, planCorrected, unprinted } from './plan.ts';
-
-/** One row of the comparison. */
-export interface ComparedDesign extends Expenses {
-  readonly design: Design;
-  /** The plan that sizes it: as stated, or with the fixes. */
-  readonly plan: Plan;
-  /** Short enough for a table, and without the window. */
-  readonly name: string;
-  readonly figures: Headline;
-  readonly misses: readonly Miss[];
-  /** What it lets through after its window, even if no such delay is known. */
-  readonly expiry: Miss | undefined;
-  /** Whether its figures include a fix. */
-  readonly isFixed: boolean;
-  readonly isRecommended: boolean;
-  /** Whether the user stated this design. */
-  readonly isOwn: boolean;
-  /** The row is the probabilistic filter that the service has in place of this design's keys. */
-  readonly isFilter?: true;
-  /** The row is an inbox with a shorter window than the planner chose. */
-  readonly isShortened?: true;
-}
+import { losesMessages } from './misses.ts';
+import { planCorrected } from './plan.ts';
 
 /** The designs that every format shows side by side. */
 export interface DesignComparison {
   readonly rows: readonly ComparedDesign[];
+  /** For JSON: each design with the inputs as they are, and then the rows that replace or add to those. */
+  readonly allRows: readonly ComparedDesign[];
   /** The row of what to build: the user's design if it is correct, and otherwise the recommended one. */
   readonly advised: ComparedDesign | undefined;
   readonly load: LoadMeasure;
-}
-
-function nameRow(design: Design, figures: Headline): string {
-  if (hasTable(design, 'offsets') && findKeyTable(design) === undefined)
-    return design.components === undefined ? `${design.name} alone` : `offsets + ${design.components[0]?.name}`;
-  if (listOwnTables(design).length > 0 || design.hasUniqueRow) return figures.design;
-  return hasShortWindow(design) ? 'state store' : (design.briefName ?? design.name);
-}
-
-/** A design without tables leaves the bill of the effect alone. */
-function findBill(plan: Plan, design: Design): number | undefined {
-  if (listOwnTables(design).length > 0) return findResources(plan, design)?.totalMonthly ?? undefined;
-  const base = (plan.cost?.totalMonthly ?? Number.NaN) - (plan.cost?.monthly ?? Number.NaN);
-  return findKeyPlace(plan.profile, design) !== undefined || Number.isNaN(base) ? undefined : base;
-}
-
-/** A plan as stated, or with its fixes. */
-interface Side {
-  readonly plan: Plan;
-  readonly context: RuleContext;
-  readonly isFixed: boolean;
-}
-
-function measureRow({ plan, context, isFixed }: Side, design: Design): ComparedDesign {
-  const figures = measureDesign(plan, design);
-  const misses = listMisses(plan, context, design);
-  return {
-    design,
-    plan,
-    name: nameRow(design, figures),
-    figures,
-    shards: findResources(plan, design)?.shards ?? 1,
-    bill: findBill(plan, design),
-    isStateless: design.tables.length === 0 && findKeyPlace(plan.profile, design) === undefined,
-    misses,
-    expiry: findExpiry(context, design, figures, misses),
-    isFixed,
-    isRecommended: false,
-    isOwn: false,
-  };
 }
 
 function listFilterRows(side: Side, design: Design): readonly ComparedDesign[] {
@@ -117,11 +54,6 @@ function isSameRow(one: ComparedDesign, other: ComparedDesign): boolean {
   const isTwin =
     listOwnTables(one.design).length > 0 && haveSameTables(one.design, other.design) && one.name === other.name;
   return (one.design === other.design || isTwin) && isUnchanged(one, other);
-}
-
-function createSide(plan: Plan, isFixed: boolean): Side {
-  const { profile } = plan;
-  return { plan, context: createRuleContext(profile, evaluateProfile(profile).read), isFixed };
 }
 
 /** A design that cannot run has no figures, except for the window that the user gave it. */
@@ -165,25 +97,15 @@ function listShortened(
   const short = own.find(({ design }) => hasShortWindow(design))?.figures.window?.value;
   const covering = isOpen(current.profile, 'inbox.window') ? chooseShorterWindow(context, true) : undefined;
   if (inbox === undefined || short === undefined || covering === undefined) return [];
-  const values = { design: nameChoice(inbox.design), 'inbox.window': Math.max(covering, short) };
-  const row = measureRow(createSide(planProfile(restate(current.profile, values), unprinted), isFixed), inbox.design);
-  // The metrics of that plan have other values in the one that is reported.
-  const figures = { ...row.figures };
-  for (const id of headlineIds) if (figures[id] !== undefined) figures[id] = { ...figures[id], metrics: [] };
-  return row.misses.length === 0 && needsFarLess(row, inbox, 'size') ? [{ ...row, figures, isShortened: true }] : [];
-}
-
-/** Whether the user has a correct design, other than the recommended one. A design that a fix names is not theirs. */
-export function keepsOwnDesign(stated: Plan): boolean {
-  const { review } = planCorrected(stated) ?? stated;
-  const isReplaced =
-    stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review?.key;
-  return review?.verdict === 'acceptable' && isReplaced !== true;
+  const row = measureWith(inbox, { 'inbox.window': Math.max(covering, short) });
+  return row.misses.length === 0 && needsFarLess(row, inbox, 'size')
+    ? [{ ...row, isOwn: false, isRecommended: false, isShortened: true }]
+    : [];
 }
 
 /** The rows include the fixes, and a design whose figures a fix changes also has a row as stated. */
 export function compareDesigns(stated: Plan): DesignComparison {
-  if (publishesOnly(stated.profile)) return { rows: [], advised: undefined, load: chooseLoad(stated, []) };
+  if (publishesOnly(stated.profile)) return { rows: [], allRows: [], advised: undefined, load: chooseLoad(stated, []) };
   const fixed = planCorrected(stated) ?? stated;
   const before = createSide(stated, false);
   const after = fixed === stated ? before : createSide(fixed, true);
@@ -214,13 +136,19 @@ export function compareDesigns(stated: Plan): DesignComparison {
   const contenders = baselines.length === 0 ? [] : listContenders(after, recommended);
   // These come last, so that the other rows keep the positions in JSON that scripts know.
   const usual = [...distinct, ...contenders.filter((row) => !distinct.some((other) => isSameRow(row, other)))];
-  const rows = [...usual, ...listShortened(after, usual)];
+  const plain = [...usual, ...listShortened(after, usual)];
   const kept = keepsOwnDesign(stated)
     ? distinct.find((row) => row.design === selected && row.plan === fixed)
     : undefined;
+  const advised = kept ?? distinct.find(({ isRecommended }) => isRecommended);
+  const improved = plain.map(improveInbox(stated, after, plain, advised));
+  const rows = improved.flat();
+  // A script that selects the recommended row must still get one.
+  const added = rows.filter((row) => !plain.includes(row)).map((row) => ({ ...row, isRecommended: false }));
   return {
     rows: [...filters, ...rows],
-    advised: kept ?? distinct.find(({ isRecommended }) => isRecommended),
+    allRows: [...filters, ...plain, ...added],
+    advised: advised && improved[plain.indexOf(advised)]?.[0],
     load: chooseLoad(fixed, rows),
   };
 }

@@ -5,10 +5,13 @@ import { contextOf } from '../evaluation/evaluation.ts';
 import { flag, type Profile } from '../inputs/profile.ts';
 import { matters, type Measure } from '../recommend/clear-saving.ts';
 import { configureFor, restate } from '../recommend/configuration.ts';
+import { chooseInterval } from '../recommend/partition-interval.ts';
 import { batchInput } from '../recommend/scale.ts';
 import type { Correction } from '../results/cure.ts';
 import { countShards } from '../tables/load-settings.ts';
-import type { ComparedDesign, DesignComparison } from './comparison.ts';
+import { intervalInput } from '../tables/time-partitions.ts';
+import type { ComparedDesign } from './compared-design.ts';
+import type { DesignComparison } from './comparison.ts';
 import { type Expenses, type LoadMeasure, needsFarLess, needsLess, readExpense } from './expense.ts';
 import { measureTables, toSource } from './headline.ts';
 import { expandChange, isAsSafe, listChanges, proposeMode } from './savings.ts';
@@ -61,6 +64,16 @@ const measures: Readonly<Record<LoadMeasure, readonly Measure[]>> = {
   writes: ['ram', 'size'],
 };
 
+/** It goes before any other saving, because it is recommended and asks nothing of the producer. */
+function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving | undefined {
+  const value = chooseInterval(row.plan.profile, row.design);
+  if (value === undefined) return undefined;
+  const change = { input: intervalInput, value, text: 'Use hourly partitions' };
+  const result = measureChanged(row, change);
+  const isBilled = row.plan.cost?.instance !== undefined && load !== 'iops' && needsLess(result, row, 'bill');
+  return { change, result, measure: isBilled ? 'bill' : 'iops' };
+}
+
 /** The change that saves most, if one saves clearly. */
 export function findLargeSaving(
   { rows, advised: row, load }: DesignComparison,
@@ -68,6 +81,8 @@ export function findLargeSaving(
 ): LargeSaving | undefined {
   if (row === undefined) return undefined;
   const { design, plan } = row;
+  const interval = findIntervalSaving(row, load);
+  if (interval !== undefined) return interval;
   // Without an instance, the summary prints no bill to compare with.
   const wanted = measures[load].filter((measure) => measure !== 'bill' || plan.cost?.instance !== undefined);
   const isWorthSearching = wanted.some((measure) =>

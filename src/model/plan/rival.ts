@@ -5,7 +5,8 @@ import { isOpen, type Values, withValues } from '../inputs/profile.ts';
 import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Plan } from '../results/plan.ts';
-import type { ComparedDesign, DesignComparison } from './comparison.ts';
+import type { ComparedDesign } from './compared-design.ts';
+import type { DesignComparison } from './comparison.ts';
 import { isClearlyCheaper, readExpense } from './expense.ts';
 import { plan, unprinted } from './plan.ts';
 import { shortWindowInput } from '../tables/shared-window.ts';
@@ -32,16 +33,16 @@ export function isManageableInbox({
 }
 
 function tryRival(row: ComparedDesign, current: Plan): Rival {
-  const { design, figures, isShortened } = row;
+  const { design, figures } = row;
   // A replay that is only assumed must not rule out the window that the user asked for.
   const limitsReplay = isOpen(current.profile, 'horizons.replay') && row.misses.some(({ id }) => id === 'replay');
   const values = {
     design: nameChoice(design),
     ...(limitsReplay && { 'horizons.replay': figures.window?.value }),
-    ...(isShortened && { 'inbox.window': figures.window?.value }),
+    ...row.values,
     ...(hasShortWindow(design) && { [shortWindowInput]: figures.window?.value }),
   };
-  const other = isShortened ? row.plan : plan(withValues(current.profile, values), unprinted);
+  const other = row.values && !limitsReplay ? row.plan : plan(withValues(current.profile, values), unprinted);
   const isNew = ({ rule, level }: Finding): boolean =>
     level !== 'info' && !current.findings.some((each) => each.rule === rule && each.level === level);
   return { row, values, plan: other, problem: other.findings.find(isNew) };

@@ -6,6 +6,7 @@ import { findKeyPlace, keepsKeysInOwnRows, lacksRowRetention } from '../designs/
 import { chosen, isStated, quantity } from '../inputs/profile.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import {
+  type ComparedSummary,
   type ComparisonRow,
   type HeadlineFigure,
   type HeadlineFigures,
@@ -15,6 +16,9 @@ import {
   type Qualifier,
 } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
+import { partitionedTable, partitionLength } from '../tables/inbox.ts';
+import { intervalInput } from '../tables/time-partitions.ts';
+import { adviseInterval } from './advised.ts';
 import { compareDesigns } from './comparison.ts';
 import { headlineDeclarations, measureHeadline, type Source } from './headline.ts';
 
@@ -111,7 +115,7 @@ export const summarizeDesign = (plan: Plan): PlanSummary => ({
 });
 
 const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
-  compareDesigns(stated).rows.map(
+  compareDesigns(stated).allRows.map(
     ({ design, plan, name, figures, shards, bill, misses, expiry, isOwn, isFixed, isRecommended }) => {
       const asked = isStated(stated.profile, 'inbox.window') ? quantity(stated.profile, 'inbox.window') : undefined;
       const isShorter = (figures.window?.value ?? Infinity) < (asked ?? 0);
@@ -128,6 +132,7 @@ const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
         writes: toNumber(results.writes),
         iops: toNumber(results.iops),
         shards,
+        partitionInterval: design.tables.includes(partitionedTable) ? partitionLength(plan.profile) : null,
         cost: toNumber(results.cost),
         bill: bill ?? null,
         qualifiers: listQualifiers(results, ['window', 'rows', 'size', 'writes', 'iops', 'cost']),
@@ -137,7 +142,8 @@ const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
   );
 
 /** The `summary` of a plan in JSON: the figures of its design before any fix, and the designs that it is compared with. */
-export const summarize = (plan: Plan): PlanSummary & { readonly comparison: readonly ComparisonRow[] } => ({
+export const summarize = (plan: Plan): ComparedSummary => ({
   ...summarizeDesign(plan),
+  recommendedInterval: adviseInterval(plan)?.values[intervalInput] ?? null,
   comparison: summarizeComparison(plan),
 });

@@ -1,14 +1,15 @@
-import { printEstimate } from '../../units/index.ts';
+import { printEstimate, SECONDS } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { inputDelays } from '../delivery/delays.ts';
 import { isSimpler } from '../designs/simplicity.ts';
 import { type Design, findKeyTable, hasTable, listOwnTables, when } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
-import { flag, isStated, quantity } from '../inputs/profile.ts';
+import { flag, isStated, quantity, withValues } from '../inputs/profile.ts';
 import { joinWords, lowerFirst } from '../inputs/template.ts';
 import { findShorterResendWindow } from '../recommend/fitting-window.ts';
 import { partitionedTable } from '../tables/inbox.ts';
-import type { ComparedDesign } from './comparison.ts';
+import { intervalInput } from '../tables/time-partitions.ts';
+import type { ComparedDesign } from './compared-design.ts';
 import { type Expenses, isClearlyCheaper, type LoadMeasure, needsFarLess, needsLess, readExpense } from './expense.ts';
 import { measureChanged } from './large-saving.ts';
 import { isManageableInbox, type Rival } from './rival.ts';
@@ -161,7 +162,12 @@ export function shortenInbox(offsets: ComparedDesign, inbox: ComparedDesign): Ex
     ({ input }) => isStated(profile, input) && (quantity(profile, input) ?? 0) > window,
   );
   if (!hasShorterWindow(offsets, inbox) || !hasTable(inbox.design, 'keys') || isRuledOut) return undefined;
-  return measureChanged(inbox, { input: 'inbox.window', value: window, text: 'Shorten the window' });
+  // An interval that we chose for a window of days is too long for one of hours.
+  const plan =
+    inbox.values?.[intervalInput] !== undefined && window < SECONDS.day
+      ? { ...inbox.plan, profile: withValues(profile, { [intervalInput]: undefined }) }
+      : inbox.plan;
+  return measureChanged({ ...inbox, plan }, { input: 'inbox.window', value: window, text: 'Shorten the window' });
 }
 
 /** A share of an instance can overstate what a choice does to the bill. Empty if the table has the real difference. */

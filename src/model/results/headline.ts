@@ -74,6 +74,15 @@ export interface ComparisonRow extends Pick<
   readonly recommended: boolean;
   readonly fixed: boolean;
   readonly shards: number;
+  /** Seconds per partition of a time-partitioned inbox. */
+  readonly partitionInterval: number | null;
   readonly bill: number | null;
   readonly misses: readonly Miss[];
+}
+
+/** The summary of one plan, with the designs that it is compared with. */
+export interface ComparedSummary extends PlanSummary {
+  /** The `partition-interval` to set, in seconds. The other figures are without it. Null if the default is good enough. */
+  readonly recommendedInterval: number | null;
+  readonly comparison: readonly ComparisonRow[];
 }

@@ -1,4 +1,4 @@
-import { printQuantity } from '../../units/index.ts';
+import { printQuantity, SECONDS } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { largestCache } from '../capacity/largest-size.ts';
 import { allDelays, findDelay, inputDelays, nameBriefly } from '../delivery/delays.ts';
@@ -12,9 +12,10 @@ import { inboxWindowLimit } from '../evaluation/horizons.ts';
 import { choice, flag, isDefault, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
-import { storeOf } from '../stores/index.ts';
+import { storeName, storeOf } from '../stores/index.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
+import { countTimePartitions, intervalInput } from '../tables/time-partitions.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { describePresetLimit } from './consumers.ts';
 import { reportEndlessDelay } from './endless-delays.ts';
@@ -24,6 +25,8 @@ import { windowDesignOf } from './scope.ts';
 
 /** A window this many times the required one costs storage for nothing. */
 const farTooLong = 10;
+
+const longerIntervals = [SECONDS.hour, SECONDS.day, 7 * SECONDS.day, 30 * SECONDS.day];
 
 /** Unless all of these are set, a window cannot be called too long. */
 const longestOnes = inputDelays.filter(({ trigger }) => trigger !== 'system').map(({ input }) => input);
@@ -306,6 +309,27 @@ export const windowRules: readonly Rule[] = [
             advice: 'Use partitions between a tenth of the window and the whole window.',
           }
         : undefined;
+    },
+  },
+  {
+    id: 'window.too-many-partitions',
+    level: 'failure',
+    needsConsumer: true,
+    concerns: 'window',
+    when: 'The window of a time-partitioned inbox needs more partitions than the database allows in one table.',
+    why: 'At the limit, no partition can be added, and every insert fails once the last one has ended.',
+    check: (context) => {
+      const { profile, value } = context;
+      const [limit = Infinity, window = 0] = [storeOf(profile).partitionLimit, value('window.requested')];
+      const fits = (length: number): boolean => countTimePartitions(window, length) < limit;
+      const length = partitionLength(profile);
+      if (fits(length) || !isPartitioned(context)) return undefined;
+      const longer = longerIntervals.find(fits);
+      return {
+        message: `A window of {window.requested} needs ${printQuantity(countTimePartitions(window, length), '1')} partitions of ${printQuantity(length, 's')}, but ${storeName(profile)} allows ${printQuantity(limit, '1')}. Inserts fail once no partition can be added.`,
+        ...(longer && { fix: { [intervalInput]: longer } }),
+        advice: longer ? `Use partitions of ${printQuantity(longer, 's')}.` : 'Shorten the window.',
+      };
     },
   },
   {

@@ -193,6 +193,8 @@ export const mysql: Store = {
   isClustered: true,
   // For the row formats DYNAMIC and COMPRESSED.
   longestKey: 3072,
+  partitionLimit: 8192,
+  provenPartitions: 217,
   model,
   load: innodbLoad,
 };

@@ -236,6 +236,7 @@ export const postgres: Store = {
   aliases: ['postgresql', 'pglite'],
   // A third of a page less its bookkeeping: "index row size exceeds btree version 4 maximum 2704".
   longestKey: 2704,
+  provenPartitions: 217,
   model,
   load: postgresLoad,
 };

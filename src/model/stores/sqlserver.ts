@@ -112,6 +112,7 @@ export const sqlserver: Store = {
   id: 'sqlserver',
   name: 'SQL Server',
   aliases: ['sql-server', 'mssql'],
+  partitionLimit: 15_000,
   model: {
     figures: {
       ...deletedShare,

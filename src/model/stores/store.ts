@@ -40,6 +40,10 @@ export interface Store {
   readonly transactionItems?: number;
   /** A table can be partitioned by time, and a whole partition dropped. */
   readonly timePartitions: boolean;
+  /** The most partitions that the engine allows in one table. */
+  readonly partitionLimit?: number;
+  /** The most partitions with which the generated inbox was run on this engine. Hourly ones are recommended up to it. */
+  readonly provenPartitions?: number;
   /** Present if the store expires keys itself. `lag` is how long an expired key typically still takes space, in seconds. */
   readonly ttl?: { readonly lag: number };
   /** Rows are stored in the primary key, and there are no partial indexes. */

@@ -52,6 +52,7 @@ key-type inbox.key.type uuid
 key-size inbox.key.length 40B 80B
 response-size inbox.responseSize 400B 800B
 key-length inbox.key.length 40B 80B
+partition-interval inbox.retention.partition 1h 6h
 cost cost.service aws-rds
 prices cost.prices prices.yaml`
   .split('\n')
@@ -97,6 +98,7 @@ function surround(path: string) {
     'source.system': isQueue ? 'pubsub' : 'event-hubs',
     'effect.system': path === 'effect.idempotencyKeyWindow' ? 'paypal' : 'postgres',
     'workload.throughput': '50/s',
+    ...(path === 'inbox.retention.partition' && { design: 'time-partitioned-inbox' }),
   };
   return Object.fromEntries(Object.entries(given).filter(([key]) => key !== path));
 }

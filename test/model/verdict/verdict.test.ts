@@ -164,11 +164,8 @@ it('leaves room for the drain in the limit of an outage', async () => {
 describe('an input of a design that is not built', () => {
   it.each([
     [`${kafka} --throughput 10/s --effect absolute --key-size 200B`, '--key-size'],
-    [
-      '--source sqs --database postgres --throughput 1/s --set inbox.retention.partition=1h',
-      'inbox.retention.partition',
-    ],
-    [`${kafka} --throughput 2000/s --set inbox.retention.partition=6h`, 'inbox.retention.partition'],
+    ['--source sqs --database postgres --throughput 1/s --set inbox.retention.partition=1h', '--partition-interval'],
+    [`${kafka} --throughput 2000/s --partition-interval 6h`, '--partition-interval'],
   ])('is ignored in %s', async (line, input) => {
     expect(await run(line)).toContain(`Ignored ${input} (used only by other designs)`);
   });

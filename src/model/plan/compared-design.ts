@@ -1,0 +1,93 @@
+import { nameChoice } from '../designs/choices.ts';
+import { type Design, findKeyTable, hasTable, listOwnTables } from '../designs/design.ts';
+import { hasShortWindow } from '../designs/index.ts';
+import { findKeyPlace } from '../designs/key-place.ts';
+import { evaluateProfile } from '../evaluation/evaluation.ts';
+import { restate } from '../recommend/configuration.ts';
+import { type Headline, headlineIds, type Miss } from '../results/headline.ts';
+import type { Plan } from '../results/plan.ts';
+import { createRuleContext, type RuleContext } from '../rules/rule.ts';
+import { findResources, measureDesign } from './design-headline.ts';
+import type { Expenses } from './expense.ts';
+import { findExpiry, listMisses } from './misses.ts';
+import { plan as planProfile, unprinted } from './plan.ts';
+
+/** One row of the comparison. */
+export interface ComparedDesign extends Expenses {
+  readonly design: Design;
+  /** The plan that sizes it: as stated, or with the fixes. */
+  readonly plan: Plan;
+  /** Short enough for a table, and without the window. */
+  readonly name: string;
+  readonly figures: Headline;
+  readonly misses: readonly Miss[];
+  /** What it lets through after its window, even if no such delay is known. */
+  readonly expiry: Miss | undefined;
+  /** Whether its figures include a fix. */
+  readonly isFixed: boolean;
+  readonly isRecommended: boolean;
+  /** Whether the user stated this design. */
+  readonly isOwn: boolean;
+  /** The row is the probabilistic filter that the service has in place of this design's keys. */
+  readonly isFilter?: true;
+  /** The row is an inbox with a shorter window than the planner chose. */
+  readonly isShortened?: true;
+  /** The inputs, besides the design, that give it these figures. */
+  readonly values?: Readonly<Record<string, number>>;
+}
+
+function nameRow(design: Design, figures: Headline): string {
+  if (hasTable(design, 'offsets') && findKeyTable(design) === undefined)
+    return design.components === undefined ? `${design.name} alone` : `offsets + ${design.components[0]?.name}`;
+  if (listOwnTables(design).length > 0 || design.hasUniqueRow) return figures.design;
+  return hasShortWindow(design) ? 'state store' : (design.briefName ?? design.name);
+}
+
+/** A design without tables leaves the bill of the effect alone. */
+function findBill(plan: Plan, design: Design): number | undefined {
+  if (listOwnTables(design).length > 0) return findResources(plan, design)?.totalMonthly ?? undefined;
+  const base = (plan.cost?.totalMonthly ?? Number.NaN) - (plan.cost?.monthly ?? Number.NaN);
+  return findKeyPlace(plan.profile, design) !== undefined || Number.isNaN(base) ? undefined : base;
+}
+
+/** A plan as stated, or with its fixes. */
+export interface Side {
+  readonly plan: Plan;
+  readonly context: RuleContext;
+  readonly isFixed: boolean;
+}
+
+export function createSide(plan: Plan, isFixed: boolean): Side {
+  const { profile } = plan;
+  return { plan, context: createRuleContext(profile, evaluateProfile(profile).read), isFixed };
+}
+
+export function measureRow({ plan, context, isFixed }: Side, design: Design): ComparedDesign {
+  const figures = measureDesign(plan, design);
+  const misses = listMisses(plan, context, design);
+  return {
+    design,
+    plan,
+    name: nameRow(design, figures),
+    figures,
+    shards: findResources(plan, design)?.shards ?? 1,
+    bill: findBill(plan, design),
+    isStateless: design.tables.length === 0 && findKeyPlace(plan.profile, design) === undefined,
+    misses,
+    expiry: findExpiry(context, design, figures, misses),
+    isFixed,
+    isRecommended: false,
+    isOwn: false,
+  };
+}
+
+/** The same design as a plan with these values has it. */
+export function measureWith(row: ComparedDesign, values: NonNullable<ComparedDesign['values']>): ComparedDesign {
+  const { design, plan, isFixed, isOwn, isRecommended } = row;
+  const planned = planProfile(restate(plan.profile, { design: nameChoice(design), ...values }), unprinted);
+  const measured = measureRow(createSide(planned, isFixed), design);
+  // The metrics of that plan have other values in the one that is reported.
+  const figures = { ...measured.figures };
+  for (const id of headlineIds) if (figures[id] !== undefined) figures[id] = { ...figures[id], metrics: [] };
+  return { ...row, ...measured, figures, isOwn, isRecommended, values: { ...row.values, ...values } };
+}
