@@ -1,14 +1,19 @@
-import { type Plan, planCorrected } from '../model/index.ts';
+import { adviseInterval, type Plan, planAdvised } from '../model/index.ts';
+import { qualifyTitle } from '../report/answer/after-fix.ts';
 import { explanation } from '../report/html/explanation.ts';
 import { byId, element } from './element.ts';
 
-/** The plan with its fixes, in which the inputs that they change say so. */
-function applyFix(stated: Plan): Plan {
-  const plan = planCorrected(stated) ?? stated;
+/** The advised plan, in which the inputs that it changes say so. */
+function applyAdvice(stated: Plan): Plan {
+  const plan = planAdvised(stated);
   const inputs = new Map(plan.profile.inputs);
-  for (const { input: path } of stated.corrected?.changes ?? []) {
+  const changes = [
+    ...(stated.corrected?.changes ?? []).map(({ input }) => [input, 'the fix'] as const),
+    ...Object.keys(adviseInterval(stated)?.values ?? {}).map((input) => [input, 'the recommendation'] as const),
+  ];
+  for (const [path, flag] of changes) {
     const input = inputs.get(path);
-    if (input !== undefined) inputs.set(path, { ...input, origin: { kind: 'flag', flag: 'the fix' } });
+    if (input !== undefined) inputs.set(path, { ...input, origin: { kind: 'flag', flag } });
   }
   return { ...plan, profile: { ...plan.profile, inputs } };
 }
@@ -32,9 +37,10 @@ export function openExplanations(plan: () => Plan): void {
 
   const show = (): void => {
     const id = trail.at(-1);
-    const told = id === undefined ? undefined : explanation(isFixed ? applyFix(plan()) : plan(), id);
+    const explained = isFixed ? applyAdvice(plan()) : plan();
+    const told = id === undefined ? undefined : explanation(explained, id);
     if (told === undefined) return;
-    title.textContent = isFixed ? `${told.title}, with the fix` : told.title;
+    title.textContent = qualifyTitle(told.title, plan(), explained);
     body.innerHTML = told.body.text;
     back.hidden = trail.length < 2;
     if (!dialog.open) dialog.showModal();

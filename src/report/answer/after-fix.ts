@@ -1,14 +1,28 @@
+import { adviseInterval, type Plan, planCorrected } from '../../model/index.ts';
 import { joinSentences, plainText } from '../content.ts';
+import { present } from '../template.ts';
 import type { LabelledLine } from './parts.ts';
 
 const printLine = (line: LabelledLine | undefined): string | undefined => line?.sentences.map(plainText).join();
 
 /**
- * Says that a line describes the plan after its fixes, if that makes a difference. It becomes one paragraph, so that
- * the words apply to all of its sentences.
- * @param before the same line for the plan as stated
+ * A line of the advised plan, which says that it follows the fixes if they make a difference. It then becomes one
+ * paragraph, so that the words apply to all of its sentences.
  */
-export function markFixed(line: LabelledLine | undefined, before: LabelledLine | undefined): LabelledLine | undefined {
-  if (line === undefined || printLine(line) === printLine(before)) return line;
+export function markFixed(
+  stated: Plan,
+  advised: Plan,
+  describe: (plan: Plan) => LabelledLine | undefined,
+): LabelledLine | undefined {
+  const [line, fixed] = [describe(advised), planCorrected(stated)];
+  if (line === undefined || fixed === undefined) return line;
+  if (printLine(fixed === advised ? line : describe(fixed)) === printLine(describe(stated))) return line;
   return { ...line, sentences: [joinSentences(['With the fix:', ...line.sentences])] };
+}
+
+/** A title that says how the plan below it differs from the stated one. */
+export function qualifyTitle(title: string, stated: Plan, plan: Plan): string {
+  if (plan === stated) return title;
+  const changes = [stated.corrected && 'the fix', adviseInterval(stated) && 'hourly partitions'];
+  return `${title}, with ${present(changes).join(' and ')}`;
 }

@@ -23,6 +23,7 @@ import { type Cell, plainText, type Table, type Text } from '../content.ts';
 import { listHeadlineColumns, printExpense, printHeadline } from '../headline.ts';
 import { present } from '../template.ts';
 import { explainRows } from './added-rows.ts';
+import { isHourly } from './interval.ts';
 import { describeKeysOnly } from './key-only.ts';
 import type { Comparison } from './parts.ts';
 import { type Footprint, measureOutbox } from './sizes.ts';
@@ -78,7 +79,7 @@ function listDesignRows({ rows, advised }: DesignComparison): readonly Row[] {
     .toSorted((one, other) => isInbox(other) - isInbox(one))
     .map((row) => ({
       ...row,
-      label: [introduce(row), nameWithWindow({ ...row, name: labelRow(row) })].flat(),
+      label: [introduce(row), nameWithWindow({ ...row, name: isHourly(row) ? 'inbox, hourly' : labelRow(row) })].flat(),
       misses: printMisses(row),
     }));
 }
@@ -185,7 +186,9 @@ export function tabulateDesigns(
   const isSized = compared.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');
   if (growing === undefined && (compared.length < 2 || !isSized)) return undefined;
   const outboxes = listOutboxRows(stated, fixed);
-  const tables = compared.flatMap((row) => (row.isFixed === advised?.isFixed ? listOwnTables(row.design) : []));
+  const tables = compared.flatMap(({ isFixed, design, plan, isShortened }) =>
+    isFixed === advised?.isFixed && !isShortened ? listOwnTables(design).map((table) => ({ table, plan })) : [],
+  );
   const isAllFixed = growing === undefined && compared.every(({ isFixed }) => isFixed);
   return {
     kind: 'table',
@@ -198,9 +201,11 @@ export function tabulateDesigns(
     ),
     notes: present([
       growing && growing !== outboxTable ? describeToday(stated) : undefined,
-      ...explainRows(fixed, outboxes.length === 0 ? tables : [...tables, outboxTable], isFull).map((note) =>
-        fixed === stated || isAllFixed ? note : `With the fix, ${lowerFirst(note)}`,
-      ),
+      ...explainRows(
+        fixed,
+        outboxes.length === 0 ? tables : [...tables, { table: outboxTable, plan: fixed }],
+        isFull,
+      ).map((note) => (stated.corrected === undefined || isAllFixed ? note : `With the fix, ${lowerFirst(note)}`)),
       explainBatches(comparison),
       rival && advised && !compared.some(({ isShortened }) => isShortened)
         ? (compareEqualWindows(advised, rival, load) ?? compareEqualWindows(rival, advised, load))

@@ -10,7 +10,7 @@ import {
   isKept,
   once,
   type Plan,
-  planCorrected,
+  planAdvised,
   publishesOnly,
 } from '../../model/index.ts';
 import { joinSentences } from '../content.ts';
@@ -39,7 +39,7 @@ const mostAssumed = 3;
 
 /** An answer, and what a longer note needs in order to describe the same configuration. */
 export interface FullAnswer extends Answer {
-  /** The plan after its fixes. */
+  /** The plan after its fixes, with the recommended partition interval. */
   readonly plan: Plan;
   /** The design that the labelled lines describe. */
   readonly key: string;
@@ -81,7 +81,7 @@ function summarizeSize(plan: Plan, isSmall: boolean, isFull: boolean): LabelledL
  * @param isFull whether to add what is much the same for every service
  */
 export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer {
-  const fixed = planCorrected(stated) ?? stated;
+  const fixed = planAdvised(stated);
   const problem = findProblem(stated);
   const subject = findSubject(fixed);
   const design = designOf(subject ?? fixed.recommendation);
@@ -105,7 +105,7 @@ export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer 
   ];
   const isSmall = table === undefined && fixed.assessment.tables.length === 1 && isNegligible(fixed);
   const afterFix = (describe: (each: Plan) => LabelledLine | undefined): LabelledLine | undefined =>
-    stated === fixed ? describe(fixed) : markFixed(describe(fixed), describe(stated));
+    markFixed(stated, fixed, describe);
   const isAsked = publishesOnly(fixed.profile) || fixed.provisioning.spare !== undefined;
   const hasLoad =
     !isSmall && (problem === undefined || isHeavy(fixed) || isAsked) && subject?.key === fixed.assessment.key;

@@ -1,4 +1,5 @@
 import {
+  adviseInterval,
   type Correction,
   designOf,
   excludesStore,
@@ -14,7 +15,7 @@ import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
-import { printArgument, writeArguments } from '../../profile/input-names.ts';
+import { printArgument, writeArguments, writeValues } from '../../profile/input-names.ts';
 
 const nameOrigin = (origin: Origin): string | undefined => {
   if (origin.kind === 'preset') return `--preset ${origin.preset}`;
@@ -50,13 +51,15 @@ function describeDroppedCost({ inputs, pricing }: Profile, corrections: readonly
 }
 
 /** The flags that tell the planner of a fix, or how to accept a problem that no input removes. */
-function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly Inline[] {
+function describeReplanning({ profile }: Plan, { rule, fix }: Finding, advised: string): readonly Inline[] {
   const { inputs } = profile;
   // A larger database comes with its new utilization, which is 0 unless one is stated.
   const option = fix?.options[0]?.filter(({ input, value }) => value !== 0 || inputs.has(input));
   if (option === undefined)
     return [
-      'Next: apply the fix and plan again. If no input describes your fix, list ',
+      'Next: apply the fix and plan again',
+      ...(advised === '' ? [] : [' with ', { code: advised }]),
+      '. If no input describes your fix, list ',
       { code: rule },
       ' under accept in a profile. ',
     ];
@@ -72,7 +75,14 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly
     ? 'your value'
     : replaced.map((flag) => (code.includes(flag) ? `your ${flag}` : flag)).join(' and ');
   const instead = replaced.length > 0 ? ` in place of ${old}` : '';
-  return ['Next: apply the fix and plan again with ', { code }, `${instead}${describeDroppedCost(profile, option)}. `];
+  const more: readonly Inline[] = advised === '' ? [] : [instead === '' ? ' ' : ', and with ', { code: advised }];
+  return [
+    'Next: apply the fix and plan again with ',
+    { code },
+    instead,
+    ...more,
+    `${describeDroppedCost(profile, option)}. `,
+  ];
 }
 
 /** The flag that names a store, if `ddl` would ask for one. */
@@ -96,7 +106,8 @@ export function describeNextStep(plan: Plan, ownFlags: readonly string[]): reado
     return ['Next: plan again with ', { code: `--library ${likelyLibrary.id}` }, '. '];
   const owner = findOwner(plan.profile);
   if (problem === undefined && owner && !lacksCleanup(owner)) return [];
-  if (problem !== undefined) return describeReplanning(plan, problem);
+  const advised = writeValues(adviseInterval(plan)?.values ?? {});
+  if (problem !== undefined) return describeReplanning(plan, problem, advised);
   const { tables, hasUniqueRow } = designOf(plan.selected);
   if ((tables.length === 0 && hasUniqueRow !== true) || (plan.review && !isKept(plan.review))) return [];
   if (!plan.profile.inputs.has('workload.throughput'))
@@ -104,7 +115,7 @@ export function describeNextStep(plan: Plan, ownFlags: readonly string[]): reado
   const store = askForStore(plan);
   if (store !== undefined) return ['Next: add ', { code: store }, ' for CPU, IOPS and SQL. '];
   const argument = findArgument(plan);
-  if (argument !== undefined) return ['Next: ', { code: `dedup-planner ddl ${argument}` }, '. '];
+  if (argument !== undefined) return ['Next: ', { code: `dedup-planner ddl ${argument} ${advised}`.trimEnd() }, '. '];
   const except = ownFlags.length === 0 ? '' : `, without ${ownFlags.join(', ')}`;
-  return ['Next: ', { code: 'dedup-planner ddl' }, ` with the same arguments${except}. `];
+  return ['Next: ', { code: `dedup-planner ddl ${advised}`.trimEnd() }, ` with the same arguments${except}. `];
 }

@@ -1,4 +1,5 @@
 import {
+  adviseInterval,
   describeBatch,
   describeShards,
   describeTableConditions,
@@ -8,6 +9,7 @@ import {
   findKeyTable,
   findResources,
   type Plan,
+  planCorrected,
   storeName,
 } from '../../model/index.ts';
 import { findOwner, isOpen, lowerFirst, quantity } from '../../model/inputs.ts';
@@ -15,6 +17,7 @@ import { joinSentences, type Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
+import { describeInterval } from './interval.ts';
 import { describeResidual } from './limits.ts';
 import type { Statement } from './parts.ts';
 import { describeCovered, describeIdleWindow, describeRetention } from './retention.ts';
@@ -53,7 +56,7 @@ function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string
   // A design that the fix names is not the user's.
   if (stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review.key)
     return undefined;
-  const yours = `${stated === fixed ? 'Your' : 'With the fix, your'} design (${review.name})`;
+  const yours = `${stated.corrected === undefined ? 'Your' : 'With the fix, your'} design (${review.name})`;
   const condition = describeTableConditions(fixed.profile, designOf(review));
   if (review.verdict === 'recommended')
     return `${yours} is the recommended one.${condition === undefined ? '' : ` It is correct ${condition}.`}`;
@@ -87,12 +90,20 @@ function listSteps(stated: Plan, fixed: Plan, design: Design, instructions: read
   const scale = fixed.decisions
     .filter(({ input }) => scaleInputs.has(input))
     // Shards are a large step to take without a reason. That of a batch is in the full report.
-    .map(({ input, text, reason }) => (stated === fixed && input === 'provision.shards' ? [text, reason] : [text]));
+    .map(({ input, text, reason }) =>
+      stated.corrected === undefined && input === 'provision.shards' ? [text, reason] : [text],
+    );
+  const write = (templates: readonly (string | undefined)[]): readonly Text[] => writeParagraph(fixed, ...templates);
+  const advice = adviseInterval(stated);
+  const cleanup = present([
+    ...write([instructions.at(-1), ...describeWindow(stated, fixed, design)]),
+    advice && describeInterval(planCorrected(stated) ?? stated, advice.values),
+  ]);
   return [
-    ...instructions.slice(0, -1).map((step) => [step]),
-    [instructions.at(-1), ...describeWindow(stated, fixed, design)],
-    ...(design.key === fixed.selected.key ? scale : [describeOtherScale(fixed)]),
-  ].flatMap((templates) => writeParagraph(fixed, ...templates));
+    ...instructions.slice(0, -1).flatMap((step) => write([step])),
+    ...(cleanup.length === 0 ? [] : [joinSentences(cleanup)]),
+    ...(design.key === fixed.selected.key ? scale : [describeOtherScale(fixed)]).flatMap(write),
+  ];
 }
 
 /** The verdict on the user's design, and what to build. Each statement starts with the name of its design. */

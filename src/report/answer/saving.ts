@@ -1,4 +1,10 @@
-import { type ComparedDesign, headlineDeclarations, type LargeSaving, type Measure } from '../../model/index.ts';
+import {
+  type ComparedDesign,
+  headlineDeclarations,
+  intervalInput,
+  type LargeSaving,
+  type Measure,
+} from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
@@ -17,6 +23,8 @@ export function describeSaving(
   const effect = `lowers the ${nameMeasure(measure)} to ${ours}${theirs && other ? `, or to ${theirs} with ${nameRival(other)}` : ''}`;
   if (change.input === 'inbox.key.order')
     return `Each random id rewrites an index page. A time-ordered id (UUIDv7) ${effect}.`;
+  if (change.input === intervalInput)
+    return ['Partitioning by hour (', { code: writeValue(change.input, change.value) }, `) ${effect}.`];
   if (change.input === 'cost.service')
     return ['Another billing mode (', { code: writeValue(change.input, change.value) }, `) ${effect}.`];
   if (change.input === 'inbox.messagesPerTransaction')

@@ -106,6 +106,10 @@ export function describeSizes(plan: Plan, isFull: boolean): readonly Text[] {
   return [
     ...(publishesOnly(plan.profile) ? [] : describeDesignSize(plan, design, outbox !== undefined)),
     ...(outbox ? describeFootprint(outbox, true) : []),
-    ...explainRows(plan, [...listOwnTables(design), ...(outbox ? [outboxTable] : [])], isFull),
+    ...explainRows(
+      plan,
+      [...listOwnTables(design), ...(outbox ? [outboxTable] : [])].map((table) => ({ table, plan })),
+      isFull,
+    ),
   ];
 }

@@ -1,4 +1,5 @@
 import {
+  adviseInterval,
   findUnselectedTable,
   headlineDeclarations,
   type HeadlineFigure,
@@ -11,6 +12,7 @@ import {
   type SheetFigure,
   simplify,
 } from '../../model/index.ts';
+import { writeValues } from '../../profile/input-names.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import { amountText, plainText } from '../content.ts';
 import { fillRounded, present } from '../template.ts';
@@ -97,11 +99,17 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
   const { design, [id]: figure } = readHeadline(plan);
   const label = capitalize(headlineDeclarations[id].label);
   const value = figure === undefined ? 'n/a' : plainText(printHeadline(figure));
-  const fixed = readHeadline(planCorrected(plan) ?? plan)[id];
-  const fix =
-    fixed === undefined || plainText(printHeadline(fixed)) === value
+  const advice = adviseInterval(plan);
+  const [fixed = value, hourly = fixed] = [planCorrected(plan), advice?.plan].map((each) => {
+    const other = each && readHeadline(each)[id];
+    return other && plainText(printHeadline(other));
+  });
+  const fix = [
+    ...(fixed === value ? [] : [`With the fix: ${fixed}.`]),
+    ...(advice === undefined || hourly === fixed
       ? []
-      : [`With the fix: ${plainText(printHeadline(fixed))}.`];
+      : [`With the recommended ${writeValues(advice.values)}: ${hourly}.`]),
+  ];
   const head = { label, value, subject: design };
   if (figure === undefined) {
     const result = readResults(plan)[id];

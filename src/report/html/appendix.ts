@@ -1,5 +1,6 @@
 import type { DesignResources, Plan, ResourceName } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
+import { qualifyTitle } from '../answer/after-fix.ts';
 import { amountOf, type Section } from '../content.ts';
 import { listDetails, type PlanSection } from '../plan/review.ts';
 import { describeBasis, labelResources, listUtilized, printUtilization, resourceLabels } from '../sections/load.ts';
@@ -32,7 +33,7 @@ export function renderAppendix(
       .map((section) => scopeTo(section.plan, stated, sectionHtml(section.plan, section, 3)));
   return {
     rationale: html`${render('reasons')}`,
-    capacity: html`${renderUtilization(answer.plan, answer.plan !== stated)}${render('capacity')}`,
+    capacity: html`${renderUtilization(answer.plan, qualifyTitle('Utilization', stated, answer.plan))}${render('capacity')}`,
     calculations: html`${render('inputs')}${sectionHtml(stated, listMetrics(stated), 3)}`,
   };
 }
@@ -50,7 +51,7 @@ function renderResource(design: DesignResources, resource: ResourceName): Html {
 }
 
 /** Bars for how much of the same machine each design uses; empty if the store's capacity is not checked. */
-function renderUtilization(plan: Plan, isFixed: boolean): Html {
+function renderUtilization(plan: Plan, title: string): Html {
   const { designs, resources } = listUtilized(plan);
   if (designs.length === 0) return html``;
   const disk = plan.profile.inputs.has('inbox.freeDisk') ? 'the free disk' : 'the largest volume';
@@ -66,7 +67,7 @@ function renderUtilization(plan: Plan, isFixed: boolean): Html {
       </div>`,
   );
   return html`<section class="section" id="utilization">
-    <h3>Utilization${isFixed ? ', with the fix' : ''}</h3>
+    <h3>${title}</h3>
     <div class="diagram">
       <p>${describeBasis(plan)} ${plan.provisioning.machine && legend}</p>
       <div class="design heads" aria-hidden="true">

@@ -1,5 +1,6 @@
 import { type Design, designOf, type Headline, measureDesign, type Plan, reliesOnWindow } from '../../model/index.ts';
 import { findOwner, sentenceCase } from '../../model/inputs.ts';
+import { qualifyTitle } from '../answer/after-fix.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
 import { isVacuous, plainText, type Text } from '../content.ts';
@@ -85,7 +86,9 @@ export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAn
     key === plan.assessment.key ? present([headline.size && 'size', headline.cost?.value ? 'cost' : undefined]) : [];
   return html`<div class="design-name">
       <h2>${sentenceCase(design.name)}</h2>
-      <span class="badge">${role}${plan === stated ? '' : ', with the fix below'}</span>
+      <span class="badge"
+        >${stated.corrected === undefined ? qualifyTitle(role, stated, plan) : `${role}, with the fix below`}</span
+      >
     </div>
     <dl class="key-figures">
       ${Object.entries(tiles).map(
@@ -112,7 +115,7 @@ export function renderBrief(stated: Plan, { plan, key }: FullAnswer): Html {
       : [level, levelMarks[level]];
   return html`<a class="${tone}" href="#answer" data-go="answer">
     <span class="mark">${mark}</span>
-    <span class="name">${plan === stated ? sentenceCase(design) : `With the fix: ${design}`}</span>
+    <span class="name">${stated.corrected === undefined ? sentenceCase(design) : `With the fix: ${design}`}</span>
     <span
       >${present([window, size])
         .map((figure) => plainText(printHeadline(figure)))

@@ -130,6 +130,6 @@ function flowing(pieces: readonly (Html | string)[]): Html {
   })}`;
 }
 
-/** The numbers in this part open the formulas of `plan`, which is the stated one or the one with the fixes. */
+/** The numbers in this part open the formulas of `plan`, which is the stated one or the advised one. */
 export const scopeTo = (plan: Plan, stated: Plan, part: Html): Html =>
   plan === stated || part.text === '' ? part : html`<div data-fixed>${part}</div>`;

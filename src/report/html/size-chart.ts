@@ -1,8 +1,9 @@
 import { type SizeCurves, type SizeStep, traceSizes } from '../../model/explore.ts';
-import { designOf, measureDesign, type Plan } from '../../model/index.ts';
+import { designOf, type Headline, measureDesign, type Plan } from '../../model/index.ts';
 import { quantity, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { FullAnswer } from '../answer/index.ts';
+import { plainText } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { present } from '../template.ts';
 import { scaleLogarithmically, toPercent } from './bar.ts';
@@ -45,25 +46,42 @@ function describeChanges({ steps: [first], changes }: SizeCurves, isFixed: boole
   return `${scope} recommendation changes from ${first?.recommended ?? ''} ${later.join(', and ')}.`;
 }
 
-/** What the lines assume, and why one is not whole. */
-function describeLines(names: readonly string[], steps: readonly SizeStep[]): readonly string[] {
+/**
+ * What the lines assume, and why one is not whole.
+ * @param covering the window of the inboxes, if it is longer than today's
+ */
+function describeLines(names: readonly string[], steps: readonly SizeStep[], covering?: number): readonly string[] {
   const windows = names.map((name) => new Set(steps.flatMap(({ safe }) => safe.get(name)?.window?.value ?? [])).size);
   const exception = Math.max(...windows) > 1 ? ', unless a backlog or a limit changes it' : '';
+  const gaps = steps.flatMap(({ safe, overloaded }) =>
+    names.filter((name) => !safe.has(name)).map((name) => overloaded.has(name)),
+  );
+  const reasons = present([
+    gaps.includes(true) ? 'exceeds a limit' : undefined,
+    gaps.includes(false) ? 'would miss duplicates' : undefined,
+  ]);
+  const subject =
+    covering === undefined
+      ? 'Each design'
+      : `An inbox has ${printEstimate(covering, 's')}, which covers the replays. Each other design`;
   return present([
-    windows.some(Boolean) ? `Each design keeps today's window${exception}.` : undefined,
-    steps.some(({ safe }) => safe.size < names.length) ? 'Lines stop where a design exceeds a limit.' : undefined,
+    windows.some(Boolean) ? `${subject} keeps today's window${exception}.` : undefined,
+    reasons.length > 0 ? `Lines stop where a design ${reasons.join(' or ')}.` : undefined,
   ]);
 }
 
-/** A design in the legend, with its size in this plan. */
-function renderEntry(plan: Plan, name: string, index: number, isSafe: boolean): Html {
-  const size = [plan.assessment, ...plan.designs]
+/** A design in the legend, with its size at today's rate. Only a size that the plan has too opens its calculation. */
+function renderEntry(plan: Plan, name: string, index: number, drawn: Headline | undefined): Html {
+  const planned = [plan.assessment, ...plan.designs]
     .map((design) => measureDesign(plan, designOf(design)))
-    .find(({ design }) => design === name)?.size;
+    .find(({ design }) => design === name);
+  const isLonger = drawn?.window !== undefined && drawn.window.value !== planned?.window?.value;
+  const size =
+    drawn?.size && drawn.size.value !== planned?.size?.value ? { ...drawn.size, metrics: [] } : planned?.size;
   return html`<li class="series series-${index}">
     <svg aria-hidden="true"><line y1="50%" x2="100%" y2="50%" /></svg>
-    <span>${sentenceCase(name)}</span>
-    <span>${isSafe ? textHtml(plan, printHeadline(size)) : 'not at this rate'}</span>
+    <span>${sentenceCase(name)}${isLonger ? `, ${plainText(printHeadline(drawn.window))}` : ''}</span>
+    <span>${drawn ? textHtml(plan, printHeadline(size)) : 'not at this rate'}</span>
   </li>`;
 }
 
@@ -116,14 +134,19 @@ function renderPlot(names: readonly string[], { steps, changes }: SizeCurves, no
 }
 
 /** The size of each safe design by throughput, with the fixes. Empty if the design of the answer stores nothing. */
-export function renderSizeChart(stated: Plan, { plan, key }: Pick<FullAnswer, 'plan' | 'key'>): Html {
+export function renderSizeChart(
+  stated: Plan,
+  { plan, key, comparison }: Pick<FullAnswer, 'plan' | 'key' | 'comparison'>,
+): Html {
   const rate = quantity(plan.profile, 'workload.throughput');
   const own = measureDesign(plan, designOf({ key }));
   if (!rate || !own.size?.value) return html``;
   const rates = listRateTicks(rate).flatMap((tick, index) => (index === 0 ? tick : [tick / 5, tick / 2, tick]));
+  const ofInbox = comparison.rows.find((row) => row.values && !row.isShortened && row !== comparison.advised)?.values;
   const curves = traceSizes(
     plan.profile,
     [...new Set([...rates, rate])].toSorted((a, b) => a - b),
+    ofInbox,
   );
   const now = curves.steps.find((step) => step.rate === rate);
   const drawn = new Set(curves.steps.flatMap(({ safe }) => [...safe.keys()]));
@@ -131,10 +154,10 @@ export function renderSizeChart(stated: Plan, { plan, key }: Pick<FullAnswer, 'p
   const names = [...drawn].toSorted((one, other) => Number(other === own.design) - Number(one === own.design));
   return html`${renderPlot(names, curves, now)}
     <ul class="legend">
-      ${names.map((name, index) => renderEntry(plan, name, index, now.safe.has(name)))}
+      ${names.map((name, index) => renderEntry(plan, name, index, now.safe.get(name)))}
     </ul>
     <p>
-      ${describeChanges(curves, plan !== stated)}
-      <span class="aside">${describeLines(names, curves.steps).join(' ')}</span>
+      ${describeChanges(curves, stated.corrected !== undefined)}
+      <span class="aside">${describeLines(names, curves.steps, ofInbox?.['inbox.window']).join(' ')}</span>
     </p>`;
 }

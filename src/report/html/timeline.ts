@@ -50,7 +50,7 @@ export function renderTimeline(stated: Plan, { plan, key }: Pick<FullAnswer, 'pl
   const before = own && key === stated.assessment.key ? measureDesign(stated, design).window : undefined;
   const windows = present<Span>([
     own && {
-      label: plan === stated ? 'Window' : 'Window, with the fix',
+      label: stated.corrected === undefined ? 'Window' : 'Window, with the fix',
       seconds: own.grows ? Infinity : own.value,
       text: printHeadline(own),
       style: 'window',

@@ -1,4 +1,5 @@
 import { findRequirements, type Gate, omitOutbox, type Plan } from '../../model/index.ts';
+import { qualifyTitle } from '../answer/after-fix.ts';
 import { printAssumptions } from '../answer/assumptions.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import type { Part, Topic } from '../answer/parts.ts';
@@ -39,10 +40,7 @@ export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: Markdo
       ...renderList(select('size').length === 0 ? [] : calculateSizes(answer)),
     ]),
     ...renderSection('Alternatives', [...render('trade-off'), ...renderAlternatives(answer)]),
-    ...renderSection(
-      answer.plan === plan ? 'Thresholds' : 'Thresholds, with the fix',
-      renderList(listThresholds(answer.plan)),
-    ),
+    ...renderSection(qualifyTitle('Thresholds', plan, answer.plan), renderList(listThresholds(answer.plan))),
     ...renderSection('Implementation', renderList(select('note', 'ignored').flatMap(labelItem))),
     ...renderSection('Assumptions', renderAssumptions(answer, full)),
     ...renderSection('Message flow', renderDiagram(subjects)),

@@ -1,4 +1,5 @@
-import { type Gate, type Plan, planCorrected } from '../../model/index.ts';
+import { type Gate, type Plan, planAdvised } from '../../model/index.ts';
+import { qualifyTitle } from '../answer/after-fix.ts';
 import { duplicatesSection } from '../answer/duplicates.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import type { Section } from '../content.ts';
@@ -29,7 +30,7 @@ export interface PlanSection extends Section {
  * is wrong without them.
  */
 export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): readonly PlanSection[] {
-  const fixed = planCorrected(stated, stated.cost !== undefined) ?? stated;
+  const fixed = planAdvised(stated, stated.cost !== undefined);
   const describe = (
     plan: Plan,
     topic: PlanSection['topic'],
@@ -37,7 +38,7 @@ export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): read
   ): readonly PlanSection[] =>
     present(sections).map((section) => ({
       ...section,
-      title: plan === stated ? section.title : `${section.title}, with the fix`,
+      title: qualifyTitle(section.title, stated, plan),
       plan,
       topic,
     }));

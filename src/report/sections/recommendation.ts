@@ -19,7 +19,7 @@ import { nameRival } from '../answer/trade-off.ts';
 import type { ListItem, Section, Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { inputText, listOf, sectionOf, templateText, toItem } from '../template.ts';
-import { nameKey } from '../../profile/input-names.ts';
+import { nameKey, writeValues } from '../../profile/input-names.ts';
 
 const describeOnQueue = ({ name, bytes }: QueueAlternative): Text => [
   `On a queue, the recommendation would be: ${name}`,
@@ -61,7 +61,9 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
   const { rejection, rejected = '', conditions } = verdict;
   const design = designOf(verdict);
   const isCorrect = rejection?.step === 'cost' && conditions.every(({ holds }) => holds !== false);
-  const { size, writes } = measureDesign(plan, design);
+  // The comparison can have the design at another window or interval.
+  const row = comparison.rows.find((each) => each.design === design && each.values && !each.isShortened);
+  const { size, writes } = row?.figures ?? measureDesign(plan, design);
   // The model compares peak rows, which would contradict the rows in the summary.
   const reason =
     isCorrect && rejected.startsWith('Stores ') && size && writes
@@ -70,6 +72,7 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
           printHeadline(size),
           ' and writes ',
           printHeadline(writes),
+          row?.values ? [' with ', { code: writeValues(row.values) }] : [],
           `.${explainLoss(comparison, verdict)}`,
         ].flat()
       : templateText(rejected, plan);

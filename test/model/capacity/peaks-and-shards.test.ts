@@ -11,7 +11,7 @@ test.each([
 });
 
 test('designs are compared by their IOPS over all shards', () => {
-  const values = { source: 'kafka', database: 'postgres', throughput: '200000/s' };
+  const values = { source: 'kafka', database: 'postgres', throughput: '200000/s', 'partition-interval': '1d' };
   const text = renderText(plan(loadProfile({ values }))).replaceAll(/\s+/g, ' ');
   // Each shard of the partitioned inbox needs more than one of the plain inbox, but it has half as many.
   expect(text).toMatch(/inbox table, 7 d .+ 4×82,000 .+ partitioned inbox, 7 d .+ 2×85,000/);
