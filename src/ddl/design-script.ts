@@ -4,6 +4,7 @@ import { describeAdoption } from './adoption.ts';
 import { builders, checkSteps, type ScriptContext } from './builders.ts';
 import { describeDesign, describeSetup, keysOwnRow, listRequirements, listSpecs, printTitle } from './design.ts';
 import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
+import { describeDefaultInterval } from './interval.ts';
 import { describeLog } from './log.ts';
 import { versionedWrite } from './repeatable-writes.ts';
 import { describeAcknowledgement } from './replies.ts';
@@ -52,7 +53,11 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
   const parts = [...consumer, ...buildTables(context, outboxes)].map((part) =>
     upgrade ? { ...part, setup: part.upgrade ?? [] } : part,
   );
-  const notes = [...describeDesign(plan), ...describeSetup(plan, side && [side])];
+  const notes = [
+    ...describeDesign(plan),
+    ...(hasConsumer ? describeDefaultInterval(plan) : []),
+    ...describeSetup(plan, side && [side]),
+  ];
   if (own.some(({ spec }) => cleanupOf(profile, spec) === 'ttl'))
     notes.push('This database has no TTL, so keys are deleted in batches.');
   if (consumer.length === 0 && hasConsumer) {

@@ -11,6 +11,8 @@ export interface PrintedDesign {
   readonly design: Design | undefined;
   /** In seconds, one for each table of keys. An upgrade that keeps the installed window has none. */
   readonly windows: readonly number[];
+  /** Seconds per partition of a time-partitioned inbox. */
+  readonly interval: number | undefined;
 }
 
 const designLine = /^(?:-- |\/\/ )?Design: (.+)\.$/m;
@@ -25,6 +27,14 @@ const windowLine = new RegExp(
   String.raw`^[-/ ]*(?:Dedup window:|(?:clean_\w+: )?Keeps) (${duration})(?:, or (${duration}))?`,
   'gm',
 );
+
+/** A comment can be wrapped at any word. */
+const intervalSentence = /Each[-\s]+partition[-\s]+covers[-\s]+([-\w\s,.]+?)[-\s]+of[-\s]+event/;
+
+function readInterval(script: string): number | undefined {
+  const reading = parseQuantity(intervalSentence.exec(script)?.[1]?.replaceAll(/[-\s]+/g, ' ') ?? '', 's');
+  return reading.ok ? reading.value : undefined;
+}
 
 /** The schema has the window of call results only in their cleanup routine. */
 const resultsWindow = /PROCEDURE .*clean_provider_call\([^]*?- interval '?(\d+) second/i;
@@ -46,7 +56,9 @@ export function readPrintedDesign(script: string): PrintedDesign | undefined {
   const key = shortDesigns[shortTable.exec(script)?.[1] ?? ''];
   const design = allDesigns.find((each) => each.name === written || each.key === key);
   const name = design?.name ?? written;
-  return name === undefined ? undefined : { name, design, windows: readWindows(script) };
+  return name === undefined
+    ? undefined
+    : { name, design, windows: readWindows(script), interval: readInterval(script) };
 }
 
 /** What the producer or the broker adds to a design does not change the consumer's code. */

@@ -1,4 +1,5 @@
 import {
+  adviseInterval,
   designOf,
   headlineDeclarations,
   headlineIds,
@@ -30,11 +31,16 @@ export function listChoices({ assessment, decisions, review }: Plan): readonly P
   return [{ path: 'design', value: design }, ...chosen];
 }
 
-/** Those choices, and the choice not to batch or shard, which another release could make differently. */
-export const listPins = (plan: Plan): readonly Pin[] => [
-  ...listChoices(plan),
-  ...listUnitScale(plan.profile, designOf(plan.assessment)).map((path) => ({ path, value: 1 })),
-];
+/**
+ * Those choices with the recommended partition interval, and the choice not to batch or shard, which another release
+ * could make differently. Fixes are not applied, so `pinned` is the plan that the pins must reproduce.
+ */
+export function listPins(stated: Plan): { readonly pins: readonly Pin[]; readonly pinned: Plan } {
+  const isSelected = stated.assessment.key === stated.recommendation.key;
+  const pinned = (isSelected ? adviseInterval(stated, stated)?.plan : undefined) ?? stated;
+  const unscaled = listUnitScale(stated.profile, designOf(stated.assessment)).map((path) => ({ path, value: 1 }));
+  return { pins: [...listChoices(pinned), ...unscaled], pinned };
+}
 
 const listProblems = ({ findings, verdict }: Plan): readonly string[] =>
   [...findings, ...listObjections(verdict)].flatMap(({ level, rule }) => (level === 'info' ? [] : `${level} ${rule}`));

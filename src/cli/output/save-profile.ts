@@ -3,7 +3,7 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { profileSources, readProfile } from '../../files/profile-files.ts';
 import { fileStatements } from '../../gate/index.ts';
-import { plan } from '../../model/index.ts';
+import { intervalInput, plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { compareCopy, repairCopy } from '../../profile/copies.ts';
 import { InputError } from '../../profile/index.ts';
@@ -75,12 +75,14 @@ function startDraft(profile: Profile, name: string, { budget = [], budgets }: Bu
   };
 }
 
-/** A pin must not change the answer. */
+/** A pin must not change the answer, which has the recommended partition interval. */
 function pinChoices(start: Draft, name: string, { cwd }: Io): { draft: Draft; notes: readonly string[] } {
   const planned = plan(start.profile, { details: false });
-  const compare = (draft: Draft): readonly string[] =>
-    compareCopy(planned, { name, text: printDraft(draft) }, profileSources(cwd));
-  const pins = listPins(planned);
+  const { pins, pinned } = listPins(planned);
+  const compare = (draft: Draft): readonly string[] => {
+    const original = draft.pins.some(({ path }) => path === intervalInput) ? pinned : planned;
+    return compareCopy(original, { name, text: printDraft(draft) }, profileSources(cwd));
+  };
   if (compare({ ...start, pins }).length === 0) return { draft: { ...start, pins }, notes: [] };
   const copy = repairCopy(start.profile, (profile) => compare({ ...start, profile }));
   let draft = { ...start, profile: copy.profile };

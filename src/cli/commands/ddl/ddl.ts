@@ -1,6 +1,7 @@
 import { plan, type Plan } from '../../../model/index.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { adaptPlan, explainUpgrade } from '../../../ddl/adapt.ts';
+import { remarkOnInterval } from '../../../ddl/interval.ts';
 import { ddlTargets, explainSteps, requireStore } from '../../../ddl/targets.ts';
 import { listDesignProblems } from '../../../report/plan/design-problems.ts';
 import { fillRounded } from '../../../report/template.ts';
@@ -56,7 +57,7 @@ export const ddl = command({
     force: {
       ...outputFlags.force,
       describe:
-        'Replace files that you edited, or that have another design or window. With --output, replace any file.',
+        'Replace files that you edited, or that have another design, window or partition interval. With --output, replace any file.',
     },
   },
   examples: [
@@ -77,7 +78,11 @@ export const ddl = command({
     // Nobody sees the comments of a script that is piped into a client.
     const judge = (planned: Plan): Verdict => {
       const { printed, judged } = adaptPlan(planned, target, options);
-      const remarks = [...explainUpgrade(planned, printed, options), ...explainSteps(printed, target)];
+      const remarks = [
+        ...explainUpgrade(planned, printed, options),
+        ...explainSteps(printed, target),
+        ...remarkOnInterval(printed, target),
+      ];
       return { code: exitCodes.fine, says: [...listDesignProblems(judged), ...remarks] };
     };
     if (directory === undefined) {

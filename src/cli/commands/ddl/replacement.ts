@@ -1,6 +1,6 @@
 import { hasSameCode, type PrintedDesign, readPrintedDesign } from '../../../ddl/printed-design.ts';
 import { InputError } from '../../../errors/input-error.ts';
-import { hasShortWindow, listDesignsNamed, plan, type Plan } from '../../../model/index.ts';
+import { hasShortWindow, intervalInput, listDesignsNamed, plan, type Plan } from '../../../model/index.ts';
 import { chosen, isExplicit, type Profile, withValues } from '../../../model/inputs.ts';
 import { printExact } from '../../../units/index.ts';
 import { writeArguments } from '../../../profile/input-names.ts';
@@ -71,15 +71,29 @@ const printArguments = (inputs: Inputs): string =>
 const describe = ({ name, windows }: PrintedDesign): string =>
   windows.length === 0 ? name : `${name}, keys kept for ${windows.map((each) => printExact(each, 's')).join(' and ')}`;
 
+/** The interval is part of the primary key. One that follows a new window is as intended as that window. */
+function rejectUnstatedInterval(place: string, old: PrintedDesign, next: PrintedDesign, profile: Profile): void {
+  const isSameInbox = hasSameCode(old, next) && nameWindowInput(next) === 'inbox.window' && !changesWindow(old, next);
+  if (!isSameInbox || old.interval === undefined || next.interval === undefined) return;
+  if (old.interval === next.interval || isExplicit(profile, intervalInput)) return;
+  const [keeping, changing] = [old.interval, next.interval].map((each) => printArguments({ [intervalInput]: each }));
+  const message = 'nothing was written, because this would change the partition interval to one that you did not state';
+  throw new InputError([
+    { place, message, details: [`To keep what you have, use: ${keeping}`, `To replace it, use: ${changing}`] },
+  ]);
+}
+
 /**
  * The planner's choices follow the inputs and the release, but installed tables do not.
  * @param existing the scripts that are about to be replaced
- * @throws InputError if the new ones have another design or window, and the profile does not state it.
+ * @throws InputError if the new ones have another design, window or partition interval, and the profile does not state it.
  */
 export function rejectUnstatedChange(place: string, existing: readonly string[], planned: Plan, render: Render): void {
   const old = findDesign(existing);
   const next = old && findDesign(render(planned));
-  if (old === undefined || next === undefined || isIntended(planned.profile, old, next)) return;
+  if (old === undefined || next === undefined) return;
+  rejectUnstatedInterval(place, old, next, planned.profile);
+  if (isIntended(planned.profile, old, next)) return;
   const [keeping, changing] = [old, next].map((wanted) => findInputs(planned, wanted, render));
   const statesChange = changing !== undefined && isIntended(withValues(planned.profile, changing), old, next);
   const changed = hasSameCode(old, next) || statesOtherDesign(planned.profile, old) ? 'window' : 'design';
