@@ -41,7 +41,7 @@ export const slow: readonly string[] = [
   'report/diagram/diagram',
   'report/explain/whiteboard',
   'report/fleet/{machine-forms,read-forms}',
-  'report/plan/{answer,comparison,design-review,fairness,length,moved-keys,names,ranges,sayable,trade-off}',
+  'report/plan/{answer,comparison,design-review,fairness,length,moved-keys,names,partition-interval,ranges,sayable,trade-off}',
   'systems/libraries/libraries',
   'systems/{defaults,product-conditions,reach-the-plan,redelivery,requirements}',
   'tools/measure/{errors,measure-command,row-source,tables}',

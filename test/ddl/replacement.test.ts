@@ -36,6 +36,8 @@ describe.each(['--directory dedup', '--output dedup'])('%s', (output) => {
     ],
     [log, '--design stored-offsets --resend-window 12min'],
     // Arguments that a user forgot to repeat.
+    ['--source sqs --database postgres --throughput 10000/s', '--partition-interval 1h'],
+    [`${queue} --for mysql --design time-partitioned-inbox`, '--partition-interval 6h'],
     [`${queue} --short --schema app`, '--design inbox-table --window 14d'],
     [`${queue} --effect call --for redis`, '--design claim --window 10d'],
     ['--source sqs --set effect.system=stripe --throughput 5/s --for mysql', '--design provider-key --window 10d'],
@@ -61,6 +63,8 @@ describe.each(['--directory dedup', '--output dedup'])('%s', (output) => {
     ['--window 14d', '--design time-partitioned-inbox', 2],
     ['--design time-partitioned-inbox', '--design keyed-inbox', 2],
     ['--design time-partitioned-inbox', '--upgrade', 2],
+    ['--design time-partitioned-inbox', '--design time-partitioned-inbox --partition-interval 1h', 0],
+    ['--design time-partitioned-inbox', '--design time-partitioned-inbox --window 2d', 0],
   ])('after %s, %s exits with %i', async (first, second, code) => {
     const cwd = folderWith();
     await run(`${queue} ${output} ${first}`, cwd);

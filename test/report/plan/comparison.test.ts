@@ -201,7 +201,7 @@ it('quotes the window that the user typed, and shows the inbox that it offers, a
 });
 
 it('keeps the conditions of the recommendation apart from those of a design that the user can keep', () => {
-  expect(say({ ...kafka, throughput: '5000/s', design: 'inbox' })).toMatch(
+  expect(say({ ...kafka, throughput: '5000/s', design: 'inbox', 'producer.stableEventTime': 'no' })).toMatch(
     /Trade-off .* If callers stop resending within 1 h and each partition is processed in order,.* Safe if .* No duplicate arrives more than 7 d/,
   );
 });
@@ -230,7 +230,7 @@ it.each<[Given, string]>([
   [{ design: 'inbox' }, 'Check that the key and the effect are written in one transaction'],
   [{ design: 'offsets', throughput: '20/s' }, 'Check that the offset is written in the same transaction'],
   [
-    { design: 'inbox', 'row-size': '100B', 'inbox.shortWindow.length': '1d' },
+    { design: 'inbox', 'row-size': '100B', 'inbox.shortWindow.length': '1d', 'producer.stableEventTime': 'no' },
     'choose --design stored-offsets --resend-window 1d',
   ],
   // At twice the rate, the backlog takes as long to drain as the outage lasted.
@@ -266,7 +266,8 @@ it('gives nearly equal limits of delays as one', () => {
 
 it('names in the design note the delay that a stated window misses', () => {
   const note = renderMarkdown(planWith({ ...kafka, throughput: '3000/s', window: '1d', replay: '7d' }));
-  expect(note).toContain('The window of 1 d is too short: a manual replay after 7 d is not covered');
+  expect(note).toMatch(/inbox table, 1 d .* older replays/);
+  expect(note).toContain('The window (1 d) does not cover the longest duplicate delay (7 d');
   expect(note).not.toContain('longest resend delay (10 min)');
 });
 
