@@ -7,6 +7,8 @@ const blocks = {
   storeOffset: ['No dedup to stored offsets', 'sql', 0],
   copyRecentKeys: ['An inbox to stored offsets', 'sql', 0],
   readOldestKey: ['A plain inbox to time partitions', 'sql', 0],
+  listKeysAhead: ['Another partition interval', 'sql', 0],
+  readWatermark: ['Another partition interval', 'sql', 1],
   exportOffsets: ['Back from stored offsets', 'sql', 0],
   commitOffsets: ['Back from stored offsets', 'sh', 0],
   copyKeysBack: ['Back from stored offsets', 'sql', 1],
