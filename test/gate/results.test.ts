@@ -74,7 +74,7 @@ test.each(services)('the summary, budgets and a sweep agree for %j', async (serv
     baseline: saved,
     budgets: ids.map((expression) => ({ expression, baseline: '±1%' })),
   });
-  expect(checked.summary).toEqual({ ...summary, comparison: undefined });
+  expect(checked.summary).toEqual({ ...summary, comparison: undefined, recommendedInterval: undefined });
   const [cell] = sweep(profile, { vary: [{ input: 'throughput', range: '700/s..9000/s', steps: 2 }], show: ids }).cells;
   for (const [index, id] of ids.entries()) {
     const value = expect.closeTo(summary[id] ?? Number.NaN, ['rows', 'size', 'disk', 'ram'].includes(id) ? -0.1 : 4);
