@@ -51,7 +51,7 @@ export interface PartitionSql {
   readonly clause: (column: string) => string;
   /** The value of the partition column for an event time, by default the parameter for it. */
   readonly slot: (by: PartitionedBy, time?: string) => string;
-  /** Creates the ensure, make and drop routines, from the one that creates a partition to the one that drops it. */
+  /** Creates the routines. The first is the one that creates a partition, and the last two are make and drop. */
   readonly routines: (inbox: KeyTable, by: PartitionedBy) => readonly string[];
   /** Like `rebuildCleanup`, for the drop routine. */
   readonly rebuildDrop?: (inbox: KeyTable, window: string, condition: string) => string;

@@ -3,7 +3,7 @@ import { printEstimate, printQuantity } from '../units/index.ts';
 import { type Cleanup, type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeDedupKey } from './message-key.ts';
 import { describeProgress } from './progress.ts';
-import type { DeletedBy, KeyTable, PartitionedBy } from './schedule.ts';
+import { type DeletedBy, type KeyTable, leastAhead, type PartitionedBy } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { countShards, expiringTable, plainTable, type Plan } from '../model/index.ts';
 import { createTable, describeSizing, findTimeColumn } from './table.ts';
@@ -132,6 +132,7 @@ function buildPartitionMaintenance(sql: Dialect, plan: Plan, inbox: KeyTable, by
     setup: [...routines, make],
     upgrade: [
       ...routines.slice(0, 1).flatMap(sql.replaceRoutine),
+      ...(by.ahead > leastAhead ? routines.slice(-2, -1).flatMap(sql.replaceRoutine) : []),
       ...routines.slice(-1).flatMap((drop) => upgradeDrop(sql, inbox, drop)),
     ],
     application: bind([

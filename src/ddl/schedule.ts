@@ -1,6 +1,7 @@
 import type { FigureId } from '../generated/ids.ts';
 import { choice, isStated, quantity, type QuantityPath } from '../model/inputs.ts';
 import {
+  countPartitionsAhead,
   inputNumber,
   type Layout,
   type LayoutColumn,
@@ -12,6 +13,9 @@ import {
 import { readBatchSize } from './batch/size.ts';
 
 export const dayInSeconds = 86_400;
+
+/** The future partitions of a short-window dedup table, and of every table up to 0.6.0. */
+export const leastAhead = 2;
 
 /** Retention by dropping event-time partitions. */
 export interface PartitionedBy {
@@ -104,12 +108,9 @@ function schedule(plan: Plan, table: SqlTable, window: number, insertsPerSecond:
   // Such a key may outlive its window by a tenth. It waits for a progress report and then for a cleanup run.
   const slack = windowSeconds / 10;
   const partition = layout.primaryKey.find(({ use }) => use === 'partition');
+  const length = followsOffsets ? Math.max(1, Math.ceil(slack)) : context.partitionLength;
   const cleanup = partition
-    ? partitions(
-        partition.name,
-        followsOffsets ? Math.max(1, Math.ceil(slack)) : context.partitionLength,
-        windowSeconds,
-      )
+    ? partitions(partition.name, length, windowSeconds, followsOffsets ? leastAhead : countPartitionsAhead(length))
     : deletes(context, insertsPerSecond, followsOffsets ? roundInterval(slack / 2) : undefined);
   const keyColumns = layout.primaryKey.filter((column) => column !== partition);
   const isBatched = readBatchSize(plan) !== undefined;
@@ -144,7 +145,7 @@ export function pauseLimit(plan: Plan, handlerSeconds = readHandlerSeconds(plan)
   return { seconds: Math.max(Math.min(5, (lease ?? Infinity) / 2), Math.ceil(2 * handlerSeconds * 1000) / 1000) };
 }
 
-function partitions(column: string, lengthSeconds: number, windowSeconds: number): PartitionedBy {
+function partitions(column: string, lengthSeconds: number, windowSeconds: number, ahead: number): PartitionedBy {
   return {
     kind: 'partitions',
     column,
@@ -152,7 +153,7 @@ function partitions(column: string, lengthSeconds: number, windowSeconds: number
     intervalSeconds: roundInterval(lengthSeconds / 10),
     // PostgreSQL creates them in one transaction, and thousands would exhaust its lock table.
     behind: Math.min(31, Math.ceil(windowSeconds / lengthSeconds)),
-    ahead: 2,
+    ahead,
   };
 }
 

@@ -160,9 +160,9 @@ describe.each(servers)('the health query on $name', (server) => {
   });
 
   it.each([
-    ['1d', 86_400, 'event_date'],
-    ['1h', 3600, 'event_slot'],
-  ])('reads partitions of %s from the catalog', async (length, seconds, column) => {
+    ['1d', 86_400, 'event_date', 2],
+    ['1h', 3600, 'event_slot', 48],
+  ])('reads partitions of %s from the catalog', async (length, seconds, column, ahead) => {
     // The expected values hold within one partition.
     const left = seconds - ((Date.now() / 1000) % seconds);
     if (left < 45) await sleep(1000 * left + 1000);
@@ -179,7 +179,7 @@ describe.each(servers)('the health query on $name', (server) => {
     );
     await run(`${isPostgres ? 'SELECT' : 'CALL'} ensure_inbox_partition(${print(start + 50 * seconds)})`);
     const health = await readHealth();
-    expect(health['inbox_future_partitions']).toBe(2);
+    expect(health['inbox_future_partitions']).toBe(ahead);
     expect(health['inbox_oldest_timestamp_seconds']).toBe(start - 86_400 + seconds);
     await expect
       .poll(async () => (await readHealth())['inbox_inserts_per_second'], { timeout: 30_000 })
