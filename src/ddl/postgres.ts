@@ -130,8 +130,11 @@ export function createDialect(schema: string | undefined): Dialect {
     deleteBatch: printDeleteBatch,
     partitions: {
       clause: (column) => `PARTITION BY RANGE (${column})`,
-      slot: (by, time = 'CAST(:event_time AS timestamptz)') =>
-        by.column === 'event_date' ? `(${time} AT TIME ZONE 'UTC')::date` : roundToPartition(time, by),
+      slot: (by, time = 'CAST(:event_time AS timestamptz)') => {
+        // Only then is the expression immutable. A lookup by a stable one plans and locks every partition.
+        const utc = `${time} AT TIME ZONE 'UTC'`;
+        return by.column === 'event_date' ? `(${utc})::date` : roundToPartition(utc, by);
+      },
       routines: (inbox, by) => [
         bindToSchema(printEnsure(inbox, by), schema),
         `REVOKE ALL ON FUNCTION ${qualify(`ensure_${inbox.table}_partition`)}(timestamptz) FROM PUBLIC`,
