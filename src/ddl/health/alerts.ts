@@ -19,6 +19,7 @@ import {
 import {
   countDatabases,
   limitClaimAge,
+  limitDropDelay,
   limitLag,
   limitOutage,
   limitOutboxAge,
@@ -91,7 +92,11 @@ function watchCleanup({ plan, sql, side }: Context, table: GrowingTable): Alert 
   const { windowSeconds, cleanup, follows } = expiry;
   // A job that passes the progress rightly deletes nothing while consumers are down.
   const outage = follows === 'passed-progress' ? (limitOutage(plan) ?? 0) : 0;
-  const slack = Math.ceil(Math.max(300, missedRuns * cleanup.intervalSeconds, outage));
+  const backup =
+    follows === 'passed-progress' && cleanup.kind === 'partitions'
+      ? limitDropDelay(plan, windowSeconds, cleanup.lengthSeconds)
+      : 0;
+  const slack = Math.ceil(Math.max(300, missedRuns * cleanup.intervalSeconds, outage, backup));
   return {
     name: 'DedupCleanupStalled',
     severity: 'warning',
@@ -150,13 +155,20 @@ function watchRate({ plan, sql }: Context, spec: TableSpec, tables: readonly Gro
 function watchPartitions({ sql }: Context, table: GrowingTable): Alert | undefined {
   const by = findPartitioning(table);
   if (by === undefined) return undefined;
+  // With the current partition, that leaves a day, whether they are daily or hourly.
+  const half = Math.ceil(by.ahead / 2);
   return {
     name: 'DedupPartitionMissing',
     severity: 'warning',
     labels: { table: table.table },
-    condition: (select) => `${select(selectFuturePartitions(sql, table, by))} < 1`,
+    condition: (select) => {
+      const future = select(selectFuturePartitions(sql, table, by));
+      // The routines of 0.6.0 keep only two ready, so the early warning needs a table that has had more.
+      const most = `max_over_time(${future}[${printDuration(by.ahead * by.lengthSeconds)}])`;
+      return `${future} < 1${half > 1 ? `\nor (${future} < ${half}\n  and ${most} > ${half})` : ''}`;
+    },
     forSeconds: 300,
-    summary: `${table.table} has none of its ${by.ahead} future partitions.`,
+    summary: `${table.table} has ${half > 1 ? `fewer than ${half}` : 'none'} of its ${by.ahead} future partitions.`,
     description: 'Partition maintenance has stopped. Consumers will have to create partitions themselves.',
   };
 }

@@ -10,7 +10,7 @@ import {
 } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import { listSpecs, readClaimSeconds } from '../design.ts';
-import { readMetric } from '../schedule.ts';
+import { dayInSeconds, readMetric } from '../schedule.ts';
 
 /** A limit prints with three digits, and the rule must compare with the printed value. */
 const round = (value: number): number => Number(value.toPrecision(3));
@@ -27,6 +27,13 @@ export function limitOutage({ profile }: Plan): number | undefined {
   const outage = quantity(profile, 'horizons.outage') ?? 0;
   return outage > 0 ? Math.ceil(outage / 2) : undefined;
 }
+
+/**
+ * Seconds for which a backup may delay a drop. It can be scheduled between two daily drops, but not between hourly
+ * ones. Meanwhile the table takes a quarter of its headroom, and a stopped job is still reported within a day.
+ */
+export const limitDropDelay = (plan: Plan, windowSeconds: number, lengthSeconds: number): number =>
+  Math.min(dayInSeconds - lengthSeconds, Math.round((windowSeconds * readHeadroom(plan)) / 4));
 
 const assumedLagSeconds = 900;
 /** Consumers report their progress as seldom as once per minute. */

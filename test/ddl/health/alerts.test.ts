@@ -14,6 +14,7 @@ async function listRules(flags: string) {
 }
 
 const queue = '--source sqs --database postgres --throughput 100/s';
+const hourly = `${queue} --design time-partitioned-inbox --partition-interval 1h`;
 const growth = 'CleanupStalled TableTooLarge ThroughputAbovePlan DataMissing';
 
 const designs = [
@@ -61,6 +62,10 @@ test.each([
   // The window and ten runs at the default interval of 1 min.
   [`${queue} --design inbox-table --window 1d`, 'DedupCleanupStalled', 87_000],
   [`${queue} --design inbox-table --window 1d --set horizons.outage=4h`, 'DedupCleanupStalled', 93_600],
+  // Daily partitions also get ten runs. Hourly ones get 5% of the window for a backup, but at most 23 h.
+  [`${queue} --design time-partitioned-inbox --window 7d`, 'DedupCleanupStalled', 604_800 + 600],
+  [`${hourly} --window 7d`, 'DedupCleanupStalled', 604_800 + 30_240],
+  [`${hourly} --window 30d`, 'DedupCleanupStalled', 2_592_000 + 82_800],
   ['--preset outbox-to-broker --set outbox.restartTime=5min', 'DedupOutboxEventOld', 600],
 ])('%s: %s fires above %d', async (flags, name, limit) => {
   const rule = (await listRules(flags)).find(({ alert }) => alert === name);

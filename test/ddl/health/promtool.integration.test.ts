@@ -24,6 +24,7 @@ test('the rules of every preset are valid', () => {
 
 const ledger = '--preset payments-ledger';
 const inbox = '--source sqs --database postgres --throughput 100/s --design inbox-table --window 1d';
+const hourly = '--preset sqs-to-postgres --partition-interval 1h';
 const clock = { consumer_checked_timestamp_seconds: '0+60x200' };
 
 // The series have one sample per minute, or per 10 min where they run for days. Time starts at 0.
@@ -90,6 +91,20 @@ test.each<[string, string, string, Record<string, string>, Record<string, number
     '--preset sqs-to-postgres',
     { inbox_future_partitions: '2x9 1x9 0x9 2x5' },
     { '19m': 0, '27m': 1, '31m': 0 },
+  ],
+  [
+    'PartitionMissing',
+    'a day of hourly ones',
+    hourly,
+    { inbox_future_partitions: '48x9 24x9 23x9 48x5' },
+    { '19m': 0, '27m': 1, '31m': 0 },
+  ],
+  [
+    'PartitionMissing',
+    'the last hourly one of 0.6.0, which keeps two',
+    hourly,
+    { inbox_future_partitions: '2x9 1x9 0x9 2x5' },
+    { '9m': 0, '19m': 0, '27m': 1, '31m': 0 },
   ],
   [
     'OutboxEventOld',
