@@ -1,5 +1,6 @@
+import { intervalInput } from '../model/index.ts';
 import { adoptionPage, adoptionTitle } from './adoption.ts';
-import { type Dialect, printExists, printUnless, type Routine, type TableChange } from './dialect.ts';
+import { type Dialect, printExists, printUnless, type Routine, type RoutineSql, type TableChange } from './dialect.ts';
 import type { Log } from './log.ts';
 import { findKeyCheck } from './message-key.ts';
 import type { KeyTable } from './schedule.ts';
@@ -123,6 +124,25 @@ const selectInstalledDesign = (sql: Dialect): string => `(SELECT CASE
     WHEN count(CASE WHEN table_name = 'claim' THEN 1 END) = 1 THEN 'claim' END
   FROM information_schema.tables WHERE table_schema = ${sql.schemaName})`;
 
+/** With another length, a resend would get another value in the partition column and pass as new. */
+function checkLength(sql: Dialect, keys: KeyTable, failIf: RoutineSql['failIf']): readonly string[] {
+  const { table, cleanup: by } = keys;
+  if (by.kind !== 'partitions') return [];
+  const message = keys.followsOffsets
+    ? [
+        `'The partitions of ${table} are not ${by.lengthSeconds} s long. '`,
+        `'Set ${nameKey(nameWindowInput(keys))}=', ${selectWindow(sql, keys)}, 's, the installed window.'`,
+      ]
+    : [
+        `'The partitions are not ${by.lengthSeconds} s long. '`,
+        `'Set ${nameKey(intervalInput)} to match, or see ${adoptionTitle} in the manual to change them.'`,
+      ];
+  const differs = `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}
+    AND routine_name IN ('ensure_${table}_partition', 'add_${table}_partition')
+    AND routine_definition LIKE '%/ ${by.lengthSeconds})%')`;
+  return [failIf(differs, ...message)];
+}
+
 /** Stops an upgrade before its first change if the installed tables were printed for another design. */
 export function buildLayoutCheck(sql: Dialect, keys: readonly KeyTable[], log: Log | undefined): DdlPart {
   const expected = listExpectedColumns(keys, log);
@@ -149,22 +169,10 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
         "'The tables have another layout. Use --design ', design",
         `', or see ${adoptionTitle} in the manual to change it.'`,
       ),
+      // Another length can also mean another partition column, and a copy of the keys would not help.
+      ...keys.flatMap((each) => (each.followsOffsets ? [] : checkLength(sql, each, failIf))),
       failIf(differs, `'The tables have another layout. ${copyAdvice}'`),
-      // With another length, a resend would get another partition column and pass as new.
-      ...keys.flatMap((each) => {
-        const { table, cleanup: by } = each;
-        if (by.kind !== 'partitions') return [];
-        const advice = each.followsOffsets
-          ? `'Set ${nameKey(nameWindowInput(each))}=', ${selectWindow(sql, each)}, 's, the installed window.'`
-          : "'Set inbox.retention.partition to their length.'";
-        return failIf(
-          `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}
-    AND routine_name IN ('ensure_${table}_partition', 'add_${table}_partition')
-    AND routine_definition LIKE '%/ ${by.lengthSeconds})%')`,
-          `'The partitions of ${table} are not ${by.lengthSeconds} s long. '`,
-          advice,
-        );
-      }),
+      ...keys.flatMap((each) => (each.followsOffsets ? checkLength(sql, each, failIf) : [])),
     ],
   };
   return {
