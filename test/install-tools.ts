@@ -6,7 +6,7 @@ const monitoring = ['prometheus', 'promtool', 'prometheus-sql-exporter'];
 
 /** What integration files run besides the servers of scripts/with-servers.mjs. */
 const toolsByFiles: Readonly<Record<string, readonly string[]>> = {
-  'ddl/backup': ['pg_dump'],
+  'ddl/{backup,hourly}': ['pg_dump'],
   'ddl/health/*': monitoring,
   'ddl/tools/*': ['flyway', 'psql', 'mysql', 'mariadb'],
   'docs/adoption/procedures': ['flyway', 'kafkaTools', 'pg_dump', 'psql'],

@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { renderDdl } from '../../src/ddl/index.ts';
 import { loadProfile, plan } from '../../src/index.ts';
-import { programPath, services } from '../services.ts';
 import { createSchema, day, printTime, scriptOf } from './database.ts';
+import { startDump } from './dump.ts';
 import { errorCode } from './error-code.ts';
 import { postgres } from './servers.ts';
 import { Session } from './session.ts';
@@ -52,18 +50,6 @@ async function install(script: string, ...upgrades: string[]) {
     return result;
   };
   return { schema, open, scheduler, writer, dropWhileWriting };
-}
-
-/** pg_dump locks its tables before it prints anything, and then stalls until its output is read. */
-async function startDump(selection: string) {
-  const child = spawn(programPath('pg_dump'), [services.postgres, selection], { stdio: ['ignore', 'pipe', 'inherit'] });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const closed = once(child, 'close');
-  await once(child.stdout, 'readable');
-  return async () => {
-    child.stdout.resume();
-    return (await closed)[0];
-  };
 }
 
 test.each([

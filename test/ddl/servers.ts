@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { createConnection } from 'mysql2/promise';
 import { Client } from 'pg';
 import type { TestAPI } from 'vitest';
@@ -28,7 +29,8 @@ export interface Server {
   readonly connect: (schema?: string, user?: string) => Promise<Connection>;
 }
 
-export async function connectPostgres(url: string, schema?: string): Promise<Connection> {
+/** @param prepares whether statements with parameters are prepared once and reused, as they always are on MySQL */
+export async function connectPostgres(url: string, schema?: string, prepares = false): Promise<Connection> {
   const client = new Client({ connectionString: url });
   client.on('error', () => undefined);
   const warnings: string[] = [];
@@ -37,7 +39,8 @@ export async function connectPostgres(url: string, schema?: string): Promise<Con
   if (schema !== undefined) await client.query(`SET search_path = ${schema}; SET timezone = 'UTC'`);
   return {
     query: async (sql, values = []) => {
-      const { rows, rowCount } = await client.query<Row>(sql, [...values]);
+      const name = prepares && values.length > 0 ? createHash('sha1').update(sql).digest('hex') : '';
+      const { rows, rowCount } = await client.query<Row>({ name, text: sql, values: [...values] });
       return { rows, changed: rowCount ?? 0 };
     },
     warnings,
