@@ -9,14 +9,18 @@ import { type ComparedDesign, createSide, measureRow, measureWith, type Side } f
 
 const isPartitioned = ({ design }: ComparedDesign): boolean => design.tables.includes(partitionedTable);
 
-const isLate = ({ misses }: ComparedDesign): boolean => misses.some(({ kind }) => kind === 'late');
-
-/** Offsets need no window for replays, so no fix lengthens one that is too short for the inbox. */
-function coverDelays(side: Side, row: ComparedDesign): ComparedDesign {
+/**
+ * An inbox that misses nothing at a longer window, if none does at this one. Offsets need no window for replays, so
+ * next to them no fix lengthens it.
+ */
+function coverDelays(side: Side, inboxes: readonly ComparedDesign[]): ComparedDesign | undefined {
+  if (inboxes.some(({ misses }) => misses.length === 0)) return undefined;
+  const usable = inboxes.filter(({ isOwn, misses }) => !isOwn && misses.every(({ kind }) => kind === 'late'));
+  const row = usable.find(isPartitioned) ?? usable[0];
   const window = chooseWindow(side.context, undefined, true);
-  if (!(window > (row.figures.window?.value ?? Infinity))) return row;
+  if (row === undefined || !(window > (row.figures.window?.value ?? Infinity))) return undefined;
   const longer = measureWith(row, { 'inbox.window': window });
-  return isLate(longer) ? row : longer;
+  return longer.misses.length === 0 ? longer : undefined;
 }
 
 function improveInterval(row: ComparedDesign): ComparedDesign {
@@ -48,13 +52,13 @@ export function improveInbox(
 ): (row: ComparedDesign) => readonly ComparedDesign[] {
   const inboxes = rows.filter(({ design, isFixed }) => hasTable(design, 'keys') && isFixed === side.isFixed);
   const rivals = inboxes.filter((row) => row !== advised && !row.isOwn);
-  const lacksCover = advised !== undefined && hasTable(advised.design, 'offsets') && inboxes.every(isLate);
-  const lengthened = lacksCover ? (rivals.find(isPartitioned) ?? rivals[0]) : undefined;
+  const covering = advised && hasTable(advised.design, 'offsets') ? coverDelays(side, inboxes) : undefined;
+  const place = rivals.find(isPartitioned) ?? rivals[0];
   return (row) => {
     if (row === advised) return [improveAdvised(stated, row)];
     if (!rivals.includes(row)) return [row];
-    const best = improveInterval(row === lengthened ? coverDelays(side, row) : row);
+    if (row !== place || covering === undefined) return [improveInterval(row)];
     // The plain inbox at the user's window keeps its row.
-    return best === row || isPartitioned(row) ? [best] : [row, best];
+    return [...(isPartitioned(row) ? [] : [row]), improveInterval(covering)];
   };
 }

@@ -194,7 +194,6 @@ export const mysql: Store = {
   // For the row formats DYNAMIC and COMPRESSED.
   longestKey: 3072,
   partitionLimit: 8192,
-  provenPartitions: 217,
   model,
   load: innodbLoad,
 };

@@ -236,7 +236,8 @@ export const postgres: Store = {
   aliases: ['postgresql', 'pglite'],
   // A third of a page less its bookkeeping: "index row size exceeds btree version 4 maximum 2704".
   longestKey: 2704,
-  provenPartitions: 217,
+  // 30 d of hourly partitions, and those that are kept ready.
+  provenPartitions: 769,
   model,
   load: postgresLoad,
 };

@@ -42,7 +42,7 @@ export interface Store {
   readonly timePartitions: boolean;
   /** The most partitions that the engine allows in one table. */
   readonly partitionLimit?: number;
-  /** The most partitions with which the generated inbox was run on this engine. Hourly ones are recommended up to it. */
+  /** The most hourly partitions with which the generated inbox held on this engine, also during a backup. */
   readonly provenPartitions?: number;
   /** Present if the store expires keys itself. `lag` is how long an expired key typically still takes space, in seconds. */
   readonly ttl?: { readonly lag: number };

@@ -42,7 +42,7 @@ function readChoices(values: Given) {
 function deservesHours(values: Given): boolean {
   const choices = readChoices(values);
   const window = Number.parseFloat(choices.window);
-  const isProven = ['postgres', 'mysql'].includes(String(values['database'])) && window <= 7 * day;
+  const isProven = values['database'] === 'postgres' && window <= 30 * day;
   if (choices.design !== 'time-partitioned-inbox' || window < 3 * day || !isProven) return false;
   const [daily = 0, hourly = 0] = ['1d', '1h'].map((interval) => {
     const { iops } = summarize(planWith({ ...values, ...choices, 'partition-interval': interval }));
@@ -62,14 +62,16 @@ const sources: readonly Given[] = [
 const extras: readonly Given[] = [
   { window: '5d' },
   { window: '2d', redrive: '1d', replay: '1d', 'source-retention': '1d', 'resend-delay': '1d' },
-  { window: '90d' },
+  { redrive: '14d' },
+  { window: '30d' },
+  { window: '31d' },
   { 'inbox.key.order': 'time-ordered' },
   { peak: '3' },
 ];
 const rates = [50, 1300, 1400, 2000, 10_000, 200_000];
 const grid = [
   ...selectPairs(combine(sources, ['postgres', 'mysql', 'sqlserver'], rates, [{}])),
-  ...selectPairs(combine(sources.slice(0, 1), ['postgres', 'mysql'], [2000, 10_000], extras)),
+  ...selectPairs(combine(sources.slice(0, 1), ['postgres'], [2000, 10_000], extras)),
 ].map(([source, database, rate, extra]): Given => ({ ...source, database, throughput: `${rate}/s`, ...extra }));
 
 const readArrow = (text: string): string | undefined => /→ (inbox, hourly.*?) Trade-off/.exec(text)?.[1];
@@ -202,9 +204,16 @@ describe('next to stored offsets', () => {
     const stated = { ...values, design: 'time-partitioned-inbox', window: '7d' };
     const [daily, hourly] = ['1d', '1h'].map((each) => summarize(planWith({ ...stated, 'partition-interval': each })));
     const saving = Number(daily?.iops) - Number(hourly?.iops);
-    const { size, iops, safe } = (saving >= Math.max(1000, Number(daily?.iops) / 3) ? hourly : daily) ?? {};
+    const isHourly = database === 'postgres' && saving >= Math.max(1000, Number(daily?.iops) / 3);
+    const { size, iops, safe } = (isHourly ? hourly : daily) ?? {};
     expect([row?.size, row?.iops, safe]).toEqual([size, iops, true]);
     expect(say(values)).toMatch(/ (?:inbox, hourly|partitioned inbox), 7 d [^→]* any after 7 d/);
+  });
+
+  test('the plain inbox covers the replays if a resend can have a new event time', () => {
+    const text = say({ ...log, throughput: '800/s', window: '3d', 'producer.stableEventTime': 'no' });
+    expect(text).toMatch(/inbox table, 3 d .* older replays inbox table, 7 d 483,840,000 72.6 GB \S+ any after 7 d/);
+    expect(text).not.toContain('partitioned inbox');
   });
 
   test('JSON keeps the rows at the stated window, and appends the better one', () => {

@@ -20,9 +20,9 @@ const profile = 'source: kafka\ndatabase: postgres\nthroughput: 800/s\nwindow: 7
 describe('the rows', () => {
   it.each(['text', 'markdown', 'html'])('have both inboxes, IOPS and the end of each window in %s', async (format) => {
     const text = (await run(`plan ${kafka} 2000/s --format ${format}`)).replaceAll(/(?:<[^<>]*>|[|\s])+/g, ' ');
-    expect(text).toContain('partitioned inbox, 7 d 1,209,600,000 211 GB 2,100 any after 7 d');
+    expect(text).toContain('inbox, hourly, 7 d 1,209,600,000 185 GB 580 any after 7 d');
     expect(text).toContain('9.9 GB 1,600 resends after 6 h');
-    expect(text).toContain('If you need a resend window of 1 d and resends keep their event time, choose');
+    expect(text).toContain('The partitioned inbox saves IOPS. If resends keep their event time, choose');
   });
 
   it.each([
@@ -30,7 +30,8 @@ describe('the rows', () => {
     [' --window 7d', [{ kind: 'late', id: 'window', text: 'resends after 6 h' }]],
   ])('gain a miss in JSON only below a stated window: "%s"', async (flag, misses) => {
     const { summary } = await readJson(`${kafka} 2000/s${flag}`);
-    expect(summary.comparison).toMatchObject([{ misses: [] }, {}, { recommended: true, misses }, { misses: [] }]);
+    const inbox = { misses: [] };
+    expect(summary.comparison).toMatchObject([inbox, {}, { recommended: true, misses }, inbox, inbox]);
   });
 
   // A Bloom filter needs -ln(p) / ln(2)² bits per key, and a cuckoo filter is 95% full.
@@ -153,10 +154,7 @@ it.each(['redis', 'mysql'])('%s has the price of its whole bill if it holds only
 });
 
 it.each([
-  [
-    mysql,
-    /size bill misses .* \$536 .* \$980 .* The partitioned inbox is simpler and saves money.* its share is \$250/,
-  ],
+  [mysql, /size bill misses .* \$536 .* \$980 .* The partitioned inbox saves money.* its share is \$250/],
   ['--preset payments-ledger --design inbox', /Key .* \(UUIDv7\) lowers the IOPS to 510\./],
   [`${kafka} 400/s --resend-delay 10min`, /Safe if Callers stop resending within 12 min/],
   [
@@ -164,9 +162,10 @@ it.each([
     /Together, resends and .*retries delay a duplicate by at most 12 min/,
   ],
   [`${sqs} 350/s --cost aws`, /The two whole bills differ by \$[12]\./],
-  [`${kafka} 15000/s --window 1d`, /you replay at most 1 d, choose .*--design time-partitioned-inbox --replay 1d\./],
+  [`${kafka} 15000/s --window 1d`, /choose --design time-partitioned-inbox --window 7d --partition-interval 1h\./],
+  [`${kafka} 2000/s --partition-interval 1d`, /If you need a resend window of 1 d and resends keep their event time/],
   ['--source sqs --database redis --throughput 10000/s', /^(?!.*on disk).*the same hash tag/],
-  [`${kafka} 3000/s --window 1h`, /If callers stop resending within 1 h, resends keep their event time and you replay/],
+  [`${kafka} 3000/s --window 1h`, /inbox table, 1 h .* older replays inbox, hourly, 7 d .* any after 7 d/],
   ['--source kafka --database postgres', /12 min .* an assumed resend delay of 10 min/],
   [
     `${kafka} 800/s --full`,
