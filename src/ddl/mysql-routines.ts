@@ -100,9 +100,9 @@ export function printCleanup(cleanup: Cleanup, qualify: Qualify): string {
   });
 }
 
-/** Rounds a time down to a multiple of the partition length since the Unix epoch. */
+/** Rounds a time to its partition as the insert does. MySQL would round the result of `/` up in the last 4 s of a day. */
 const roundToPartition = (time: string, { lengthSeconds }: PartitionedBy): string =>
-  `'1970-01-01' + INTERVAL floor(timestampdiff(SECOND, '1970-01-01', ${time}) / ${lengthSeconds}) * ${lengthSeconds} SECOND`;
+  `'1970-01-01' + INTERVAL (timestampdiff(SECOND, '1970-01-01', ${time}) DIV ${lengthSeconds}) * ${lengthSeconds} SECOND`;
 
 /** A partition is named after its lower bound, so names sort by time. */
 export const nameFormat = ({ column }: PartitionedBy): string =>

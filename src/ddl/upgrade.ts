@@ -139,7 +139,7 @@ function checkLength(sql: Dialect, keys: KeyTable, failIf: RoutineSql['failIf'])
       ];
   const differs = `NOT EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${sql.schemaName}
     AND routine_name IN ('ensure_${table}_partition', 'add_${table}_partition')
-    AND routine_definition LIKE '%/ ${by.lengthSeconds})%')`;
+    AND replace(routine_definition, 'DIV', '/') LIKE '%/ ${by.lengthSeconds})%')`;
   return [failIf(differs, ...message)];
 }
 

@@ -26,6 +26,13 @@ describe.each(servers)('partition maintenance on $name', (server) => {
     }
   });
 
+  test.each(['1 d', '6 h', '1 h'])('creates the partition of %s for an event in its last second', async (partition) => {
+    const plan = queuePlan({ window: '3 d', retention: { kind: 'drop-partitions', partition } });
+    const session = await (await install(server, plan)).session();
+    expect(await session.handle('2020-03-10 23:59:59', 'a')).toBe('applied');
+    expect(await session.handle('2020-03-10 23:59:59', 'a')).toBe('duplicate');
+  });
+
   it('never recreates a dropped partition, even from an older snapshot', async () => {
     const database = await install(server, hourly);
     const [session, stale] = [await database.session(), await database.session()];
