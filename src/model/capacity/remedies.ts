@@ -27,7 +27,7 @@ import { roundCapacity } from './usual-values.ts';
 import { namePartition } from '../inputs/system.ts';
 
 /** Whether a check passes with these inputs. Every remedy is tested by planning it. */
-function clears(profile: Profile, check: Check, values: Values): boolean {
+export function clears(profile: Profile, check: Check, values: Values): boolean {
   const context = evaluateWith(profile, values);
   // Capacity for the mean alone would leave the same finding about the peak.
   const checks = new Set([check, ...listWorkloadChecks(profile).filter(({ rule }) => rule === check.rule)]);

@@ -1,10 +1,10 @@
 import { printEstimate, printQuantity } from '../../units/index.ts';
-import { listStoreChecks } from '../capacity/checks.ts';
+import type { Check } from '../capacity/check.ts';
 import { countDuplicates, describeCure, listCures, toValues } from '../capacity/cure.ts';
 import { listShortfalls } from '../capacity/feasibility.ts';
-import { listLoadChecks } from '../capacity/load-checks.ts';
-import { describeSmallerValues } from '../capacity/remedies.ts';
+import { clears, describeSmallerValues } from '../capacity/remedies.ts';
 import { publishesOnly } from '../delivery/relay.ts';
+import type { Design } from '../designs/design.ts';
 import { designOf, hasShortWindow } from '../designs/index.ts';
 import { inputAt } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
@@ -39,6 +39,14 @@ const toOption = (remedy: Change | Choice): Option =>
     toCorrection(input, value, `use ${remedy.text}`),
   );
 
+/** The interval that is recommended anyway, if that alone is enough. */
+function tryInterval(profile: Profile, design: Design, check: Check): readonly Change[] {
+  const value = chooseInterval(profile, design);
+  return value !== undefined && clears(profile, check, { [intervalInput]: value })
+    ? [{ input: intervalInput, value, text: 'hourly partitions', limit: check.rule }]
+    : [];
+}
+
 /** The remedies of the check that the finding reports, or of which it is a consequence. */
 function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): Fix | undefined {
   const design = concerns === undefined ? context.choice().selected : designOf(concerns);
@@ -48,7 +56,7 @@ function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): 
   );
   if (shortfall === undefined) return undefined;
   const { changes, choices } = shortfall.findRemedies();
-  const remedies = [...choices, ...changes];
+  const remedies = [...tryInterval(context.profile, design, shortfall.check), ...choices, ...changes];
   if (remedies.length === 0) return undefined;
   const alternative = describeSmallerValues(context, shortfall.check);
   return {
@@ -106,17 +114,6 @@ function testCleanup(finding: Judged, rule: Rule, context: RuleContext): Fix | u
   return cleanup && testProposal({ ...finding, proposed: cleanup.fix, advice: cleanup.advice }, rule, context);
 }
 
-/** A larger database is no fix to propose if the interval that is recommended anyway fits into this one. */
-function testInterval(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
-  const { profile } = context;
-  const { selected } = context.choice();
-  const checks = [...listLoadChecks(profile, selected), ...listStoreChecks(profile, selected)];
-  const interval = checks.some((check) => check.rule === rule.id) ? chooseInterval(profile, selected) : undefined;
-  if (interval === undefined) return undefined;
-  const advice = `Use partitions of ${printQuantity(interval, 's')}, so that inserts go to a much smaller index.`;
-  return testProposal({ ...finding, proposed: { [intervalInput]: interval }, advice }, rule, context);
-}
-
 /** A cure comes first: capacity for redeliveries, or a window that covers them, would only hide their cause. */
 export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
   const cure = listCures(context).find(({ rules }) => rules.includes(rule.id));
@@ -124,7 +121,6 @@ export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix 
   return (
     testProposal(keepWindow(finding, context), rule, context) ??
     testCleanup(finding, rule, context) ??
-    testInterval(finding, rule, context) ??
     findRemedy(finding, context)
   );
 }
