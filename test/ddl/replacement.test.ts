@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { readSignature } from '../../src/cli/output/signature.ts';
 import { renderDdl as printDesign } from '../../src/ddl/index.ts';
 import { readPrintedDesign } from '../../src/ddl/printed-design.ts';
-import { ddlTargets } from '../../src/ddl/targets.ts';
+import { ddlTargets, isDialect } from '../../src/ddl/targets.ts';
 import { loadProfile, plan, renderDdl } from '../../src/index.ts';
-import { allDesigns, findKeyTable } from '../../src/model/index.ts';
+import { allDesigns, findKeyTable, partitionedTable } from '../../src/model/index.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 import { planWith, workloadFor } from '../model/agreement/combinations.ts';
@@ -103,7 +103,9 @@ test.each(allDesigns)('every script for $name has its design and window', (desig
   const selected = { ...planned.selected, key: design.key, name: design.name, possible: true };
   for (const target of ddlTargets) {
     const printed = readPrintedDesign(printDesign({ ...planned, selected }, target));
-    expect(printed, target).toEqual({ name: design.name, design, windows: findKeyTable(design) ? [86_400] : [] });
+    const windows = findKeyTable(design) ? [86_400] : [];
+    const interval = isDialect(target) && design.tables.includes(partitionedTable) ? 3600 : undefined;
+    expect(printed, target).toEqual({ name: design.name, design, windows, interval });
   }
 });
 

@@ -207,7 +207,8 @@ export function tabulateDesigns(
         isFull,
       ).map((note) => (stated.corrected === undefined || isAllFixed ? note : `With the fix, ${lowerFirst(note)}`)),
       explainBatches(comparison),
-      rival && advised && !compared.some(({ isShortened }) => isShortened)
+      // A row at another window already shows what the window costs.
+      rival && advised && !compared.some(({ values }) => values?.['inbox.window'] !== undefined)
         ? (compareEqualWindows(advised, rival, load) ?? compareEqualWindows(rival, advised, load))
         : undefined,
       fixed.cost && nameFormerService(fixed, compared),

@@ -10,6 +10,8 @@ export interface RuleCase {
   readonly says: string;
 }
 
+const hourlyOnMysql = { 'inbox.store': 'mysql', design: 'time-partitioned-inbox', 'inbox.retention.partition': '1 h' };
+
 const dumped = {
   ...log,
   'source.system': 'kafka',
@@ -150,6 +152,12 @@ const window: readonly RuleCase[] = [
     speaks: { 'inbox.window': '1 h', 'inbox.retention.kind': 'drop-partitions', 'inbox.retention.partition': '11 h' },
     silent: { 'inbox.window': '1 h', 'inbox.retention.kind': 'drop-partitions', 'inbox.retention.partition': '10 h' },
     says: 'A partition of 11 h',
+  },
+  {
+    rule: 'window.too-many-partitions',
+    speaks: { ...hourlyOnMysql, 'inbox.window': '400 d' },
+    silent: { ...hourlyOnMysql, 'inbox.window': '300 d' },
+    says: 'needs 9,649 partitions of 1 h, but MySQL allows 8,192',
   },
   {
     rule: 'window.maximum-age-is-the-bound',

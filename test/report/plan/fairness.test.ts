@@ -55,11 +55,10 @@ describe.each(grid)('%j', (service) => {
     const rows = summarize(planned).comparison;
     for (const row of rows) {
       const design = designOf(row);
-      const own = state(
-        row,
-        row.name.endsWith('alone') ? 'stored-offsets-only' : (nameChoice(design) ?? ''),
-        row.window === null ? {} : { [hasShortWindow(design) ? 'resend-window' : 'inbox.window']: `${row.window} s` },
-      );
+      const own = state(row, row.name.endsWith('alone') ? 'stored-offsets-only' : (nameChoice(design) ?? ''), {
+        ...(row.window !== null && { [hasShortWindow(design) ? 'resend-window' : 'inbox.window']: `${row.window} s` }),
+        ...(row.partitionInterval !== null && { 'partition-interval': `${row.partitionInterval} s` }),
+      });
       const figures = { ...summarize(own), bill: own.cost?.totalMonthly ?? null };
       for (const id of ['window', 'rows', 'size', 'writes', 'iops', 'cost', 'bill'] as const)
         expect([row.name, id, row[id]?.toPrecision(5)]).toEqual([row.name, id, figures[id]?.toPrecision(5)]);

@@ -164,7 +164,7 @@ describe('a service on SQS at 10,000 msg/s', () => {
 
   test('is told of the interval before a larger database', async () => {
     const line = `plan ${queue} --set provision.existing.iops=3000`;
-    expect((await run(line)).stdout).toMatch(/Fix: Use partitions of 1 h.*Next: .*--partition-interval 1h/);
+    expect((await run(line)).stdout).toMatch(/Fix: Use hourly partitions, or .*Next: .*--partition-interval 1h/);
     expect((await run(`${line} --partition-interval 1h --fail-on warning`)).code).toBe(0);
   });
 });

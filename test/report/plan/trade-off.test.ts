@@ -166,6 +166,10 @@ it.each([
   [`${kafka} 2000/s --partition-interval 1d`, /If you need a resend window of 1 d and resends keep their event time/],
   ['--source sqs --database redis --throughput 10000/s', /^(?!.*on disk).*the same hash tag/],
   [`${kafka} 3000/s --window 1h`, /inbox table, 1 h .* older replays inbox, hourly, 7 d .* any after 7 d/],
+  [
+    `${kafka} 3000/s --window 1h --set producer.stableEventTime=no`,
+    /stop resending within 1 h and you replay at most 1 h, choose --design inbox-table --replay 1h\./,
+  ],
   ['--source kafka --database postgres', /12 min .* an assumed resend delay of 10 min/],
   [
     `${kafka} 800/s --full`,
