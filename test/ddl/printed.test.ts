@@ -82,7 +82,7 @@ describe.each(['postgres', 'mysql'] as const)('the SQL for %s', (dialect) => {
 
   test('counts the messages of a plan in the same partitions that it makes', () => {
     const plan = queuePlan({ window: '1 h', retention: { kind: 'drop-partitions', partition: '45 s' } });
-    expect(renderDdl(plan, dialect)).toContain('/ 45) * 45');
+    expect(renderDdl(plan, dialect)).toMatch(/(?:\/|DIV) 45\) \* 45/);
     expect(plan.figures.get('inbox.peakRows')?.value).toBe(2000 * (3600 + 45));
   });
 
