@@ -20,9 +20,10 @@ export function markFixed(
   return { ...line, sentences: [joinSentences(['With the fix:', ...line.sentences])] };
 }
 
+/** What the advised plan adds to the stated one. */
+export const nameChanges = (stated: Plan): string =>
+  present([stated.corrected && 'the fix', adviseInterval(stated) && 'hourly partitions']).join(' and ');
+
 /** A title that says how the plan below it differs from the stated one. */
-export function qualifyTitle(title: string, stated: Plan, plan: Plan): string {
-  if (plan === stated) return title;
-  const changes = [stated.corrected && 'the fix', adviseInterval(stated) && 'hourly partitions'];
-  return `${title}, with ${present(changes).join(' and ')}`;
-}
+export const qualifyTitle = (title: string, stated: Plan, plan: Plan): string =>
+  plan === stated ? title : `${title}, with ${nameChanges(stated)}`;

@@ -33,7 +33,7 @@ export const describeInterval = (daily: Plan, values: Readonly<Record<string, nu
   [
     'Use hourly partitions (',
     { code: writeValues(values) },
-    `). Without ${Object.keys(values).length > 1 ? 'these flags' : 'that flag'}, the SQL and budgets have daily ones, which need `,
+    '). Until you set that, the SQL and budgets have daily ones, which need ',
     printExpense(measureRecommended(daily), 'iops'),
     ' IOPS.',
   ].flat();

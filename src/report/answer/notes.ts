@@ -1,5 +1,6 @@
 import type { RuleId } from '../../generated/ids.ts';
 import {
+  adviseInterval,
   designOf,
   headlineDeclarations,
   isHarmlessNote,
@@ -96,7 +97,7 @@ function describeRanges(plan: Plan, { designs }: Uncertainty): Text {
     { value: share, unit: 'share', digits: 3 },
     ' of the samples',
     ...spreads.flatMap((spread) => ['; ', spread].flat()),
-    '.',
+    spreads.length > 0 && adviseInterval(plan) ? ' with daily partitions.' : '.',
   ];
 }
 

@@ -1,4 +1,5 @@
 import type { Plan } from '../../model/index.ts';
+import { nameChanges } from '../answer/after-fix.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import type { Part, Statement, Topic } from '../answer/parts.ts';
 import type { Inline, Text } from '../content.ts';
@@ -86,4 +87,4 @@ export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
 
 /** The other parts of the answer, which follow the pictures. */
 export const renderDetails = (plan: Plan, { parts, plan: fixed }: FullAnswer): Html =>
-  html`${parts.filter((part) => !isVerdict(part, parts)).map((part) => renderPart(plan, fixed, part))}${fixed === plan ? undefined : html`<p class="notice">The parts below include the fix only where they say so.</p>`}`;
+  html`${parts.filter((part) => !isVerdict(part, parts)).map((part) => renderPart(plan, fixed, part))}${fixed === plan ? undefined : html`<p class="notice">The parts below include ${nameChanges(plan)} only where they say so.</p>`}`;

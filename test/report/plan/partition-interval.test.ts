@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadProfile, plan, renderDdl, renderText, summarize } from '../../../src/index.ts';
+import { loadProfile, plan, renderDdl, renderMarkdown, renderText, summarize } from '../../../src/index.ts';
 import { quantity } from '../../../src/model/inputs.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
+import { renderCard, renderDetails } from '../../../src/report/html/card.ts';
 import { renderSizeChart } from '../../../src/report/html/size-chart.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
@@ -160,6 +161,15 @@ describe('a service on SQS at 10,000 msg/s', () => {
     expect((await run(`${line} --partition-interval 1h`)).stdout).toMatch(/→ inbox, hourly, 7 d \S+ 925 GB 1,400/);
     await run(`${line} -o service.yaml`, cwd);
     expect(readFileSync(join(cwd, 'service.yaml'), 'utf8')).toContain('partition-interval: 1 d');
+  });
+
+  test('says that its ranges have daily partitions, and speaks of no fix', async () => {
+    const line = `plan ${queue.replace('10000/s', '8000/s..12000/s')} --samples 50`;
+    expect((await run(line)).stdout).toMatch(/Ranges [^:]* TB with daily partitions\./);
+    const planned = planWith({ source: 'sqs', database: 'postgres', throughput: '10000/s' });
+    const page = [renderCard, renderDetails].map((render) => render(planned, answerOf(planned)).text);
+    const texts = [...page, renderText(planned, { full: true }), renderMarkdown(planned)];
+    expect(texts.join(' ')).not.toMatch(/the fix/i);
   });
 
   test('is told of the interval before a larger database', async () => {
