@@ -164,7 +164,7 @@ describe('a service on SQS at 10,000 msg/s', () => {
   });
 
   test('says that its ranges have daily partitions, and speaks of no fix', async () => {
-    const line = `plan ${queue.replace('10000/s', '8000/s..12000/s')} --samples 50`;
+    const line = `plan ${queue.replace('10000/s', '8000/s..12000/s')} --samples 100`;
     expect((await run(line)).stdout).toMatch(/Ranges [^:]* TB with daily partitions\./);
     const planned = planWith({ source: 'sqs', database: 'postgres', throughput: '10000/s' });
     const page = [renderCard, renderDetails].map((render) => render(planned, answerOf(planned)).text);
