@@ -47,7 +47,7 @@ function restoreDecisions(before: Plan, values: IntervalAdvice['values'], free: 
           ...decision,
           value,
           text: `Use partitions of ${printEstimate(value, 's')}.`,
-          reason: 'Inserts then go to a much smaller index, which saves IOPS.',
+          reason: 'Inserts into their smaller index need fewer IOPS.',
         }
       : {
           ...decision,
