@@ -7,6 +7,7 @@ import { presetNames, profileSources, readProfile } from '../../../src/files/pro
 import { plan, type Plan, readHeadline } from '../../../src/model/index.ts';
 import { isStated } from '../../../src/model/inputs.ts';
 import { loadProfile, type ProfileRequest, readSetting } from '../../../src/profile/index.ts';
+import { listPins } from '../../../src/profile/pins.ts';
 import { byEffort } from '../../effort.ts';
 import { drawService } from '../../model/soundness/services.ts';
 import { sampleCases } from '../../sample-cases.ts';
@@ -36,7 +37,8 @@ async function roundTrip(args: readonly string[], request: ProfileRequest): Prom
   const { cwd, stderr } = await save(args);
   const replan = (from: ProfileRequest): Plan => plan(loadProfile(from, profileSources(cwd)), { details: false });
   const [before, after] = [replan(request), replan({ profile: readProfile(file, cwd) })];
-  expect(summarize(after)).toEqual(summarize(before));
+  // The profile has the recommended partition interval, which the plan as stated lacks.
+  expect(summarize(after)).toEqual(summarize(listPins(before).pinned));
   const { stdout } = await runInMemory(['check', file, '--json'], { cwd });
   expect(stdout).toContain(file);
   expect(stdout.includes('"unpinned"')).toBe(/Not pinned: (?!inbox\.(?:claim|short))/.test(stderr));
