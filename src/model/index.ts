@@ -159,7 +159,7 @@ export { declareThroughput } from './tables/overhead.ts';
 export { uniqueColumns } from './tables/retention-limits.ts';
 export { rowSizeBasis } from './tables/row-size-basis.ts';
 export { declareTable, listTableFormulas, resolveName } from './tables/scope.ts';
-export { shortTable, usualShortHours } from './tables/short-window.ts';
+export { shortWindowTable, usualShortHours } from './tables/short-window.ts';
 export { comparisonFigures, statedSizeFigures, tableFigures } from './tables/table-figures.ts';
 export {
   cleanupOf,

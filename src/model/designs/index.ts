@@ -3,7 +3,7 @@ import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts'
 import { choice, isExplicit, quantity } from '../inputs/profile.ts';
 import type { NamedDesign } from '../results/plan.ts';
 import { statedInbox } from '../tables/inbox.ts';
-import { shortTable } from '../tables/short-window.ts';
+import { shortWindowTable } from '../tables/short-window.ts';
 import type { TableSpec } from '../tables/table.ts';
 import { brokerTransactions, shortWindowState } from './broker-transactions.ts';
 import { claim } from './claim.ts';
@@ -113,7 +113,7 @@ export function designOf({ key }: Pick<NamedDesign, 'key'>): Design {
 
 /** Whether a design keeps keys for the short dedup window, in a table or in a state store. */
 export const hasShortWindow = ({ components = [] }: Design): boolean =>
-  components.some((part) => part === shortWindowState || part.tables.includes(shortTable));
+  components.some((part) => part === shortWindowState || part.tables.includes(shortWindowTable));
 
 /** Whether a design skips a message whose key it has seen. An upsert writes it again. */
 export const dropsByKey = (design: Design): boolean =>

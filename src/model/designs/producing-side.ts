@@ -2,7 +2,7 @@ import { markedBy } from '../delivery/relay.ts';
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { outboxTable } from '../tables/outbox.ts';
-import { listAssumedDelays, shortTable } from '../tables/short-window.ts';
+import { listAssumedDelays, shortWindowTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import {
   brokerHasWindow,
@@ -118,7 +118,7 @@ const listRetentionConditions = (context: DesignContext): readonly Condition[] =
   ...listEvictionConditions(context),
   confirmIfStated(context, shortWindowCovers(context)),
   // A plain table corrects this, so it does not rule the design out.
-  ...(cleanupOf(context.profile, shortTable) === 'drop-partitions'
+  ...(cleanupOf(context.profile, shortWindowTable) === 'drop-partitions'
     ? [{ ...eventTimeIsStable(context), isPractice: true } as const]
     : []),
 ];
@@ -128,7 +128,7 @@ export const shortWindowKeys: Mechanism = {
   name: 'dedup table',
   summary: 'A small table of recent keys detects resends from upstream or from a restarted relay.',
   passes: letsThrough({ upstreamResend: 'none', outboxRelay: 'none' }),
-  tables: [shortTable],
+  tables: [shortWindowTable],
   where: 'a small table of recent keys',
   window: 'keys for the longest resend delay, plus a margin',
   leaves: 'resends whose key has expired or changed',

@@ -5,7 +5,7 @@ import type { DesignChoice } from '../recommend/choice.ts';
 import { stores } from '../stores/index.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { isMetricOf } from '../tables/metric-ids.ts';
-import { shortTable } from '../tables/short-window.ts';
+import { shortWindowTable } from '../tables/short-window.ts';
 
 /** The groups of metrics that describe an inbox without carrying the name of its table. */
 const inboxGroups: ReadonlySet<string> = new Set([
@@ -28,7 +28,7 @@ function describesAny({ profile }: DesignContext, designs: readonly Design[], id
   const table = isOfInbox(id) ? statedInbox : allTables.findLast((each) => isMetricOf(each, id));
   if (table === statedInbox) return designs.some(usesWindow);
   // A stream processor keeps these keys without a table.
-  if (table === shortTable) return designs.some(hasShortWindow);
+  if (table === shortWindowTable) return designs.some(hasShortWindow);
   return table === undefined || designs.some((design) => listTables(profile, design).includes(table));
 }
 

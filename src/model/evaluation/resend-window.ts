@@ -6,7 +6,7 @@ import { hasShortWindow } from '../designs/index.ts';
 import type { InputPath } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
-import { listAssumedDelays, shortTable } from '../tables/short-window.ts';
+import { listAssumedDelays, shortWindowTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 
 /** The inputs with a delay of the resend itself, as opposed to an outage that holds it up. */
@@ -15,7 +15,7 @@ export const listMissingDelays = (context: DesignContext): readonly InputPath[] 
 
 /** Whether cleanup keeps the key of a dead letter until it is redriven. */
 export const retainsDeadLetters = (profile: Profile, design: Design): boolean =>
-  hasTable(design, 'offsets') && cleanupOf(profile, shortTable) === 'delete' && !hasSeparateKeys(profile, design);
+  hasTable(design, 'offsets') && cleanupOf(profile, shortWindowTable) === 'delete' && !hasSeparateKeys(profile, design);
 
 /** The part of a design that removes the duplicates of a delay. Undefined if there are none. */
 function findRemover(

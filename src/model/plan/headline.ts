@@ -11,7 +11,7 @@ import { storeOf } from '../stores/index.ts';
 import { expiringTable } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { offsetsTable } from '../tables/offsets.ts';
-import { shortTable } from '../tables/short-window.ts';
+import { shortWindowTable } from '../tables/short-window.ts';
 import type { TableSpec } from '../tables/table.ts';
 
 /** A plan, what was saved of one, or only the values of its metrics. */
@@ -129,7 +129,7 @@ function nameState({ profile, design, tables }: Subject): string {
   if (design.hasUniqueRow) return 'unique key';
   const names = tables.map((table) => {
     if (table === offsetsTable && tables.length > 1) return 'offsets';
-    const isKeys = storeOf(profile).medium === 'memory' && (table === expiringTable || table === shortTable);
+    const isKeys = storeOf(profile).medium === 'memory' && (table === expiringTable || table === shortWindowTable);
     return isKeys ? 'dedup keys' : table.label;
   });
   return names.join(' + ') || design.name;

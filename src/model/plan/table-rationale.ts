@@ -27,7 +27,7 @@ import type { CleanupMethod } from '../schema/layout.ts';
 import { storeName, storeOf } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { countShards } from '../tables/load-settings.ts';
-import { shortTable } from '../tables/short-window.ts';
+import { shortWindowTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 
@@ -94,7 +94,7 @@ function weighUniqueKey(context: DesignContext, design: Design): string | undefi
 
 /** What the team must write, beyond the one insert of an inbox. */
 function describeCode({ profile }: DesignContext, design: Design): string {
-  const reports = hasShortWindow(design) && cleanupOf(profile, shortTable) !== 'ttl' ? ', progress reports' : '';
+  const reports = hasShortWindow(design) && cleanupOf(profile, shortWindowTable) !== 'ttl' ? ', progress reports' : '';
   return `They need code for seeking on assignment, log ids${reports} and dead letters.`;
 }
 

@@ -6,7 +6,7 @@ import { type Design, findKeyTable, hasTable, listOwnTables, when } from '../des
 import { hasShortWindow } from '../designs/index.ts';
 import { flag, isStated, quantity, withValues } from '../inputs/profile.ts';
 import { joinWords, lowerFirst } from '../inputs/template.ts';
-import { findShorterResendWindow } from '../recommend/fitting-window.ts';
+import { findLeastShortWindow } from '../recommend/fitting-window.ts';
 import { partitionedTable } from '../tables/inbox.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import type { ComparedDesign } from './compared-design.ts';
@@ -129,7 +129,7 @@ export function weighRival(advised: ComparedDesign, rival: Rival, load: LoadMeas
     hasTable(row.design, 'keys') &&
     isStated(profile, shortWindowInput)
   ) {
-    const least = findShorterResendWindow(profile) ?? readWindow(advised);
+    const least = findLeastShortWindow(profile) ?? readWindow(advised);
     if (!needsLess(advised, row, load)) return least < readWindow(row) ? resendAfter(least) : undefined;
   }
   const provisos = listProvisos(advised, rival);

@@ -4,7 +4,7 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { isOpen, type Profile, quantity, withValues } from '../inputs/profile.ts';
-import { shortTable, usualShortHours } from '../tables/short-window.ts';
+import { shortWindowTable, usualShortHours } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { chooseDesigns } from './choice.ts';
 import { chooseScale, describesServer, type Scale } from './scale.ts';
@@ -49,12 +49,12 @@ export function fitToServer(open: DesignContext, design: Design, choose = choose
 }
 
 /** The resend window that the planner would choose, if the user has stated a longer one. */
-export function findShorterResendWindow(profile: Profile): number | undefined {
+export function findLeastShortWindow(profile: Profile): number | undefined {
   if (isOpen(profile, shortWindowInput)) return undefined;
   const usual =
     contextOf(withValues(profile, { [shortWindowInput]: undefined })).value('narrowCheck.window') ?? Infinity;
   // Without its key, a dead letter that is redriven later could be applied twice.
   const redrive =
-    cleanupOf(profile, shortTable) === 'delete' ? 0 : (contextOf(profile).value('horizon.deadLetter') ?? 0);
+    cleanupOf(profile, shortWindowTable) === 'delete' ? 0 : (contextOf(profile).value('horizon.deadLetter') ?? 0);
   return usual >= redrive && usual < (quantity(profile, shortWindowInput) ?? 0) ? usual : undefined;
 }

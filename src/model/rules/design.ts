@@ -13,7 +13,7 @@ import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith } from '../recommend/review.ts';
 import { isSavedProviderKey } from '../recommend/stated-parts.ts';
 import { databaseOf, findStoreName, keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
-import { shortTable } from '../tables/short-window.ts';
+import { shortWindowTable } from '../tables/short-window.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { noImpact } from './no-impact.ts';
 import { proposeRecommended } from './propose-design.ts';
@@ -62,7 +62,8 @@ const needsRewrite = (context: RuleContext): boolean =>
 
 /** Only the user partitions the dedup table of stored offsets, so it is under review even without a stated design. */
 function checkPartitionedKeys(context: RuleContext): Found | undefined {
-  if (cleanupOf(context.profile, shortTable) !== 'drop-partitions' || !isHarmful(context.profile)) return undefined;
+  if (cleanupOf(context.profile, shortWindowTable) !== 'drop-partitions' || !isHarmful(context.profile))
+    return undefined;
   const condition = eventTimeIsStable(context);
   if (condition.holds !== false || !hasTable(context.choice().selected, 'short-window')) return undefined;
   return {

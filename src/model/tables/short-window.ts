@@ -159,7 +159,7 @@ const ownMetrics = ['window', 'insertsPerSecond', 'rows', 'peakRows', 'backlogRo
 /** A cleanup that follows the consumers exists only in SQL, whatever the profile states for its inbox. */
 const chooseRemoval = ({ ttl }: Store): CleanupMethod => (ttl === undefined ? 'delete' : 'ttl');
 
-export const shortTable: TableSpec = {
+export const shortWindowTable: TableSpec = {
   key: 'shortTable',
   name: 'inbox',
   label: 'dedup table',

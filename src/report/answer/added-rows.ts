@@ -5,7 +5,7 @@ import {
   metricOf,
   type Plan,
   rowSizeBasis,
-  shortTable,
+  shortWindowTable,
   type TableSpec,
 } from '../../model/index.ts';
 import { isTyped } from '../../model/inputs.ts';
@@ -51,7 +51,7 @@ export function explainRows(plan: Plan, tables: readonly SizedTable[], isFull: b
   const distinct = tables.filter((each) => tables.find(({ table }) => table === each.table) === each);
   const share = inputNumber(plan.profile, 'producer.upstreamShare');
   return present([
-    tables.some(({ table }) => table === shortTable) && share > 0 && share < 1
+    tables.some(({ table }) => table === shortWindowTable) && share > 0 && share < 1
       ? `Only the ${printEstimate(share, 'share')} of messages that can be resent stay in the dedup table that long.`
       : undefined,
     describeExpired(plan, distinct, isFull),
