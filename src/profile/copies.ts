@@ -2,15 +2,15 @@ import { plan, type Plan } from '../model/index.ts';
 import { type Profile, withValues } from '../model/inputs.ts';
 import { detachPreset } from './embedded-presets.ts';
 import { InputError, loadProfile, type ProfileSources, type ProfileText } from './index.ts';
-import { listDifferences } from './pins.ts';
+import { type Difference, listDifferences } from './pins.ts';
 
 /** How a written profile answers differently. The model treats a value by its origin, so only planning it tells. */
-export function compareCopy(original: Plan, profile: ProfileText, sources: ProfileSources): readonly string[] {
+export function compareCopy(original: Plan, profile: ProfileText, sources: ProfileSources): readonly Difference[] {
   try {
     return listDifferences(original, plan(loadProfile({ profile }, sources), { details: false }));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return error.faults.map(({ message }) => `is rejected (${message})`);
+    return error.faults.map(({ message }) => ({ text: `is rejected (${message})` }));
   }
 }
 
@@ -24,19 +24,19 @@ const repairs: readonly (readonly [note: string, repair: (profile: Profile) => P
 ];
 
 /** Other figures are worse than another warning. */
-const weigh = (differences: readonly string[]): number =>
-  differences.reduce((sum, each) => sum + (each.includes(' the warning ') ? 1 : 2), 0);
+const weigh = (differences: readonly Difference[]): number =>
+  differences.reduce((sum, { isWarning }) => sum + (isWarning ? 1 : 2), 0);
 
 interface Copy {
   readonly profile: Profile;
   /** What was changed to keep the answer. */
   readonly notes: readonly string[];
   /** The differences that remain. */
-  readonly differences: readonly string[];
+  readonly differences: readonly Difference[];
 }
 
 /** The profile to write, so that its file gives the same answer. */
-export function repairCopy(original: Profile, compare: (profile: Profile) => readonly string[]): Copy {
+export function repairCopy(original: Profile, compare: (profile: Profile) => readonly Difference[]): Copy {
   let copy: Copy = { profile: original, notes: [], differences: compare(original) };
   for (const [note, repair] of repairs) {
     if (copy.differences.length === 0) break;

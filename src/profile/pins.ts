@@ -42,18 +42,36 @@ export function listPins(stated: Plan): { readonly pins: readonly Pin[]; readonl
   return { pins: [...listChoices(pinned), ...unscaled], pinned };
 }
 
-const listProblems = ({ findings, verdict }: Plan): readonly string[] =>
-  [...findings, ...listObjections(verdict)].flatMap(({ level, rule }) => (level === 'info' ? [] : `${level} ${rule}`));
+/** The level of each problem, by its level and rule in words. */
+const listProblems = ({ findings, verdict }: Plan): ReadonlyMap<string, string> =>
+  new Map(
+    [...findings, ...listObjections(verdict)]
+      .filter(({ level }) => level !== 'info')
+      .map(({ level, rule }) => [`${level} ${rule}`, level]),
+  );
 
-/** How the second plan answers differently, in clauses such as `changes the size`. */
-export function listDifferences(before: Plan, after: Plan): readonly string[] {
-  if (before.assessment.key !== after.assessment.key) return [`changes the design to ${after.assessment.name}`];
+/** One way in which a plan answers differently. */
+export interface Difference {
+  /** A clause, such as `changes the size`. */
+  readonly text: string;
+  readonly isWarning?: boolean;
+}
+
+export function listDifferences(before: Plan, after: Plan): readonly Difference[] {
+  if (before.assessment.key !== after.assessment.key)
+    return [{ text: `changes the design to ${after.assessment.name}` }];
   const [old, fresh] = [readHeadline(before), readHeadline(after)];
-  const [had, has] = [new Set(listProblems(before)), new Set(listProblems(after))];
+  const [had, has] = [listProblems(before), listProblems(after)];
   const changed = headlineIds.filter((id) => old[id]?.value.toPrecision(9) !== fresh[id]?.value.toPrecision(9));
+  const listOnlyIn = (own: typeof had, other: typeof had, verb: string): readonly Difference[] =>
+    [...own].flatMap(([name, level]) =>
+      other.has(name) ? [] : { text: `${verb} the ${name}`, isWarning: level === 'warning' },
+    );
   return [
-    ...(changed.length > 0 ? [`changes the ${changed.map((id) => headlineDeclarations[id].label).join(', ')}`] : []),
-    ...[...has].filter((each) => !had.has(each)).map((each) => `adds the ${each}`),
-    ...[...had].filter((each) => !has.has(each)).map((each) => `drops the ${each}`),
+    ...(changed.length > 0
+      ? [{ text: `changes the ${changed.map((id) => headlineDeclarations[id].label).join(', ')}` }]
+      : []),
+    ...listOnlyIn(has, had, 'adds'),
+    ...listOnlyIn(had, has, 'drops'),
   ];
 }

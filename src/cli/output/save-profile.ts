@@ -7,7 +7,7 @@ import { intervalInput, plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { compareCopy, repairCopy } from '../../profile/copies.ts';
 import { InputError } from '../../profile/index.ts';
-import { listPins } from '../../profile/pins.ts';
+import { type Difference, listPins } from '../../profile/pins.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
 import type { Io } from '../io.ts';
 import type { ReportArguments } from '../skeleton.ts';
@@ -79,7 +79,7 @@ function startDraft(profile: Profile, name: string, { budget = [], budgets }: Bu
 function pinChoices(start: Draft, name: string, { cwd }: Io): { draft: Draft; notes: readonly string[] } {
   const planned = plan(start.profile, { details: false });
   const { pins, pinned } = listPins(planned);
-  const compare = (draft: Draft): readonly string[] => {
+  const compare = (draft: Draft): readonly Difference[] => {
     const original = draft.pins.some(({ path }) => path === intervalInput) ? pinned : planned;
     return compareCopy(original, { name, text: printDraft(draft) }, profileSources(cwd));
   };
@@ -89,9 +89,11 @@ function pinChoices(start: Draft, name: string, { cwd }: Io): { draft: Draft; no
   const notes = [...copy.notes];
   for (const pin of pins) {
     const next = { ...draft, pins: [...draft.pins, pin] };
-    const changes = compare(next).filter((change) => !copy.differences.includes(change));
+    const changes = compare(next)
+      .map(({ text }) => text)
+      .filter((change) => copy.differences.every(({ text }) => text !== change));
     if (changes.length === 0) draft = next;
     else notes.push(`Not pinned: ${nameKey(pin.path)} (${pin.value}). Setting it ${changes.join(' and ')}.`);
   }
-  return { draft, notes: [...notes, ...compare(draft).map((change) => `Warning: planning this profile ${change}.`)] };
+  return { draft, notes: [...notes, ...compare(draft).map(({ text }) => `Warning: planning this profile ${text}.`)] };
 }

@@ -44,6 +44,8 @@ export function renderInputs(plan: Plan): readonly string[] {
     preset && markdownText(describeGroup(plan, 'From the preset', inherited)),
     differences.length === 0
       ? undefined
-      : markdownText(`This copy of the original inputs is not exact: it ${joinWords(differences)}.`),
+      : markdownText(
+          `This copy of the original inputs is not exact: it ${joinWords(differences.map(({ text }) => text))}.`,
+        ),
   ]);
 }
